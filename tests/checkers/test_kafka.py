@@ -17,6 +17,7 @@ from many import seeds
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
+from capgame.errors import BadInput
 from capgame.history.operation import FAIL, INFO, OK, Operation, Recorded
 from capgame.history.read import read
 
@@ -229,6 +230,29 @@ def test_steps_of_another_form_are_refused() -> None:
     refused = history('0 send [[:send "x" 1]]', '1 poll [[:poll]] [[:poll {"x" [1 2]}]]')
     with pytest.raises(Exception, match=r"the argument of poll, operation 2.*\[offset message\]"):
         judged(refused)
+
+
+@pytest.mark.parametrize("f", ["send", "txn"])
+@pytest.mark.parametrize(
+    "told",
+    [
+        '[[:send "x" [0 2]] [:poll {}]]',
+        '[[:send "y" [0 1]] [:poll {}]]',
+        '[[:poll {}] [:send "x" [0 1]]]',
+        '[[:send "x" [0 1]]]',
+        '[[:send "x" [0 1]] [:poll {}] [:poll {}]]',
+        "[]",
+    ],
+)
+def test_an_ok_with_other_steps_than_were_asked_is_refused(f: str, told: str) -> None:
+    with pytest.raises(BadInput, match=r"(?s)logs\.edn:2:.*line 1 asked"):
+        judged(history(f'0 {f} [[:send "x" 1] [:poll]] {told}'))
+
+
+@pytest.mark.parametrize("told", ['[[:send "x" [0 1]]]', '[[:send "x" [0 7]]]'])
+def test_what_was_asked_counts_where_an_unknown_end_tells_less(told: str) -> None:
+    asked = '[[:send "x" 1] [:send "x" 2]]'
+    assert not kinds(history(f"0 info send {asked} {told}", '1 poll [[:poll]] [[:poll {"x" [[0 1] [1 2]]}]]'))
 
 
 def as_json(text: str) -> str:

@@ -29,7 +29,7 @@ from operator import lt
 
 from capgame.history.formats.edn import spell
 from capgame.history.formats.source import ABOUT, INVOKE, MISSING, Dialect, Entry, Source
-from capgame.history.formats.steps import Answers, is_of_logs, is_transaction
+from capgame.history.formats.steps import POLL, SEND, Answers, as_far_as_told, is_of_logs, is_transaction
 from capgame.history.formats.values import Shapes, is_pair, meant, values_compared
 from capgame.history.operation import NIL, TXN, About, Completion, Literal, Operation, Recorded, Remark
 from capgame.values.sequential import CAS, DIFFERS, READS, TRANSFER, WRITE
@@ -38,6 +38,7 @@ REMARKS_MAX = 1_000
 OVERLAP = "only answers are here, so no transaction is known to have ended before one of another process began"
 ALIKE = {"broadcast": "add"}  # Maelstrom's name for it
 MEANT = (CAS, TRANSFER)
+ON_LOGS = frozenset((SEND, POLL, TXN))
 COMPLETIONS = {completion.value: completion for completion in Completion}
 
 
@@ -127,12 +128,19 @@ class Pairing:
         op.attempts, op.anew = attempts, anew
         if final:
             self._final.append(op)
-        if completion is Completion.OK and op.f == TXN:
-            self._answers.learn(op, entry[7], entry[0], self._lines[op.id - 1])
-        elif completion is Completion.OK:
-            self._shapes.answer(op, entry[7], entry[0])
+        if completion is Completion.OK:
+            self._learn(op, entry[7], entry[0])
         else:  # what was polled stands in the log, whatever became of the operation
-            op.why, op.value = error, entry[7] if is_of_logs(entry[7]) else op.value
+            op.why, op.value = error, as_far_as_told(op.value, entry[7]) if is_of_logs(entry[7]) else op.value
+
+    def _learn(self, op: Operation, told: Any, line: int) -> None:
+        """What an `ok` says."""
+        if op.f in ON_LOGS and is_of_logs(op.value):
+            self._answers.expect_on_logs(op.value, told, line, self._lines[op.id - 1])
+        if op.f == TXN:
+            self._answers.learn(op, told, line, self._lines[op.id - 1])
+        else:
+            self._shapes.answer(op, told, line)
 
     def _compare(self, op: Operation, entry: Entry) -> None:
         """An answer is one to its question: the same operation on the same key, which the question may have lost."""

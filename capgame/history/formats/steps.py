@@ -6,7 +6,7 @@ it happened, and nothing of what it read. What failed, or was never heard of aga
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 from capgame.errors import Problem, shorten
@@ -43,14 +43,20 @@ class Answers:
             self._silent += len(op.value) < len(asked)
         elif told is not None:
             if not may_answer(asked, told):
-                self._refuse(asked, told, line, asked_line)
+                self._refuse(asked, told, line, asked_line, same_step)
             op.value = told
 
-    def _refuse(self, asked: Any, told: Any, line: int, asked_line: int) -> None:
+    def expect_on_logs(self, asked: Any, told: Any, line: int, asked_line: int) -> None:
+        """Sends and polls were answered with `ok`, and with this. Raises BadInput."""
+        steps = _without_rebalance(told)
+        if told is not None and not (_begins(steps, asked) and len(steps) == len(asked)):
+            self._refuse(asked, steps, line, asked_line, _same_on_log)
+
+    def _refuse(self, asked: Any, told: Any, line: int, asked_line: int, same: Callable[[Any, Any], bool]) -> None:
         thing, value = "transaction", told
         expected = f"an answer to each of the steps that line {asked_line} asked, {shorten(spell(asked))}"
         if type(told) is tuple and len(told) == len(asked):
-            place = next(place for place, pair in enumerate(zip(asked, told, strict=True)) if not same_step(*pair))
+            place = next(place for place, pair in enumerate(zip(asked, told, strict=True)) if not same(*pair))
             thing, value = f"step {place + 1}", told[place]
             expected = f"an answer to {shorten(spell(asked[place]))}, which line {asked_line} asked"
         self._source.refuse_at(line, 1, Problem(thing, spell(value), expected, ADVICE))
@@ -159,6 +165,36 @@ def with_what_stands_beside(value: Any, seek: Any, rebalances: Any) -> Any:
     fields = [field for event in _tuple(rebalances) for field in _tuple(event) if _is_pair(field)]
     keys = [key for name, held in fields if _word(name) == "keys" for key in _tuple(held)]
     return (*value, (REBALANCED, *keys)) if keys else value
+
+
+def as_far_as_told(asked: Any, told: Any) -> Any:
+    """The steps of an operation that did not end with `ok`: what it tells of the first ones, and the rest as asked."""
+    if not is_of_logs(asked):
+        return told
+    steps = _without_rebalance(told)
+    return (*steps, *asked[len(steps) :], *told[len(steps) :]) if _begins(steps, asked) else asked
+
+
+def _without_rebalance(told: Any) -> Any:
+    return told[:-1] if _tuple(told) and _tuple(told[-1])[:1] == (REBALANCED,) else told
+
+
+def _begins(told: Any, asked: tuple[Any, ...]) -> bool:
+    """Whether these answer the first steps that were asked."""
+    return type(told) is tuple and len(told) <= len(asked) and all(map(_same_on_log, asked, told))
+
+
+def _same_on_log(asked: Any, told: Any) -> bool:
+    """Whether both poll, or send the same message to the same log. Its offset is new."""
+    if not _tuple(asked) or not _tuple(told) or _word(asked[0]) != _word(told[0]):
+        return bool(asked == told)
+    if _word(asked[0]) != SEND or len(asked) != 3 or len(told) != 3:
+        return True  # whether a step is well formed is for the model to say
+    return key_of(asked[1]) == key_of(told[1]) and _message(told[2]) in (asked[2], _message(asked[2]))
+
+
+def _message(sent: Any) -> Any:
+    return sent[1] if _is_placed(sent) else sent
 
 
 def _is_step(name: Any, *told: Any) -> bool:
