@@ -26,6 +26,7 @@ from dataclasses import replace
 from heapq import merge
 from itertools import pairwise
 from operator import lt
+from typing import Any
 
 from capgame.history.formats.edn import spell
 from capgame.history.formats.source import ABOUT, INVOKE, MISSING, Dialect, Entry, Source
