@@ -19,7 +19,7 @@ from capgame.moves.move import MoveFate
 from capgame.values.units import SECOND_US, show_duration, show_tenths
 
 FORMAT = "capgame-result-1"
-RULES = 5  # the version of everything that decides a score; a change makes older replays undecidable
+RULES = 6  # the version of everything that decides a score; a change makes older replays undecidable
 
 Number: TypeAlias = int | float  # whole where it is whole
 
