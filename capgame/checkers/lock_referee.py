@@ -1,13 +1,14 @@
 """The lock: `acquire`, `release`, and `job`, work at the resource that the lock protects.
 
-Definition. A history with jobs is judged by what the resource did: a job is wrong if it was sent after the lock had
-been given to somebody newer,
+Definition. A history with jobs is judged by what the resource did: a job is wrong if it was sent after a newer
+holder's had been done,
 
-    the other's `acquire` was called after the job's own had returned, and returned before the job was called,
+    the other's `acquire` was called after the job's own had returned, and its job returned before this one was called,
 
-for then two holders did their work, and the later holder's has been written over or will be. Who merely believes that
-he holds a lease is not wrong: no lock service can tell a sleeper (M. Burrows, The Chubby lock service, OSDI 2006,
-section 2.4; M. Kleppmann, How to do distributed locking, 2016). A job that the resource refused did not happen.
+for then the later holder's work has been written over. That is the order which fencing rules out, and no other: a
+sleeper whose job comes before its successor's first one passes, since the resource has seen no newer token. Nor is it
+wrong to believe that one holds a lease: no lock service can tell a sleeper (M. Burrows, The Chubby lock service, OSDI
+2006, section 2.4; M. Kleppmann, How to do distributed locking, 2016). A job that the resource refused did not happen.
 
 A history without jobs (Jepsen's mutex) is judged by the holding itself: [return of an acquire, call of its release] of
 two holders are disjoint. That is exact for locks where only the holder releases (`seats.py`, with one seat): if they
@@ -32,7 +33,7 @@ Complexity: O(log n) for a job, O(1) amortized for all else; see `sums.py` for a
 from __future__ import annotations
 
 from bisect import bisect_left
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.jepsen.mutexes import mutex
@@ -51,13 +52,12 @@ ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
 
 
 class Grants:
-    """Acquires that were acknowledged, in the order of their returns, and the newest up to each."""
+    """Acquires that were acknowledged, in the order of their returns, and the highest token up to each."""
 
-    __slots__ = ("newest", "of", "returns", "token")
+    __slots__ = ("of", "returns", "token")
 
     def __init__(self) -> None:
         self.returns: list[int] = []
-        self.newest: list[Operation] = []  # the one that was called last, so far
         self.token: list[Operation] = []  # the one with the highest token, so far
         self.of: dict[int, Operation] = {}  # process: its last
 
@@ -66,16 +66,21 @@ class Grants:
         assert op.returned is not None
         self.returns.append(op.returned)
         self.of[op.process] = op
-        newest = self.newest[-1] if self.newest else op
-        self.newest.append(op if op.called > newest.called else newest)
         if tokens:
             highest = self.token[-1] if self.token else op
             self.token.append(op if op.value > highest.value else highest)
 
-    def before(self, called: int, of: list[Operation]) -> Operation | None:
-        """The newest, or the highest, that had returned when something was called."""
+    def highest_before(self, called: int) -> Operation | None:
+        """Of those that had returned when something was called."""
         index = bisect_left(self.returns, called)
-        return of[index - 1] if index else None
+        return self.token[index - 1] if index else None
+
+
+class Done(NamedTuple):
+    """A job that the resource did, and the acquire under which it was sent."""
+
+    job: Operation
+    grant: Operation
 
 
 class LockReferee:
@@ -96,6 +101,7 @@ class LockReferee:
         self._budget = budget or unlimited()
         self._seats: dict[str, Seats] = {}
         self._grants: dict[str, Grants] = {}
+        self._done: dict[str, list[Done]] = {}  # lock: each job of a newer holder than all before it
         self._holding: dict[str, dict[int, int]] = {}  # lock: process: its last acquire
         self._again: dict[int, int] = {}  # acquire: the one before it, which its process had not released
         self._releasing: dict[int, int] = {}  # release: the acquire that it undoes
@@ -172,7 +178,7 @@ class LockReferee:
         grants = self._grants[op.key]
         last = seats.last
         second = bool(seats.took(op, op.id))
-        highest = grants.before(op.called, grants.token) if self._tokens else None
+        highest = grants.highest_before(op.called) if self._tokens else None
         if self._tokens and not is_number(op.value):
             raise Undecided(f"lock: {op.value} is no token, as the parameter `tokens` promises")
         grants.add(op, self._tokens)
@@ -212,14 +218,19 @@ class LockReferee:
         return self._say(Kind.DOUBLE_EXECUTION, f"{_acquired(guilty)}, {why}", guilty, refused, at=refused.ended)
 
     def _job(self, op: Operation) -> Anomaly | None:
-        grants = self._grants[op.key]
-        own = grants.of.get(op.process)
-        newest = grants.before(op.called, grants.newest)
-        if own is None or newest is None or own.returned is None or newest.called < own.returned:
+        own, done = self._grants[op.key].of.get(op.process), self._done.setdefault(op.key, [])
+        if own is None or own.returned is None:
             return None
+        before = bisect_left(done, op.called, key=lambda one: one.job.returned or 0)
+        if not done or own.called > done[-1].grant.called:
+            done.append(Done(op, own))
+        if not before or done[before - 1].grant.called < own.returned:
+            return None
+        job, newer = done[before - 1]
         did = f"{phrases.who(op)}'s job under {op.key or 'the lock'} was done {phrases.by_node(op)}"
-        why = f"although {phrases.who(newest)} had been given the lock {phrases.by_node(newest)}"
-        return self._say(Kind.DOUBLE_EXECUTION, f"{did}, {why}", op, newest, own)
+        given = f"{phrases.who(newer)} had been given the lock {phrases.by_node(newer)}"
+        why = f"although {given} and had done a job {phrases.ended(job)}"
+        return self._say(Kind.DOUBLE_EXECUTION, f"{did}, {why}", op, newer, job, own)
 
     def _not_held(self, op: Operation, refused: Operation | None = None) -> Anomaly:
         ever = bool(self._grants[op.key].returns)

@@ -316,7 +316,7 @@ _ROWS = (
     Model(
         id="lock",
         title="Lock",
-        definition="no job is sent to the resource after the lock was given to somebody newer; without jobs, no two "
+        definition="no job is done at the resource after a newer holder of the lock did one; without jobs, no two "
         "hold it at once",
         paper="Burrows, The Chubby Lock Service, OSDI 2006; Kleppmann, How to do distributed locking, 2016",
         complexity="O(log n) for a job, O(1) for all else",

@@ -342,7 +342,8 @@ def _undone(moves: Sequence[Move], until_us: int) -> list[Move]:
 
 COUNTS = ("1", "2", "3", "5", "8")
 SEATS = ("1", "4", "12", "40", "200")
-TEXTS = {"money": ("0", "20", "100", "1000"), "span": ("1..1", "1..10", "5..60")}
+HOLDS = ("20ms", "150ms", "150ms", "1s")  # in a long job a sleeper may wake before its successor is done
+TEXTS = {"money": ("0", "20", "100", "1000"), "span": ("1..1", "1..10", "5..60"), "duration": HOLDS}
 
 
 def draw_workload(dice: Dice, workload: type[Workload], retries: tuple[int, ...]) -> WorkloadSpec:

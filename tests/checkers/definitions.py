@@ -197,14 +197,17 @@ def _may_hold(operations, acquire, no):
 
 
 def jobs(operations):
-    """No job was sent after the lock had been given to somebody newer than the one who does it."""
+    """No job was sent after one of a newer holder had been done."""
     return not any(_overtaken(operations, job) for job in answered(operations, "job"))
 
 
 def _overtaken(operations, job):
+    own = _grant(operations, job)
+    earlier = [_grant(operations, op) for op in answered(of(operations, job.key), "job") if op.returned < job.called]
+    return own is not None and any(grant is not None and own.returned < grant.called for grant in earlier)
+
+
+def _grant(operations, job):
     grants = answered(of(operations, job.key), "acquire")
     own = [op for op in grants if op.process == job.process and op.returned < job.called]
-    if not own:
-        return False
-    last = max(own, key=lambda op: op.called)
-    return any(last.returned < op.called and op.returned < job.called for op in grants)
+    return max(own, key=lambda op: op.called, default=None)

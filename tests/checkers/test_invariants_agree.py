@@ -67,13 +67,16 @@ def bank_question(dice, number):
     return f, key, {"balance": None, "transfer": ("y" if key == "x" else "x", amount)}.get(f, amount)
 
 
+HOLDERS_DO = ("job", "job", "job", "release")
+
+
 def lock_run(seed, referee=None, with_jobs=False):
     """A lock service that errs: it answers as it likes, more often right than wrong."""
     dice = random.Random(f"lock {seed}")
     history, open_ops, holding, held = History(), {}, {}, set()
     processes = list(range(dice.choice([2, 2, 3, 4])))
     faults = dice.choice([0, 0, 0.2, 0.5])
-    length = dice.randint(3, 8)
+    length = dice.randint(6, 16) if with_jobs else dice.randint(3, 8)
     while len(history.operations) < length or open_ops:
         place = dice.randrange(len(processes))
         process = processes[place]
@@ -81,7 +84,7 @@ def lock_run(seed, referee=None, with_jobs=False):
             number = len(history.operations)
             if number >= length:
                 continue
-            f = "acquire" if process not in holding else dice.choice(["job", "release"]) if with_jobs else "release"
+            f = "acquire" if process not in holding else dice.choice(HOLDERS_DO) if with_jobs else "release"
             value = number if f == "acquire" else holding[process]
             op = Operation(number, process, "", f, "k", value, at=number, called=-1)
             history.invoke(op)

@@ -451,17 +451,27 @@ def job_of(shift, process, **more):
     return shift.did("job", 1, process=process, **more)
 
 
-def test_a_job_after_the_lock_was_given_to_somebody_else_is_done_twice():
+def test_a_job_after_one_of_a_newer_holder_is_done_twice():
     shift = Recording(LockReferee(), key="l1", group="dc")
     shift.did("acquire", process=3, node="n1")
     shift.did("acquire", process=5, node="n2")
     job_of(shift, 5, node="r1")
     job_of(shift, 3, node="r1")
     assert shift.kinds == ["double-execution"]
-    assert shift.charges[0].operations == (3, 1, 0)
+    assert shift.charges[0].operations == (3, 1, 2, 0)
     assert shift.said == (
-        "dc3's job under l1 was done at 0.7 s by r1, although dc5 had been given the lock at 0.3 s by n2"
+        "dc3's job under l1 was done at 0.7 s by r1, although dc5 had been given the lock at 0.3 s by n2 "
+        "and had done a job at 0.5 s"
     )
+
+
+def test_a_sleeper_who_comes_before_the_first_job_of_its_successor_writes_over_nothing():
+    shift = Recording(LockReferee(), key="l1")
+    shift.did("acquire", 1, process=3)
+    shift.did("acquire", 2, process=5)
+    job_of(shift, 3)
+    job_of(shift, 5)
+    assert not shift.kinds
 
 
 def test_a_job_that_the_resource_refused_did_not_happen():

@@ -142,6 +142,7 @@ def _(told: Recording) -> None:
 def _(told: Recording) -> None:
     told.did("acquire", process=0)
     told.did("acquire", process=1, node="n3")
+    told.did("job", process=1, node="n2")
     told.did("job", process=0, node="n2")
 
 

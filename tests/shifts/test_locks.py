@@ -31,7 +31,8 @@ def test_a_sleeper_whose_lease_ran_out_writes_over_its_successor() -> None:
     run = played("raft")
     assert run.result.counts == {"double-execution": 1}
     assert run.result.anomalies[0].sentence == (
-        "dc1's job under l3 was done at 28.0 s by r1, although dc4 had been given the lock at 27.8 s by n1"
+        "dc1's job under l3 was done at 28.0 s by r1, although dc4 had been given the lock at 27.8 s by n1 "
+        "and had done a job at 27.9 s"
     )
 
 
@@ -117,9 +118,9 @@ strategies:
   sync: {is: primary-backup, primary: n1, ttl: 20s, tokens: on, replication: sync}
 workload: {kind: lock, hold: 5s, locks: 6}
 deadline: {read: 500ms, write: 9s}
-duration: 15s
+duration: 18s
 seed: KIWI
-faults: [{at: 6500ms, crash: n1}]
+faults: [{at: 6500ms, crash: n1}, {at: 6500ms, for: 11s, pause: holder}]
 moves: {budget: 9, allow: [promote]}
 score: {uptime: 50%}
 """
@@ -131,7 +132,7 @@ def test_a_grant_that_was_not_shipped_is_given_again_and_no_token_tells() -> Non
     assert lost.result.counts == {"double-execution": 1}
     assert kept.result.counts == {}
     (wrong,) = lost.result.anomalies
-    assert wrong.sentence.startswith("dc1's job under l2 was done at 11.4 s by r1, although dc8 had been given the")
+    assert wrong.sentence.startswith("dc1's job under l2 was done at 17.5 s by r1, although dc8 had been given the")
     tokens = [op.value for op in operations(lost, "acquire") if op.key == "l2" and op.completion is Completion.OK]
     assert tokens.count(1) == 2
 
