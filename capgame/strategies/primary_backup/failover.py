@@ -7,7 +7,8 @@ Rules:
 2. Where a witness has a vote, a majority of the witnesses must give it first.
 3. `fencing: try` tells the old primary that its epoch is over, and goes on whatever comes back. `must` tells the
    copies, and goes on only once so many have left that (a) whatever was acknowledged is on one of those, and (b) the
-   others are too few to acknowledge anything more. A copy that has left an epoch takes nothing of it any more.
+   others are too few to acknowledge anything more. A copy that has left an epoch takes nothing of it any more. One
+   whose disk was wiped is no witness for (a), and does not count before a primary has told it everything again.
 4. The most caught-up copy wins: the one whose last entry is of the newest epoch, then the longest log.
 
 Rule 3 is Oki & Liskov's view change (1988), with the sizes that the acknowledgements ask for: of N copies, where a
@@ -17,6 +18,7 @@ without the primary among them at most k - 1 backups are left to confirm. Vitess
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any, ClassVar, NamedTuple, Protocol
 
 from capgame.sim.cluster import Cluster
@@ -33,7 +35,7 @@ from capgame.strategies.primary_backup.knobs import (
     WITNESS_VOTE,
     waits_for,
 )
-from capgame.strategies.primary_backup.messages import Appoint, Appointed, Elect, Leave, Left, Vote
+from capgame.strategies.primary_backup.messages import Appoint, Appointed, Blank, Elect, Leave, Left, Vote
 from capgame.values.quorum import majority
 from capgame.values.sequential import CAS
 
@@ -323,7 +325,7 @@ class FailoverController(MonitorSeat):
         if sum(self.in_sight(name) for name in self.node.copies) < need:
             raise NoQuorum(f"it sees fewer than {need} copies")  # asked to leave they would serve nobody until then
         left: dict[str, Left] = await self.node.quorum(
-            Leave(epoch), need=need, within=REACH_US, accept=lambda answer: answer.epoch == epoch, to=self.node.copies
+            Leave(epoch), need=need, within=REACH_US, accept=partial(_has_left, epoch), to=self.node.copies
         )
         return {name: (answer.last_term, answer.last) for name, answer in left.items()}
 
@@ -346,6 +348,10 @@ class FailoverController(MonitorSeat):
         if known is None:
             return "the directory does not answer"
         return f"{known.holder} holds its lease still" if known.holder else ""
+
+
+def _has_left(epoch: int, answer: Left | Blank) -> bool:
+    return type(answer) is Left and answer.epoch == epoch
 
 
 def _granted(answer: Vote) -> bool:

@@ -44,6 +44,21 @@ class Lack(NamedTuple):
     upto_epoch: int
 
 
+class Blank(NamedTuple):
+    """A copy that lost its disk, in this boot or before, and has not yet all that it may have acknowledged."""
+
+    epoch: int
+    boot: int
+
+
+class Owed(NamedTuple):
+    """To it: whatever it may have acknowledged is in this primary's log `upto` an index."""
+
+    epoch: int
+    boot: int
+    upto: int
+
+
 class Thrown(NamedTuple):
     """A write that a copy threw away, because its primary had something else there: of which epoch, and where."""
 

@@ -22,11 +22,13 @@ from capgame.strategies.primary_backup.messages import (
     FORWARD_US,
     Alone,
     Beat,
+    Blank,
     Confirm,
     Copied,
     Held,
     Lack,
     Noted,
+    Owed,
     Together,
     Vote,
     Vouch,
@@ -104,6 +106,11 @@ class Primary(Role):
         if answer.epoch == self.copy.epoch:
             self.shipping.hear_lack(source, self.log.entries.upto(answer.upto, answer.upto_epoch))
             self.shipping.ship(source)
+
+    @on(Blank)
+    def hear_blank(self, source: str, blank: Blank) -> None:
+        if blank.epoch == self.copy.epoch:
+            self.node.send(source, Owed(blank.epoch, blank.boot, self.log.entries.last))
 
     def count(self) -> None:
         """See how far the log is protected, show it up to there, and wake those who wait for it."""

@@ -21,10 +21,11 @@ from functools import partial
 
 from capgame.sim.node import Part, on
 from capgame.sim.requests import Write
-from capgame.strategies.primary_backup.knobs import FAILSAFE, LEASE_LENGTH, PRIMARY, RESYNC_SLOTS, waits_for
+from capgame.strategies.primary_backup.knobs import FAILSAFE, FENCING, LEASE_LENGTH, PRIMARY, RESYNC_SLOTS, waits_for
 from capgame.strategies.primary_backup.messages import (
     Appoint,
     Appointed,
+    Blank,
     Confirm,
     Confirmed,
     Copied,
@@ -33,6 +34,7 @@ from capgame.strategies.primary_backup.messages import (
     Lack,
     Leave,
     Left,
+    Owed,
     Ship,
     Thrown,
     Vouch,
@@ -199,6 +201,10 @@ class Copy(Part):
         if node.boot == 1:  # before the run, or who crashes at its beginning knows no primary, itself included
             node.disk.lay_down("epoch", 1)
             node.disk.lay_down("primary", node.knob(PRIMARY) or node.copies[0])
+        elif node.disk.get("epoch") is None:
+            node.disk["blank"] = True
+        self.is_blank: bool = node.disk.get("blank", False)  # its log says nothing of what was acknowledged
+        self._owed: Owed | None = None
         self._read_disk()
 
     # ── epochs
@@ -228,6 +234,7 @@ class Copy(Part):
             self.play(False)
 
     def take_office(self, epoch: int) -> None:
+        self._remember()  # what it has is all that counts from now on
         self.enter(epoch, self.node.name)
         self.play(True)
 
@@ -236,9 +243,11 @@ class Copy(Part):
         self.observe(news.epoch, news.primary)
 
     @on(Leave)
-    def leave_epoch(self, source: str, order: Leave) -> Left:
+    def leave_epoch(self, source: str, order: Leave) -> Left | Blank:
         """Take nothing of older epochs any more."""
         self.observe(order.epoch, None)
+        if self.is_blank:
+            return Blank(self.epoch, self.node.boot)
         return Left(self.epoch, self.log.entries.last_term, self.log.entries.last)
 
     @on(Appoint)
@@ -279,7 +288,27 @@ class Copy(Part):
             upto = log.upto(prev, prev_epoch)
             return self.node.send(source, Lack(epoch, upto, log.term(upto)))
         upto = self.log.merge(prev, entries)
+        if self.is_blank and self.node.knob(FENCING) == "must":  # nobody else asks what it remembers
+            self._recover(source, upto)
         return self.node.send(source, Copied(epoch, upto) if paced else Held(epoch, upto))
+
+    # ── after a wipe
+
+    def _recover(self, primary: str, upto: int) -> None:
+        if self._owed is None or self._owed.epoch != self.epoch:
+            self.node.send(primary, Blank(self.epoch, self.node.boot))
+        elif upto >= self._owed.upto:
+            self._remember()
+            self.node.disk.sync()
+
+    @on(Owed)
+    def hear_owed(self, source: str, owed: Owed) -> None:
+        if (owed.epoch, owed.boot) == (self.epoch, self.node.boot):
+            self._owed = owed
+
+    def _remember(self) -> None:
+        if self.is_blank:
+            self.is_blank = self.node.disk["blank"] = False
 
 
 # ── What a copy has: the log, and the state that comes of it as far as it shows its log.
