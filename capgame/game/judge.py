@@ -9,7 +9,7 @@ Rules:
 from __future__ import annotations
 
 from bisect import insort
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import NamedTuple
@@ -77,6 +77,7 @@ class _Column(Log):
 # ── judge
 
 LOSSES = (Kind.LOST_WRITE, Kind.DIVERGED_WRITE, Kind.LOST_ADD, Kind.LOST_SEAT)
+GONE = (Kind.LOST_WRITE, Kind.LOST_ADD, Kind.LOST_SEAT, Kind.MONEY_LOST)
 
 # The promises that no score buys back, and what breaks each.
 CONTRACTS: dict[str, tuple[Kind, ...]] = {
@@ -178,12 +179,17 @@ class Judge:
 
     # ── at the end
 
-    def settle(self, finals: Finals, promotions: Promotions) -> None:
-        """Nothing is under way any more: charge what was promised and is gone, and where replicas disagree."""
+    def settle(self, finals: Finals, promotions: Promotions, silent: Container[str] = ()) -> None:
+        """Nothing is under way any more: charge what was promised and is gone, and where replicas disagree.
+
+        Of `silent` keys no replica has answered, and `finals` is what their disks hold. What none of them holds nobody
+        can ever show again, so it is lost; that they differ is nobody's answer.
+        """
         self.meters.close()
         ending = Ending(self.history.operations, finals, promotions, self.timeline.now, self.explain)
         for wrong in self.workload.finish(ending):
-            self._charge(wrong, self._price(wrong))
+            if wrong.key not in silent or wrong.kind in GONE:
+                self._charge(wrong, self._price(wrong))
 
     def _price(self, wrong: Anomaly) -> Decimal:
         """What it costs; a loss what its price leaves over after the wrong answers that it has caused already."""

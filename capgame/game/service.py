@@ -22,8 +22,8 @@ from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import Workers
 from capgame.strategies.primary_backup.failover import ProductDirectory
-from capgame.strategies.strategy import Resource, Snapshot
-from capgame.values.sequential import CAS
+from capgame.strategies.strategy import Resource, Snapshot, Strategy
+from capgame.values.sequential import CAS, State
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
@@ -134,7 +134,29 @@ class Service:
     def settle(self) -> None:
         """Judge what is left, once every replica has been asked."""
         promotions = [(reign.at, reign.node) for reign in self.cluster.reigns]
-        self.judge.settle(self.finals, promotions)
+        salvaged = {key: found for key, shown in self.finals.items() if not shown and (found := self._salvage(key))}
+        sequential, f = self.workload.sequential, self.workload.final
+        silent = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}
+        self.judge.settle({**self.finals, **salvaged}, promotions, silent)
+
+    def _salvage(self, key: str) -> dict[str, State]:
+        """What each copy could still say of a key about which none answers; nothing, if one of them cannot tell."""
+        sequential, f = self.workload.sequential, self.workload.final
+        keys, found = sequential.keys(f, key, None), {}
+        for name in self.cluster.copies:
+            node = self.cluster.machines[name].node
+            states = [node.salvage(one) if isinstance(node, Strategy) else None for one in keys]
+            if any(state is None for state in states):
+                return {}
+            found[name] = sequential.step(f, None, *states)[1].value
+        return found
+
+    @property
+    def is_stranded(self) -> bool:
+        """Whether nobody is in charge, and only an operator could change that."""
+        strategy = self.setting.strategy
+        by_hand = strategy.has_primary() and not strategy.failover_scope(self.cluster.knobs)
+        return by_hand and not any(view.leads for view in self.snapshots().values())
 
     # ── what is known about it
 

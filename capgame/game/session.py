@@ -273,7 +273,8 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 #
 # No load; faults end; crashed machines boot with what their disks kept; the operator's settings stay. It takes until
 # nothing is under way and all replicas answer the same, looked at once a second, and at most 30 s. Sums must do so
-# three times running (`Workload.final_rounds`).
+# three times running (`Workload.final_rounds`). A cluster that is left without a primary will never do so: it is at
+# rest when its answers stay the same.
 
 MOST_SECONDS = 30
 
@@ -328,7 +329,7 @@ class Audit:
         self._service.finals = finals
         same = all(len(shown) == len(self._nodes) and len(set(shown.values())) == 1 for shown in finals.values())
         self._alike = (self._alike + 1 if finals == before else 1) if same else 0
-        return self._alike >= self._service.workload.final_rounds
+        return self._alike >= self._service.workload.final_rounds or (finals == before and self._service.is_stranded)
 
 
 # ── Fog: what a console knows of a cluster that it sees through a monitor only, and when it learns it.

@@ -146,6 +146,9 @@ class Majority(Strategy):
     def copy_of(self, key: str) -> State:
         return self.state_of(self.registers.stored(key))
 
+    def salvage(self, key: str) -> State:
+        return self.copy_of(key)
+
     # ── the replica
 
     @on(Get)

@@ -81,6 +81,13 @@ class StateMachine:
         value, no = sequential.step(read.f, None, *touched)[1]
         return Ok(value, node, no)
 
+    def state_after(self, entries: Iterable[Entry], key: str) -> State:
+        """What a key would come to if these were applied too; they are not."""
+        ahead = StateMachine(self.sequential)
+        ahead.install(Image(self.states, self.answers))
+        ahead.follow(entries)
+        return ahead.states.get(key, self.sequential.initial)
+
     def image(self) -> Image:
         return Image(dict(self.states), dict(self.answers))
 

@@ -107,6 +107,11 @@ class Strategy(Node):
         """The state that this copy has of a key, whether it would answer so or not; None: it tells nobody."""
         return None
 
+    def salvage(self, key: str) -> State:
+        """The newest state of a key that could still be got from this copy, with what it does not show yet: asked where
+        no replica answers at the end. None: it cannot tell, and nothing counts as lost."""
+        return None
+
     def vitals(self) -> Vitals:
         """The same for a monitor, which must do with less."""
         seen = self.view()

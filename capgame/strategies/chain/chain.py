@@ -362,6 +362,10 @@ class Chain(Strategy):
     def copy_of(self, key: str) -> KeyState:
         return self.log.state_machine.states.get(key, self.sequential.initial)
 
+    def salvage(self, key: str) -> KeyState:
+        log = self.log
+        return log.state_machine.state_after(log.entries.after(log.commit, log.entries.last), key)
+
     def view(self) -> Snapshot:
         entries, commit, successor = self.log.entries, self.log.commit, self.propagation.successor
         waiting = entries.last - commit

@@ -31,6 +31,7 @@ from capgame.strategies.primary_backup.messages import (
     Appoint,
     Appointed,
     Beat,
+    Blank,
     Confirmed,
     Copied,
     Deposed,
@@ -115,6 +116,7 @@ class PrimaryBackup(Strategy):
         Held: "ack",
         Copied: "ack",
         Lack: "ack",
+        Blank: "ack",
         Confirmed: "ack",
         Deposed: "vote",
         Leave: "vote",
@@ -159,6 +161,9 @@ class PrimaryBackup(Strategy):
 
     def copy_of(self, key: str) -> State:
         return self.log.state_machine.states.get(key, self.sequential.initial)
+
+    def salvage(self, key: str) -> State:
+        return self.copy_of(key)  # a backup shows its whole log, a primary all that it acknowledged
 
     def view(self) -> Snapshot:
         primary = isinstance(self.role, Primary)

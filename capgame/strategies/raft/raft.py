@@ -228,6 +228,10 @@ class Raft(Strategy):
     def copy_of(self, key: str) -> State:
         return self.log.state_machine.states.get(key, self.sequential.initial)
 
+    def salvage(self, key: str) -> State:
+        log = self.log
+        return log.state_machine.state_after(log.entries.after(log.commit, log.entries.last), key)
+
     def view(self) -> Snapshot:
         server, log = self.server, self.log
         role = "" if self.role is None else self.role.word
