@@ -177,6 +177,13 @@ class Judge:
         """The operations that somebody offered, without their steps."""
         return [op for op in self.history.operations if not op.part_of]
 
+    def audit(self, finals: Finals, promotions: Promotions) -> None:
+        """In a run that goes on: charge what was promised and is gone, by what the copies in `finals` hold now."""
+        ending = Ending(self.history.operations, finals, promotions, self.timeline.now, self.explain)
+        for wrong in self.workload.finish(ending):
+            if wrong.kind in LOSSES:
+                self._charge(wrong, self._price(wrong))
+
     # ── at the end
 
     def settle(self, finals: Finals, promotions: Promotions, silent: Container[str] = ()) -> None:

@@ -270,7 +270,7 @@ class Nemesis:
     _over_by: list[int] = field(default_factory=list)  # when the first 1, 2, ... faults were all over
 
     def __post_init__(self) -> None:
-        self._machines = Afflictions(self.cluster, self.workers, self._is_over)
+        self._machines = Afflictions(self.cluster, self.workers, self.lift)
 
     def start(self) -> None:
         for fault in self.faults:
@@ -344,8 +344,8 @@ class Nemesis:
         why = self.attempt(word, target)
         self._say(f"begins {word} {target}" if why is None else f"refused {word} {target}: {why}")
 
-    def _is_over(self, fault: Fault) -> None:
-        """A fault that holds nobody any more: no need to wait for its end."""
+    def lift(self, fault: Fault) -> None:
+        """A fault that holds nobody any more, or whose cause is gone: no need to wait for its end."""
         for active in self.active:
             if active.fault is fault:
                 self._end(active)
