@@ -129,7 +129,15 @@ def played_out(setting: Setting, *, kernel: str = "stepped") -> Outcome:
     judge = session.judge
     elections = len(session.cluster.reigns)
     digest, reached = session.timeline.trace.digest, session.cluster.reached
-    return Outcome(case.seed, case.faults, judge.charges, elections, judge.answered, digest, reached)
+    charges = [charge for charge in judge.charges if not _went_with_the_disks(session, charge)]
+    return Outcome(case.seed, case.faults, charges, elections, judge.answered, digest, reached)
+
+
+def _went_with_the_disks(session: Session, charge: Charge) -> bool:
+    """Random scripts may wipe all who had a write. No protocol keeps that; it can only fall silent."""
+    wiped = any(change.wiped for change in session.nemesis.changes)
+    at_the_end = charge.anomaly.at == session.now
+    return wiped and at_the_end and not any(session.service.finals.values())
 
 
 def case_of(

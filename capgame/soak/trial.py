@@ -224,8 +224,9 @@ def _held(moves: Sequence[Move]) -> bool:
 #
 # Rules: 1. What a claim does not survive is the strategy's to say (`Strategy.voids`); a run that has some of it is only
 # required not to crash. A strategy that `rejoins` survives that less than half of its disks are wiped, each counted
-# once. 2. A retry without identity is another update to whoever gets it; nobody claims anything then. 3. What breaks a
-# claim is in `chair/claim.py`.
+# once, and no majority of the voters that it is reconfigured to.
+# 2. A retry without identity is another update to whoever gets it; nobody claims anything then.
+# 3. What breaks a claim is in `chair/claim.py`.
 
 WIPE, RETRY = "wipe", "retry"
 
@@ -246,7 +247,9 @@ def _void(setting: Setting, workload: Workload) -> str:
     spoiled = next((word for word in words_of(level, moves) if word in void), "")
     if spoiled:
         return f"{strategy.title} does not claim anything under {spoiled}"
-    if strategy.rejoins and 2 * len(wiped(level, moves)) >= len(members(level)):
+    blank = len(wiped(level, moves))
+    shrunk = any(2 * blank > len(move.args) for move in moves if move.verb == "reconfigure")
+    if strategy.rejoins and (2 * blank >= len(members(level)) or shrunk):
         return "too many disks are wiped"
     models = {strategy.claim(knobs, workload.sequential) for knobs in _turned(setting, moves)}
     return "knobs are turned to what claims something else" if len(models) > 1 else ""

@@ -11,7 +11,6 @@ import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
-from capgame.errors import NotVerified
 from capgame.game.headless import run_level
 from capgame.game.result import RULES, as_json
 from capgame.levels.catalogue import EARLIER, find, find_edition, shipped_folder
@@ -21,7 +20,7 @@ from capgame.records.calendar import Kept, kept
 from capgame.records.code import read
 from capgame.records.progress import Progress
 from capgame.records.recordings import recordings
-from capgame.records.verification import verify
+from capgame.records.verification import Unverified, verify
 from capgame.tui.campaign import Campaign
 from capgame.tui.settings import Options, Settings
 
@@ -130,7 +129,7 @@ def test_a_text_from_a_chat_still_claims_what_it_says() -> None:
     (shared,) = recordings(text, "chat")
     assert str(verify(shared.replay).result.score) == shared.replay.claims["score"] == "1000"
     (lie,) = recordings(text.replace(" 1000 of", " 999 of"), "chat")
-    with pytest.raises(NotVerified, match="claims 999"):
+    with pytest.raises(Unverified, match=r"own account: .* with 999 of 1000.*\n.* with 1000 of 1000"):
         verify(lie.replay)
 
 
