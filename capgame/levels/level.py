@@ -342,6 +342,16 @@ class Level:
     shipped: bool = False
 
     @property
+    def is_attack(self) -> bool:
+        """Whether it is a puzzle that somebody has filled with faults, for somebody else to answer with moves."""
+        return self.chair is not None and bool(self.faults and self.moves.allow)
+
+    @property
+    def is_puzzle(self) -> bool:
+        """Whether it is there to be broken."""
+        return self.chair is not None and not self.is_attack
+
+    @property
     def timeout_us(self) -> dict[str, int]:
         """A client gives up after max(1 s, 2 x deadline)."""
         return {f: max(1_000_000, 2 * deadline) for f, deadline in self.deadline_us.items()}

@@ -407,24 +407,3 @@ RULES = (
         "ceilings", "what was within reach is in order", _idle_trials, _ceilings, "this is a mistake of ours: tell us"
     ),
 )
-
-
-# ── Puzzles of the attacker's chair teach by being broken: none of the rules above is for them.
-
-
-def _decided(level: Level, _: Outcomes) -> Iterable[Finding]:
-    if level.chair is not None and not (level.chair.par or level.chair.holds):
-        yield Finding("puzzle", level.path, "the claim", "neither `par` nor `holds` says whether it breaks")
-
-
-PUZZLE = Rule(
-    "puzzle",
-    "a level that is there to be broken says whether it can be",
-    _no_trials,
-    _decided,
-    "`capgame break` finds out",
-)
-
-
-def rules_of(level: Level) -> tuple[Rule, ...]:
-    return RULES if level.chair is None else (PUZZLE,)

@@ -26,9 +26,10 @@ from capgame.game.result import Result, as_json, from_json
 from capgame.levels.acts import things
 from capgame.levels.expect import Failed
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
+from capgame.levels.load import READING, load_text
 from capgame.lint.branches import Found, carry_out
-from capgame.lint.criteria import ENOUGH_SEEDS, Nights, evenness, rules_of, slow
+from capgame.lint.criteria import ENOUGH_SEEDS, RULES, Nights, evenness, slow
+from capgame.lint.puzzles import PUZZLE_RULES, Audit, audit, skeleton_keys
 from capgame.lint.tries import (
     SCHEMA,
     Finding,
@@ -148,6 +149,7 @@ class Report:
     level: Level | None = None  # if it could be read
     wins: Mapping[str, str] = field(default_factory=dict)  # see `pack.wins`
     nights: Nights | None = None
+    audit: Audit | None = None  # of a puzzle
 
     @property
     def clean(self) -> bool:
@@ -164,13 +166,15 @@ def lint_all(
 ) -> Iterator[Report]:
     """The same for many at a time. Reports come in the order of the levels, each as soon as it is known."""
     waiting = deque(levels)
-    begun: deque[Lint] = deque()
+    begun: deque[Lint | PuzzleLint] = deque()
     while waiting or begun:
         while waiting and sum(not each.done for each in begun) <= pool.jobs:
-            begun.append(Lint(waiting.popleft(), pool, remembered, progress))
+            level = waiting.popleft()
+            begun.append(PuzzleLint(level, pool) if level.is_puzzle else Lint(level, pool, remembered, progress))
         while begun and begun[0].done:
             yield begun.popleft().report()
-        if runs := [run for each in begun for run in each.runs]:
+        runs: list[Future[Any]] = [run for each in begun for run in each.runs]
+        if runs:
             wait(runs, return_when=FIRST_COMPLETED)
             for each in begun:
                 each.take_in()
@@ -222,7 +226,7 @@ class Lint:
         news = True
         while news and not self.runs:
             seen, before = self._outcomes, len(self._asked)
-            for rule in rules_of(self._level):
+            for rule in RULES:
                 for one in rule.trials(self._level, seen):
                     self._asked[one] = self._asked.get(one, False) or rule.whole
             news = len(self._asked) > before
@@ -247,9 +251,9 @@ class Lint:
         return {one: self._known[one] for one in self._asked}
 
     def report(self) -> Report:
-        outcomes, rules = self._outcomes, rules_of(self._level)
-        findings = [finding for rule in rules for finding in rule.findings(self._level, outcomes)]
-        names = (SCHEMA, *(rule.name for rule in rules))
+        outcomes = self._outcomes
+        findings = [finding for rule in RULES for finding in rule.findings(self._level, outcomes)]
+        names = (SCHEMA, *(rule.name for rule in RULES))
         return Report(
             self._level.id,
             self._level.path,
@@ -257,9 +261,33 @@ class Lint:
             tuple(findings),
             len(outcomes),
             self._level,
-            wins(self._level, outcomes) if outcomes else {},  # a puzzle is not played
+            wins(self._level, outcomes),
             evenness(self._level, outcomes),
         )
+
+
+class PuzzleLint:
+    """The lint of a puzzle: one task."""
+
+    def __init__(self, level: Level, pool: Pool) -> None:
+        self._level = level
+        self._audit = pool.submit(partial(audit, level.source, level.path))
+        self.runs = [self._audit]
+
+    @property
+    def done(self) -> bool:
+        return not self.runs
+
+    def take_in(self) -> None:
+        self.runs = [run for run in self.runs if not run.done()]
+
+    def report(self) -> Report:
+        level = self._level
+        try:
+            found = self._audit.result()
+        except Lost as lost:
+            raise Undecided(f"{level.path}: not linted: {lost}") from None
+        return Report(level.id, level.path, (SCHEMA, *PUZZLE_RULES), found.findings, found.runs, level, audit=found)
 
 
 def fast(level: Level) -> Report:
@@ -281,11 +309,12 @@ class Pack:
 
 def together(reports: Sequence[Report]) -> Pack | None:
     """Of more than one level; puzzles are no campaign."""
-    levels = [report.level for report in reports if report.level is not None and report.level.chair is None]
+    levels = [report.level for report in reports if report.level is not None and not report.level.is_puzzle]
+    of_puzzles = tuple(skeleton_keys([(report.name, report.audit) for report in reports if report.audit]))
     if len(levels) < 2:
-        return None
+        return Pack((), of_puzzles) if of_puzzles else None
     table = standings((report.name, report.wins) for report in reports)
-    return Pack(tuple(table), tuple(warnings(levels, table)))
+    return Pack(tuple(table), (*warnings(levels, table), *of_puzzles))
 
 
 def document(reports: Sequence[Report]) -> dict[str, Any]:
@@ -370,7 +399,7 @@ def _make(source: str, name: str, trials: dict[Trial, bool]) -> Found:
 # 2. It is good for one version of the code that decides a run.
 
 UNUSED_S = 30 * 24 * 3600
-DECIDING = ("checkers", "history", "levels", "moves", "nemesis", "sim", "strategies", "values", "workloads")
+DECIDING = (*READING, "game", "history", "lint")
 
 
 def usual_folder() -> Path:
@@ -434,4 +463,4 @@ def _told(outcome: TrialOutcome) -> list[list[Any]]:
 
 def _code() -> bytes:
     """Stands for all that decides a run beside its level: the code, with the rules' version in it."""
-    return edition("play/*.py", "play/lint/*.py", *(f"{package}/**/*.py" for package in DECIDING)).encode()
+    return edition(*(f"{package}/**/*.py" for package in DECIDING)).encode()

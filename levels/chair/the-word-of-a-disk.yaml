@@ -27,12 +27,11 @@ chair:
     short-cut: {price: 1, is: {cut: X | *, for: 3s}}
     power-cut: {price: 1, is: {crash: X, disk: lose, for: 1s}}
     lying-disk: {price: 1, is: {lose-sync: n2}}
-  par: 4
+  par: 3
   script:
     - {at: 3s, lose-sync: n2}
-    - {at: 4s, cut: n3 | *, for: 3s}
-    - {at: 6s, crash: n2, disk: lose, for: 1s}
-    - {at: 6s, pause: n1, for: 6s}
+    - {at: 3s, cut: n3 | *, for: 3s}
+    - {at: 5s, crash: n2, disk: lose, for: 1s}
   obvious:
     no power for anybody:
       - {at: 7s, crash: n1, disk: lose, for: 1s}

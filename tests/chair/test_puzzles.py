@@ -61,8 +61,11 @@ def test_what_the_last_sentence_blames_is_to_blame(name: str) -> None:
     assert broken(right, script) is None
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", PUZZLES)
+LONG = ("ask-first", "one-weak-link", "the-kind-stranger", "the-slow-watch", "the-word-of-a-disk", "two-hands",
+        "everybodys-share")  # fmt: skip
+
+
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.soak] * (name in LONG)) for name in PUZZLES])
 def test_nothing_cheaper_breaks_it(name: str) -> None:
     """All scripts of its words that cost less than par; up to the price that is told, where the claim holds."""
     puzzle, chair = chair_of(name)

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
 import pytest
 from results import made
 
 from capgame.levels.catalogue import find
-from capgame.lint.criteria import RULES, rules_of
+from capgame.lint.criteria import RULES
 from capgame.lint.tries import TrialOutcome
 
 LEVEL = find("first-cut")
@@ -31,13 +30,3 @@ def test_a_rule_speaks_of_a_run_that_breaks_it(name: str, ended: dict[str, Any],
     )
     assert list(rule.findings(LEVEL, good)) == []
     assert {finding.tried for finding in rule.findings(LEVEL, bad)} == {said}
-
-
-def test_a_puzzle_only_has_to_say_whether_it_breaks() -> None:
-    """No rule for levels that teach by moves is held against it."""
-    puzzle = find("one-answer")
-    (rule,) = rules_of(puzzle)
-    assert puzzle.chair is not None
-    assert list(rule.findings(puzzle, {})) == []
-    (found,) = rule.findings(replace(puzzle, chair=replace(puzzle.chair, par=0)), {})
-    assert found.happened.endswith("`capgame break` finds out")
