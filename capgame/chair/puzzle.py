@@ -129,6 +129,11 @@ def puzzle_of(
     return Puzzle(level, found, words, loads, own.script if own is not None else ())
 
 
+def unclaimed(level: Level) -> Puzzle:
+    """A level as it is, in which no answer is to be wrong."""
+    return Puzzle(level, claim_against(()), USUAL)
+
+
 def _of_strategy(level: Level, loads: tuple[str, ...]) -> Puzzle:
     """Held to what its strategy claims at these knobs, by faults that this survives."""
     setting = choose(level)
@@ -140,7 +145,7 @@ def _of_strategy(level: Level, loads: tuple[str, ...]) -> Puzzle:
         why = "several products" if level.products else strategy.title
         advice = f"name one, for example --claim {ANY}"
         raise BadInput(Problem("claim", "", f"there: {why} at these knobs claims nothing of a {workload.id}", advice))
-    judged = _rewritten(level, {"score": {**_tree(level, "score"), "model": judged_by(model, type(workload))}})
+    judged = _rewritten(level, {"score": {**tree_at(level, "score"), "model": judged_by(model, type(workload))}})
     words = tuple((name, word) for name, word in USUAL if not {*_takes(word.fault)} & {*void, "wipe"})
     return Puzzle(judged, claim_of_model(model, workload), words, loads)
 
@@ -160,7 +165,7 @@ def _staged(level: Level, strategy: str, knobs: Mapping[str, str]) -> Level:
 
 def _offered_parts(level: Level, strategy: str, knobs: Mapping[str, str]) -> dict[str, Any]:
     """One offer for each of several products, whose knobs are named `bank.reads`."""
-    chosen, tree = dict(find_offer(level, strategy).parts), _tree(level, PRODUCTS)
+    chosen, tree = dict(find_offer(level, strategy).parts), tree_at(level, PRODUCTS)
     for name in (name for name in knobs if name.partition(".")[0] not in chosen):
         raise BadInput(Problem("knob", name, "a knob of a product", f"write {next(iter(chosen))}.{name}"))
     parts = {}
@@ -186,7 +191,7 @@ def _offered(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, Any
     return {"strategies": {offer.name: Line({"is": offer.strategy, **dict(offer.presets), **knobs})}}
 
 
-def _tree(level: Level, key: str) -> Mapping[str, Any]:
+def tree_at(level: Level, key: str) -> Mapping[str, Any]:
     """What stands in the level's file at a key of mappings."""
     return cast("Mapping[str, Any]", read_yaml(level.source.encode(), level.path).get(key, {}))
 

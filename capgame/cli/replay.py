@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from capgame.chair.defence import shipped_puzzle, told_of
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
@@ -24,14 +25,14 @@ from capgame.game.result import Result, as_json
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.records.capreplay import BYTES_MAX, SUFFIX, Replay
-from capgame.records.chat import ENDINGS
 from capgame.records.code import encode, is_code
 from capgame.records.recordings import Recording, recordings
 from capgame.records.verification import Judged, Place, Unverified, Verification, judge_all, ranked, verify
 from capgame.report.diff_text import two_runs
 from capgame.report.ranking_page import page
-from capgame.report.spreadsheet import COLUMNS, night, ranking_row, table
+from capgame.report.spreadsheet import COLUMNS, ending, night, ranking_row, table
 from capgame.telling.comparison import diff
+from capgame.words import say
 
 # ── Recordings as arguments: files, codes, and what a shell makes of a text that was pasted without quotes.
 
@@ -117,7 +118,7 @@ def verified(recording: Recording, begun: Hook = ignore, hooks: Sequence[tuple[i
     runs = Runs(1 if replay.until_us is None else 2)
     with Waiting(replay.level, runs.share):
         run = verify(replay, begin, hooks)
-    if not run.level.shipped:
+    if not run.level.shipped and not (run.level.is_attack and shipped_puzzle(run.level)):
         complain(f"the level {run.level.id} is not a shipped one: the replay brought its own")
     return run
 
@@ -161,6 +162,8 @@ def _one(recording: Recording, options: argparse.Namespace) -> int:
         print_json(as_json(run.result))
     else:
         print(_said(run.result))
+        if run.level.is_attack:
+            print(*map(plain, told_of(run.level, run.result)), say("chair.attack-try"), sep="\n")
         print(f"digest {run.result.digest}")
         if isinstance(recording.found, Replay) and recording.found.whole:
             _print_code(run.result, run.level)
@@ -282,10 +285,11 @@ def _spare(option: str, path: Path) -> None:
 
 def _shown(place: Place, result: Result) -> tuple[str, ...]:
     who = ": ".join(filter(None, (place.judged.recording.who, place.note)))
+    attack = place.judged.attack
     facts = (
         place.rank,
-        result.score,
-        ENDINGS[result.outcome],
+        "" if attack else result.score,
+        ending(place, result),
         place.judged.level,
         night(place, result),
         result.offer,

@@ -266,8 +266,8 @@ def _road(canvas: Canvas, puzzles: Sequence[PuzzleView], here: int) -> None:
     for place, puzzle in enumerate(puzzles[first : first + room], start=first):
         _station(canvas, y, puzzle, place, here=place == here)
         y += 1
-    lines = wrap(puzzles[here].story, canvas.width - 3, canvas.height - 2 - y) if puzzles else []
-    for row, line in enumerate(lines, start=y + 1):
+    told = (puzzles[here].closed or puzzles[here].story) if puzzles else ""
+    for row, line in enumerate(wrap(told, canvas.width - 3, canvas.height - 2 - y), start=y + 1):
         canvas.put(1, row, line, paint.text)
 
 
@@ -277,7 +277,11 @@ def _station(canvas: Canvas, y: int, puzzle: PuzzleView, place: int, *, here: bo
     if here:
         canvas.put(1, y, " ◉ ", paint.background, paint.you, bold=True)
     else:
-        canvas.put(2, y, "●" if puzzle.stars else "○", paint.ok if puzzle.stars else paint.muted)
-    canvas.put(5, y, clip(puzzle.title, 27), paint.you if here else paint.text, bold=here)
+        mark = "●" if puzzle.stars else "·" if puzzle.closed else "○"
+        canvas.put(2, y, mark, paint.ok if puzzle.stars else paint.muted)
+    hue = paint.you if here else paint.muted if puzzle.closed else paint.text
+    canvas.put(5, y, clip(puzzle.title, 27), hue, bold=here)
+    if puzzle.closed:
+        return
     x = canvas.spans(33, y, *star_spans(canvas, puzzle.stars)) + 2
     canvas.put(x, y, clip(puzzle.claim, canvas.width - x - 1), paint.data)

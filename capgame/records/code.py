@@ -168,7 +168,8 @@ def _unpacked(content: bytes) -> bytes:
 # 1. A number takes seven bits a byte, the lowest first; all of its bytes but the last have the eighth bit.
 # 2. A text is twice its length and its bytes, or, where it was written before, twice its place and one: moves repeat.
 # 3. A code claims less than a file: the ending, stars and score, and the digest of the whole run, which all else
-#    follows from. The text of the level is there only where it is not a shipped one.
+#    follows from. The text of the level is there only where it is not a shipped one; of an attack on a shipped
+#    puzzle, that puzzle's name and the script (`chair/defence.py`).
 # 4. Who made these bytes may have meant anything: whatever does not fit is `Unfit`.
 
 OUTCOMES = ("won", "lost", "pending")
@@ -194,7 +195,15 @@ def write_body(result: Result, level: Level) -> bytes:
     how += number(len(moves)) + _moves(moves, texts) + number(0 if stop is None else stop + 1)
     ending = OUTCOMES.index(result.outcome) * STARS + result.stars
     came = bytes([ending]) + number(result.score) + bytes.fromhex(result.digest)
-    return what + how + came + (b"" if level.shipped else level.source.encode())
+    return what + how + came + _travelling(level).encode()
+
+
+def _travelling(level: Level) -> str:
+    if level.is_attack:
+        from capgame.chair.defence import shortened
+
+        return shortened(level)
+    return "" if level.shipped else level.source
 
 
 def _moves(moves: Sequence[MoveMade], texts: _Texts) -> bytes:

@@ -23,6 +23,7 @@ from pathlib import PurePath
 from typing import Any
 
 from capgame import garbage
+from capgame.chair import defence
 from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, plain, shorten
 from capgame.game.headless import Hook, ignore, run_level
 from capgame.game.result import RULES, MoveMade, Result
@@ -37,6 +38,7 @@ from capgame.records.chat import ENDINGS
 from capgame.records.recordings import Recording, told_apart
 from capgame.values.seed import canonical, plain_name, seed_of_name
 from capgame.values.units import show_duration
+from capgame.words import say
 
 SHOWN_MAX = 8
 DIGESTS = ("history_digest", "digest")
@@ -104,7 +106,10 @@ def level_of(replay: Replay) -> Level:
         if found is None:
             raise Unverified(replay, f"of an edition of {replay.level} that is not here ({replay.level_hash})")
         return found
-    level = load_text(replay.source, f"{replay.name} (its level)")
+    short = replay.source.startswith(defence.SHORT)
+    level = defence.lengthened(replay.source) if short else load_text(replay.source, f"{replay.name} (its level)")
+    if level is None:
+        raise Unverified(replay, f"of an edition of {replay.level} that is not here ({replay.level_hash})")
     if level.id != replay.level:
         raise NotVerified(plain(f"{replay.name}: it claims level {replay.level}, and brings level {level.id}"))
     return level
@@ -222,6 +227,14 @@ class Overdue(BaseException):
 
 
 @dataclass(frozen=True, slots=True)
+class Attacked:
+    """Of a run in which a puzzle was attacked: what the faults cost, and whether they broke its claim."""
+
+    price: int
+    broke: bool
+
+
+@dataclass(frozen=True, slots=True)
 class Judged:
     """What became of one recording: a result, or why it has none."""
 
@@ -230,6 +243,12 @@ class Judged:
     level: str = ""  # with its hash, where it is not what everybody plays today
     why: str = ""
     exit_code: int = 0
+    attacked: Attacked | None = None
+
+    @property
+    def attack(self) -> Attacked | None:
+        """If it is the attack itself: one that anybody answered with a move is a defence."""
+        return self.attacked if self.result and not self.result.moves and self.result.stopped_us is None else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,7 +273,12 @@ def judge(recording: Recording) -> Judged:
         return Judged(recording, None, why=str(error), exit_code=error.exit_code)
     except Overdue:
         return Judged(recording, None, why=str(_too_long(recording.replay)), exit_code=Undecided.exit_code)
-    return Judged(recording, verified.result, _named(verified.level))
+    return Judged(recording, verified.result, _named(verified.level), attacked=_attacked(verified))
+
+
+def _attacked(run: Verification) -> Attacked | None:
+    price = defence.price(run.level) if run.level.is_attack else None
+    return None if price is None else Attacked(price, defence.first_lie(run.level, run.result) is not None)
 
 
 def _verified(replay: Replay) -> Verification:
@@ -289,6 +313,8 @@ def _in_time() -> Iterator[None]:
 
 def _named(level: Level) -> str:
     """Whoever brings a level of their own may have made it easy, whatever it calls itself."""
+    if level.is_attack and (puzzle := defence.shipped_puzzle(level)):
+        return puzzle.id
     if not level.shipped:
         return f"{level.id} (their own, {level.hash[:4]})"
     return f"{level.id} (earlier, {level.hash[:4]})" if is_earlier(level) else level.id
@@ -306,22 +332,43 @@ def judge_all(found: Sequence[Recording], pool: Pool) -> Iterator[Judged]:
 
 
 def ranked(judged: Sequence[Judged]) -> list[Place]:
-    """By score, then by the fewest moves, the unfinished last; equals in the order in which they came."""
+    """By score, then by the fewest moves, the unfinished last; equals in the order in which they came.
+
+    Attacks have places of their own, after the shifts: for each puzzle those that broke it, the cheapest first.
+    """
     nights, called = _nights(judged), told_apart([one.recording for one in judged])
     judged = [replace(one, recording=recording) for one, recording in zip(judged, called, strict=True)]
-    noted = list(_noted(judged))
-    good = sorted((_merit(result), place, result.seed) for place, one in enumerate(judged) if (result := one.result))
+    noted = list(_noted(list(_with_sides(judged))))
+    good = sorted(
+        (_merit(one, one.result), place, canonical(one.result.seed)) for place, one in enumerate(judged) if one.result
+    )
     merits = [merit for merit, *_ in good]
     places = [
-        Place(1 + bisect_left(merits, merit), *noted[place], nights.get(canonical(seed), ""))
-        for merit, place, seed in good
+        Place(1 + bisect_left(merits, merit) - bisect_left(merits, merit[:1]), *noted[place], nights.get(night, ""))
+        for merit, place, night in good
     ]
     return places + [Place(0, one, one.why) for one in judged if not one.result]
 
 
-def _merit(result: Result) -> tuple[bool, int, int]:
-    """Who stopped early has lost nothing yet, and comes after all who went to the end."""
-    return result.outcome == Outcome.PENDING, -result.score, len(result.moves_done)
+def _merit(one: Judged, result: Result) -> tuple[str, bool, int, int]:
+    """First with whom it competes. Who stopped early has lost nothing yet, and comes after all who went to the end."""
+    if attack := one.attack:
+        return one.level, not attack.broke, attack.price, 0
+    return "", result.outcome == Outcome.PENDING, -result.score, len(result.moves_done)
+
+
+def _with_sides(judged: Sequence[Judged]) -> Iterator[Judged]:
+    """Attacks say what they cost, and defences whose attack they answer."""
+    attackers = {one.result.level.hash: one.recording.who for one in reversed(judged) if one.result and one.attack}
+    for one in judged:
+        if attack := one.attack:
+            yield replace(one, level=say("chair.rank-attack", puzzle=one.level, price=attack.price))
+        elif one.attacked and one.result:
+            edition = one.result.level.hash
+            attacker = attackers.get(edition) or say("chair.rank-stranger", edition=edition[:4])
+            yield replace(one, level=say("chair.rank-defence", puzzle=one.level, attacker=attacker))
+        else:
+            yield one
 
 
 def _nights(judged: Sequence[Judged]) -> dict[str, str]:

@@ -10,7 +10,7 @@ from capgame.game.score import Outcome
 from capgame.records.chat import came, stars
 from capgame.records.verification import Place
 from capgame.report.html import document, escaped
-from capgame.report.spreadsheet import in_a_line, night
+from capgame.report.spreadsheet import ending, in_a_line, night
 from capgame.values.units import show_count
 
 BARS, WHOLE = 10, 1000  # bars of the histogram; points
@@ -23,6 +23,7 @@ HEAD = ("", "who", "score", "", "uptime", "truth", "level", "night", "strategy",
 def page(places: Sequence[Place]) -> str:
     """Of each run its name, on a bar, a dot and a row; what is double is named, and what is refused says why."""
     good = [(place, result) for place in places if (result := place.judged.result)]
+    shifts = [(place, result) for place, result in good if not place.judged.attack]  # an attack has no score
     refused = [place for place in places if not place.judged.result]
     double = sum(bool(place.note) for place, _ in good)
     said = [show_count(len({place.judged.recording.who for place, _ in good}), "name")]
@@ -31,7 +32,7 @@ def page(places: Sequence[Place]) -> str:
     body = [
         f'<header class="top"><div><h1>{len(good)} of {len(places)} runs verified</h1>',
         f"<p>Each was played again: what is here is what it came to. {escaped(', '.join(said))}.</p></div></header>",
-        f'<main class="charts">{_histogram(good)}{_trade(good)}</main>',
+        f'<main class="charts">{_histogram(shifts)}{_trade(shifts)}</main>',
         *_table(good),
         *_refused(refused),
     ]
@@ -114,12 +115,12 @@ def _table(good: Sequence[tuple[Place, Result]]) -> Iterator[str]:
     for place, result in good:
         who, moves = shorten(place.judged.recording.who, 60), len(result.moves_done)
         won = "" if result.outcome is Outcome.PENDING else stars(result.stars)
+        came_to = ("", ending(place, result)) if place.judged.attack else (result.score, won)
         points = (result.uptime.points, result.truth.points)
         cells = (
             place.rank,
             who,
-            result.score,
-            won,
+            *came_to,
             *points,
             place.judged.level,
             night(place, result),

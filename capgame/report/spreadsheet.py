@@ -12,7 +12,9 @@ from statistics import median_low
 from capgame.errors import plain
 from capgame.game.grid import Swept
 from capgame.game.result import Result
+from capgame.records.chat import ENDINGS
 from capgame.records.verification import Place
+from capgame.words import say
 
 FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet would compute what begins so
 
@@ -35,7 +37,7 @@ def _cell(value: str | float) -> str | float:
 
 COLUMNS = (
     "rank", "who", "score", "stars", "outcome", "uptime", "truth", "level", "night", "strategy", "moves", "note",
-    "source", "night of",
+    "source", "night of", "price",
 )  # fmt: skip
 
 
@@ -43,14 +45,32 @@ def ranking_row(place: Place) -> tuple[str | int, ...]:
     """As `COLUMNS` has it; what is refused has a note only."""
     recording, result = place.judged.recording, place.judged.result
     if result is None:
-        return ("", recording.who, *[""] * 9, in_a_line(place.note), recording.name, "")
-    came = (result.score, result.stars, result.outcome, result.uptime.points, result.truth.points)
+        return ("", recording.who, *[""] * 9, in_a_line(place.note), recording.name, "", "")
+    attack = place.judged.attack
+    outcome = result.outcome if attack is None else "broken" if attack.broke else "held"
+    came = (result.score, result.stars, outcome, result.uptime.points, result.truth.points)
     what = (place.judged.level, result.seed, result.offer, len(result.moves_done))
-    return (place.rank, recording.who, *came, *what, place.note, recording.name, place.night_of)
+    return (
+        place.rank,
+        recording.who,
+        *came,
+        *what,
+        place.note,
+        recording.name,
+        place.night_of,
+        attack.price if attack else "",
+    )
 
 
 def in_a_line(note: str) -> str:
     return "; ".join(line.strip() for line in note.splitlines())
+
+
+def ending(place: Place, result: Result) -> str:
+    """For people: an attack is not lost where its night is."""
+    if attack := place.judged.attack:
+        return say("chair.rank-broke") if attack.broke else say("chair.rank-held")
+    return ENDINGS[result.outcome]
 
 
 def night(place: Place, result: Result) -> str:

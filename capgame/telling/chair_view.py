@@ -7,14 +7,15 @@ whether it did, is not to wait for that.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from capgame import garbage
 from capgame.chair.attempt import Attempt, purse
 from capgame.chair.claim import Violation
-from capgame.chair.puzzle import Attack, Puzzle, Script, as_level, attack, puzzle_of
+from capgame.chair.defence import defence
+from capgame.chair.puzzle import ANY, Attack, Puzzle, Script, as_level, attack, puzzle_of
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.result import Result
@@ -77,6 +78,12 @@ def course(puzzle: Puzzle, script: Script, outcome: Attack) -> Course:
     return Course(lanes) if guilty is None else Course(lanes, guilty.node or "", guilty.ended or guilty.at)
 
 
+def attacked(puzzle: Puzzle, script: Script) -> tuple[Level, Result]:
+    """The night that somebody else may defend, and what comes of it if nobody does."""
+    level = defence(puzzle.level, script)
+    return level, run_level(level).result
+
+
 def played(puzzle: Puzzle, script: Script) -> tuple[Level, Result]:
     """The whole night as a run of a level, of which its story can be told."""
     level = load_text(as_level(puzzle, script), puzzle.level.path)
@@ -102,13 +109,15 @@ def contenders(level: Level) -> tuple[str, ...]:
 
 def try_on(puzzle: Puzzle, script: Script, name: str) -> Survivor | None:
     """The same script against another strategy; None where that cannot serve the level."""
+    level = puzzle.level
     try:
-        other = puzzle_of(puzzle.level, strategy=name)
+        other = puzzle_of(level, strategy=name, claims=() if level.chair else (ANY,))
     except BadInput:
         return None
+    other = replace(other, level=replace(other.level, duration_us=level.duration_us, seed=level.seed))
     wrong, offer = attack(other, script).violation, other.level.offers[0]
     knobs = ", ".join(f"{knob}={value}" for knob, value in offer.presets)
-    sooner = wrong is not None and wrong.at < min((fault.at for fault in script), default=0)
+    sooner = wrong is not None and all(wrong.at < fault.at for fault in script)
     said = "" if wrong is None else say("chair.by-itself") if sooner else wrong.sentence
     return Survivor(STRATEGIES[offer.strategy].title, knobs, said)
 
@@ -248,11 +257,22 @@ class PuzzleView(NamedTuple):
     claim: str
     stars: int
     story: str
+    closed: str = ""  # what opens it
 
 
-def road_view(levels: Sequence[Level], won: Mapping[str, int]) -> tuple[PuzzleView, ...]:
+AHEAD = 3  # puzzles that are not solved, and open all the same: whoever is stuck at one has others
+
+
+def road_view(levels: Sequence[Level], won: Mapping[str, int], met: Container[int]) -> tuple[PuzzleView, ...]:
+    """Open are the next few, those of the acts that were `met` in the campaign, and all that one has sat down at."""
+    ahead = [level.id for level in levels if not won.get(level.id)][:AHEAD]
+
+    def closed(level: Level) -> str:
+        is_open = level.id in won or level.id in ahead or level.act in met
+        return "" if is_open else say("chair.closed", act=level.act)
+
     return tuple(
-        PuzzleView(level.title, level.chair.claim, won.get(level.id, 0), level.story)
+        PuzzleView(level.title, level.chair.claim, won.get(level.id, 0), level.story, closed(level))
         for level in levels
         if level.chair is not None
     )

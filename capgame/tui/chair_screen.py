@@ -20,10 +20,21 @@ from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.chair import draw_chair, draw_road, instant_at, survivors_page
 from capgame.draw.home import draw_opening
 from capgame.errors import BadInput, plain
-from capgame.levels.catalogue import puzzles
+from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
-from capgame.telling.chair_view import Known, Survivor, chair_view, contenders, course, played, road_view, try_on
+from capgame.telling.chair_view import (
+    Known,
+    PuzzleView,
+    Survivor,
+    attacked,
+    chair_view,
+    contenders,
+    course,
+    played,
+    road_view,
+    try_on,
+)
 from capgame.tui.events import GoHome
 from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size, help_screen
 from capgame.tui.painting import hit_of
@@ -46,6 +57,8 @@ HELP: Keys = (
     ("ctrl+z", "undo a change"),
     ("v", "how the lie came about"),
     ("w", "who else survives it"),
+    ("y", "dare a friend to defend it"),
+    ("ctrl+r", "your best script again"),
     ("b", "sit through it, live"),
     ("H", "no script can break it"),
     ("n", "next puzzle"),
@@ -57,7 +70,8 @@ KEYS: Keys = (
     HELP_KEY, BACK_KEY,
 )  # fmt: skip
 BROKEN_KEYS: Keys = (
-    SHOW_KEY, ("w", "others"), ("n", "next"), ("←→", "move"), ("-+", "length"), ("tab", "machine"), HELP_KEY, BACK_KEY,
+    SHOW_KEY, ("w", "others"), ("y", "share"), ("n", "next"), ("←→", "move"), ("-+", "length"), ("tab", "machine"),
+    HELP_KEY, BACK_KEY,
 )  # fmt: skip
 
 
@@ -89,6 +103,8 @@ class ChairScreen(PageScreen, inherit_bindings=False):
         Binding("H", "holds", "it holds", id="chair.holds"),
         Binding("v", "show", "show me", id="chair.show"),
         Binding("w", "survivors", "who survives it", id="chair.survivors"),
+        Binding("y", "share", "share the attack", id="chair.share"),
+        Binding("ctrl+r", "best", "your best script", id="chair.best"),
         Binding("b", "live", "live, in the playground", id="chair.live"),
         Binding("n", "next", "next puzzle", id="chair.next"),
         Binding("question_mark", "help", "help", id="chair.help"),
@@ -159,6 +175,13 @@ class ChairScreen(PageScreen, inherit_bindings=False):
             self.nights.want()
             self.repaint()
 
+    def action_best(self) -> None:
+        best = resumed(self.attempt.puzzle, of(self.game.progress, self._level.id).get(BEST))
+        if best.placed:
+            self._change(best)
+        else:
+            self.notify(say("chair.no-best"), markup=False)
+
     # ── the mouse
 
     def on_hit(self, hit: Meta, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
@@ -221,6 +244,13 @@ class ChairScreen(PageScreen, inherit_bindings=False):
         else:
             self.notify(say("chair.nothing-to-try"), markup=False)
 
+    def action_share(self) -> None:
+        """As a code, which a friend gets as a night to defend."""
+        if self.nights.known.violation is None or self.nights.known.waiting:
+            self.notify(say("chair.nothing-to-share"), markup=False)
+        else:
+            self.run_worker(share(self), group="story", exclusive=True, exit_on_error=False)
+
     def action_live(self) -> None:
         """In the playground, where one sits through it and may mend what one breaks."""
         from capgame.playground.drafts import Stage
@@ -253,6 +283,16 @@ async def show_story(screen: ChairScreen, kind: str) -> None:
     place = next((place for place, cause in enumerate(causes) if cause.kind == kind), None)
     if place is not None:
         screen.app.push_screen(SequenceScreen(findings.report, place, findings.sequences))
+
+
+async def share(screen: ChairScreen) -> None:
+    from capgame.tui.code_screen import share_screen
+
+    night = await ask(screen.game.postmortems, attacked, screen.attempt.puzzle, screen.attempt.script)
+    if night is None:
+        screen.notify(say("chair.cannot-share"), severity="warning", markup=False)
+    elif screen.app.screen is screen:
+        screen.app.push_screen(share_screen(*night))
 
 
 def survivors_screen(game: Game, puzzle: Puzzle, script: Script) -> LongPageScreen:
@@ -331,11 +371,11 @@ class Nights:
         """Keep what the script is worth, if it is still the newest."""
         if not self._wanted.is_set():
             found = stars(attempt.chair, attempt.price, 1 + sum(self.known.nights))
-            keep(self._screen.game.progress, attempt.puzzle.level.id, found, attempt.price)
+            keep(self._screen.game.progress, attempt.puzzle.level.id, found, attempt.price, noted(attempt))
             self._screen.repaint()
 
 
-# ── The road: all puzzles, open from the start.
+# ── The road: all puzzles, opened by the acts that one has met, and by those before them.
 
 ROAD_KEYS: Keys = (("↵", "play"), ("↑↓", "puzzle"), HELP_KEY, HOME_KEY)
 
@@ -355,6 +395,7 @@ class RoadScreen(PageScreen, inherit_bindings=False):
         super().__init__()
         self._after, self._goes_on = after, goes_on
         self._levels: Sequence[Level] = ()
+        self._met: set[int] = set()  # acts
         self._here = 0
 
     def on_mount(self) -> None:
@@ -364,6 +405,8 @@ class RoadScreen(PageScreen, inherit_bindings=False):
     async def _read(self) -> None:
         """In a thread: the first time that takes seconds."""
         try:
+            shifts = await asyncio.to_thread(every) if self.game.progress.played else ()
+            self._met = {level.act for level in shifts if self.game.progress.best(level.id).played}
             self._levels = await asyncio.to_thread(puzzles)
         except BadInput as bad:
             self.notify(plain(str(bad)), severity="warning", markup=False)
@@ -371,21 +414,27 @@ class RoadScreen(PageScreen, inherit_bindings=False):
             return
         self._here = next((place for place, level in enumerate(self._levels) if level.id == self._after), 0)
         if self._goes_on:
-            self.action_mark(1)
+            road = self._road
+            later = ((self._here + by) % len(road) for by in range(1, len(road) + 1))
+            self._here = next(place for place in later if not road[place].closed)
             self.action_play()
         self.repaint()
+
+    @property
+    def _road(self) -> Sequence[PuzzleView]:
+        return road_view(self._levels, won(self.game.progress), self._met)
 
     def paint(self, size: Size) -> Canvas:
         if not self._levels:
             return draw_opening(size, self.look())
-        return draw_road(size, road_view(self._levels, won(self.game.progress)), self._here, self.look(ROAD_KEYS))
+        return draw_road(size, self._road, self._here, self.look(ROAD_KEYS))
 
     def action_mark(self, by: int) -> None:
         self._here = (self._here + by) % max(1, len(self._levels))
         self.repaint()
 
     def action_play(self) -> None:
-        if self._levels and self.app.screen is self:
+        if self._levels and not self._road[self._here].closed and self.app.screen is self:
             self.app.switch_screen(ChairScreen(self._levels[self._here]))
 
     def action_help(self) -> None:
@@ -405,9 +454,9 @@ class RoadScreen(PageScreen, inherit_bindings=False):
 
 
 # ── What was won: in the save a table by puzzle, with the least price at which each star was won, whether a wrong guess
-# has cost one, and the script as it was left.
+# has cost one, the script as it was left, and the best one.
 
-KEPT, MISSED, SCRIPT = "chair", "missed", "script"
+KEPT, MISSED, SCRIPT, BEST = "chair", "missed", "script", "best"
 
 
 def won(progress: Progress) -> dict[str, int]:
@@ -432,7 +481,11 @@ def note(progress: Progress, level: str, found: Mapping[str, object]) -> None:
         progress.choose(**{KEPT: {level: {**known, **found}}})
 
 
-def keep(progress: Progress, level: str, stars: int, price: int) -> None:
-    """So many stars, at this price; what was won for less stays."""
-    known = [(str(star), of(progress, level).get(str(star))) for star in range(1, stars + 1)]
-    note(progress, level, {star: min(least, price) if type(least) is int else price for star, least in known})
+def keep(progress: Progress, level: str, stars: int, price: int, script: object = None) -> None:
+    """So many stars, at this price; what was won for less stays. The script is kept if none was as good before."""
+    kept = of(progress, level)
+    known = {star: least for star in "123" if type(least := kept.get(star)) is int}
+    cheapest = min(known.values(), default=price + 1)
+    is_best = price < cheapest or (price == cheapest and (known.get(str(stars)) != price or BEST not in kept))
+    earned = {star: min(known.get(star, price), price) for star in "123"[:stars]}
+    note(progress, level, {**earned, BEST: script} if script and is_best else earned)

@@ -135,7 +135,7 @@ def test_a_night_from_a_name_is_that_players() -> None:
         [judged("Ann", "chat.txt", bens), judged("", "runs/ben.capreplay", bens.lower()), judged("…", "x", "KIWI")]
     )
     assert [place.night_of for place in places] == ["ben", "ben", ""]
-    assert [ranking_row(place)[-1] for place in places] == ["ben", "ben", ""]
+    assert [ranking_row(place)[-2] for place in places] == ["ben", "ben", ""]
     forms = ["2026-12-20 21:03,Ada Lovelace,4b", "[21:04] Ben", "20.12.26, 21:05 - Jean-Luc"]
     nights = [seed_of_name(name) for name in ("ada lovelace", "ben", "jean-luc")]
     places = ranked([judged(said, "form.csv", night) for said, night in zip(forms, nights, strict=True)])

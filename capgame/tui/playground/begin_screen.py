@@ -142,6 +142,7 @@ class PlaygroundScreen(ShiftScreen):
         Binding("F", "build('fault')", "a fault", id="build.fault"),
         Binding("W", "build('setup')", "the cluster", id="build.setup"),
         Binding("ctrl+s", "build('save')", "save", id="build.save"),
+        Binding("f3", "build('survivors')", "who else survives it", id="build.survivors"),
         Binding("f5", "build('play')", "play what was saved", id="build.play"),
         Binding("f2", "build('edit')", "edit what was saved", id="build.edit"),
         Binding("f4", "build('lint')", "lint what was saved", id="build.lint"),

@@ -32,7 +32,7 @@ from capgame.pool.pool import Processes
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.attempt import Rewind, Start, approach
 from capgame.tui.events import Edit, TryOut
-from capgame.tui.game_screen import BUILDING, Game, GameScreen, Size, help_screen
+from capgame.tui.game_screen import BUILDING, Game, GameScreen, LongPageScreen, Size, help_screen
 from capgame.tui.playground import forms as says
 from capgame.tui.playground.forms import SetupForm, fault_form, said_of
 from capgame.tui.playground.sheet import Form, Row, Sheet, SheetScreen
@@ -116,8 +116,8 @@ class Workshop:
                 self._ask(setup, before, lambda said: self.go_on(changed(self._text, before, said)))
             case "save":
                 self._ask(*self._saving.form(self.stage.level, web=screen.app.is_web), self._save)
-            case "help":
-                screen.app.push_screen(help_screen(BUILDING))
+            case "help" | "survivors":
+                screen.app.push_screen(help_screen(BUILDING) if what == "help" else survivors(screen.game, self.stage))
                 screen.attempt.go(self._ran)  # once it can be seen again
             case "play" | "edit" | "lint":
                 self._open(what)
@@ -496,6 +496,15 @@ def moved(text: str, level: Level, place: int, by_us: int) -> tuple[str, int]:
 def taken_out(text: str, level: Level, place: int) -> tuple[str, int]:
     """The same without it."""
     return without(text, place, [fault.at for fault in level.faults]), level.faults[place].at
+
+
+def survivors(game: Game, stage: Stage) -> LongPageScreen:
+    """Its faults against every strategy that can serve it, without the moves: those are for one strategy."""
+    from capgame.chair.puzzle import unclaimed
+    from capgame.tui.chair_screen import survivors_screen
+
+    level = stage.setting.level
+    return survivors_screen(game, unclaimed(level), level.faults)
 
 
 # ── What was saved, as a level or as a text.
