@@ -16,4 +16,4 @@ settings.load_profile("capgame")
 def pytest_collection_finish() -> None:
     gc.collect()
     gc.freeze()
-    gc.set_threshold(50_000, 50, 100)
+    gc.set_threshold(300_000, 20, 100)

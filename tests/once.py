@@ -1,28 +1,47 @@
-"""A run that several tests want is played once: a fixture for modules that verify the same few runs again and again."""
+"""A run that several tests want is played once in a process: for modules that only read what came of a few runs.
+
+That the same run comes to the same twice is held by `shifts/test_same_run.py`, which does not use this.
+"""
 
 from __future__ import annotations
 
+import sys
+from collections import OrderedDict
 from collections.abc import Iterator
 from typing import Any
-from unittest import mock
 
 import pytest
 
-from capgame.game.headless import Run, run_level
+from capgame.game.headless import Run, run_level, script_of
+from capgame.game.setting import choose
 from capgame.levels.level import Level
+
+KEPT = 40  # runs, each with its whole session
+_known: OrderedDict[str, Run] = OrderedDict()
+
+
+def played_once(level: Level, **choices: Any) -> Run:
+    """`run_level`, which plays the same night with the same choices only the first time, however they are spelt."""
+    if choices.get("hooks") or choices.get("keep_trace") or choices.get("kernel", "stepped") != "stepped":
+        return run_level(level, **choices)
+    setting = choose(level, offer=choices.get("strategy", ""), knobs=choices.get("knobs"), seed=choices.get("seed", ""))
+    script = script_of(setting, choices.get("moves", ()))
+    key = repr((setting, script, choices.get("until_us"), choices.get("traced", True)))
+    run = _known[key] = _known.pop(key, None) or run_level(level, **choices)
+    if len(_known) > KEPT:
+        _known.popitem(last=False)
+    return run
 
 
 @pytest.fixture(scope="module")
-def replayed_once() -> Iterator[None]:
-    """Whatever is verified is played, but the same level with the same choices only the first time."""
-    known: dict[tuple[object, ...], Run] = {}
+def replayed_once(request: pytest.FixtureRequest) -> Iterator[None]:
+    """The module's own runs, and those that the game plays for it."""
+    import capgame.cli.run  # noqa: F401 - it is imported only when the command is given
 
-    def again(level: Level, **choices: Any) -> Run:
-        chosen = sorted({*choices} - {"begun"})  # that only looks on
-        key = (level.source, level.shipped, *(f"{name} {choices[name]}" for name in chosen))
-        if key not in known:
-            known[key] = run_level(level, **choices)
-        return known[key]
-
-    with mock.patch("capgame.records.verification.run_level", again):
+    # Not where it is defined: whoever imports it from there meanwhile would keep this one.
+    ours = [it for name, it in sys.modules.items() if name.startswith("capgame.") and name != run_level.__module__]
+    with pytest.MonkeyPatch.context() as patch:
+        for module in (request.module, *ours):
+            if vars(module).get("run_level") is run_level:
+                patch.setattr(module, "run_level", played_once)
         yield

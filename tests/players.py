@@ -15,6 +15,7 @@ from typing import Any
 
 from results import made
 from textual import _wait, events
+from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 
 from capgame.draw.canvas import Ink
@@ -39,6 +40,20 @@ PATIENT_S = 20.0  # with what will never come
 # Whoever presses a key sleeps until the game is idle: twice 20 ms, a minute in all tests. It is seen in less.
 _wait.SLEEP_GRANULARITY = 0.004
 _wait.SLEEP_IDLE = 0.000_5
+
+# Every game parses the same style sheets, once more for each screen that it opens.
+_parse_rules = Stylesheet._parse_rules
+_parsed: dict[object, Any] = {}
+
+
+def _parsed_once(sheet: Stylesheet, *given: Any, **named: Any) -> Any:
+    key = (given, *named.items(), *sheet._variables.items())
+    if key not in _parsed:
+        _parsed[key] = _parse_rules(sheet, *given, **named)
+    return _parsed[key]
+
+
+Stylesheet._parse_rules = _parsed_once
 
 
 @dataclass
@@ -174,12 +189,12 @@ async def playing(
     """The game, opened: the first run unless something was `won`; of The First Cut unless another `level` is said.
 
     How a run stands as it is is `projected` by a process beside the game, which most tests can do without. Nor do they
-    need trio: whoever gives `options` has it, as players do."""
+    need trio, or the past made ready while the clock runs: whoever gives `options` has both, as players do."""
     progress = Progress(folder)
     if won:
         progress.record(a_win())
     clock = HandClock()
-    options = options or Options(ink=Ink.FULL, reduced_motion=True, kernel="stepped")
+    options = options or Options(ink=Ink.FULL, reduced_motion=True, kernel="stepped", prepares=False)
     app = CapgameApp(level or find("first-cut"), progress, options=options, clock=clock, **more)
     app.postmortems.adopt(BESIDE)
     if not projected:

@@ -6,11 +6,14 @@ from pathlib import Path
 
 import pytest
 from many import level_names
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.levels.catalogue import find
 from capgame.records.capreplay import SUFFIX, parse
 from capgame.records.code import encode
 from capgame.records.verification import verify
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 REFERENCES = Path(__file__).parents[2] / "saves" / "reference"
 

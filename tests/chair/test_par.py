@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from itertools import pairwise
 
 import pytest
@@ -11,6 +12,11 @@ from capgame.chair.par import Finding, Search, on_offer, rows
 from capgame.pool.pool import Processes
 
 SMALL = LEASE.replace("    pause: {price: 1, is: {pause: X, for: 6s}}\n", "").replace("clock: X", "clock: n1")
+
+
+@cache
+def cheapest() -> Finding:
+    return Search(puzzle(SMALL), 6).run()
 
 
 def test_every_script_of_a_price_comes_once() -> None:
@@ -27,7 +33,7 @@ def test_every_script_of_a_price_comes_once() -> None:
 
 def test_par_is_what_no_cheaper_script_does() -> None:
     """The lease needs a slow clock and a cut; what rests on a clock is tried before all that does not."""
-    found = Search(puzzle(SMALL), 6).run()
+    found = cheapest()
     assert (found.price, found.held) == (5, 4)
     assert sorted(fault.word for fault in found.script) == ["clock", "cut"]
     assert found.violation is not None
@@ -49,7 +55,7 @@ def test_a_claim_holds_up_to_a_price() -> None:
 def test_it_is_the_same_whoever_plays() -> None:
     """Two processes find what one does, with as many runs."""
     with Processes(2) as pool:
-        assert Search(puzzle(SMALL), 5, pool).run() == Search(puzzle(SMALL), 5).run()
+        assert Search(puzzle(SMALL), 6, pool).run() == cheapest()
 
 
 def test_a_search_goes_on_where_it_was_broken_off() -> None:

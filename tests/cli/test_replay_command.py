@@ -7,9 +7,12 @@ from pathlib import Path
 
 import pytest
 from command import capgame
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.result import RULES
 from capgame.levels.catalogue import find
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @pytest.fixture(scope="module")

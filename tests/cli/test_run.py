@@ -9,8 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 SHORT = ["run", "first-cut", "--until", "14s"]
 

@@ -6,7 +6,7 @@ import textwrap
 import unicodedata
 
 import pytest
-from hypothesis import example, given
+from hypothesis import assume, example, given
 from hypothesis import strategies as st
 from rich.cells import cell_len
 
@@ -50,6 +50,7 @@ def test_whatever_is_cut_fits_and_holds_whole_letters(text: str, width: int) -> 
 
 @given(TEXTS, st.integers(4, 30))
 def test_lines_fit_and_lose_no_letter(text: str, width: int) -> None:
+    assume(not any(cell[:1].isspace() and cell[1:] for cell in cells(text)))  # a mark on a blank loses what bore it
     lines = fold(text, width)
     assert all(width_of(line) <= width for line in (*lines, *wrap(text, width), *fold(text, width, 2)))
     assert "".join("".join(lines).split()) == "".join(drawn(text).split())

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 from many import seeds
+from once import replayed_once  # noqa: F401 - a fixture
 from results import made
 
 from capgame.cli.app import run
@@ -26,6 +27,8 @@ from capgame.records.code import codes_in, decode, encode
 from capgame.records.recordings import Recording, recordings, told_apart
 from capgame.records.verification import verify
 from capgame.values.seed import ALPHABET
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 FIRST = find("first-cut")
 HOME = "https://example.org/ann/capgame.git"

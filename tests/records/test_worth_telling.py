@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from results import made
 
 from capgame.game.headless import run_level
@@ -15,6 +16,8 @@ from capgame.levels.level import Play
 from capgame.records.deeds import DEEDS, Evidence, done
 from capgame.records.progress import Try
 from capgame.telling.home_view import deed_views
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 ROOMS = find("two-rooms")  # its pager rings at 0:17 and 0:43 on its own night, and its own way takes two moves
 BRAVE = replace(ROOMS, moves=replace(ROOMS.moves, allow=("force", "fence", "promote")))

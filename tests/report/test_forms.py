@@ -8,6 +8,8 @@ from dataclasses import replace
 from pathlib import Path
 from xml.etree import ElementTree
 
+import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from taken import EVIL, shot
 
 from capgame.cli.replay import named
@@ -25,6 +27,8 @@ from capgame.report.cast import cast
 from capgame.report.film import Camera, Shot, shift_page
 from capgame.report.markdown import markdown, text
 from capgame.report.text import page
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 SIZE = (100, 30)
 SENT = re.compile("\x1b\\[(?:([0-9]+);([0-9]+)H|[?0-9;]*[a-zA-Z])")

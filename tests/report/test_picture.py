@@ -8,7 +8,9 @@ from __future__ import annotations
 from pathlib import Path
 from xml.etree import ElementTree
 
+import pytest
 from golden import hold
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.draw.canvas import Canvas
 from capgame.draw.look import Look
@@ -19,6 +21,8 @@ from capgame.levels.catalogue import find
 from capgame.report.frontier_text import frontier_svg
 from capgame.report.svg import svg
 from capgame.telling.scene import view
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 PICTURE = Path(__file__).parents[2] / "shift.svg"
 AT = 19_400_000

@@ -7,8 +7,11 @@ import re
 from pathlib import Path
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 TESTS = Path(__file__).parents[1]
 

@@ -15,10 +15,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from taken import EVIL, shot
 
 from capgame.game.headless import run_level
 from capgame.report.film import shift_page
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 CHROMIUM = shutil.which("chromium") or shutil.which("google-chrome")
 ALONE = "--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-sync"

@@ -12,6 +12,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from players import AWAKE, playing
 
 from capgame.game.conclusion import Ahead, Projection
@@ -30,6 +31,8 @@ from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import Paint, ShiftRenderer
 from capgame.tui.terminal import FILE
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 S = 1_000_000
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from players import Player, playing
 from textual import events
 
@@ -23,6 +24,8 @@ from capgame.tui.code_screen import PASTED
 from capgame.tui.events import ShiftOver
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 FIRST = find("first-cut")
 

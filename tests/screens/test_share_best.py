@@ -6,6 +6,7 @@ import asyncio
 from pathlib import Path
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from players import left_alone, playing
 
 from capgame.levels.catalogue import find
@@ -15,6 +16,8 @@ from capgame.records.progress import Progress
 from capgame.tui import code_screen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.campaign import COURSES, Campaign
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 LEVEL = find("first-cut")
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+from once import replayed_once  # noqa: F401 - a fixture
+
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
 from capgame.nemesis.sentences import befell
@@ -12,6 +15,8 @@ from capgame.strategies.primary_backup.knobs import RESYNC_SLOTS
 from capgame.telling.advice import Reruns, advice
 from capgame.telling.causes import impacts
 from capgame.telling.summary import RootCause, _next, _without_each, right_moves
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 S = 1_000_000
 STAMPEDE = find("stampede")

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.errors import BadInput
 from capgame.game.claims import Claims
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 # The First Cut, left alone to raft: eu is cut off with n3 from 12 s to 42 s.
 TRUE = (

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from results import made
 
 from capgame.cli.app import run
@@ -17,6 +18,8 @@ from capgame.records.capreplay import write
 from capgame.records.code import encode
 from capgame.report.diff_text import _did
 from capgame.telling.comparison import diff
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 FIRST = find("first-cut")
 

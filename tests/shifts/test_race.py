@@ -7,6 +7,9 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
+from once import replayed_once  # noqa: F401 - a fixture
+
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
@@ -18,6 +21,8 @@ from capgame.records.progress import Progress
 from capgame.telling.comparison import both_view
 from capgame.tui.briefing_screen import Planning
 from capgame.tui.campaign import Campaign
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 S = 1_000_000
 SETTING = choose(find("first-cut"))

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 from results import made
 
 from capgame.cli.app import run
@@ -29,6 +30,8 @@ from capgame.records.recordings import Recording, recordings
 from capgame.records.verification import Judged, judge, judge_all, ranked
 from capgame.report.spreadsheet import ranking_row
 from capgame.values.seed import seed_of_name
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 FIRST = find("first-cut")
 

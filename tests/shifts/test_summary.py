@@ -7,6 +7,7 @@ from functools import cache
 
 import pytest
 from many import some
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade
@@ -15,6 +16,8 @@ from capgame.levels.catalogue import find
 from capgame.levels.load import load_text
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import RootCause, _prevented, summary
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @cache

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.headless import run_level
 from capgame.game.result import Result
@@ -11,6 +12,8 @@ from capgame.telling.advice import play_again
 from capgame.telling.diagram import SequencesView, Step, Watch, instants
 from capgame.telling.story import sequences
 from capgame.telling.summary import summary
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @pytest.fixture(scope="module")

@@ -17,6 +17,7 @@ from typing import Any
 
 import pytest
 from many import few_levels
+from once import replayed_once  # noqa: F401 - a fixture
 from players import playing
 
 from capgame.draw.ending import DIGITS
@@ -27,6 +28,8 @@ from capgame.game.result import Result, as_json
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.telling.postmortem_view import postmortem_view
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
 
 MARKS = {"–": "refused", "~": "late", "?": "unanswered"}
 
