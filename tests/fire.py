@@ -62,7 +62,7 @@ class Outcome:
     charges: list[Charge]
     elections: int  # leaders taken office
     answered: int
-    digest: str
+    digest: object  # without one, something that equals no other
     reached: Mapping[str, int] = field(default_factory=dict)  # rare states that the strategy says it was in
 
     def __str__(self) -> str:
@@ -86,7 +86,7 @@ def under_fire(
     faults: Sequence[Fault] | None = None,
     knobs: Mapping[str, str] | None = None,
     moves: Sequence[tuple[int, str]] = (),
-    kernel: str = "stepped",
+    kernel: str = "",
 ) -> Outcome:
     """One run, settled and judged. `knobs` are as a person writes them; moves are asked for at their instants."""
     if faults is None:
@@ -100,17 +100,18 @@ def storm(ground: Ground, seed: str, weather: FaultMix | None = None) -> list[Fa
     return swarm(places, weather or climate(ground), Streams(seed).draw("swarm"))
 
 
-def played(strategy: type[Strategy], case: Level, *, kernel: str = "stepped") -> Outcome:
+def played(strategy: type[Strategy], case: Level, *, kernel: str = "") -> Outcome:
     """Play a case with a strategy that need not be in the registry."""
     given = dict(case.offers[0].presets)
     knobs = {name: knob.parse(given.get(name, knob.default)) for name, knob in strategy.knobs.items()}
     return played_out(Setting(case, case.offers[0], strategy, knobs, case.seed), kernel=kernel)
 
 
-def played_out(setting: Setting, *, kernel: str = "stepped") -> Outcome:
-    """Play a level, and settle and judge it; of several products, the first."""
+def played_out(setting: Setting, *, kernel: str = "") -> Outcome:
+    """Play a level, and settle and judge it; of several products, the first. Only who names a kernel gets a digest:
+    it takes an eighth of the time."""
     case = setting.level
-    session = Session(setting, kernel=kernel)
+    session = Session(setting, kernel=kernel or "stepped", traced=bool(kernel))
 
     async def main() -> None:
         for move in moves_of(case):
@@ -128,7 +129,7 @@ def played_out(setting: Setting, *, kernel: str = "stepped") -> Outcome:
     run(session.timeline, hosted)
     judge = session.judge
     elections = len(session.cluster.reigns)
-    digest, reached = session.timeline.trace.digest, session.cluster.reached
+    digest, reached = session.timeline.trace.digest if kernel else object(), session.cluster.reached
     charges = [charge for charge in judge.charges if not _went_with_the_disks(session, charge)]
     return Outcome(case.seed, case.faults, charges, elections, judge.answered, digest, reached)
 

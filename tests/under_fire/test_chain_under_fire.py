@@ -42,7 +42,7 @@ def orders(ground: Ground) -> tuple[tuple[int, str], ...]:
     return tuple((at * SECOND, f"reconfigure {' '.join(chain)}") for at, chain in zip((8, 14, 20), chains, strict=True))
 
 
-def fire(ground: Ground, number: int, kernel: str = "stepped") -> Outcome:
+def fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
     """Seeds go round through the settings of the knobs; every second one has an operator."""
     knobs = {"reads": READS[number % 2], "detect": DETECT[number // 2 % 4]}
     moves = orders(ground) if number // 8 % 2 else ()
@@ -82,7 +82,7 @@ def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Ground) -> None
 def test_both_kernels_see_the_same_fire() -> None:
     """Crashes, pauses, cuts and duplicates included, trio tasks and plain coroutines come to one digest."""
     ground = GROUNDS["3 nodes"]
-    assert fire(ground, 10).digest == fire(ground, 10, "live").digest
+    assert fire(ground, 10, "stepped").digest == fire(ground, 10, "live").digest
 
 
 @pytest.mark.parametrize("ground", OBJECTS.values(), ids=OBJECTS)

@@ -14,7 +14,7 @@ GROUNDS = {"3 nodes": Ground(regions=THREE, retry=0), "5 nodes": Ground(regions=
 WAITS = ("900ms", "100ms", "3s")  # shorter than a deadline, longer than a client waits
 
 
-def fire(ground: Ground, number: int, kernel: str = "stepped") -> Outcome:
+def fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
     """Seeds go round through the settings of the only knob that is safe to turn."""
     return under_fire(Majority, f"F{number}", ground, knobs={"timeout": WAITS[number % 3]}, kernel=kernel)
 
@@ -48,4 +48,4 @@ def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Ground) -> None
 def test_both_kernels_see_the_same_fire() -> None:
     """Crashes, pauses, cuts and duplicates included, trio tasks and plain coroutines come to one digest."""
     ground = GROUNDS["5 nodes"]
-    assert fire(ground, 1).digest == fire(ground, 1, "live").digest
+    assert fire(ground, 1, "stepped").digest == fire(ground, 1, "live").digest

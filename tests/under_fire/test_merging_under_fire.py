@@ -83,7 +83,7 @@ class Case:
     knobs: dict[str, str] = field(default_factory=dict)
     kinds: tuple[str, ...] = CLOCKS
 
-    def run(self, number: int, kernel: str = "stepped", disks: tuple[str, ...] = ("keep", "lose")) -> Outcome:
+    def run(self, number: int, kernel: str = "", disks: tuple[str, ...] = ("keep", "lose")) -> Outcome:
         weather = climate(self.ground, kinds=self.kinds, disks=disks)
         return under_fire(self.strategy, f"F{number}", self.ground, weather=weather, knobs=self.knobs, kernel=kernel)
 

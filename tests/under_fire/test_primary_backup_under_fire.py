@@ -44,7 +44,7 @@ WAYS = (
 )
 
 
-def auto(ground: Ground, number: int, kernel: str = "stepped") -> Outcome:
+def auto(ground: Ground, number: int, kernel: str = "") -> Outcome:
     """Seeds go round through the settings at which a replaced primary must not show."""
     knobs = {**SOUND, **WAYS[number % len(WAYS)]}
     values = {name: knob.parse(knobs.get(name, knob.default)) for name, knob in PrimaryBackup.knobs.items()}
@@ -79,7 +79,7 @@ def test_nobody_notices_a_failover_in_five_hundred_runs(ground: Ground) -> None:
 
 def test_both_kernels_see_the_same_fire() -> None:
     ground = GROUNDS["copies that watch each other"]
-    assert auto(ground, 1).digest == auto(ground, 1, "live").digest
+    assert auto(ground, 1, "stepped").digest == auto(ground, 1, "live").digest
 
 
 SETTINGS = map(" ".join, product(("async", "semi-sync", "sync"), ("off", "timeout"), ("primary", "confirmed")))

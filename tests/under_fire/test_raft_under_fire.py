@@ -20,7 +20,7 @@ WAITS = ("200ms", "400ms", "1s")
 SNAPSHOTS = ("1000", "3", "8", "20")
 
 
-def fire(ground: Ground, number: int, kernel: str = "stepped") -> Outcome:
+def fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
     """Seeds go round through the safe settings of the knobs."""
     knobs = {
         "reads": READS[number % 3],
@@ -42,7 +42,7 @@ def moves(ground: Ground, number: int) -> tuple[tuple[int, str], ...]:
     return tuple(asked)
 
 
-def hot_fire(ground: Ground, number: int, kernel: str = "stepped") -> Outcome:
+def hot_fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
     """The same with small snapshots, wiped disks, and an operator who never rests."""
     knobs = {
         "reads": READS[number % 3],
@@ -104,4 +104,4 @@ def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Ground) -> None
 def test_both_kernels_see_the_same_fire() -> None:
     """Crashes, pauses, cuts, duplicates and moves included, trio tasks and plain coroutines come to one digest."""
     ground = GROUNDS["3 nodes"]
-    assert hot_fire(ground, 1).digest == hot_fire(ground, 1, "live").digest
+    assert hot_fire(ground, 1, "stepped").digest == hot_fire(ground, 1, "live").digest
