@@ -12,11 +12,9 @@ Rules:
 
 from __future__ import annotations
 
-import gc
-import os
-import pickle
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from capgame import garbage
@@ -31,10 +29,10 @@ from capgame.levels.level import Level
 from capgame.levels.night import rings
 from capgame.lint.tries import LOST, Trial, TrialOutcome
 from capgame.moves.move import Move
+from capgame.pool.pool import CAN_FORK, in_a_copy
 from capgame.sim.stepped import step
 from capgame.values.units import SECOND_US
 
-CAN_COPY = hasattr(os, "fork")
 Found = dict[Trial, TrialOutcome]
 
 
@@ -57,7 +55,7 @@ def carry_out(level: Level, trials: Mapping[Trial, bool], claimed: Mapping[Trial
     everybody = [_ahead(setting, one, whole, claimed.get(one, ())) for one, whole in trials.items()]
     traced = any("digest" in claim for one in trials for claim in claimed.get(one, ()))
     found: Found = {}
-    for together in [everybody] if CAN_COPY else [[one] for one in everybody]:
+    for together in [everybody] if CAN_FORK else [[one] for one in everybody]:
         session = Session(setting, traced=traced)
         try:
             with garbage.ignored():
@@ -136,7 +134,7 @@ def _part(session: Session, ahead: list[Remainder], found: Found) -> list[Remain
         if not staying and not ways:  # nobody else needs this session
             _ask(session, going)
             return going
-        answer = _in_a_copy(session, going)
+        answer = in_a_copy(partial(_try, session, going))
         if isinstance(answer, dict):
             found |= answer
             continue
@@ -156,35 +154,11 @@ def _ask(session: Session, going: list[Remainder]) -> bool:
     return any(answer.accepted for answer in answers)
 
 
-def _in_a_copy(session: Session, going: list[Remainder]) -> Found | list[Record]:
-    """What a copy of this process found, or the moves that were refused, if that is all that came of them."""
-    read, write = os.pipe()
-    copy = os.fork()
-    if not copy:
-        try:
-            gc.disable()
-            os.close(read)
-            with os.fdopen(write, "wb") as out:
-                pickle.dump(_answer(session, going), out)
-        finally:
-            os._exit(0)  # whatever happened: this process must not go on as the one it copies
-    os.close(write)
-    with os.fdopen(read, "rb") as answered:
-        said = answered.read()
-    os.waitpid(copy, 0)
-    answer = pickle.loads(said)  # our own copy wrote it
-    if isinstance(answer, Exception):
-        raise answer
-    return answer  # type: ignore[no-any-return]
-
-
-def _answer(session: Session, going: list[Remainder]) -> Found | list[Record] | Exception:
-    try:
-        before = len(session.operator.records)
-        if not _ask(session, going):
-            return session.operator.records[before:]
-        for one in going:
-            _look(session, one)
-        return _go_on(session, going)
-    except Exception as error:  # it is raised again where it can be told
-        return error
+def _try(session: Session, going: list[Remainder]) -> Found | list[Record]:
+    """What comes of their way, or the moves that were refused, if that is all that came of them."""
+    before = len(session.operator.records)
+    if not _ask(session, going):
+        return session.operator.records[before:]
+    for one in going:
+        _look(session, one)
+    return _go_on(session, going)

@@ -16,17 +16,17 @@ import gc
 import os
 import signal
 from collections.abc import Callable, Coroutine
-from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from multiprocessing.connection import Connection, Pipe
 from typing import Any, NamedTuple, NoReturn, TypeVar, cast
 
 from capgame.errors import CapgameError, SimulationError
 from capgame.game.session import Session
 from capgame.moves.move import Move
+from capgame.pool.pool import fork, wait
 from capgame.sim.stepped import step
 
-CAN_COPY = hasattr(os, "fork")
 LIMIT_S = 30
 FILES = 1_024  # more than a keeper has open; a system without a limit says -1
 
@@ -125,12 +125,7 @@ class Copy:
 def first_copy(session: Session) -> Copy:
     """The first copy of a session of this process, of which all others are made."""
     ours, theirs = Pipe()
-    process = os.fork()
-    if not process:
-        try:
-            _sleep(session, theirs)
-        finally:
-            os._exit(0)  # whatever happened: this process must not go on as the one it copies
+    fork(partial(_sleep, session, theirs))
     theirs.close()
     return Copy(session.now, (), ours.recv().process, ours)
 
@@ -149,9 +144,9 @@ def _sleep(session: Session, wire: Connection) -> NoReturn:
                 case Leave():
                     wire = _copy(wire)
                 case Go(moves, at):
-                    _work(wire, lambda moves=moves, at=at: go_on(session, moves, at))  # type: ignore[misc]  # mypy #15459
+                    _work(wire, partial(go_on, session, moves, at))
                 case Tell():
-                    _tell_in_a_copy(session, wire, order)
+                    wait(fork(partial(_work, wire, partial(_tell, session, order))))
         except (EOFError, OSError):
             os._exit(0)
 
@@ -179,17 +174,6 @@ def _copy(wire: Connection) -> Connection:
         return wire
     wire.close()
     return Connection(handle)
-
-
-def _tell_in_a_copy(session: Session, wire: Connection, order: Tell) -> None:
-    copy = os.fork()
-    if not copy:
-        try:
-            _work(wire, lambda: _tell(session, order))
-        finally:
-            os._exit(0)
-    with suppress(ChildProcessError):  # there is none once it has ended
-        os.waitpid(copy, 0)
 
 
 def _tell(session: Session, order: Tell) -> Any:

@@ -10,7 +10,6 @@ of them together take more than `MOST_MB`, the one is given up whose neighbours 
 from __future__ import annotations
 
 import os
-from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
@@ -19,7 +18,8 @@ from capgame.errors import CapgameError
 from capgame.game.conclusion import Projection
 from capgame.game.session import Session
 from capgame.game.setting import Setting
-from capgame.moments.copies import CAN_COPY, Copy, Job, Moves, first_copy, go_on
+from capgame.moments.copies import Copy, Job, Moves, first_copy, go_on
+from capgame.pool.pool import CAN_FORK, wait
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
@@ -45,7 +45,7 @@ class Keeper(Protocol):
 
 
 def keeper_of(setting: Setting) -> Keeper:
-    return Copies(setting) if CAN_COPY else FromTheStart(setting)
+    return Copies(setting) if CAN_FORK else FromTheStart(setting)
 
 
 class Copies:
@@ -79,8 +79,7 @@ class Copies:
     def close(self) -> None:
         for copy in (self._foremost, *self._asleep):
             copy.close()
-        with suppress(ChildProcessError):
-            os.waitpid(self._first.process, 0)
+        wait(self._first.process)
 
     def _nearest(self, moves: Moves, at: int) -> Copy:
         """The last copy before a moment."""

@@ -6,6 +6,9 @@ Rules:
 2. `in_order` hands results out as their tasks were submitted, however many work and whoever is done first.
 3. A lost worker loses nothing: another one does its task. What has cost several of them raises `Lost`.
 4. Leaving the `with` ends what is still under way: nobody wants it any more.
+
+Whoever does a task elsewhere, be it a child, a fork or a browser's worker, gets it pickled and gives it to `answer`;
+what comes back is opened by `read`. Kinds of pools differ only in how these bytes travel.
 """
 
 from __future__ import annotations
@@ -26,7 +29,7 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from capgame import garbage
 from capgame.errors import CapgameError, Undecided
@@ -94,6 +97,39 @@ def in_order(pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[Future[T
         yield waiting.popleft()
 
 
+# ── What travels: a task one way, and what came of it the other.
+
+
+def answer(task: bytes) -> bytes:
+    """Do it here, for somebody else."""
+    return _outcome(lambda: pickle.loads(task)())
+
+
+def read(answered: bytes) -> Any:
+    """What came of a task: returned, or raised."""
+    good, said = pickle.loads(answered)  # by a process of ours
+    if not good:
+        raise said
+    return said
+
+
+def _outcome(task: Callable[[], object]) -> bytes:
+    try:
+        return pickle.dumps((True, task()))
+    except Exception as error:  # it is raised where somebody waits for it
+        error.add_note(traceback.format_exc())
+        return pickle.dumps((False, _portable(error)))
+
+
+def _portable(error: Exception) -> Exception:
+    """Not every exception can be made again from what it says of itself."""
+    try:
+        pickle.loads(pickle.dumps(error))
+    except Exception:
+        return CapgameError(f"{type(error).__name__}: {error}")
+    return error
+
+
 # ── A child process: it does one task after another for the thread that began it.
 #
 # Rules: 1. It is a process begun anew, so that it works wherever Python does and whatever else this one does, and finds
@@ -121,8 +157,8 @@ class Child:
         assert self._process.stdout is not None
         pickle.dump(task, self._process.stdin)
         self._process.stdin.flush()
-        answer: bytes = pickle.load(self._process.stdout)  # our own process wrote it
-        return answer
+        answered: bytes = pickle.load(self._process.stdout)  # our own process wrote it
+        return answered
 
     def end(self) -> None:
         """Whatever it is at, and with what it has forked."""
@@ -198,14 +234,6 @@ class Children:
         return child
 
 
-def read(answer: bytes) -> Any:
-    """What came of a task: returned, or raised."""
-    good, said = pickle.loads(answer)  # by a process of ours
-    if not good:
-        raise said
-    return said
-
-
 # ── in the child process
 
 
@@ -217,26 +245,9 @@ def serve(parent: int) -> None:
     os.dup2(2, 1)
     with suppress(EOFError, OSError):
         while True:
-            pickle.dump(_answer(pickle.load(asked)), answers)
+            pickle.dump(answer(pickle.load(asked)), answers)
             answers.flush()
     os._exit(0)
-
-
-def _answer(task: bytes) -> bytes:
-    try:
-        return pickle.dumps((True, pickle.loads(task)()))
-    except Exception as error:  # it is raised where somebody waits for it
-        error.add_note(traceback.format_exc())
-        return pickle.dumps((False, _portable(error)))
-
-
-def _portable(error: Exception) -> Exception:
-    """Not every exception can be made again from what it says of itself."""
-    try:
-        pickle.loads(pickle.dumps(error))
-    except Exception:
-        return CapgameError(f"{type(error).__name__}: {error}")
-    return error
 
 
 def _stand_apart(parent: int) -> None:
@@ -254,10 +265,48 @@ def _stand_apart(parent: int) -> None:
 #
 # Only a process with one thread is copied. What others are at, with a lock or half a line of output, would stay so.
 
+CAN_FORK = hasattr(os, "fork") and sys.platform not in {"emscripten", "wasi"}  # these have the name, and it fails
+
 
 def can_copy() -> bool:
     """Python itself copies no process on a Mac: libraries of the system do not bear it."""
     return sys.platform == "linux" and threading.active_count() == 1
+
+
+def fork(work: Callable[[], object]) -> int:
+    """The number of a copy that does this, and ends."""
+    process = os.fork()
+    if not process:
+        try:
+            work()
+        finally:
+            os._exit(0)  # whatever happened: it must not go on as the one it copies
+    return process
+
+
+def wait(process: int) -> int:
+    """Its status. Where SIGCHLD is ignored, as whoever began us may have it, one that has ended is gone at once."""
+    with suppress(ChildProcessError):
+        return os.waitpid(process, 0)[1]
+    return 0
+
+
+def in_a_copy(task: Callable[[], T]) -> T:
+    """What comes of a task that may change whatever it likes: this process stays as it is. Raises Lost."""
+    ours, theirs = os.pipe()
+
+    def do() -> None:
+        os.close(ours)
+        with os.fdopen(theirs, "wb") as out:
+            out.write(_outcome(task))
+
+    process = fork(do)
+    os.close(theirs)
+    with os.fdopen(ours, "rb") as answered:
+        said = answered.read()
+    if wait(process) or not said:
+        raise Lost
+    return cast("T", read(said))
 
 
 class Copy:
@@ -266,34 +315,29 @@ class Copy:
     def __init__(self, work: Callable[[], object]) -> None:
         asked, tasks = os.pipe()
         answers, answered = os.pipe()
+
+        def begin() -> None:
+            os.setsid()
+            os.dup2(asked, 0)
+            os.dup2(answered, 1)
+            for handle in {asked, tasks, answers, answered} - {0, 1}:  # that is where they are if it had none
+                os.close(handle)
+            sys.stdout = sys.stderr  # the other one may hold a line that its owner is going to print
+            garbage.seldom()  # a search would write to what both share
+            work()
+
         self.returncode: int | None = None
-        self.pid = os.fork()
-        if not self.pid:
-            try:
-                os.setsid()
-                os.dup2(asked, 0)
-                os.dup2(answered, 1)
-                for handle in {asked, tasks, answers, answered} - {0, 1}:  # that is where they are if it had none
-                    os.close(handle)
-                sys.stdout = sys.stderr  # the other one may hold a line that its owner is going to print
-                garbage.seldom()  # a search would write to what both share
-                work()
-            finally:
-                os._exit(1)  # whatever happened: it must not go on as the one it copies
+        self.pid = fork(begin)
         os.close(asked)
         os.close(answered)
         self.stdin, self.stdout = os.fdopen(tasks, "wb"), os.fdopen(answers, "rb")
-
-    # Whoever began this process may have had it ignore SIGCHLD: then a copy that has ended is gone at once.
 
     def kill(self) -> None:
         with suppress(ProcessLookupError):
             os.kill(self.pid, signal.SIGKILL)
 
     def wait(self) -> None:
-        self.returncode = 0
-        with suppress(ChildProcessError):
-            _, self.returncode = os.waitpid(self.pid, 0)
+        self.returncode = wait(self.pid)
 
 
 # ── Processes of this machine, as a pool: each has a thread here that hands it tasks and waits.

@@ -38,12 +38,11 @@ from capgame.levels.guide import Help, Proof, help_at, instant_at, place_of, pro
 from capgame.levels.level import Level
 from capgame.levels.open_file import OpenFile
 from capgame.lint.tries import Finding
-from capgame.moments.copies import CAN_COPY
 from capgame.moments.keeper import Question, picture
 from capgame.moments.past import Past
 from capgame.moments.race import Race
 from capgame.playground.drafts import remember
-from capgame.pool.pool import Lost, Pool, Processes
+from capgame.pool.pool import CAN_FORK, Lost, Pool, Processes
 from capgame.telling.author_view import Alone, AuthorView, LintView, alone_view
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Rewind, approach
@@ -379,7 +378,7 @@ class Preview:
 
     async def _play_on(self, past: Past) -> None:
         """To its end, from where that was left for somebody who typed on, or who looked at another instant."""
-        piece = PIECE_US if CAN_COPY else past.until  # without copies each piece would begin at 0:00
+        piece = PIECE_US if CAN_FORK else past.until  # without copies each piece would begin at 0:00
         while self._played_us < past.until:
             until = min(self._played_us + piece, past.until)
             view: ShiftView | None = await self._keeper.ask(past.setting, Question((), until, picture(0)))

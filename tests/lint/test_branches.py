@@ -35,7 +35,7 @@ def trials() -> dict[Trial, bool]:
 @pytest.mark.parametrize("copies", [True, False], ids=["with copies", "without"])
 def test_together_is_as_alone(copies: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     """In every figure that is kept, refused moves and false claims among them."""
-    monkeypatch.setattr(branches, "CAN_COPY", copies and branches.CAN_COPY)
+    monkeypatch.setattr(branches, "CAN_FORK", copies and branches.CAN_FORK)
     claims = ("stars is 3", "10s served(eu, 2s) >= 90%", "22s served(eu, 2s) >= 90%")
     asked = trials()
     found = branches.carry_out(LEVEL, asked, dict.fromkeys(asked, claims))

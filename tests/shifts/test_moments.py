@@ -16,16 +16,17 @@ from capgame.game.setting import Setting, choose
 from capgame.levels.catalogue import find
 from capgame.moments import keeper as keeper_module
 from capgame.moments import keeper as serve
-from capgame.moments.copies import CAN_COPY, Moves
+from capgame.moments.copies import Moves
 from capgame.moments.keeper import Copies, FromTheStart, Keeper
 from capgame.moves.move import parse_move
+from capgame.pool.pool import CAN_FORK
 
 S = 1_000_000
 SETTING = choose(find("two-rooms"), offer="pb-async")
 EARLY, LATE = (17 * S, parse_move("freeze n1")), (19 * S, parse_move("promote n2"))
 ASKED = (EARLY, LATE)
 
-pytestmark = pytest.mark.skipif(not CAN_COPY, reason="a process cannot copy itself here")
+pytestmark = pytest.mark.skipif(not CAN_FORK, reason="a process cannot copy itself here")
 
 
 async def state(session: Session) -> tuple[int, str, int]:
