@@ -13,7 +13,7 @@ What lives where; imports go down this list only, and what stands in one line ne
 
     __main__      the entry point
     cli           the commands: arguments in, text or one JSON document out
-    web           the game in browsers: a server, and a process for each visitor
+    web  site     the game in browsers: a server, and a process for each visitor | static files, and no server
     tui  pytest_plugin  report  soak
                   screens | plays as tests | pages and texts of runs | the hunt for broken promises
     draw          map, bars, timeline and frontier as lines of cells, without Textual

@@ -23,7 +23,7 @@ from capgame.levels.level import Level
 
 SEED = replace(arguments.SEED, help="the first night's seed; later ones are new, s repeats it")
 ARGUMENTS = (
-    arguments.LEVEL,
+    replace(arguments.LEVEL, help="a level's id, a .yaml file, a link, or - for stdin"),
     arguments.STRATEGY,
     SEED,
     arguments.SEED_PER,
@@ -37,12 +37,26 @@ NO_TERMINAL = "capgame needs a terminal to play in; without one there is: capgam
 
 
 def act(options: argparse.Namespace) -> int:
+    if options.level.startswith(("http://", "https://", "#")):
+        return _follow(options)
     return open_game(options, level=options.level, offer=options.strategy or "", seed=seed_of(options))
+
+
+def _follow(options: argparse.Namespace) -> int:
+    """What a link to a page says is played here; nothing is fetched. Options overrule it."""
+    from capgame.records.links import read_link
+
+    fragment = options.level.partition("#")[2]
+    link = read_link(fragment)
+    if link.code:
+        return open_game(options, link=fragment)
+    offer, seed = options.strategy or link.strategy, seed_of(options) or link.seed
+    return open_game(options, level=link.level or link.puzzle or None, offer=offer, seed=seed)
 
 
 def open_game(
     options: argparse.Namespace, *, level: str | Level | None = None, offer: str = "", seed: str = "",
-    on_over: Callable[[Result], None] | None = None, against: Result | None = None,
+    on_over: Callable[[Result], None] | None = None, against: Result | None = None, link: str = "",
 ) -> int:  # fmt: skip
     """The game: at home, or on the first shift, or on the level that is named. `on_over` hears of every run that the
     player finishes; `against` is somebody else's run of that level."""
@@ -56,7 +70,7 @@ def open_game(
 
         return partial(
             play, level, offer=offer, seed=seed, saves=options.saves, folders=more, ink=ink, on_over=on_over,
-            against=against,
+            against=against, link=link,
         )  # fmt: skip
 
     return on_terminal(load)

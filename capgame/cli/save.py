@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 import argparse
-import json
 from pathlib import Path
-from typing import Any
 
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import complain, read_text, write_text
-from capgame.errors import BadInput, CapgameError, Problem, Undecided, nearest
-from capgame.playground.drafts import ARCHIVED, Drafts
-from capgame.records.progress import BYTES_MAX, FILE, Progress, document_in, is_newer, saves_folder, text_of
-from capgame.values.units import show_count
+from capgame.errors import BadInput, Problem, nearest
+from capgame.playground.archive import archive_of, take_in, told
+from capgame.records.progress import BYTES_MAX, Progress, document_in, saves_folder
 
 WAYS = ("export", "import")
 STDOUT = "-"
@@ -35,19 +32,13 @@ def act(options: argparse.Namespace) -> int:
     if way == "export":
         _export(progress, options.file)
     else:
-        _import(progress, options.file)
+        take_in(progress, read_text(options.file, "save", BYTES_MAX), options.file)
+        print(told(progress, progress.folder))
     return 0
 
 
 def _export(progress: Progress, file: str) -> None:
-    """The save as it is: it may be a newer capgame's."""
-    kept, built = progress.folder / FILE, Drafts(progress.folder).movable
-    if not kept.exists() and not built:
-        raise BadInput(Problem("save", str(kept), "there", "nothing was played yet, or --saves DIR names its folder"))
-    text = read_text(str(kept), "save", BYTES_MAX) if kept.exists() else text_of({})
-    document = document_in(text.encode())
-    if built and document is not None:
-        text = json.dumps({**document, ARCHIVED: built}, indent=1) + "\n"
+    text = archive_of(progress)
     if file == STDOUT:
         print(text, end="")
     else:
@@ -55,7 +46,7 @@ def _export(progress: Progress, file: str) -> None:
             advice = "something else is there already: name another file"
             raise BadInput(Problem("save", file, "a new file, or an earlier export", advice))
         write_text(file, "save", [text])
-        print(_told(progress, file))
+        print(told(progress, file))
 
 
 def _is_free(path: Path) -> bool:
@@ -66,33 +57,6 @@ def _is_free(path: Path) -> bool:
         return path.stat().st_size <= BYTES_MAX and document_in(path.read_bytes()) is not None
     except OSError:
         return True  # who writes it says why it cannot be
-
-
-def _import(progress: Progress, file: str) -> None:
-    theirs = document_in(read_text(file, "save", BYTES_MAX).encode())
-    if theirs is None:
-        raise BadInput(Problem("save", file, "what capgame save export writes", "copy it once more"))
-    if is_newer(theirs):
-        raise Undecided(f"{file}: a newer capgame wrote it: import it with that one")
-    built = _built(theirs.pop(ARCHIVED, None))
-    if not progress.take_in(theirs):
-        raise CapgameError(progress.warning)
-    if built:
-        try:
-            Drafts(progress.folder).take_in(built)
-        except OSError as error:
-            raise CapgameError(f"playgrounds are not saved in {progress.folder}: {error.strerror or error}") from None
-    print(_told(progress, progress.folder))
-
-
-def _built(found: object) -> list[dict[str, Any]]:
-    return [row for row in found if isinstance(row, dict)] if isinstance(found, list) else []
-
-
-def _told(progress: Progress, place: object) -> str:
-    runs, built = progress.played, len(Drafts(progress.folder).movable)
-    what = " and ".join([show_count(runs, "run"), *([show_count(built, "playground")] if built else [])])
-    return f"{what} {'is' if what == '1 run' else 'are'} in {place}"
 
 
 SAVE_COMMAND = Command(ARGUMENTS, EXAMPLES, act)

@@ -8,7 +8,7 @@
 Pasted into a shell as it is, it verifies the code: what begins with # is a comment there. (An interactive zsh
 knows none, says so, and goes on to the code. It would take `:`, which is an error to PowerShell, or all of it in
 quotes, which chats replace by others.) Pasted into capgame, the first line is one more claim, which has to be true.
-The last one is there if an address is known.
+The last one is there if an address is known. Where that of a page that plays is set, the code is a link to it.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from capgame.game.score import Outcome
 from capgame.levels.level import Level
 from capgame.records.capreplay import Replay
 from capgame.records.code import encode
+from capgame.records.links import Link
 from capgame.values.units import SECOND_US
 
 STARS_MOST = 3
@@ -35,21 +36,23 @@ OUTCOMES = {said: outcome for outcome, said in ENDINGS.items()}
 _BETWEEN = re.compile(r"[>\s]+")  # chats wrap anywhere, and quote
 _HEAD = re.compile(
     "#capgame([a-z0-9-]+),night([0-9A-Z]+):(won|lost|stopped)([★☆]*)([0-9]{1,4})of1000"
-    "(?:#uptime[^#]{1,30}#truth[^#]{1,30}?)?(?:capgamereplay)?$"  # nothing else stands between it and the code
+    "(?:#uptime[^#]{1,30}#truth[^#]{1,30}?)?(?:capgamereplay(?:https?://[^#]*#)?)?$"  # and then the code
 )
 
 
-def told(result: Result, level: Level, home: str = "") -> str:
-    """`home` is where others get the game. Raises BadInput where the level is too large for a code."""
+def told(result: Result, level: Level, home: str = "", site: str = "") -> str:
+    """`home` is where others get the game, and `site` where they can play it. Raises BadInput where the level is too
+    large for a code."""
     uptime, truth, seconds = result.uptime, result.truth, len(result.timeline)
     unserved = _spark(uptime, ((row.second, row.offered - row.in_time) for row in result.timeline), seconds)
     wrong = _spark(truth, ((one.at_us // SECOND_US, one.price) for one in result.anomalies), seconds)
     ending = came(result.outcome, result.stars, result.score)
+    code = encode(result, level)
     lines = [
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
         f"#uptime {unserved} {uptime.points} #truth {wrong} {truth.points}",
-        f"capgame replay {encode(result, level)}",
-        *where(home),
+        f"capgame replay {Link(code).at(site) if site else code}",
+        *where("" if site else home),
     ]
     return "\n".join(lines)
 

@@ -31,7 +31,6 @@ from capgame.game.score import Outcome
 from capgame.levels.catalogue import find_edition, is_earlier
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
-from capgame.levels.reading import events_of
 from capgame.pool.pool import Lost, Pool, in_order
 from capgame.records.capreplay import Replay, claims_of
 from capgame.records.chat import ENDINGS
@@ -282,6 +281,8 @@ def _attacked(run: Verification) -> Attacked | None:
 
 
 def _verified(replay: Replay) -> Verification:
+    from capgame.levels.reading import events_of  # here: it brings pydantic, which a shipped level does without
+
     if events_of(level_of(replay)) > EVENTS_MOST:
         raise _too_long(replay)
     return verify(replay, traced=False)

@@ -1,22 +1,22 @@
-"""What a screen shows of a code: the line to share, or what came of a code that somebody pasted.
-
-The judge of a pasted code is `capgame replay`, in a process of its own: what comes back is its exit code, the result
-document, and what it said.
-"""
+"""What a screen shows of a code: the line to share, or what came of a code that somebody pasted."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from enum import Enum
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, CapgameError
 from capgame.game.result import Result
 from capgame.levels.level import Level
 from capgame.records.capreplay import Replay
 from capgame.records.chat import came, told
+from capgame.records.code import codes_in, encode
 from capgame.records.homepage import homepage
+from capgame.records.links import Link
 
 MOVES_SHOWN = 6
+PASTED = "code"  # how messages call it
 
 
 class CodeState(Enum):
@@ -47,10 +47,12 @@ class CodeView:
         return self.standing is not CodeState.PLAYING
 
 
-def shared(result: Result, level: Level, sent: str) -> CodeView:
-    """The page of one's own run; `sent` says what became of the clipboard."""
+def shared(result: Result, level: Level, sent: str, *, site: str = "", bare: bool = False) -> CodeView:
+    """The page of one's own run; `sent` says what became of the clipboard. With a `site` its code is a link to there,
+    which is `bare` of all else for a player who has no shell."""
     try:
-        line, sentences = told(result, level, homepage()), (sent,)
+        line = Link(encode(result, level)).at(site) if site and bare else told(result, level, homepage(), site)
+        sentences = (sent,)
     except BadInput as bad:
         line, sentences = "", (str(bad),)
     return CodeView("Share this run", CodeState.SHARED, sentences, facts_of(result), line)
@@ -62,6 +64,20 @@ def claimed(replay: Replay) -> CodeView:
     what = f"{replay.level} with {replay.offer}, night {replay.seed}"
     says = f"{what}: {came(claims['outcome'], int(claims['stars']), claims['score'])} of 1000"
     return CodeView("A pasted code", CodeState.PLAYING, (f"It claims {says}.",))
+
+
+def judged(text: str) -> CodeView:
+    """Play it again, however long that takes. Of several codes the first: the page is of one."""
+    from capgame.records.recordings import recordings  # here: the first frame needs neither
+    from capgame.records.verification import verify
+
+    second = next((begin for begin, _ in codes_in(text)[1:]), len(text))
+    try:
+        run = verify(recordings(text[:second], PASTED)[0].replay)
+    except CapgameError as error:
+        return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}: ", "", str(error)))
+    own = f"the level {run.level.id} is not a shipped one: the replay brought its own"
+    return verdict(0, run.result, "" if run.level.shipped else own)
 
 
 def verdict(exit_code: int, result: Result | None, said: str) -> CodeView:

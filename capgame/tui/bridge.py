@@ -1,13 +1,12 @@
-"""trio in guest mode inside Textual's asyncio loop: the only place of the TUI that knows both.
+"""Between the frames of a screen and the runs that they advance.
 
 Rules:
-1. There is one guest run for the whole app, and it hosts every session. A second one on the main thread, or a
-   `trio.run`, raises RuntimeError.
+1. A live run has its tasks in trio, and is advanced there (`guest.py`). A stepped one has none: it is advanced at once,
+   by whoever asks. So a game whose runs are all stepped needs no trio.
 2. A session is touched by nobody while it advances. Whoever wants something of it waits (`LiveRun.idle`).
 3. The horizon moves by frame x speed, in slices of virtual time, for as long as the frame has real time left. What does
    not fit is dropped, never queued: a slow machine plays slower, and the run is the same.
-4. At the end sessions are silenced first, then trio may cancel their tasks in any order.
-5. Everything that waits for the guest also wakes when the guest is dead. A dead guest ends the app, with a report.
+4. A dead guest ends the app, with a report.
 
 Theory: the Timeline does not record where an advance stopped, so how real time cuts a run into frames cannot be seen in
 its digest. The clock below may stop, jump and change its speed as it likes.
@@ -17,72 +16,60 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable
-
-import outcome
-import trio
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING
 
 from capgame.errors import SimulationError
 from capgame.game.session import Session
-from capgame.sim.live import LiveTimeline, host
+from capgame.sim.stepped import SteppedTimeline, step
 from capgame.tui.frames import READ_US, step_on
 from capgame.tui.stops import Stop, Stops
+
+if TYPE_CHECKING:
+    from capgame.tui.guest import Carrier, Guest, Job
 
 SLICE_US = 25_000  # virtual: about three slices a frame at 1×; the shortest time that a frame can overrun by
 FRAME_SHARE = 0.6  # of a frame's real time that may be spent on simulating
 
-Job = Callable[[], Awaitable[None]]
-
 
 class Bridge:
-    """The guest run. `on_death` is called with its error if it ends on its own."""
+    """All runs that are open. `kernel` is that of new sessions; `on_death` is called with the guest's error if that
+    ends on its own."""
 
-    def __init__(self, on_death: Callable[[BaseException | None], None]) -> None:
+    def __init__(self, on_death: Callable[[BaseException | None], None], kernel: str = "live") -> None:
         self._on_death = on_death
-        self._stopping = False
-        self._nursery: trio.Nursery | None = None
-        self._ready: asyncio.Event = asyncio.Event()
-        self._done: asyncio.Future[outcome.Outcome[None]] | None = None
         self._runs: list[LiveRun] = []
+        self._guest: Guest | None = None
+        self._error: BaseException | None = None
+        self.alive = False
+        if kernel == "live":
+            from capgame.tui import guest  # here: trio is not to be had everywhere
+
+            self._guest = guest.Guest(self._ended)
 
     async def start(self) -> None:
-        loop = asyncio.get_running_loop()
-        self._done = loop.create_future()
-        trio.lowlevel.start_guest_run(
-            self._main,
-            run_sync_soon_threadsafe=loop.call_soon_threadsafe,
-            run_sync_soon_not_threadsafe=loop.call_soon,
-            done_callback=self._ended,
-            host_uses_signal_set_wakeup_fd=True,
-            restrict_keyboard_interrupt_to_checkpoints=True,
-        )
-        await self._ready.wait()
+        self.alive = True
+        if self._guest is not None:
+            await self._guest.start()
 
-    async def _main(self) -> None:
-        async with trio.open_nursery() as self._nursery:
-            self._ready.set()
-            await trio.sleep_forever()
-
-    def _ended(self, result: outcome.Outcome[None]) -> None:
-        self._ready.set()
+    def _ended(self, error: BaseException | None) -> None:
+        died, self.alive, self._error = self.alive, False, error
         for run in self._runs:
             run.abandon()
-        if self._done is not None and not self._done.done():
-            self._done.set_result(result)
-        if not self._stopping:
-            self._on_death(result.error if isinstance(result, outcome.Error) else None)
-
-    @property
-    def alive(self) -> bool:
-        return self._done is not None and not self._done.done() and not self._stopping
+        if died:
+            self._on_death(error)
 
     def open(self, session: Session, stops: Stops) -> LiveRun:
         run = LiveRun(session, stops)
         self._runs.append(run)
-        if self.alive and self._nursery is not None:
-            self._nursery.start_soon(run.serve)
-        else:
+        if not self.alive:
             run.abandon()
+        elif isinstance(session.timeline, SteppedTimeline):
+            run.begin(None)
+        else:
+            assert self._guest is not None, "a live run needs the guest"
+            run.begin(self._guest.carry(session.timeline, run.abandon))
         return run
 
     def close(self, run: LiveRun) -> None:
@@ -92,19 +79,16 @@ class Bridge:
 
     async def stop(self) -> BaseException | None:
         """End everything; the guest's own error, if there was one."""
-        if self._done is None:
-            return None
-        self._stopping = True
+        self.alive = False
         for run in list(self._runs):
             self.close(run)
-        if self._nursery is not None and not self._done.done():
-            self._nursery.cancel_scope.cancel()
-        result = await self._done
-        return result.error if isinstance(result, outcome.Error) else None
+        if self._guest is not None:
+            await self._guest.stop()
+        return self._error
 
 
 class LiveRun:
-    """One session and its clock. Frames come from asyncio, advances happen in trio, one at a time."""
+    """One session and its clock. Frames come from asyncio, and advances happen one at a time."""
 
     def __init__(self, session: Session, stops: Stops) -> None:
         self.session = session
@@ -117,12 +101,14 @@ class LiveRun:
         self.holds: set[str] = set()
         self._stood_us = READ_US  # of real time, since it stopped with something to read
         self._owed_us = 0  # virtual: by how much the last frame was cut short
-        self._job: Job | None = self._begin
-        self._bell = trio.Event()
-        self._bell.set()
+        self._carrier: Carrier | None = None
         self._idle = asyncio.Event()
         self._ended = False
-        self._scope = trio.CancelScope()
+
+    def begin(self, carrier: Carrier | None) -> None:
+        """The first instant: a move at 0:00 is asked for after its entries, in a replay as here."""
+        self._carrier = carrier
+        self._set_off(lambda: self.session.advance(self.session.now))
 
     # ── what the screen asks for, on asyncio's side
 
@@ -183,48 +169,29 @@ class LiveRun:
         until = wanted if most is None else min(wanted, most)
         self._owed_us = wanted - until
         deadline = time.perf_counter() + real_us * FRAME_SHARE / 1_000_000
-        await self._in_trio(lambda: self._advance(until, deadline))
+        await self._have_done(lambda: self._advance(until, deadline))
 
     async def step(self) -> None:
         if self.open and not self.busy:
-            await self._in_trio(lambda: step_on(self.session))
+            await self._have_done(lambda: step_on(self.session))
 
     async def settle(self) -> None:
         await self.idle()
         if self.open:
-            await self._in_trio(self._settle)
+            await self._have_done(self._settle)
 
-    async def _in_trio(self, job: Job) -> None:
-        """There the tasks of a live run are. A stepped one has none: it is advanced at once, by whoever asks."""
-        self._idle.clear()
-        if not isinstance(self.session.timeline, LiveTimeline):
-            await self._do(job)
-            return
-        self._job = job
-        self._bell.set()
+    async def _have_done(self, job: Job) -> None:
+        self._set_off(job)
         await self._idle.wait()
 
-    # ── what happens in trio
+    def _set_off(self, job: Job) -> None:
+        self._idle.clear()
+        if self._carrier is None:
+            step(self._do(job))
+        else:
+            self._carrier.do(partial(self._do, job))
 
-    async def serve(self) -> None:
-        """The session's task in the guest run, from its first frame to its end."""
-        timeline = self.session.timeline
-        try:
-            with self._scope:
-                if isinstance(timeline, LiveTimeline):
-                    await host(timeline, self._do_jobs)
-                else:
-                    await self._do_jobs()
-        finally:
-            self.abandon()
-
-    async def _do_jobs(self) -> None:
-        while True:
-            await self._bell.wait()
-            self._bell = trio.Event()
-            job, self._job = self._job, None
-            if job is not None:
-                await self._do(job)
+    # ── what happens where the run's tasks are
 
     async def _do(self, job: Job) -> None:
         try:
@@ -232,10 +199,6 @@ class LiveRun:
         except SimulationError as error:
             self.broke(error)
         self._idle.set()
-
-    async def _begin(self) -> None:
-        """The first instant: a move at 0:00 is asked for after its entries, in a replay as here."""
-        await self.session.advance(self.session.now)
 
     async def _advance(self, until: int, deadline: float) -> None:
         """To the horizon, or to the first page before it, or as far as the frame's time goes."""
@@ -265,7 +228,8 @@ class LiveRun:
         """Silence the session, then let trio cancel what it likes."""
         self._ended = True
         self.session.close()
-        self._scope.cancel()
+        if self._carrier is not None:
+            self._carrier.cancel()
 
     def abandon(self) -> None:
         """Nobody advances this any more; whoever waits may go on."""

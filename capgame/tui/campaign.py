@@ -69,6 +69,18 @@ class Campaign:
         """Look at another level; one that there is not is passed over."""
         self.level = next((one for one in self.levels if one.id == level), self.level)
 
+    def ask_for(self, level: Level, offer: str, seed: str) -> None:
+        """Choose a level, open or not, as if the game had begun with it."""
+        self.level = level
+        self._nights.ask_for(level, seed)
+        if offer:
+            self.plan(offer, {})
+
+    @property
+    def named_night(self) -> str:
+        """The one that was asked for, else that of the last try, if there was one."""
+        return self._nights.asked(self.level) or self._nights.last(self.level)
+
     def known(self, level: Level) -> Level:
         """A level as it is here: that of a run is the one of its night."""
         return next((one for one in self.levels if one.id == level.id), level)
@@ -311,6 +323,9 @@ class Nights:
         self._progress = progress
         self._asked = asked
         self._last: dict[str, str] = {}
+
+    def ask_for(self, level: Level, night: str) -> None:
+        self._asked[level.id] = night
 
     def asked(self, level: Level) -> str:
         """The night that was asked for, as long as it has not been tried."""

@@ -20,10 +20,12 @@ import subprocess
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 from textual import events
 from textual.app import App
+
+from capgame.tui.game_screen import Game
 
 OSC52_MOST = 100_000  # characters of the whole sequence: 74,994 bytes of text
 DESKTOP_S = 1.0
@@ -36,7 +38,7 @@ _PASTE = "import sys, pyperclip; sys.stdout.buffer.write(pyperclip.paste().encod
 async def send(app: App[Any], text: str) -> bool:
     """Offer the text to every clipboard there may be; whether anything could be sent."""
     through_terminal = _to_terminal(app, text)
-    if app.is_web:
+    if not _has_desktop(app):
         return through_terminal
     return await _desktop(_COPY, text) is not None or through_terminal
 
@@ -48,8 +50,12 @@ async def paste(app: App[Any]) -> None:
 
 async def fetch(app: App[Any]) -> str:
     """What is on the desktop's clipboard, or else what was last copied in here."""
-    found = None if app.is_web else await _desktop(_PASTE, answers=True)
+    found = await _desktop(_PASTE, answers=True) if _has_desktop(app) else None
     return found[:FETCHED_MOST] if found else app.clipboard
+
+
+def _has_desktop(app: App[Any]) -> bool:
+    return cast("Game", app).platform.desktop
 
 
 def osc52(text: str) -> str:

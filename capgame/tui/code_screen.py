@@ -3,35 +3,33 @@
 from __future__ import annotations
 
 import asyncio
-import json
-import os
-import re
+from dataclasses import replace
 from functools import partial
-from pathlib import Path
 
-import capgame
 from capgame.draw.canvas import Canvas
 from capgame.draw.look import Look
 from capgame.draw.page import code_page
-from capgame.errors import BadInput, CapgameError
+from capgame.errors import BadInput, CapgameError, Undecided, plain
 from capgame.game.headless import script_of
-from capgame.game.result import Result, from_json
+from capgame.game.result import Result
 from capgame.game.setting import choose
 from capgame.levels.level import Level
 from capgame.moments.past import Past
 from capgame.moments.race import Race, course_of, play_again
 from capgame.records.capreplay import Replay
-from capgame.records.code import codes_in, decode
+from capgame.records.code import decode
 from capgame.records.verification import level_of
-from capgame.telling.shared_code import CodeState, CodeView, claimed, shared, verdict
+from capgame.telling.shared_code import CodeState, CodeView, claimed, judged, shared, verdict
 from capgame.tui.attempt import Rewind
 from capgame.tui.campaign import Campaign
-from capgame.tui.clipboard import run_python, send
+from capgame.tui.clipboard import send
 from capgame.tui.events import GoOn
 from capgame.tui.game_screen import GameScreen, LongPageScreen
 from capgame.tui.past_screen import Played
+from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.stops import Stops
+from capgame.words import say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names
 SENDING = "on its way to the clipboard"
@@ -46,16 +44,22 @@ def _page(view: CodeView, width: int, look: Look) -> Canvas:
 
 def share_screen(level: Level, result: Result) -> LongPageScreen:
     """One's own run as a line, sent to the clipboard at once."""
-    view = shared(result, level, SENDING)
+    view = replace(shared(result, level, SENDING), line="")
     return LongPageScreen(SHARED, view.title, partial(_page, view), partial(_send, level=level, result=result))
 
 
 async def _send(screen: LongPageScreen, level: Level, result: Result) -> None:
-    view = shared(result, level, SENDING)
+    platform = screen.game.platform
+    page = partial(shared, result, level, site=platform.site, bare=not platform.desktop)
+    view = page(SENDING)
     screen.show(view.title, partial(_page, view))
     if view.line:
         sent = await send(screen.app, view.line)
-        screen.show(view.title, partial(_page, shared(result, level, SENT if sent else NOT_SENT)))
+        screen.show(view.title, partial(_page, page(_sent(platform) if sent else NOT_SENT)))
+
+
+def _sent(platform: Platform) -> str:
+    return say("site.link-sent") if platform.site and not platform.desktop else SENT
 
 
 def share_best(screen: GameScreen, campaign: Campaign) -> None:
@@ -110,7 +114,7 @@ def verdict_screen(text: str) -> LongPageScreen:
     claimed = at_first(text)
 
     async def judge_it(screen: LongPageScreen) -> None:
-        view = await judge(text)
+        view = await judge(text, screen.game.platform)
         if view.standing is CodeState.VERIFIED:
             screen.offer("look at it", partial(look_at, screen, decode(text), view.result))
         screen.show(view.title, partial(_page, view))
@@ -118,16 +122,12 @@ def verdict_screen(text: str) -> LongPageScreen:
     return LongPageScreen(PASTED, claimed.title, partial(_page, claimed), None if claimed.settled else judge_it)
 
 
-# ── A pasted code is judged by `capgame replay`, in a process of its own.
+# ── A pasted code is judged in a process of its own.
 #
 # Whoever made the code chose what is simulated, so it gets neither this process, which draws frames, nor all the time
-# it wants. The contract is the command's: an exit code, one document on standard output, and what there is to say
-# beside it.
+# it wants.
 
 LIMIT_S = 20.0  # a shift of a shipped level takes less than one
-STDIN = "-"
-COMMAND = ("-m", "capgame", "replay", STDIN, "--json")
-UNDECIDED = 3
 
 
 def at_first(text: str) -> CodeView:
@@ -138,26 +138,12 @@ def at_first(text: str) -> CodeView:
         return verdict(error.exit_code, None, str(error))
 
 
-async def judge(text: str, limit_s: float = LIMIT_S) -> CodeView:
-    """Of several codes the first: the page is of one."""
-    second = next((begin for begin, _ in codes_in(text)[1:]), len(text))
+async def judge(text: str, platform: Platform, limit_s: float = LIMIT_S) -> CodeView:
     try:
-        ended = await run_python(COMMAND, text[:second], limit_s, environment=_environment())
-    except OSError as error:
-        return verdict(UNDECIDED, None, f"It could not be played here: {error.strerror or error}.")
-    if ended is None:
-        return verdict(UNDECIDED, None, f"It is not played in {limit_s:g} s. capgame replay CODE takes its time.")
-    result = from_json(Result, json.loads(ended.answer)) if ended.code == 0 else None
-    return verdict(ended.code, result, _unnamed(ended.said.decode("utf-8", "replace")))
-
-
-def _environment() -> dict[str, str]:
-    """Ours, with this capgame as the one that is found: the folder one happens to stand in may hold another."""
-    here = str(Path(capgame.__file__).parents[1])
-    path = os.environ.get("PYTHONPATH")
-    return {**os.environ, "PYTHONPATH": os.pathsep.join([here, path] if path else [here]), "PYTHONIOENCODING": "utf-8"}
-
-
-def _unnamed(said: str) -> str:
-    """Without the name of what was read: there is only one code on the page."""
-    return re.sub(rf"(?m)^{STDIN}: ", "", said)
+        with platform.worker() as worker:
+            return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(judged, text))), limit_s)
+    except TimeoutError:
+        why = f"It is not played in {limit_s:g} s. capgame replay CODE takes its time."
+    except Exception as error:  # also a bug that the code has found: it ends that process, and not the game
+        why = f"It could not be played here: {plain(str(error))}."
+    return verdict(Undecided.exit_code, None, why)

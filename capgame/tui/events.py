@@ -90,3 +90,10 @@ class CodePasted(Message):
     """Somewhere in this text is the code of a run; it is to be judged, over whatever is on."""
 
     text: str
+
+
+@dataclass
+class Follow(Message):
+    """To where a link leads; this is what stands behind its `#`."""
+
+    link: str

@@ -1,6 +1,6 @@
 """The game around its screens: the parts that they share, in which appearance they are painted, and what is over them.
 
-Here is also which screen follows which; `open_game.py` is the way in.
+`navigation.py` has which screen follows which; `open_game.py` is the way in.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from textual import events
 from textual.app import App, ComposeResult, SystemCommand
@@ -27,27 +27,25 @@ from textual.worker import WorkerFailed
 
 from capgame.draw.canvas import Ink
 from capgame.draw.palette import CAP_NIGHT, Palette
-from capgame.errors import BadInput, Crashed, plain
+from capgame.errors import Crashed, plain
 from capgame.levels.catalogue import every
 from capgame.levels.level import Level
 from capgame.moves.legal import every as legal_every
 from capgame.records.progress import Progress
-from capgame.tui.attempt import Start
 from capgame.tui.bridge import Bridge, report_of
-from capgame.tui.campaign import FIRST, Campaign
-from capgame.tui.events import Brief, CodePasted, Edit, GoOn, Play, PlayTonight, ShiftOver, TryOut
+from capgame.tui.campaign import Campaign
+from capgame.tui.events import Brief, CodePasted, Edit, Follow, GoOn, Play, PlayTonight, ShiftOver, TryOut
 from capgame.tui.frames import FrameClock
 from capgame.tui.game_screen import Game, GameScreen
+from capgame.tui.navigation import Navigation
+from capgame.tui.platform import Platform
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, crashed
 from capgame.tui.theme import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
-
-if TYPE_CHECKING:
-    from capgame.records.deeds import Deed
-
+from capgame.words import say
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys
 # of the screen do, found by a few letters.
@@ -132,7 +130,7 @@ _COLOURS = {None: 2, "standard": 16, "windows": 16, "256": 256, "truecolor": 1 <
 
 class CapgameApp(App[int], inherit_bindings=False):
     """The whole game, one level at a time. `at_once`: to the level's briefing, and not home. With a `desk` it begins
-    there, and goes home to it."""
+    there, and goes home to it; with a `link`, where that leads."""
 
     COMMANDS = {CommandsProvider}
     BINDINGS = [
@@ -148,7 +146,7 @@ class CapgameApp(App[int], inherit_bindings=False):
         options: Options | None = None, outside: Mapping[str, str] | None = None,
         clock: FrameClock | None = None, folders: Sequence[Path] = (),
         desk: Screen[None] | None = None, first: Callable[[Game], Screen[None]] | None = None,
-        tonight: date | None = None,
+        tonight: date | None = None, link: str = "", platform: Platform | None = None,
     ) -> None:  # fmt: skip
         def guest_died(error: BaseException | None) -> None:
             self._died_of(error)
@@ -165,16 +163,17 @@ class CapgameApp(App[int], inherit_bindings=False):
         self._folders = folders
         self.progress = progress
         self.options = options or options_of()
+        self.platform = platform or Platform()
         self.settings = Settings(progress, self.options, outside or {})
         self.clock = clock or FrameClock(self.options.map_fps)
         self.failure = Failure()
-        self.bridge = Bridge(guest_died)
-        self.postmortems = PostmortemWorker(postmortems_died)
-        self.keeper = KeeperProcess()
+        self.bridge = Bridge(guest_died, self.options.kernel)
+        self.postmortems = PostmortemWorker(postmortems_died, self.platform.worker())
+        self.keeper = KeeperProcess(self.platform.worker())
         self.projector = Projector(self.keeper)
         own = Campaign(level, progress, self._levels, offer=offer, seed=seed)
-        self._navigation = Navigation(self, own, self.postmortems, at_once=at_once, desk=desk)
-        self._first, self._tonight = first, tonight
+        self._navigation = Navigation(self, own, self.postmortems, folders, at_once=at_once, desk=desk)
+        self._first, self._tonight, self._link = first, tonight, link
         self._appearance: tuple[object, Appearance] | None = None
         for theme in themes():
             self.register_theme(theme)
@@ -184,6 +183,11 @@ class CapgameApp(App[int], inherit_bindings=False):
     @property
     def campaign(self) -> Campaign:
         return self._navigation.campaign
+
+    @property
+    def may_leave(self) -> bool:
+        """Whether nothing is lost if another screen takes the place of this one."""
+        return not self._navigation.may_lose
 
     def _levels(self) -> tuple[Level, ...]:
         """Read in a thread, which Python waits for at the end: it reads no more once the game is left."""
@@ -230,7 +234,7 @@ class CapgameApp(App[int], inherit_bindings=False):
 
         self.theme_changed_signal.subscribe(self, keep_theme)
         await self.bridge.start()
-        await self._navigation.begin(None if self._first is None else self._first(self), self._tonight)
+        await self._navigation.begin(None if self._first is None else self._first(self), self._tonight, self._link)
 
     async def on_unmount(self) -> None:
         self.clock.stop()
@@ -289,14 +293,17 @@ class CapgameApp(App[int], inherit_bindings=False):
     async def on_shift_over(self, message: ShiftOver) -> None:
         await self._navigation.shift_over(message)
 
-    # ── codes
+    # ── codes and links
 
     def on_paste(self, event: events.Paste) -> None:
-        """Only codes can be pasted where nothing is typed."""
+        """Only codes and links can be pasted where nothing is typed."""
         from capgame.records.code import PREFIX, is_code
+        from capgame.records.links import link_in
 
         if is_code(event.text):
             self.post_message(CodePasted(event.text))
+        elif link := link_in(event.text):
+            self.post_message(Follow(link))
         elif event.text.strip():
             self.notify(f"What was pasted is not the code of a run: one begins with {PREFIX}", markup=False)
         else:  # over ssh the clipboard is on another machine
@@ -309,6 +316,16 @@ class CapgameApp(App[int], inherit_bindings=False):
         if self.screen.name == PASTED:
             await self.pop_screen()
         await self.push_screen(verdict_screen(message.text))
+
+    async def on_follow(self, message: Follow) -> None:
+        await self._navigation.follow(message.link)
+
+    async def action_copy_link(self) -> None:
+        from capgame.tui.clipboard import send
+
+        link = self._navigation.link.at(self.platform.site)
+        title = say("site.link-copied") if await send(self, link) else say("site.link-to-copy")
+        self.notify(link, title=title, markup=False)
 
     async def action_paste(self) -> None:
         """Paste what is on the clipboard, where the terminal does not do it."""
@@ -357,222 +374,6 @@ class CapgameApp(App[int], inherit_bindings=False):
     def get_system_commands(self, screen: Screen[Any]) -> Iterable[SystemCommand]:  # noqa: ARG002 (the same on all)
         yield SystemCommand("Settings", "Theme, ink, motion, the clock and the keys", self.action_settings)
         yield SystemCommand("Theme", "Change the colours", self.action_settings)
+        if self.platform.site:
+            yield SystemCommand(say("site.copy-link"), say("site.copy-link-help"), self.action_copy_link)
         yield SystemCommand("Quit", "Leave the game", self.action_interrupt)
-
-
-# ── Which screen follows which, and what each of them is of.
-#
-# The first run goes straight into a shift: there is nothing to read before it. Whoever has won comes home instead.
-# Every other level opens with its briefing, and so does one that was named. Screens are imported when they are opened,
-# so that the first one does not wait for the others.
-
-
-class Navigation:
-    """`campaign` is the player's own, or that of one night. `at_once`: to the level's briefing, and not home. With a
-    `desk` the game begins there, and goes home to it."""
-
-    def __init__(
-        self, app: App[int], own: Campaign, postmortems: PostmortemWorker, *, at_once: bool, desk: Screen[None] | None
-    ) -> None:
-        self._app, self._progress, self._postmortems = app, own.progress, postmortems
-        self.campaign = self._own = own
-        self.desk = desk
-        self._at_once = at_once
-        self._briefing: Screen[None] | None = None  # the last one
-        self._watching = False  # the shift that is on, or was
-        self._borrowed = False  # it began in somebody else's run
-
-    @property
-    def under_way(self) -> ShiftScreen | None:
-        """The shift that has begun and is not over, whatever lies over it."""
-        shift = next((screen for screen in self._app.screen_stack if isinstance(screen, ShiftScreen)), None)
-        begun = shift is not None and shift.is_mounted and shift.live.session.now > 0 and not shift.live.over
-        return shift if begun else None
-
-    @property
-    def may_lose(self) -> bool:
-        """Whether a shift of the player's own is under way."""
-        return self.under_way is not None and not self._watching
-
-    def _warn(self) -> None:
-        if self._progress.warning:
-            self._app.notify(self._progress.warning, severity="warning", markup=False)
-
-    # ── the first screen
-
-    async def begin(self, first: Screen[None] | None, tonight: date | None) -> None:
-        app = self._app
-        if self.desk is not None:
-            app.install_screen(self.desk, "desk")
-            await app.push_screen(self.desk)
-        elif first is not None:
-            await app.push_screen(first)
-        elif tonight is None and (self._at_once or not self._progress.won_any):
-            await app.push_screen(self._opening())
-        else:
-            from capgame.tui.home_screen import OpeningScreen
-
-            await app.push_screen(OpeningScreen())
-            if tonight is not None:
-                app.post_message(PlayTonight(tonight))
-            else:
-                app.run_worker(self._come_home())  # the game answers keys meanwhile
-        self._warn()
-        if (opponent := self._own.opponent) is not None:
-            app.notify(f"Their run stands beside yours: {opponent.told}.", markup=False)
-
-    async def _come_home(self) -> None:
-        """Where the player left off, as soon as all levels were read."""
-        await asyncio.to_thread(self.campaign.warm)
-        self.campaign.go_on()
-        await self.home()
-
-    @property
-    def _briefed(self) -> bool:
-        """Whether a briefing comes before the level's shift. Until the first win there is nothing to choose."""
-        first = self.campaign is self._own and self.campaign.level.id == FIRST
-        return self._progress.won_any or self._at_once or not first
-
-    def _opening(self) -> Screen[None]:
-        return self._brief_on(self.campaign) if self._briefed else self._shift()
-
-    def _brief_on(self, campaign: Campaign) -> Screen[None]:
-        from capgame.tui.briefing_screen import BriefingScreen
-
-        self.campaign, self._briefing = campaign, BriefingScreen(campaign)
-        return self._briefing
-
-    def _shift(self, *, night: str = "", watch: bool = False, running: bool = False) -> ShiftScreen:
-        campaign, self._watching, self._borrowed = self.campaign, watch, False
-        seed = campaign.night(night, watch=watch)
-        return ShiftScreen(
-            campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
-            seed=seed, coach=not self._progress.won_any, watch=watch, running=running,
-            race=None if watch else campaign.race(seed),
-        )  # fmt: skip
-
-    # ── from screen to screen
-
-    async def _go(self, screen: Screen[None]) -> None:
-        """Let a screen take the place of whatever is on, and of all that lies over it."""
-        while len(self._app.screen_stack) > 2:
-            await self._app.pop_screen()
-        await self._app.switch_screen(screen)
-
-    async def play(self, message: Play) -> None:
-        """The next shift, on a night of its own."""
-        offer = message.offer or self.campaign.offer
-        self.campaign.plan(offer, self.campaign.knobs(offer))
-        self.campaign.keep_plan()
-        # Who has just read a briefing starts the clock themselves, but on a night that they have seen.
-        running = self._app.screen is not self._briefing or bool(message.seed)
-        await self._go(self._shift(night=message.seed, watch=message.watch, running=running))
-
-    async def go_on(self, message: GoOn) -> None:
-        """From a moment of a run; its night and its plan stay."""
-        from capgame.tui.postmortem_screen import PostmortemScreen
-
-        if message.borrowed and self.may_lose:
-            self._app.notify("Your own shift is still on: finish it or leave it first.", markup=False)
-            return
-        past, moment = message.played.past, message.taken.moment
-        rewind, for_a_move = message.played.rewind, bool(message.taken.key) and not message.borrowed
-        start = Start(past, moment, rewind, for_a_move, anew=message.borrowed)
-        race = message.played.race.part(past, moment.at)
-        self._watching, self._borrowed = False, self._borrowed or message.borrowed
-        if message.level is not None:
-            self.campaign = self._alone(message.level)
-        elif message.borrowed:
-            self.campaign = self._own
-            self.campaign.level = self.campaign.known(past.setting.level)
-        shift = ShiftScreen(self.campaign.level, past.setting.offer.name, race=race, start=start)
-        looked, stands = self._app.screen, rewind.stands
-
-        def return_to_it(_: None) -> None:
-            """No move was given there after all."""
-            rewind.restore(stands)
-            if isinstance(looked, PostmortemScreen):
-                looked.action_look_back(moment)
-
-        if for_a_move:
-            await self._app.push_screen(shift, return_to_it)
-        else:
-            await self._go(shift)
-        if self._borrowed and self.desk is None:
-            self._app.notify("It began in a pasted run, so it is not kept.", markup=False)
-        if message.taken.key:
-            self._app.simulate_key(message.taken.key)
-
-    async def brief(self, message: Brief) -> None:
-        self.campaign.choose(message.level)
-        await self._go(self._opening())
-
-    async def play_tonight(self, message: PlayTonight) -> None:
-        """The briefing of the shift of a date; the campaign stays where it is."""
-        from capgame.tui.tonight_screen import OneNight
-
-        await self._go(self._brief_on(OneNight(message.day, self._progress)))
-
-    async def try_out(self, message: TryOut) -> None:
-        if message.level.chair is not None:
-            from capgame.chair.attempt import check_scored
-            from capgame.tui.chair_screen import ChairScreen
-
-            try:
-                check_scored(message.level)
-            except BadInput as bad:
-                self._app.notify(plain(str(bad)), severity="warning", markup=False)
-                return
-            await self._go(ChairScreen(message.level))
-        else:
-            await self._go(self._brief_on(self._alone(message.level)))
-
-    def _alone(self, level: Level) -> Campaign:
-        """A level that is in no campaign, and takes no other's place in one."""
-        return Campaign(level, self._progress, lambda: (level,))
-
-    async def home(self) -> None:
-        """Back to the start; after a win the next level is marked."""
-        from capgame.tui.home_screen import HomeScreen
-        from capgame.tui.postmortem_screen import PostmortemScreen
-
-        if self.desk is not None:
-            await self._go(self.desk)
-            return
-        if self.campaign is self._own and isinstance(self._app.screen, PostmortemScreen):
-            self.campaign.go_on()
-        self.campaign = self._own
-        await self._go(HomeScreen(self.campaign))
-
-    async def edit(self, message: Edit) -> None:
-        before, self.desk = self.desk, message.desk
-        if message.desk is None:
-            from capgame.tui.playground.begin_screen import OwnScreen
-
-            self.campaign = self._own
-            await self._go(OwnScreen(self._progress))
-        else:
-            await self._go(message.desk)
-        if before is not None:
-            self._app.uninstall_screen(before)
-            await before.remove()
-        if message.desk is not None:
-            self._app.install_screen(message.desk, "desk")
-
-    async def shift_over(self, message: ShiftOver) -> None:
-        from capgame.tui.postmortem_screen import Findings, PostmortemScreen
-
-        campaign, outcome = self.campaign, message.result
-        before = campaign.progress.best(campaign.level.id)
-        best = before.score if before.won else None
-        deeds: tuple[Deed, ...] = ()
-        if not (message.watched or message.left or self._borrowed):
-            deeds = campaign.keep(outcome, None if message.played is None else message.played.race.course)
-            self._warn()
-        following = campaign.following()
-        findings = Findings(
-            self._postmortems, campaign.level, outcome, best=best, unlocked=campaign.unlocked,
-            watched=message.watched, left=message.left, deeds=deeds,
-        )  # fmt: skip
-        on = following.id if following else ""
-        await self._go(PostmortemScreen(findings, following=on, planned=self._briefed, played=message.played))

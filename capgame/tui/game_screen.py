@@ -24,6 +24,7 @@ from capgame.tui.bridge import Bridge
 from capgame.tui.campaign import Campaign
 from capgame.tui.frames import FrameClock
 from capgame.tui.painting import Painting, hit_of
+from capgame.tui.platform import Platform
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import BACK_KEY, Keys, Options, named
@@ -35,6 +36,7 @@ class Game(Protocol):
 
     progress: Progress
     options: Options
+    platform: Platform
     clock: FrameClock
     bridge: Bridge
     keeper: KeeperProcess

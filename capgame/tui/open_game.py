@@ -20,6 +20,7 @@ from capgame.records.progress import Progress, saves_folder
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
 from capgame.tui.game_screen import Game
+from capgame.tui.platform import Platform, site_of
 from capgame.tui.settings import options_of, set_outside
 from capgame.tui.terminal import crashed, end_soon, heard
 
@@ -29,10 +30,10 @@ WARM_AFTER_S = 5.0  # the first screen is there, and no shift is over yet
 def play(
     level: str | Level | None = None, *, offer: str = "", seed: str = "", saves: str | None = None,
     folders: Sequence[Path] = (), ink: str = "", on_over: Callable[[Result], None] | None = None,
-    tonight: date | None = None, against: Result | None = None,
+    tonight: date | None = None, against: Result | None = None, link: str = "",
 ) -> int:  # fmt: skip
     """Open the game, at home or on the first shift, or on the level that is named, or on the shift of a date; the exit
-    code is the answer. `against` is somebody else's run of that level."""
+    code is the answer. `against` is somebody else's run of that level; a `link` says itself where to begin."""
     chosen = level if isinstance(level, Level) else find(level or FIRST, folders)
     choose(chosen, offer=offer, seed=seed)  # what was typed is refused before the screen is taken
     if chosen.chair is not None:
@@ -52,6 +53,8 @@ def play(
         outside=outside,
         folders=folders,
         tonight=tonight,
+        link=link,
+        platform=Platform(site=site_of()),
         first=None if chosen.chair is None else partial(_puzzle, chosen),
     )
     app.campaign.opponent = None if against is None else Opponent(chosen, against)

@@ -36,10 +36,10 @@ class PostmortemWorker:
     `on_bug` hears of an error that is no answer.
     """
 
-    def __init__(self, on_bug: Callable[[Exception], None]) -> None:
+    def __init__(self, on_bug: Callable[[Exception], None], process: Pool | None = None) -> None:
         self._on_bug = on_bug
         self._known: dict[Hashable, Any] = {}
-        self._process: Pool = Processes(1)
+        self._process = process or Processes(1)
 
     def adopt(self, process: Pool) -> None:
         """Ask one that somebody else has begun."""

@@ -179,7 +179,7 @@ class Pictures:
         return view
 
 
-# ── A process beside the game that keeps the moments of a run, and tells how it would end (`play/moments/`).
+# ── A process beside the game that keeps the moments of a run, and tells how it would end (`moments/`).
 
 
 class KeeperGone(Exception):
@@ -189,8 +189,8 @@ class KeeperGone(Exception):
 class KeeperProcess:
     """Started when it is first asked. It keeps one run, and begins anew when it is asked about another setting."""
 
-    def __init__(self) -> None:
-        self._process: Pool = Processes(1)
+    def __init__(self, process: Pool | None = None) -> None:
+        self._process = process or Processes(1)
 
     def adopt(self, process: Pool) -> None:
         """Ask one that somebody else has begun."""

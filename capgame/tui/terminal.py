@@ -118,7 +118,7 @@ def crashed(error: BaseException, folder: Path, command: str, who: str = "capgam
 
     The report goes beside the saves, or else where temporary files go; without either it is in the message itself.
     """
-    report = _report(error, command)
+    report = crash_report(error, command)
     what = shorten(" ".join(traceback.format_exception_only(error)[-1].split()), 160)
     for place in (folder, Path(tempfile.gettempdir())):
         with suppress(OSError):
@@ -128,12 +128,12 @@ def crashed(error: BaseException, folder: Path, command: str, who: str = "capgam
     return Crashed(f"{who} has crashed, which is a bug of ours:\n{report}")
 
 
-def _report(error: BaseException, command: str) -> str:
+def crash_report(error: BaseException, command: str) -> str:
     """Where it ran, what was played, and where in the code it was."""
     import platform  # here, both: only a crash needs them
-    from importlib.metadata import version
+    from importlib.metadata import distributions
 
-    libraries = ", ".join(f"{name} {version(name)}" for name in LIBRARIES)
+    libraries = ", ".join(f"{name} {found.version}" for name in LIBRARIES for found in distributions(name=name))
     return "\n".join(
         (
             f"capgame {__version__}, Python {platform.python_version()}, {libraries}",

@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import multiprocessing
 import os
+import pickle
 import sys
 import threading
 from collections.abc import Callable
@@ -18,14 +19,15 @@ from dataclasses import dataclass
 from multiprocessing.connection import Connection
 from pathlib import Path
 from socket import socket
-from typing import Any, TypeVar, cast
+from typing import Any, TypeVar
 
 from capgame.errors import plain
 from capgame.levels.catalogue import find
-from capgame.pool.pool import Lost, Pool
+from capgame.pool.pool import Lost, Pool, answer, read
 from capgame.records.progress import Progress
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
+from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.terminal import crashed, heard
 from capgame.web.driver import driver_of
@@ -55,7 +57,7 @@ def play(wire: socket, visit: Visit, keeper: Connection, worker: Connection) -> 
     progress = Progress(Path())  # messages name it, and where the server keeps it is nobody's business
     app = CapgameApp(
         level, progress, at_once=bool(visit.level), seed=visit.seed, folders=visit.folders,
-        options=OPTIONS, outside={"map_fps": "The machine that serves"},
+        options=OPTIONS, outside={"map_fps": "The machine that serves"}, platform=Platform(desktop=False),
     )  # fmt: skip
     app.keeper.adopt(ForkedWorker(keeper))
     app.postmortems.adopt(ForkedWorker(worker))
@@ -141,17 +143,15 @@ class ForkedWorker(Pool):
         self._asking = ThreadPoolExecutor(1)  # waits for the answers
 
     def submit(self, task: Callable[[], T]) -> Future[T]:
-        return self._asking.submit(self._ask, task)
+        return self._asking.submit(self._ask, pickle.dumps(task))
 
-    def _ask(self, task: Callable[[], T]) -> T:
+    def _ask(self, task: bytes) -> Any:
         try:
-            self._pipe.send(task)
-            answer = self._pipe.recv()
+            self._pipe.send_bytes(task)
+            answered = self._pipe.recv_bytes()
         except (EOFError, OSError):
             raise Lost from None
-        if isinstance(answer, Exception):
-            raise answer
-        return cast("T", answer)
+        return read(answered)
 
     def close(self) -> None:
         """It ends with the game."""
@@ -160,18 +160,9 @@ class ForkedWorker(Pool):
 
 def work(tasks: Connection) -> None:
     """Do what is asked until nobody is there to ask."""
-    while True:
-        try:
-            tasks.send(_answer(tasks.recv()))
-        except (EOFError, OSError):
-            return
-
-
-def _answer(task: Callable[[], Any]) -> Any:
-    try:
-        return task()
-    except Exception as error:
-        return error
+    with suppress(EOFError, OSError):
+        while True:
+            tasks.send_bytes(answer(tasks.recv_bytes()))
 
 
 # ── What a game's process is told about its visitor.

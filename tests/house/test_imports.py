@@ -56,13 +56,13 @@ def calls(path: Path, *names: str) -> Iterator[str]:
 
 
 def test_trio_is_entered_in_two_places() -> None:
-    """`trio.run` stands in `sim/live.py`, a guest run in `tui/bridge.py`, and neither anywhere else."""
+    """`trio.run` stands in `sim/live.py`, a guest run in `tui/guest.py`, and neither anywhere else."""
     entered = {
         (str(path.relative_to(ROOT / "capgame")), call)
         for path in sources()
         for call in calls(path, "trio.run", "trio.lowlevel.start_guest_run")
     }
-    assert entered <= {("sim/live.py", "trio.run"), ("tui/bridge.py", "trio.lowlevel.start_guest_run")}
+    assert entered <= {("sim/live.py", "trio.run"), ("tui/guest.py", "trio.lowlevel.start_guest_run")}
     assert ("sim/live.py", "trio.run") in entered
 
 

@@ -23,6 +23,7 @@ from capgame.tui import clipboard, code_screen
 from capgame.tui.code_screen import PASTED
 from capgame.tui.events import ShiftOver
 from capgame.tui.home_screen import HomeScreen
+from capgame.tui.platform import Platform
 from capgame.tui.postmortem_screen import PostmortemScreen
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -174,7 +175,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
 
 def test_a_code_that_takes_too_long_is_let_go(result: Result) -> None:
     """Whoever made it chose how long it takes."""
-    view = asyncio.run(code_screen.judge(encode(result, FIRST), 0.01))
+    view = asyncio.run(code_screen.judge(encode(result, FIRST), Platform(), 0.01))
     assert "It is not played in 0.01 s" in view.sentences[0]
 
 
@@ -201,7 +202,7 @@ def test_a_shift_waits_for_a_verdict_and_goes_on(
     async def fetched(_: object) -> str:
         return code
 
-    async def verified(_: str) -> CodeView:
+    async def verified(*_: object) -> CodeView:
         return verdict(0, result, "")
 
     monkeypatch.setattr(clipboard, "fetch", fetched)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 import multiprocessing
 import random
 from collections.abc import Iterator
@@ -24,7 +23,6 @@ from textual.keys import key_to_character
 
 from capgame.chair.puzzle import attack
 from capgame.draw.canvas import Ink
-from capgame.game.result import as_json
 from capgame.levels.catalogue import begin, find
 from capgame.levels.guide import proof
 from capgame.levels.load import load_text
@@ -32,10 +30,10 @@ from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.pool.pool import Processes, ThisProcess
 from capgame.records.code import encode
 from capgame.telling.chair_view import course
+from capgame.telling.shared_code import judged, verdict
 from capgame.tui import author_screen as linting
-from capgame.tui import chair_screen, clipboard, code_screen
+from capgame.tui import chair_screen, clipboard
 from capgame.tui.author_screen import AuthorScreen
-from capgame.tui.clipboard import Ended
 from capgame.tui.events import Brief, CodePasted, Play, TryOut
 from capgame.tui.past_screen import WAITING
 from capgame.tui.settings import Options
@@ -155,15 +153,17 @@ class Hands:
 def few_processes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """Nobody plays beside the game, which says less then, and nobody gets at this machine's clipboard."""
 
-    async def run(words: Any, *_: object, **__: object) -> Ended | None:
-        return Ended(0, json.dumps(as_json(left_alone())).encode()) if words == code_screen.COMMAND else None
+    async def run(*_: object, **__: object) -> None:
+        return None
 
     def submit(_: object, task: partial[Any]) -> Future[Any]:
         if getattr(task, "func", None) in (proof, attack, course):
             return ThisProcess().submit(task)
+        if getattr(task, "func", None) is judged:
+            return ThisProcess().submit(partial(verdict, 0, left_alone(), ""))
         raise OSError("there is no other process")
 
-    for module in (clipboard, linting, code_screen):
+    for module in (clipboard, linting):
         monkeypatch.setattr(module, "run_python", run)
     monkeypatch.setattr(Processes, "submit", submit)
     monkeypatch.setattr(chair_screen, "puzzles", lambda: (PUZZLE, PUZZLE))

@@ -9,6 +9,7 @@ import pytest
 from players import playing
 
 from capgame.tui import terminal
+from capgame.tui.settings import Options
 
 
 def broken() -> ValueError:
@@ -45,7 +46,7 @@ def test_a_crash_ends_the_simulation_too(tmp_path: Path) -> None:
     apps = []
 
     async def main() -> None:
-        async with playing(tmp_path) as player:
+        async with playing(tmp_path, options=Options()) as player:
             apps.append(player.app)
             player.app.call_later(breaks)
             await player.pilot.pause()
@@ -53,4 +54,4 @@ def test_a_crash_ends_the_simulation_too(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="one"):
         asyncio.run(main())
     assert isinstance(apps[0].failure.error, ValueError)
-    assert apps[0].bridge._done.done()
+    assert apps[0].bridge._guest._over.is_set()

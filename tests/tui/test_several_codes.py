@@ -2,22 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
+from players import FIRST_CUT, left_alone
 
-import pytest
-
-from capgame.telling.shared_code import CodeState
-from capgame.tui import code_screen
+from capgame.records.code import encode
+from capgame.telling.shared_code import CodeState, judged
 
 
-def test_the_first_code_is_judged_alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_first_code_is_judged_alone() -> None:
     """The page is of one run."""
-    asked: list[str] = []
-
-    async def never_ends(_command: object, text: str, _limit_s: float, **_more: object) -> None:
-        asked.append(text)
-
-    monkeypatch.setattr(code_screen, "run_python", never_ends)
-    view = asyncio.run(code_screen.judge("Ann: cap1:AAAA\nBen: cap1:BBBB\nCem: cap1:CCCC"))
-    assert asked == ["Ann: cap1:AAAA\nBen: "]
-    assert view.standing is CodeState.UNDECIDED
+    code = encode(left_alone(), FIRST_CUT)
+    assert judged(f"Ann: {code}\nBen: cap1:BBBB").standing is CodeState.VERIFIED
+    assert judged(f"Ann: cap1:AAAA\nBen: {code}").standing is CodeState.NONE

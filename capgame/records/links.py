@@ -1,0 +1,70 @@
+"""Links to a page that plays (`capgame site`): all that one says stands behind its `#`, which no server is sent.
+
+    https://example.org/capgame/#cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...     a run
+    https://example.org/capgame/#level=two-rooms&seed=KIWI&strategy=pb-sync        a night; `level` alone will do
+    https://example.org/capgame/#puzzle=ID                                         a puzzle of The Other Chair
+
+A link is data from anybody. It names levels by their ids, never by a path, and what it does not know is refused.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+from urllib.parse import parse_qsl, unquote, urlencode
+
+from capgame.errors import BadInput, Problem, nearest
+from capgame.levels.value_types import read_slug
+from capgame.records.code import TEXT_MAX, is_code
+from capgame.values.seed import canonical
+from capgame.words import say
+
+NAMES = ("level", "puzzle", "seed", "strategy")
+
+_NAMING = re.compile(rf"#((?:{'|'.join(NAMES)})=[\w&=%+.,-]*)")
+
+
+class Link(NamedTuple):
+    """Of a run it has the `code`, and nothing else. One that has nothing leads to the game as it begins."""
+
+    code: str = ""
+    level: str = ""
+    puzzle: str = ""
+    seed: str = ""
+    strategy: str = ""
+
+    def at(self, site: str) -> str:
+        """As it is written, to the page at this address."""
+        said = self.code or urlencode({name: value for name, value in self._asdict().items() if value})
+        return f"{site}#{said}" if said else site
+
+
+def link_in(text: str) -> str:
+    """What stands behind the `#` of a link to a night or a puzzle, if there is one in a text."""
+    found = _NAMING.search(text)
+    return found[1] if found else ""
+
+
+def read_link(fragment: str) -> Link:
+    """What stands behind the `#` of an address, with it or without. Raises BadInput."""
+    fragment = fragment[:TEXT_MAX].removeprefix("#")
+    if is_code(code := unquote(fragment)):  # some chats escape the colon
+        return Link(code=code)
+    said = dict(parse_qsl(fragment, keep_blank_values=True))
+    for name, value in said.items():
+        if name not in NAMES:
+            raise BadInput(Problem("link", name, say("site.link-part"), nearest(name, NAMES)))
+        _check(name, value)
+    if said and ("level" in said) == ("puzzle" in said):
+        raise BadInput(Problem("link", fragment, say("site.link-one"), say("site.link-example")))
+    return Link(**said)
+
+
+def _check(name: str, value: str) -> None:
+    if name == "seed":
+        canonical(value)
+    elif name != "strategy":  # the level knows which there are
+        try:
+            read_slug(value)
+        except BadInput:
+            raise BadInput(Problem(name, value, say("site.link-id"), say("site.link-example"))) from None

@@ -1,0 +1,145 @@
+"""The memory image: a Python that has imported the game and read its levels, kept as the bytes of its memory.
+
+To import takes seconds in a browser, and to put memory back a tenth of one. So each of a page's workers wakes from it.
+
+`image.mjs` makes it with two Pythons. The first reads all levels, into the cache: that needs pydantic, whose compiled
+part an image cannot hold. The second loads everything else, and is kept. Files are in two archives: `data` has what
+that Python opens, and `rest` every module that it has not imported, which is fetched when one of them is first needed.
+
+Blemish: images are not among what Pyodide documents. Its version is pinned, and `tests/site/` plays from one.
+"""
+
+from __future__ import annotations
+
+import gc
+import io
+import pkgutil
+import sys
+import tarfile
+from collections.abc import Callable, Iterable
+from importlib import import_module, invalidate_caches
+from importlib.machinery import PathFinder
+from pathlib import Path
+
+import capgame
+from capgame import garbage, words
+from capgame.levels.catalogue import every, puzzles
+from capgame.levels.load import keep
+
+TOP, OUT = Path("/game"), Path("/out")
+FOLDERS = (TOP / "levels",)  # of the site's own levels
+# Of capgame, what no page has any use for; and what reads the text of a level, which needs pydantic.
+NEVER = (
+    "capgame.__main__", "capgame.cli", "capgame.pool.dask_cluster", "capgame.pytest_plugin", "capgame.report",
+    "capgame.sim.live", "capgame.soak", "capgame.tui.author_screen", "capgame.tui.guest", "capgame.tui.level_text",
+    "capgame.web", "capgame.tui.open_game", "capgame.tui.recorded",
+    "capgame.tui.workbench",
+)  # fmt: skip
+READERS = ("pydantic", "pydantic_core")
+# What libraries import only when it is first used.
+LAZY = (
+    "gzip", "textual.pilot",    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig",
+    "importlib.resources._adapters",
+    "importlib.resources.readers", "textual.widgets._toast", "textual.widgets._tooltip",
+)  # fmt: skip
+
+
+# ── in Node
+
+
+def read_levels() -> str:
+    """The modules of the standard library that this took: there they are source, and slow to import."""
+    sys.dont_write_bytecode = False
+    FOLDERS[0].mkdir(exist_ok=True)
+    _import_all()  # to compile leaves litter in memory, which the image would carry
+    for level in (*every(FOLDERS), *puzzles(FOLDERS)):
+        if not level.shipped:
+            keep(level.source.encode(), level.path, level)
+    return " ".join(name for name in sys.modules if name.partition(".")[0] in sys.stdlib_module_names)
+
+
+def load(standard: str) -> None:
+    sys.dont_write_bytecode = True
+    with garbage.ignored():
+        for name in (*standard.split(), *LAZY):
+            import_module(name)
+        sys.modules.update(dict.fromkeys(READERS))  # type: ignore[arg-type]  # to import one fails
+        _import_all()
+        import_module("capgame.site._tab")  # whatever else is left out
+        for name in READERS:
+            del sys.modules[name]
+        every(FOLDERS), puzzles(FOLDERS)
+        for room in words.FOLDER.glob("*.po"):
+            words.catalogue(room.stem)
+        _measure_text()
+    gc.collect()
+    garbage.seldom()
+
+
+def _modules(package: str) -> Iterable[str]:
+    for found in pkgutil.iter_modules(import_module(package).__path__, f"{package}."):
+        if found.name not in NEVER:
+            yield found.name
+            yield from _modules(found.name) if found.ispkg else ()
+
+
+def _import_all() -> None:
+    for name in _modules(capgame.__name__):
+        try:
+            import_module(name)
+        except ModuleNotFoundError as error:
+            if (error.name or "").partition(".")[0] not in READERS:
+                raise
+
+
+def _measure_text() -> None:
+    """Tables of how wide characters are come with the first wide one."""
+    import_module("rich.cells").cell_len("日")
+
+
+def pack() -> None:
+    imported = {getattr(module, "__file__", None) for module in sys.modules.values()}
+    found = sorted(path for path in TOP.rglob("*") if path.is_file())
+    code = [path for path in found if path.suffix in {".py", ".pyc", ".pyi", ".so"}]
+    rest = [path for path in code if str(_source_of(path)) not in imported and path.suffix != ".pyi"]
+    standard = [Path(place) for place in sys.path if place.endswith(".zip")]
+    _archive(OUT / "data", sorted({*found} - {*code} - {path for path in found if _is_ballast(path)}))
+    _archive(OUT / "rest", [*standard, *rest])
+
+
+def _source_of(path: Path) -> Path:
+    return path.parent.with_name(f"{path.name.partition('.')[0]}.py") if path.suffix == ".pyc" else path
+
+
+def _is_ballast(path: Path) -> bool:
+    return path.suffix == ".md" or (".dist-info" in str(path) and path.name != "METADATA")
+
+
+def _archive(file: Path, paths: Iterable[Path]) -> None:
+    """With their times: a compiled module is believed only beside a source of the same."""
+    with tarfile.open(file, "w", format=tarfile.USTAR_FORMAT) as tar:
+        for path in paths:
+            entry, data = tarfile.TarInfo(str(path)), path.read_bytes()
+            entry.size, entry.mtime = len(data), int(path.stat().st_mtime)
+            tar.addfile(entry, io.BytesIO(data))
+
+
+# ── in a worker
+
+
+def wake(fetch_rest: Callable[[str], None]) -> None:
+    """`fetch_rest` is called once, with the first module that is not in the image; it puts the `rest` in its place."""
+    sys.meta_path.insert(sys.meta_path.index(PathFinder), _Rest(fetch_rest))
+
+
+class _Rest:
+    """A finder of modules that finds none, but sees to it that the next one does."""
+
+    def __init__(self, fetch: Callable[[str], None]) -> None:
+        self._fetch: Callable[[str], None] | None = fetch
+
+    def find_spec(self, name: str, *_: object) -> None:
+        if self._fetch is not None:
+            self._fetch(name)
+            self._fetch = None
+            invalidate_caches()

@@ -1,0 +1,26 @@
+// The large files of a site, which are compressed: to load them, and to open them.
+
+/** Blobs by name. `sizes` are theirs by name; `told` hears of the bytes that have come, and of how many. */
+export async function load(sizes, told = () => {}) {
+  const all = Object.values(sizes).reduce((sum, size) => sum + size);
+  let come = 0;
+  const one = async (name) => {
+    const response = await fetch(new URL(name, import.meta.url));
+    if (!response.ok) throw new Error(`${name}: ${response.status} ${response.statusText}`);
+    const counted = new TransformStream({
+      transform(chunk, stream) {
+        told((come += chunk.length), all);
+        stream.enqueue(chunk);
+      },
+    });
+    const blob = await new Response(response.body.pipeThrough(counted)).blob();
+    if (blob.size !== sizes[name]) throw new Error(`${name} has ${blob.size} bytes, not ${sizes[name]}`);
+    return [name, blob];
+  };
+  return Object.fromEntries(await Promise.all(Object.keys(sizes).map(one)));
+}
+
+/** A response with what is in one of them. */
+export function opened(blob, type = "application/octet-stream") {
+  return new Response(blob.stream().pipeThrough(new DecompressionStream("gzip")), { headers: { "Content-Type": type } });
+}

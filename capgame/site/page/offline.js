@@ -1,0 +1,37 @@
+// A service worker: once the site was loaded, it plays without a network.
+//
+// The page itself is asked for first, so a new edition is seen at once. All else is named for what is in it, and comes
+// from the cache. Several sites may share a host, so each looks after the caches of its own address only.
+
+const SITE = registration.scope;
+const CACHE = SITE + " $edition";
+const FILES = $files;
+const PATIENCE_MS = 2000; // with a network that is there and does not answer
+
+addEventListener("install", (event) => {
+  const page = new Request("./", { cache: "no-cache" });
+  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([page, ...FILES])).then(() => skipWaiting()));
+});
+
+addEventListener("activate", (event) => {
+  const old = (name) => name.startsWith(SITE + " ") && name !== CACHE;
+  const tidy = caches.keys().then((names) => Promise.all(names.filter(old).map((name) => caches.delete(name))));
+  event.waitUntil(tidy.then(() => clients.claim()));
+});
+
+addEventListener("fetch", (event) => {
+  const name = event.request.url.split(/[?#]/)[0].replace(SITE, "");
+  if (name === "" || name === "index.html") event.respondWith(page(event.request));
+  else if (FILES.includes(name)) event.respondWith(kept(name).then((found) => found ?? fetch(event.request)));
+});
+
+function kept(name) {
+  return caches.match(name, { cacheName: CACHE, ignoreVary: true });
+}
+
+async function page(request) {
+  const [fresh, old] = [fetch(request, { cache: "no-cache" }), await kept("./")];
+  if (!old) return fresh;
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, old));
+  return Promise.race([fresh.then((found) => (found.status < 400 ? found : old), () => old), late]);
+}

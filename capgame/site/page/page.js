@@ -1,0 +1,211 @@
+// The page: it loads the game, and is its terminal, its disk and its way to other processes.
+//
+// The game runs in a worker; _tab.py is the other side of every message here. Whatever comes from a link, a file or
+// the game is put into the page as text.
+
+import { load } from "./archives.js";
+
+const STORED = "capgame/"; // in localStorage, before the name of each file
+const FILE_MOST = 4_000_000; // bytes, of one that is opened: no save is larger
+const KEYS = { Escape: "\x1b", Enter: "\r", Tab: "\t", Space: " ", ArrowUp: "\x1b[A", ArrowDown: "\x1b[B", ArrowRight: "\x1b[C", ArrowLeft: "\x1b[D" };
+
+const $ = (selector) => document.querySelector(selector);
+const helpers = new Map(); // workers that do the game's tasks, by its numbers
+let files, terminal, game;
+let rest = new URL("rest.bin", import.meta.url).href;
+
+const tell = (...message) => game?.postMessage(message);
+
+// ── What the game asks for
+
+const asked = {
+  paint(text) {
+    terminal.write(text);
+    if (!$("#cover").hidden && text.length > 1000) begun();
+  },
+  ask(number, task) {
+    if (!helpers.has(number)) helpers.set(number, helper(number));
+    helpers.get(number).postMessage(["task", task]);
+  },
+  end(number) {
+    helpers.get(number)?.terminate();
+    helpers.delete(number);
+  },
+  store,
+  download,
+  over(report) {
+    report ? stop("capgame has crashed, which is a bug of ours. What was saved is kept.", report) : stop("The shift is handed over. Your progress is kept in this browser.");
+  },
+  died: (why) => stop("The game has stopped. What was saved is kept.", why),
+};
+
+function worker(role, heard) {
+  const script = new Blob([`import ${JSON.stringify(new URL("worker.js", import.meta.url))};`], { type: "text/javascript" });
+  const one = new Worker(URL.createObjectURL(script), { type: "module", name: role });
+  one.onmessage = ({ data: [kind, ...what] }) => heard[kind](...what);
+  one.onerror = (event) => heard.died(event.message ?? "A script could not be loaded.");
+  one.postMessage(["rest", rest]);
+  one.postMessage(["wake", role, files]);
+  return one;
+}
+
+function helper(number) {
+  return worker("helper", {
+    answer: (answer) => tell("answered", number, answer),
+    died(why) {
+      console.error(why);
+      asked.end(number);
+      tell("lost", number);
+    },
+  });
+}
+
+// ── Beginning and end
+
+async function begin() {
+  const loading = load(JSON.parse(document.body.dataset.first), (come, all) => {
+    $("progress").value = come / all;
+    $("#status").textContent = come < all ? `Loading the game: ${(come / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB` : "Starting the cluster …";
+  });
+  const scripts = [import("./terminal.js"), ...["pyodide.js", "pyodide.asm.js"].map((name) => fetch(new URL(name, import.meta.url)).then((it) => it.blob()))];
+  const [loaded, { openTerminal }] = await Promise.all([loading, ...scripts]);
+  files = loaded;
+  game = worker("game", asked);
+  terminal = await openTerminal($("#terminal"), files, {
+    typed: (text) => tell("typed", text),
+    resized: (columns, rows) => tell("resized", columns, rows),
+    copied: copy,
+  });
+  restore();
+  tell("begin", location.origin + location.pathname, location.hash, matchMedia("(prefers-reduced-motion)").matches);
+  addEventListener("hashchange", () => location.hash && tell("follow", location.hash));
+}
+
+async function begun() {
+  $("#cover").hidden = true;
+  $("#link").disabled = $("#files").disabled = false;
+  showKeyboard(!matchMedia("(pointer: coarse)").matches);
+  performance.mark("capgame: first screen");
+  try {
+    // In memory, too: a page that is not served by https has no service worker.
+    const response = await fetch(rest);
+    if (response.ok) rest = URL.createObjectURL(await response.blob());
+    for (const one of [game, ...helpers.values()]) one?.postMessage(["rest", rest]);
+    await navigator.serviceWorker?.register("offline.js");
+  } catch (error) {
+    console.warn("capgame: not kept for playing offline", error);
+  }
+}
+
+function stop(status, report = "") {
+  for (const one of [game, ...helpers.values()]) one?.terminate();
+  game = undefined;
+  $("#status").textContent = status;
+  $("#report").textContent = report;
+  $("#report").hidden = !report;
+  $("#cover").hidden = $("#again").hidden = false;
+  $("progress").hidden = $("#link").disabled = $("#files").disabled = true;
+  $("#again").focus();
+}
+
+$("#again").onclick = () => {
+  if (terminal) history.replaceState(null, "", location.pathname); // its link has been followed
+  location.reload();
+};
+
+// ── The disk
+
+function storedNames() {
+  try {
+    return Object.keys(localStorage).filter((key) => key.startsWith(STORED)).map((key) => key.slice(STORED.length));
+  } catch {
+    return []; // the first attempt to store something tells the player
+  }
+}
+
+function restore() {
+  for (const name of storedNames()) tell("stored", name, localStorage.getItem(STORED + name));
+}
+
+let warned = false;
+
+function store(name, text) {
+  try {
+    text === undefined ? localStorage.removeItem(STORED + name) : localStorage.setItem(STORED + name, text);
+  } catch {
+    if (!warned) note("This browser does not let the page save, or its storage is full. You can play on: to keep your progress, export it under Files before you leave.");
+    warned = true;
+  }
+}
+
+addEventListener("storage", ({ key, newValue }) => key?.startsWith(STORED) && tell("stored", key.slice(STORED.length), newValue));
+addEventListener("pageshow", (event) => event.persisted && restore()); // it has slept, and heard nothing of other tabs
+
+// ── Files, the clipboard, and the buttons around the game
+
+function download(name, text) {
+  const link = Object.assign(document.createElement("a"), { download: name, href: URL.createObjectURL(new Blob([text])) });
+  link.click();
+}
+
+async function open(file) {
+  if (file.size > FILE_MOST) note(`${file.name} is too large to be a save, a level or a run.`);
+  else tell("open", file.name, new Uint8Array(await file.arrayBuffer()));
+}
+
+async function copy(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    note("This browser keeps the page from its clipboard. Copy it from here:", text);
+  }
+}
+
+function note(sentence, text = "") {
+  $("#note p").textContent = sentence;
+  Object.assign($("#note textarea"), { value: text, hidden: !text });
+  $("#note").showModal();
+  $("#note textarea").select();
+}
+
+// A phone shows its own whenever the terminal is touched, and it covers the game.
+function showKeyboard(on) {
+  terminal.textarea.inputMode = on ? "text" : "none";
+  $("#type").ariaPressed = on;
+  terminal.blur();
+  terminal.focus();
+}
+
+$("#files").onclick = () => {
+  const levels = storedNames().filter((name) => name.endsWith(".yaml")).sort();
+  const button = (name) => Object.assign(document.createElement("button"), { textContent: name, onclick: () => download(name, localStorage.getItem(STORED + name)) });
+  $("#levels").hidden = !levels.length;
+  $("#levels span").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
+  $("#drawer").showModal();
+};
+$("#link").onclick = () => tell("link");
+$("#type").onclick = () => terminal && showKeyboard(terminal.textarea.inputMode === "none");
+$("#export").onclick = () => {
+  $("#drawer").close();
+  tell("export");
+};
+$("#choose").onclick = () => $("#drawer input").click();
+$("#drawer input").onchange = ({ target }) => {
+  $("#drawer").close();
+  [...target.files].forEach(open);
+  target.value = "";
+};
+for (const button of document.querySelectorAll("[data-key]")) button.onclick = () => tell("typed", KEYS[button.dataset.key]);
+for (const dialog of document.querySelectorAll("dialog")) {
+  dialog.querySelector(".close").onclick = () => dialog.close();
+  dialog.onclose = () => terminal.focus();
+}
+// A click beside the terminal leaves the keys with the game.
+for (const part of [$("nav"), $("#terminal")]) part.onmousedown = (event) => event.preventDefault();
+addEventListener("dragover", (event) => event.preventDefault());
+addEventListener("drop", (event) => {
+  event.preventDefault();
+  if (!$("#files").disabled) [...event.dataTransfer.files].forEach(open);
+});
+
+if (!document.body.dataset.refused) begin().catch((error) => stop("The game could not be loaded. Is the network there?", error.message));

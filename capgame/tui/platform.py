@@ -1,0 +1,34 @@
+"""What the place where the game is played can do. Screens ask this, and never where they are."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from functools import partial
+
+from capgame.errors import BadInput, Problem
+from capgame.pool.pool import Pool, Processes
+from capgame.words import say
+
+VARIABLE = "CAPGAME_SITE"
+_ADDRESS = re.compile(r"https?://[\w.:\[\]-]+(/[\w./~%+@=-]*)?", re.ASCII)  # nothing in it that a shell would obey
+
+
+@dataclass(frozen=True, slots=True)
+class Platform:
+    """As it stands, that of a terminal."""
+
+    # Another process, which does one task after the other. It begins with the first, and ends when it is closed.
+    worker: Callable[[], Pool] = partial(Processes, 1)  # noqa: RUF009 (it is called, never changed)
+    desktop: bool = True  # this machine's files, shell, editor and clipboard are the player's
+    site: str = ""  # the address of a page that plays, for links to lead to
+
+
+def site_of(environment: Mapping[str, str] = os.environ) -> str:
+    """The address that is set for links, or nothing. Raises BadInput."""
+    address = environment.get(VARIABLE, "").strip().partition("#")[0]
+    if address and not _ADDRESS.fullmatch(address):
+        raise BadInput(Problem(f"${VARIABLE}", address, say("site.address"), say("site.address-example")))
+    return address
