@@ -158,7 +158,7 @@ def _takes(fault: Fault) -> tuple[str, ...]:
 def _staged(level: Level, strategy: str, knobs: Mapping[str, str]) -> Level:
     """The level with nothing but this offer, and nobody on call."""
     lasts_us = level.duration_us if level.chair is not None else min(level.duration_us, LASTS_US)
-    gone = ("faults", "pages", "moves", "plan", "plays", "lesson", "chair")
+    gone = ("causes", "faults", "pages", "moves", "plan", "plays", "lesson", "chair")
     offered = _offered_parts(level, strategy, knobs) if level.products else _offered(level, strategy, knobs)
     return _rewritten(level, {**dict.fromkeys(gone), **offered, "duration": show_duration(lasts_us)})
 

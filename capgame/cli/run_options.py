@@ -8,7 +8,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from capgame.cli.arguments import Argument
@@ -16,7 +16,7 @@ from capgame.cli.output import complain, read_text
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.catalogue import STDIN, find
 from capgame.levels.level import Level, Play
-from capgame.levels.night import night, rings
+from capgame.levels.night import night, play_on, rings
 from capgame.moves.move import parse_script, parse_timed
 from capgame.values.seed import seed_of_name
 from capgame.values.units import on_night
@@ -102,15 +102,15 @@ def _of_play(level: Level, play: Play) -> Wanted:
 
 
 def _play(options: argparse.Namespace, level: Level) -> Play:
-    given = {"--strategy": options.strategy, "--knob": options.knob, "--seed": options.seed, "--move": options.move}
-    given |= {"--moves": options.moves, "--seed-per": options.seed_per}
+    given = {"--strategy": options.strategy, "--knob": options.knob, "--move": options.move, "--moves": options.moves}
     for name, value in given.items():
         if value:
             raise BadInput(Problem(name, "", "for use with --play", "a play is run whole: leave one of the two out"))
     plays = {play.name: play for play in level.plays}
     if options.play not in plays:
         raise BadInput(Problem("--play", options.play, f"a play of {level.id}", nearest(options.play, plays)))
-    return plays[options.play]
+    play, seed = plays[options.play], seed_of(options)
+    return replace(play_on(level, play, seed), expect=()) if seed else play  # its claims are about its own night
 
 
 def seed_of(options: argparse.Namespace) -> str:

@@ -11,11 +11,13 @@ from dataclasses import replace
 from itertools import combinations
 
 from capgame.errors import BadInput, Problem, nearest
+from capgame.levels.acts import REFERENCE
+from capgame.levels.causes_key import moves_for
 from capgame.levels.cluster_key import INSIDE
 from capgame.levels.diagnostics import Notes, located, node_at
 from capgame.levels.level import Level, Play
 from capgame.levels.names import Mapping, Mark, Names, Node, Scalar, Sequence
-from capgame.levels.night import night, rings
+from capgame.levels.night import as_if, night, play_on, rings
 from capgame.levels.workload_key import FIRST_PAGE, WorkloadSpec, read_spec
 from capgame.nemesis.cuts import NAME, RESERVED
 from capgame.nemesis.words import Span, When, parse_when
@@ -263,7 +265,10 @@ def check_after_pages(level: Level, plays: tuple[Play, ...], tree: Mapping, name
     """Raises BadInput with every such time that does not exist; `tree` is of the file that has the plays."""
     problems = []
     for place, play in enumerate(plays):
-        for key, number, problem in _of_play(level, play):
+        if play.cause and play.seed:
+            both = Problem(f"plays[{place}].cause", play.cause, "for use with `seed`", "a seed has its cause: drop one")
+            problems.append(located(node_at(tree, ("plays", place, "cause")).mark, both, name)[1])
+        for key, number, problem in dict.fromkeys(_of_play(level, play)):
             mark = node_at(tree, ("plays", place, key, number)).mark
             path = f"plays[{place}].{key}[{number}]"
             problems.append(located(mark, replace(problem, thing=path), name)[1])
@@ -272,9 +277,20 @@ def check_after_pages(level: Level, plays: tuple[Play, ...], tree: Mapping, name
 
 
 def _of_play(level: Level, play: Play) -> Iterator[tuple[str, int, Problem]]:
-    calls = rings(night(level, play.seed))
-    for key, texts in (("moves", play.moves), ("expect", play.expect)):
-        for number, text in enumerate(texts):
+    """The reference is played with every cause; any other play on its own night."""
+    seed = play_on(level, play).seed
+    own = night(level, seed)
+    others = [one.name for one in level.causes if one.name != own.cause and play.name == REFERENCE]
+    yield from _of_night(own, play, play.expect)
+    for cause in others:
+        yield from _of_night(night(as_if(level, cause), seed), play, ())
+
+
+def _of_night(level: Level, play: Play, claims: tuple[str, ...]) -> Iterator[tuple[str, int, Problem]]:
+    calls = rings(level)
+    for key, texts in (("moves", play.moves), ("expect", claims)):
+        for number, written in enumerate(texts):
+            (text,) = moves_for((written,), level.cause) or ("",)
             if not is_paged(text):
                 continue
             try:

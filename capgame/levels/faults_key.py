@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput, Problem
+from capgame.levels.causes_key import IF, read_if
 from capgame.levels.diagnostics import Notes, not_a_text, without_column
 from capgame.levels.names import Mapping, Names, Node, Scalar, Sequence
 from capgame.levels.value_types import names_in
@@ -26,11 +27,20 @@ WHOLE = "fault"  # the thing that a complaint about no key in particular names
 
 def read_fault(node: Node, info: ValidationInfo) -> Fault:
     """One fault of the script."""
-    notes = Notes()
-    fault = fault_of(node, names_in(info), notes)
+    names, notes, causes = names_in(info), Notes(), None
+    if isinstance(node, Mapping) and IF in node:
+        causes = notes.within(f".{IF}").attempt(node[IF], lambda text: read_if(text, names))
+        node = _without(node, IF)
+    fault = fault_of(node, names, notes)
     notes.close()
     assert fault is not None, "a fault that is none was noted"
-    return fault
+    return replace(fault, causes=causes or ())
+
+
+def _without(node: Mapping, key: str) -> Mapping:
+    rest = Mapping({name: value for name, value in node.items() if name != key})
+    rest.mark, rest.key_marks = node.mark, node.key_marks
+    return rest
 
 
 def fault_of(node: Node, names: Names, notes: Notes) -> Fault | None:

@@ -189,11 +189,12 @@ def proof(data: bytes, path: str) -> Proof:
 
 
 def _instants(level: Level, tree: Mapping) -> Iterator[tuple[int, int | None]]:
+    written = (level.written or level).faults
     for key, mark in tree.key_marks.items():
         yield mark.line, None
         below = tree[key]
         if key == "faults" and isinstance(below, Sequence):
-            yield from ((node.mark.line, fault.at) for node, fault in zip(below, level.faults, strict=True))
+            yield from ((node.mark.line, fault.at) for node, fault in zip(below, written, strict=True))
 
 
 def _mistake(problem: Problem) -> Mistake:

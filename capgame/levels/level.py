@@ -9,6 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 from capgame.errors import BadInput, Problem, nearest
+from capgame.levels.causes_key import RootCause, guarded, listed, read_cause, read_if
 from capgame.levels.chair_key import Chair, check_chair
 from capgame.levels.cluster_key import Cluster, RateStep, Region
 from capgame.levels.diagnostics import Notes
@@ -120,6 +121,9 @@ def read_claim(text: str, names: Names) -> str:
 
 
 def _check_move(text: str, names: Names, strategy: str | None) -> Move:
+    text, causes = guarded(text)
+    if causes:
+        read_if(causes, names)
     move = parse_timed(on_night(text, None))
     assert move.at is not None, "a timed move has a time"
     _check_time(move.at + 1, text, names)  # at the very end nobody listens any more
@@ -162,14 +166,18 @@ class Play:
         Key("knobs", "its plan; only knobs that `plan.knobs` lists", takes="`{reads: lease}`"),
     ] = ()
     seed: Annotated[Seed, Key("seed", "its night", unset="the level's")] = ""
+    cause: Annotated[
+        str, named(read_cause), Key("cause", "instead of a seed: a night with this cause", takes="a cause")
+    ] = ""
     moves: Annotated[
         tuple[Annotated[str, ValueType(read_move, TEXT)], ...],
-        Key("moves", "what the operator does", takes="`[16s route eu n1]`"),
+        Key("moves", "what the operator does; a move may end with `if dead or slow`", takes="`[16s route eu n1]`"),
     ] = ()
     expect: Annotated[
         tuple[Annotated[str, named(read_claim)], ...], Key("expect", "how it ends", takes="a list of claims")
     ] = ()
     where: str = ""  # file:line:column
+    written: tuple[str, ...] = ()  # its moves with their `if`; `moves` are those of its own night
 
 
 # ── level
@@ -203,6 +211,15 @@ class Product:
     offers: tuple[Offer, ...]
     deadline_us: dict[str, int]
     score: ScoreRules
+
+
+@dataclass(frozen=True, slots=True)
+class Written:
+    """What a cause decides of a level, as its file has it: with the faults and pages of all causes."""
+
+    faults: tuple[Fault, ...]
+    pages: tuple[Page, ...]
+    regions: tuple[Region, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -274,11 +291,16 @@ class Level:
             example="KIWI",
         ),
     ]
+    causes: Annotated[
+        tuple[RootCause, ...],
+        ConvertedFrom(dict[str, RootCause], listed),
+        Key("causes", "what may be behind its pages: a night draws one", takes="`{cut: ..., dead: ...}`"),
+    ] = ()
     faults: Annotated[
         tuple[Annotated[Fault, ValueType(read_fault, fault)], ...],
         Key(
             "faults",
-            "the script: `at`, `for`, a fault word with its target and options, `say`, `warn`, `page` (2s after `at`)",
+            "the script: `at`, `for`, a fault word with its target and options, `say`, `warn`, `page` (2s later), `if`",
             takes="a list",
             default=(),
         ),
@@ -336,6 +358,8 @@ class Level:
         ConvertedFrom(Chair, check_chair),
         Key("chair", "the puzzle of whoever breaks the cluster: what it claims, and with which faults", unset="none"),
     ] = None
+    cause: str = ""  # that of its night
+    written: Written | None = None  # where it has causes
     hash: str = ""  # of the parsed level without prose, hints and plays
     source: str = ""  # the file's text, so that a replay can carry it
     path: str = ""  # where it was read from, for messages

@@ -32,6 +32,7 @@ class Names:
     planned: tuple[str, ...]  # knobs that a plan, and a play, may set
     duration_us: int | None  # None: it cannot be read
     directory: bool  # another product can keep leases, whatever is chosen for it
+    causes: tuple[str, ...] = ()
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -57,6 +58,7 @@ def names_of(tree: Mapping, others: Iterable[Mapping] = ()) -> Names:
         planned=_knobs(tree, "plan"),
         duration_us=_length(_text(tree.get("duration"))),
         directory=any(map(_keeps_leases, others)),
+        causes=tuple(map(str, _keys(tree.get("causes")))),
     )
 
 

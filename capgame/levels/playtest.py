@@ -19,6 +19,7 @@ from capgame.levels.key import Key, ValueType
 from capgame.levels.level import Level, Play
 from capgame.levels.load import read_file
 from capgame.levels.names import Mapping, Scalar, names_of, place
+from capgame.levels.night import play_on
 from capgame.levels.products import named_twice, placed, read_checked
 from capgame.levels.shapes import TEXT
 from capgame.levels.yaml_reader import read_yaml
@@ -45,7 +46,7 @@ def load_playtest(path: Path, folders: Sequence[Path] = ()) -> Playtest:
     names = names_of(read_yaml(level.source.encode(), level.path))
     plays = placed(read_checked(Playtest, tree, names, name, named_twice(tree, name)).plays, tree, name)
     check_after_pages(level, plays, tree, name)
-    return Playtest(level, plays)
+    return Playtest(level, tuple(play_on(level, play) for play in plays))
 
 
 def _level(tree: Mapping, path: Path, folders: Sequence[Path]) -> Level:

@@ -14,7 +14,7 @@ from capgame.levels.diagnostics import located
 from capgame.levels.key import default_of, keys_of
 from capgame.levels.level import Level
 from capgame.levels.names import Mapping
-from capgame.levels.night import as_written, night
+from capgame.levels.night import as_if, as_written, night, play_on
 from capgame.levels.products import PRODUCTS, read_level, read_products
 from capgame.levels.yaml_reader import read_yaml, refuse_hard_blanks
 from capgame.nemesis.words import Fault
@@ -43,8 +43,9 @@ def _read(tree: Mapping, data: bytes, name: str) -> Level:
     level = replace(level, source=decoded(data), path=name)
     level = night(replace(level, hash=hash_of(level)))
     check_after_pages(level, level.plays, tree, name)
-    check_work(level, tree, name)
-    return level
+    for each in [as_if(level, cause.name) for cause in level.causes] or [level]:
+        check_work(each, tree, name)
+    return replace(level, plays=tuple(play_on(level, play) for play in level.plays))
 
 
 def hash_of(level: Level) -> str:

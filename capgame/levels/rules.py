@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated, Self
 
 from capgame.errors import BadInput, Problem
+from capgame.levels.causes_key import read_if
 from capgame.levels.diagnostics import Notes, refuse
 from capgame.levels.key import ConvertedFrom, Key, Shaped, ValueType
 from capgame.levels.names import Mapping, Names, Node, Sequence
@@ -119,11 +120,14 @@ class Page:
     when: Annotated[
         When | None, named(read_page_time, WHEN), Key("at", "when it rings", takes="like a fault's", example="10s")
     ] = None
+    causes: Annotated[
+        tuple[str, ...], named(read_if), Key("if", "with which causes it rings", takes="`dead or slow`", unset="all")
+    ] = ()
 
     @classmethod
-    def of_file(cls, say: str, when: When) -> Self:
+    def of_file(cls, say: str, when: When, causes: tuple[str, ...]) -> Self:
         """Where its time is open, it is at the first until a night decides."""
-        return cls(when.span.low, say, when if when.is_open else None)
+        return cls(when.span.low, say, when if when.is_open else None, causes)
 
 
 @dataclass(frozen=True, slots=True)

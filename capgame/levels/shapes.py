@@ -229,6 +229,7 @@ _COMMON = {
     "warn": "how long before it the pager tells a symptom (default: not at all)",
     "page": "how long after it has begun the pager rings (default: 2s)",
     "say": "what the pager reads then (default: what the fault is)",
+    "if": "with which of the level's `causes` it happens: `dead or slow` (default: with all)",
 }
 
 
@@ -236,7 +237,7 @@ def fault() -> Shape:
     """A fault: when, exactly one fault word with its target, and that word's options."""
     shapes = {"at": WHEN, "for": SPAN, "warn": LASTING, "page": LASTING, "say": TEXT}
     assert tuple(shapes) == COMMON_KEYS, COMMON_KEYS
-    common = {key: {**shape, "description": _COMMON[key]} for key, shape in shapes.items()}
+    common = {key: {**shape, "description": _COMMON[key]} for key, shape in {**shapes, "if": TEXT}.items()}
     return {"type": "object", "oneOf": [_fault(row, common) for row in FAULTS.values()]}
 
 

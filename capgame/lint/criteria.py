@@ -15,34 +15,40 @@ from dataclasses import dataclass, replace
 from capgame.errors import BadInput
 from capgame.game.console import check_move
 from capgame.game.setting import Setting, choose
+from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, Play
+from capgame.levels.night import as_if, cause_on, night, pages, rings
 from capgame.lint.tries import (
     LATE_US,
     PLAN,
-    REFERENCE,
     SEEDS,
     SOON_US,
     Finding,
     Outcomes,
     Trial,
+    TrialOutcome,
     answered_late,
+    blind,
     elsewhere,
     everybody_to_one,
     foresight,
     late,
     left_alone,
+    of_each_cause,
     of_run,
     one_move,
     page_of,
     reference,
     timed,
     trial_of,
+    unasking,
     uses_lesson,
     without_lesson,
 )
 from capgame.moves.move import parse_move
 from capgame.moves.verbs import VERBS
-from capgame.values.units import show_duration, show_seconds
+from capgame.values.units import SECOND_US, show_duration, show_seconds
+from capgame.words import say
 
 # ── The reference on other nights than its own: whether it wins there too, and how even its scores are.
 #
@@ -60,10 +66,12 @@ class Nights:
     lowest: int  # scores
     median: int
     highest: int
+    blind: int | None = None  # how many of ten its moves win, typed at their seconds
 
     def __str__(self) -> str:
         scores = f"scores {self.lowest} to {self.highest}, median {self.median}"
-        return f"the reference wins on {self.won} of {self.tried} other nights: {scores}"
+        blind = "" if self.blind is None else f"; {say('lint.blind-tally', won=self.blind, nights=SEEDS)}"
+        return f"the reference wins on {self.won} of {self.tried} other nights: {scores}{blind}"
 
 
 def proven(level: Level, known: Outcomes) -> Play | None:
@@ -111,7 +119,7 @@ def evenness(level: Level, outcomes: Outcomes) -> Nights | None:
         return None
     scores = sorted(outcome.score for outcome in found)
     won = sum(outcome.won for outcome in found)
-    return Nights(len(found), won, scores[0], scores[len(scores) // 2], scores[-1])
+    return Nights(len(found), won, scores[0], scores[len(scores) // 2], scores[-1], blind_wins(level, outcomes))
 
 
 # ── rules
@@ -146,6 +154,8 @@ def _why_not(setting: Setting, text: str) -> str:
 
 THIRD = ("stars is 3", "stars >= 3")
 LOST = "outcome is lost"
+BLIND_MOST = 3
+QUIET_MOST_US = 30 * SECOND_US
 NO_LESSON = "so anybody may win it — if it is to teach a move, name that: `lesson: {without: [route]}`"
 NEEDS_NO_MOVE = "a level should need a move: let the fault last longer, or wrong answers cost more"
 
@@ -172,18 +182,29 @@ class Rule:
 
 
 def _reference_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
+    return [trial_of(level, play) for play in _references(level)]
+
+
+def _references(level: Level) -> list[Play]:
+    """On its own night, and on one with each other cause."""
     play = reference(level)
-    return [] if play is None else [trial_of(level, play)]
+    return [] if play is None else list(of_each_cause(level, play).values())
+
+
+def _called(level: Level, play: Play, what: str) -> str:
+    return f"{what} ({cause_on(level, play.seed).name})" if level.causes else what
 
 
 def _winnable(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
-    play = reference(level)
-    if play is None:
+    if reference(level) is None:
         yield Finding("winnable", level.path, "the play named reference", "there is none: nothing proves a win")
-        return
-    outcome = outcomes[trial_of(level, play)]
+    for play in _references(level):
+        yield from _wins_fairly(level, play, outcomes[trial_of(level, play)])
+
+
+def _wins_fairly(level: Level, play: Play, outcome: TrialOutcome) -> Iterable[Finding]:
     if outcome.stars < 3:
-        yield of_run(level, "winnable", "the reference play", outcome, where=play.where)
+        yield of_run(level, "winnable", _called(level, play, "the reference play"), outcome, where=play.where)
     for at, move in timed(level, play):
         page = page_of(level, at, play.seed)
         if page is None:
@@ -201,19 +222,16 @@ def _late_trials(level: Level, known: Outcomes) -> Iterable[Trial]:
 
 def slow(level: Level) -> list[Trial]:
     """The reference by somebody slow, where the shift is long enough for that."""
-    play = reference(level)
-    return [] if play is None or _too_late(level, play) else [late(level, play)]
+    return [late(level, play) for play in _references(level) if not _too_late(level, play)]
 
 
 def _in_time(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
-    play = reference(level)
-    if play is None:
-        return
-    tried = f"the reference, answering {show_duration(LATE_US)} after each page"
-    if move := _too_late(level, play):
-        yield Finding("in-time", play.where, tried, f"{move} would come after the shift")
-    elif proven(level, outcomes) and not outcomes[late(level, play)].won:
-        yield of_run(level, "in-time", tried, outcomes[late(level, play)], where=play.where)
+    for play in _references(level):
+        tried = f"{_called(level, play, 'the reference')}, answering {show_duration(LATE_US)} after each page"
+        if move := _too_late(level, play):
+            yield Finding("in-time", play.where, tried, f"{move} would come after the shift")
+        elif proven(level, outcomes) and not outcomes[late(level, play)].won:
+            yield of_run(level, "in-time", tried, outcomes[late(level, play)], where=play.where)
 
 
 def _too_late(level: Level, play: Play) -> str:
@@ -276,6 +294,56 @@ def _foresight(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
             best = max(known, key=lambda one: (outcomes[one].score, -len(one.moves)))
             tried = f"{offer.name}: {', '.join(best.moves)}, before anybody can know"
             yield of_run(level, "foresight", tried, outcomes[best])
+
+
+# ── nights that are problems
+
+
+def _cause_trials(level: Level, known: Outcomes) -> Iterable[Trial]:
+    play = proven(level, known)
+    return [one for row in unasking(level, play).values() for one in row] if play and level.causes else []
+
+
+def _causes(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
+    play = proven(level, outcomes)
+    if play is None or not level.causes:
+        return
+    for name, row in unasking(level, play).items():
+        if all(outcomes[one].won for one in row):
+            tried = say("lint.one-answer", cause=name) if name else say("lint.all-answers")
+            yield Finding("causes", play.where, tried, say("lint.wins-with-every-cause"))
+    firsts = {tuple(call.says for call in pages(as_if(level, cause.name))[:1]) for cause in level.causes}
+    if len(firsts) == len(level.causes):
+        yield Finding("causes", level.path, say("lint.first-page"), say("lint.tells-the-cause"), note=True)
+
+
+def _blind_trials(level: Level, known: Outcomes) -> Iterable[Trial]:
+    play = proven(level, known)
+    return blind(level, play) if play and level.act > 1 and level.lesson.without else []
+
+
+def blind_wins(level: Level, outcomes: Outcomes) -> int | None:
+    """Of ten nights; None where it was not tried."""
+    tried = list(_blind_trials(level, outcomes))
+    return sum(outcomes[one].won for one in tried) if tried else None
+
+
+def _blind(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
+    """Others may write a level that is the same every night: to them it is a note."""
+    won = blind_wins(level, outcomes)
+    if won is not None and won > BLIND_MOST:
+        happened = say("lint.blind-wins", won=won, nights=SEEDS, most=BLIND_MOST)
+        yield Finding("blind", level.path, say("lint.blind-script"), happened, note=not level.shipped)
+
+
+def _quiet_end(level: Level, _: Outcomes) -> Iterable[Finding]:
+    """After the last page and the last move of the reference there is only watching."""
+    for play in _references(level):
+        last = max((*rings(night(level, play.seed)), *(at for at, _ in timed(level, play))), default=0)
+        if level.duration_us - last > QUIET_MOST_US:
+            quiet = say("lint.quiet-for", time=show_seconds(level.duration_us - last), most=show_seconds(QUIET_MOST_US))
+            yield Finding("quiet-end", level.path, _called(level, play, say("lint.the-end")), quiet, note=True)
+            return
 
 
 # ── claims and numbers
@@ -392,6 +460,23 @@ RULES = (
         robust,
         "time its moves from pages, move score.stars, or lengthen the shift",
     ),
+    Rule(
+        "causes",
+        "no script wins with every cause without finding out which it is",
+        _cause_trials,
+        _causes,
+        "let what is right with one cause be wrong with another, or cost the attention that the other needs",
+        whole=False,
+    ),
+    Rule(
+        "blind",
+        "after act 1 the reference's moves, typed at their seconds, win at most 3 of 10 other nights",
+        _blind_trials,
+        _blind,
+        "give it `causes` that ask for other answers: another machine, another amount, another fault",
+        whole=False,
+    ),
+    Rule("quiet-end", "the shift ends soon after its last page or move", _no_trials, _quiet_end, ""),
     Rule(
         "stars",
         "no play reaches the third star that does not claim it",

@@ -7,6 +7,7 @@ The reference is the play named `reference`: the author's proof that the level c
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import islice
 from typing import TypeAlias
@@ -17,16 +18,16 @@ from capgame.game.console import has_verb, offered
 from capgame.game.headless import Run, rerun, run_level
 from capgame.game.result import Half, Result
 from capgame.game.setting import Setting, choose, find_offer
+from capgame.levels.acts import REFERENCE
 from capgame.levels.expect import Failed
 from capgame.levels.level import Level, Play
-from capgame.levels.night import night, opens, rings
+from capgame.levels.night import NIGHTS, cause_on, night, nights_with, opens, play_on, rings
 from capgame.moves.legal import every
 from capgame.moves.move import Move, parse_timed
 from capgame.moves.verbs import HOME
 from capgame.values.seed import canonical
 from capgame.values.units import PERCENT_PPM, SECOND_US, on_night, show_duration, show_share
 
-REFERENCE = "reference"
 PLAN = ("plan",)
 
 SOON_US = 2 * SECOND_US  # nobody reads a page and answers it sooner
@@ -73,8 +74,49 @@ def late(level: Level, play: Play) -> Trial:
 def elsewhere(level: Level, play: Play) -> list[Trial]:
     """The reference on other nights, the same ones every time."""
     taken = {canonical(level.seed), canonical(play.seed or level.seed)}
-    names = (name for name in (f"{letter}{digit}" for letter in "AB" for digit in range(10)) if name not in taken)
-    return [trial_of(level, replace(play, seed=seed)) for seed in islice(names, SEEDS)]
+    names = (name for name in _in_turn(level) if name not in taken)
+    return [trial_of(level, play_on(level, play, seed)) for seed in islice(names, SEEDS)]
+
+
+def _in_turn(level: Level) -> Iterable[str]:
+    """Seeds; of a level with causes one for each in turn, the first cause last: that one has the level's own night."""
+    if not level.causes:
+        return NIGHTS
+    each = [nights_with(level, cause.name) for cause in (*level.causes[1:], level.causes[0])]
+    return (seed for seeds in zip(*each, strict=False) for seed in seeds)
+
+
+def of_each_cause(level: Level, play: Play) -> dict[str, Play]:
+    """The reference on a night with each cause, its own among them."""
+    if not level.causes:
+        return {"": play}
+    own = cause_on(level, play.seed).name
+    seeds = {cause.name: next(nights_with(level, cause.name)) for cause in level.causes if cause.name != own}
+    return {own: play, **{name: play_on(level, play, seed) for name, seed in seeds.items()}}
+
+
+def blind(level: Level, play: Play) -> list[Trial]:
+    """The moves of its own night, typed at their seconds on ten others."""
+    typed = trial_of(level, play).moves
+    return [replace(one, moves=typed) for one in elsewhere(level, play)]
+
+
+def unasking(level: Level, play: Play) -> dict[str, list[Trial]]:
+    """Scripts of whoever reads the pages, and does not find out the cause: the answer to each cause, and all answers
+    at once (the empty name), on a night with each."""
+    each = of_each_cause(level, play)
+    scripts = {name: one.moves for name, one in each.items()}
+    scripts[""] = tuple(dict.fromkeys(move for moves in scripts.values() for move in moves))
+    return {name: [_as_far_as_paged(level, one, moves) for one in each.values()] for name, moves in scripts.items()}
+
+
+def _as_far_as_paged(level: Level, play: Play, moves: Sequence[str]) -> Trial:
+    """Without the answers to pages that do not ring that night, or too late for them."""
+    calls, kept = rings(night(level, play.seed)), []
+    for text in moves:
+        with suppress(BadInput):
+            kept += [text] if (parse_timed(on_night(text, calls)).at or 0) < level.duration_us else []
+    return trial_of(level, replace(play, moves=tuple(kept)))
 
 
 def without_lesson(level: Level, play: Play) -> Trial:

@@ -161,6 +161,7 @@ class Fault:
     page_us: int | None = None  # so long after it begins the pager rings; None: as soon as is usual
     say: str = ""
     chance: Chance | None = None
+    causes: tuple[str, ...] = ()  # of a level that has several: on whose nights it happens; none: on all
 
     def option(self, name: str, default: int | str) -> int | str:
         return dict(self.options).get(name, default)

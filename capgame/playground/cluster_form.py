@@ -12,16 +12,18 @@ from collections.abc import Mapping, Sequence, Set
 from dataclasses import replace
 from functools import cache
 from itertools import combinations
-from typing import Any
+from typing import Any, cast
 
 from capgame.errors import BadInput, Problem
+from capgame.levels.causes_key import IF
 from capgame.levels.checks import object_of
 from capgame.levels.diagnostics import Notes
-from capgame.levels.level import Level
+from capgame.levels.level import Level, Page, Play
 from capgame.levels.load import load_text
 from capgame.levels.rewrite import Line, block, rewritten
 from capgame.levels.workload_key import read_spec
 from capgame.levels.yaml_reader import read_yaml
+from capgame.nemesis.words import Fault
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import NodeName
 from capgame.values.sequential import READS, Sequential
@@ -246,6 +248,49 @@ def _with(text: str, faults: Sequence[Keys]) -> str:
 
 def _faults_written(fault: Keys) -> dict[str, Any]:
     return {key: Line(value) if isinstance(value, Mapping) else value for key, value in fault.items()}
+
+
+def of_one_night(text: str) -> str:
+    """A level with several causes as it is with its first, for one is built at a time. It has no name then: saved under
+    its own, it would take the others' place."""
+    level = load_text(text, NAME)
+    if level.written is None:
+        return text
+    tree = read_yaml(text.encode(), "level")
+    faults = zip(faults_of(text), level.written.faults, strict=True)
+    pages = zip(cast("list[Keys]", tree.get("pages", [])), level.written.pages, strict=True)
+    plays = zip(cast("list[Keys]", tree.get("plays", [])), level.plays, strict=True)
+    keys = {
+        "id": NAME,
+        "causes": None,
+        "cluster": _with_clients(tree, level.cause),
+        "faults": [_faults_written(_tonight(*each)) for each in faults if _is_of(level.cause, each[1])] or None,
+        "pages": [_tonight(*each) for each in pages if _is_of(level.cause, each[1])] or None,
+        "plays": [_own_play(*each) for each in plays if not each[1].seed] or None,
+    }
+    return fitting(rewritten(text, keys))
+
+
+def _is_of(cause: str, one: Fault | Page) -> bool:
+    return not one.causes or cause in one.causes
+
+
+def _tonight(keys: Keys, one: Fault | Page) -> Keys:
+    """At its instant: the fault that it counted from may be gone."""
+    return {**{key: value for key, value in keys.items() if key != IF}, "at": show_duration(one.at)}
+
+
+def _own_play(keys: Keys, play: Play) -> Keys:
+    return {**{key: value for key, value in keys.items() if key != "cause"}, "moves": list(play.moves)}
+
+
+def _with_clients(tree: Keys, cause: str) -> Keys:
+    rates, cluster = tree["causes"][cause].get("clients", {}), tree["cluster"]
+    regions = {
+        name: Line({**region, "clients": rates[name]} if name in rates else region)
+        for name, region in cluster["regions"].items()
+    }
+    return {**cluster, "regions": regions}
 
 
 # ── The plays of a level whose script or cluster has changed: they stay, as far as they still mean something.

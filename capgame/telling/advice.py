@@ -23,9 +23,11 @@ from capgame.game.refusals import Fate, fate, lateness
 from capgame.game.result import Result
 from capgame.game.service import Service
 from capgame.history.operation import Completion, Operation
+from capgame.levels.acts import REFERENCE
+from capgame.levels.causes_key import moves_for
 from capgame.levels.expect import Expectation, Failed
 from capgame.levels.level import Level, Play
-from capgame.levels.night import night
+from capgame.levels.night import cause_on, decided, night, play_on
 from capgame.moves.move import parse_script
 from capgame.nemesis.script import Active
 from capgame.records.capreplay import knobs_of
@@ -264,7 +266,8 @@ def other_strategy(level: Level, result: Result, events: int, *, blamed: bool = 
     budget, moves = Reruns(events, result.events), [] if blamed else result.script
     if moves and budget.take() and _wins(level, result, offers[0], moves):
         return "Try another strategy: with one of them the same moves win this night."
-    play = next(play for play in winners if _offer(level, play) == offers[0])
+    winners.sort(key=lambda play: play.name != REFERENCE and bool(level.causes))  # it alone answers every cause
+    play = play_on(level, next(play for play in winners if _offer(level, play) == offers[0]), result.seed)
     if budget.take() and _wins(level, result, yours, play.moves):
         return ""
     there = f"{yours} is there to be seen: no moves are known to win with it."
@@ -289,9 +292,10 @@ def winning_moves(level: Level, offer: str, calls: Sequence[int]) -> set[tuple[i
     membership."""
     found: set[tuple[int, str]] = set()
     for play in _winners(level):
-        if _offer(level, play) == offer:
+        of_tonight = not level.causes or play.name == REFERENCE or cause_on(level, play.seed).name == level.cause
+        if _offer(level, play) == offer and of_tonight:
             with suppress(BadInput):  # that night has fewer pages
-                moves = parse_script("\n".join(play.moves), play.name, calls)
+                moves = parse_script("\n".join(moves_for(play.written or play.moves, level.cause)), play.name, calls)
                 found |= {(bisect_right(calls, move.at or 0), move.text) for move in moves}
     return found
 
@@ -354,6 +358,5 @@ class Reruns:
 
 def _without(level: Level, quiet: Collection[int]) -> Level:
     """That night with fewer faults. Nothing is left to be drawn: one fault less, and others would be drawn anew."""
-    kept = (replace(fault, chance=None) for place, fault in enumerate(level.faults) if place not in quiet)
-    pages = (replace(page, when=None) for page in level.pages)
-    return replace(level, faults=tuple(kept), pages=tuple(pages))
+    level = decided(level)
+    return replace(level, faults=tuple(fault for place, fault in enumerate(level.faults) if place not in quiet))

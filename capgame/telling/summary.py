@@ -28,7 +28,7 @@ from capgame.history.operation import Operation
 from capgame.levels.acts import par
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
-from capgame.levels.night import rings
+from capgame.levels.night import night, rings
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
@@ -121,7 +121,7 @@ def _without_each(level: Level, run: Run, suffered: Sequence[Impact], budget: Re
 def right_moves(level: Level, run: Run) -> tuple[MoveMade, ...]:
     """Those that a play which wins with the same strategy makes after the same page."""
     calls = rings(run.judged.level)
-    known = winning_moves(level, run.result.offer, calls)
+    known = winning_moves(night(level, run.result.seed), run.result.offer, calls)
     return tuple(move for move in run.result.moves_done if (bisect_right(calls, move.at_us), move.text) in known)
 
 

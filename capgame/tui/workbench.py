@@ -5,6 +5,7 @@ from __future__ import annotations
 from capgame.draw.canvas import Ink
 from capgame.levels.catalogue import find
 from capgame.levels.open_file import OpenFile
+from capgame.playground.cluster_form import of_one_night
 from capgame.playground.drafts import Stage
 from capgame.records.progress import Progress, saves_folder
 from capgame.tui.author_screen import AuthorScreen
@@ -28,7 +29,7 @@ def edit(file: OpenFile, *, saves: str | None = None, ink: str = "", follows: bo
 def build(text: str, *, saves: str | None = None, ink: str = "") -> int:
     """Begin with a level's text; empty: ask for a cluster. The exit code is the answer."""
     options, progress = options_of(ink=Ink(ink) if ink else None), Progress(saves_folder(saves))
-    stage = Stage(text) if text else None
+    stage = Stage(of_one_night(text)) if text else None
     return run(
         CapgameApp(
             find(FIRST), progress, options=options,

@@ -119,6 +119,11 @@ ELSEWHERE: Rows = {
     "cluster.prefer": (["[n1]"], ["[n1, n1]", "n1"]),
     "cluster.chain": (["[n1, n2]"], ["[n1, n1]", "n1"]),
     "cluster.shards": (["{a: [n1, n3]}"], ["{a: n1}", "[n1]"]),
+    "causes.cut.was": (["It was cut.", "1"], ['""', LONG]),
+    "causes.cut.clients": (["{us: 2/s}", "{us: {0s: 1/s, 9s: 5/s}}"], ["{us: 2}", "2/s"]),
+    "causes.dead.was": (["It was dead."], []),
+    "pages[0].if": (["cut", "cut or dead"], ["[cut]"]),
+    "plays[0].cause": (["dead"], ["[dead]"]),
     "chair.par": (["2"], ["0", "100"]),
     "chair.script": (["[{at: 3s, cut: n1 | *}]"], ["[{cut: n1 | *}]", "{at: 3s, cut: n1 | *}"]),
     "chair.obvious": (["{this: [{at: 3s, cut: n1 | *}]}"], ["[{at: 3s, cut: n1 | *}]"]),
@@ -241,7 +246,9 @@ def test_they_agree_on_products() -> None:
 def test_every_key_has_its_values() -> None:
     """One that the reference has and no row here is found out."""
     tried = {
-        re.sub(r"\[0\]", "[]", key.replace("regions.us", "regions.*").replace("words.cut", "words.*"))
+        re.sub(r"\[0\]", "[]", key.replace("regions.us", "regions.*").replace("words.cut", "words.*")).replace(
+            "causes.cut", "causes.*"
+        )
         for key in (*ROWS, *ELSEWHERE, *FIXED)
     }
     keys = [row.path for row in rows()]

@@ -15,7 +15,7 @@ from capgame.draw.home import draw_own
 from capgame.errors import BadInput
 from capgame.levels.load import load_file
 from capgame.nemesis.words import FAULTS
-from capgame.playground.cluster_form import begin, form_of, why
+from capgame.playground.cluster_form import begin, form_of, of_one_night, why
 from capgame.playground.drafts import Drafts, OwnLevel, Stage, forget, own_levels, sees_from
 from capgame.records.progress import Progress
 from capgame.telling.shift_view import Headline
@@ -281,7 +281,8 @@ class OwnScreen(PageScreen, inherit_bindings=False):
         except BadInput as bad:
             self.notify(why(bad), severity="warning", markup=False)
             return
-        self.app.switch_screen(playground(self.game, Stage(level.source), self._marked.file))
+        file = None if level.causes else self._marked.file
+        self.app.switch_screen(playground(self.game, Stage(of_one_night(level.source)), file))
 
     def action_drop(self) -> None:
         if self._marked is not None:

@@ -1,0 +1,101 @@
+"""A night draws one of a level's causes, and has the faults, pages and customers of that one."""
+
+from __future__ import annotations
+
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.game.headless import run_level
+from capgame.levels.load import load_file, load_text
+from capgame.levels.night import NIGHTS, as_if, night, nights_with, pages, play_on
+from capgame.lint.linter import Remembered, lint
+from capgame.playground.cluster_form import of_one_night
+from capgame.pool.pool import ThisProcess
+
+LEVEL = load_file(Path(__file__).parent / "two-causes.yaml")
+CUT = next(nights_with(LEVEL, "cut"))
+REFERENCE = LEVEL.plays[-1]
+
+
+def changed(old, new):
+    assert old in LEVEL.source
+    return load_text(LEVEL.source.replace(old, new))
+
+
+def test_its_own_night_has_the_first_cause_and_others_have_each_about_as_often():
+    assert (LEVEL.cause, [fault.word for fault in LEVEL.faults], LEVEL.pages) == ("dead", ["crash"], ())
+    drawn = Counter(night(LEVEL, seed).cause for seed in NIGHTS)
+    assert min(drawn["dead"], drawn["cut"]) > len(NIGHTS) * 0.4
+
+
+def test_another_cause_has_its_own_faults_pages_and_customers():
+    other = night(LEVEL, CUT)
+    assert [fault.word for fault in other.faults] == ["cut"]
+    assert [page.say for page in other.pages] == ["The cable is back."]
+    assert [region.clients[0].milli for region in other.cluster.regions] == [4_000, 1_000]
+
+
+def test_any_night_leads_to_any_other():
+    assert night(night(LEVEL, CUT)) == LEVEL
+
+
+def test_the_first_page_rings_at_the_same_second_whatever_the_cause():
+    for seed in NIGHTS[:5]:
+        dead, cut = (pages(night(as_if(LEVEL, cause), seed))[0] for cause in ("dead", "cut"))
+        assert dead == cut
+
+
+def test_a_play_makes_the_moves_for_the_cause_of_its_night():
+    assert REFERENCE.moves == ("page 1 + 2s promote n2", "page 1 + 2s route north n2")
+    assert play_on(LEVEL, REFERENCE, CUT).moves == ("page 2 + 2s route south n1",)
+    assert LEVEL.plays[1].seed == CUT
+
+
+def test_what_a_cause_decides_is_in_the_hash_and_its_prose_is_not():
+    assert changed("n1 was dead.", "Dead.").hash == LEVEL.hash
+    assert changed("south: 1/s", "south: 2/s").hash != LEVEL.hash
+    assert changed("for: 20s, cut", "for: 19s, cut").hash != LEVEL.hash
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        ("if: dead,", "if: deaf,", r"faults\[0\].if: 'deaf' is not a cause of this level.*dead"),
+        ("back., if: cut", "back., if: cut or gone", r"pages\[0\].if: 'gone' is not a cause"),
+        ("n1 if cut", "n1 if cat", r"plays\[2\].moves\[2\]: 'cat' is not a cause"),
+        ("n1 if cut", "n1", r"plays\[2\].moves\[2\]"),  # page 2 does not ring where n1 is dead
+        ("page 2 + 2s", "page 3 + 2s", r"plays\[2\].moves\[2\]"),
+        ("cause: cut,", "cause: cut, seed: ELK,", "for use with `seed`"),
+        ("{south: 1/s}", "{west: 1/s}", "'west' is not a region with customers"),
+        ("  dead: {was: n1 was dead.}\n", "", "2 to 8 causes"),
+    ],
+)
+def test_a_mistake_is_told_at_its_place(old, new, said):
+    with pytest.raises(BadInput, match=said):
+        changed(old, new)
+
+
+def test_the_playground_builds_on_the_first_cause_under_another_name():
+    one = load_text(of_one_night(LEVEL.source))
+    assert (one.id, one.causes, [play.name for play in one.plays]) == ("playground", (), ["idle", "reference"])
+    assert run_level(one).result.history_digest == run_level(LEVEL).result.history_digest
+
+
+def found(level):
+    report = lint(level, ThisProcess(), Remembered(None))
+    return {(one.rule, one.tried) for one in report.findings if one.rule in ("causes", "blind", "quiet-end")}, report
+
+
+def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
+    findings, report = found(LEVEL)
+    assert {rule for rule, _ in findings} == {"blind"}
+    assert report.nights.blind >= 5  # half of all nights have its own cause
+    harmless, _ = found(changed("for: 20s, cut: north | south", "for: 20s, pause: n1"))
+    assert ("causes", "the answer to dead") in harmless
+
+
+def test_the_lint_tells_of_a_long_quiet_end():
+    assert ("quiet-end", "the end of the shift (dead)") in found(changed("duration: 40s", "duration: 50s"))[0]
