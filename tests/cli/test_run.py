@@ -72,8 +72,8 @@ def test_a_failed_claim_says_how_to_see_it_again(capsys: pytest.CaptureFixture[s
 def test_a_play_is_run_whole(capsys: pytest.CaptureFixture[str]) -> None:
     """With its moves and its claims, and nothing beside it but another night."""
     assert document(["run", "first-cut", "--play", "reference", "--json"], capsys)["stars"] == 3
-    assert run(["run", "first-cut", "--play", "reference", "--strategy", "raft"]) == 2
     assert document(["run", "first-cut", "--play", "reference", "--seed", "7", "--json"], capsys)["seed"] == "7"
+    assert run(["run", "first-cut", "--play", "reference", "--strategy", "raft"]) == 2
     assert run(["run", "first-cut", "--play", "referense"]) == 2
     assert "did you mean reference?" in capsys.readouterr().err
 
