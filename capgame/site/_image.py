@@ -28,17 +28,18 @@ from capgame.levels.load import keep
 
 TOP, OUT = Path("/game"), Path("/out")
 FOLDERS = (TOP / "levels",)  # of the site's own levels
-# Of capgame, what no page has any use for; and what reads the text of a level, which needs pydantic.
+# What no page has any use for.
 NEVER = (
     "capgame.__main__", "capgame.cli", "capgame.pool.dask_cluster", "capgame.pytest_plugin", "capgame.report",
     "capgame.sim.live", "capgame.soak", "capgame.tui.author_screen", "capgame.tui.guest", "capgame.tui.level_text",
     "capgame.web", "capgame.tui.open_game", "capgame.tui.recorded",
-    "capgame.tui.workbench",
+    "capgame.tui.workbench", "pygments.lexers",
 )  # fmt: skip
+# What reads the text of a level: modules that need it are among the rest.
 READERS = ("pydantic", "pydantic_core")
 # What libraries import only when it is first used.
 LAZY = (
-    "gzip", "textual.pilot",    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig",
+    "gzip", "textual.pilot", "textual.layouts.factory", "textual.scrollbar",    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig",
     "importlib.resources._adapters",
     "importlib.resources.readers", "textual.widgets._toast", "textual.widgets._tooltip",
 )  # fmt: skip
@@ -101,7 +102,7 @@ def pack() -> None:
     imported = {getattr(module, "__file__", None) for module in sys.modules.values()}
     found = sorted(path for path in TOP.rglob("*") if path.is_file())
     code = [path for path in found if path.suffix in {".py", ".pyc", ".pyi", ".so"}]
-    rest = [path for path in code if str(_source_of(path)) not in imported and path.suffix != ".pyi"]
+    rest = [path for path in code if str(_source_of(path)) not in imported and not _is_ballast(path)]
     standard = [Path(place) for place in sys.path if place.endswith(".zip")]
     _archive(OUT / "data", sorted({*found} - {*code} - {path for path in found if _is_ballast(path)}))
     _archive(OUT / "rest", [*standard, *rest])
@@ -112,7 +113,9 @@ def _source_of(path: Path) -> Path:
 
 
 def _is_ballast(path: Path) -> bool:
-    return path.suffix == ".md" or (".dist-info" in str(path) and path.name != "METADATA")
+    module = ".".join(path.relative_to(TOP).with_suffix("").parts[1:])
+    unused = any(f"{module}.".startswith(f"{name}.") for name in NEVER)
+    return unused or path.suffix in {".md", ".pyi"} or (".dist-info" in str(path) and path.name != "METADATA")
 
 
 def _archive(file: Path, paths: Iterable[Path]) -> None:
@@ -127,19 +130,14 @@ def _archive(file: Path, paths: Iterable[Path]) -> None:
 # ── in a worker
 
 
-def wake(fetch_rest: Callable[[str], None]) -> None:
-    """`fetch_rest` is called once, with the first module that is not in the image; it puts the `rest` in its place."""
-    sys.meta_path.insert(sys.meta_path.index(PathFinder), _Rest(fetch_rest))
+def wake(missed: Callable[[str], bool]) -> None:
+    """`missed` hears of each module that is not in the image; it says whether it has just put the `rest` in place."""
 
+    class Finder:
+        """It finds no module, but sees to it that the next one does."""
 
-class _Rest:
-    """A finder of modules that finds none, but sees to it that the next one does."""
+        def find_spec(self, name: str, *_: object) -> None:
+            if missed(name):
+                invalidate_caches()
 
-    def __init__(self, fetch: Callable[[str], None]) -> None:
-        self._fetch: Callable[[str], None] | None = fetch
-
-    def find_spec(self, name: str, *_: object) -> None:
-        if self._fetch is not None:
-            self._fetch(name)
-            self._fetch = None
-            invalidate_caches()
+    sys.meta_path.insert(sys.meta_path.index(PathFinder), Finder())

@@ -9,6 +9,7 @@ Rules:
 from __future__ import annotations
 
 import hashlib
+import json
 import re
 import shutil
 import subprocess
@@ -63,7 +64,14 @@ class Package(NamedTuple):
 
     @property
     def licences(self) -> dict[str, bytes]:
-        return {path: text for path, text in self.content.items() if _LICENCE.search(path)}
+        """Of what is compiled into it, a wheel has a list instead (PEP 770)."""
+        texts = {path: text for path, text in self.content.items() if _LICENCE.search(path)}
+        return texts | {path: _listed(text) for path, text in self.content.items() if path.endswith("cyclonedx.json")}
+
+
+def _listed(bill: bytes) -> bytes:
+    line = "{name} {version}: {licenses[0][expression]}; {author}\n"
+    return "".join(line.format(**{"author": "its authors"} | part) for part in json.loads(bill)["components"]).encode()
 
 
 def packages_in(folder: Path, tell: Callable[[str], None]) -> dict[str, Package]:

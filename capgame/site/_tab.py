@@ -164,6 +164,7 @@ class Tab:
 # ── The screen: xterm.js is a terminal, so what is painted and typed goes through as it is.
 
 TAKE = "\x1b[?1049h\x1b[?25l\x1b[?1000h\x1b[?1003h\x1b[?1006h\x1b[?2004h"  # other screen, no cursor, mouse, pasting
+ESCAPE_KEY = "\x1b[27u"  # as kitty spells it, which leaves no doubt
 
 
 class Screen:
@@ -208,12 +209,13 @@ class PageDriver(Driver):
         self.send_message(events.Resize(size, size))
 
     def typed(self, text: str) -> None:
-        for message in self._parser.feed(text):
+        """Each key comes by itself, so an escape alone is that key, however soon the next one follows."""
+        for message in self._parser.feed(ESCAPE_KEY if text == "\x1b" else text):
             self.process_message(message)
         self._loop.call_later(1.5 * ESCAPE_DELAY, self._nothing_more)
 
     def _nothing_more(self) -> None:
-        """That is how the parser knows Escape from the keys that begin with it."""
+        """A key with alt begins as longer sequences do: the parser waits for more."""
         for message in self._parser.tick():
             self.process_message(message)
 

@@ -38,7 +38,13 @@ async function wake(role, files) {
     },
   });
   unpack(py.FS, new Uint8Array(data));
-  py.pyimport("capgame.site._image").wake((module) => unpack(py.FS, fetchRest(py, module)));
+  let whole = false;
+  py.pyimport("capgame.site._image").wake((module) => {
+    if (whole) return false;
+    console.debug(`capgame: ${module} is not in the image`);
+    unpack(py.FS, fetchRest(py));
+    return (whole = true);
+  });
 
   const toPython = (value) => (value instanceof Uint8Array ? py.toPy(value) : value ?? undefined);
   const post = (...message) => postMessage(message.map((value) => (value instanceof py.ffi.PyBuffer ? value.toJs() : value)));
@@ -59,14 +65,20 @@ async function fill(module, image) {
   const size = new DataView(await image.slice(-4).arrayBuffer()).getUint32(0, true); // gzip ends with it
   module.growMemory(size);
   const pieces = opened(image).body.getReader();
-  for (let at = 0, piece; (piece = (await pieces.read()).value); at += piece.length) {
-    if (piece.some(Boolean) || module.HEAPU8.subarray(at, at + piece.length).some(Boolean)) module.HEAPU8.set(piece, at);
+  for (let at = 0, piece; (piece = (await pieces.read()).value); ) {
+    const place = module.HEAPU8.subarray(at, (at += piece.length));
+    if (!isEmpty(piece) || !isEmpty(place)) place.set(piece);
+    piece.buffer.transfer?.(0); // free it now: the search for garbage would come late
   }
 }
 
+function isEmpty(bytes) {
+  for (let at = 0; at < bytes.length; at++) if (bytes[at]) return false;
+  return true;
+}
+
 // An import cannot wait for a promise, so this request blocks, and Python opens the answer.
-function fetchRest(py, module) {
-  console.debug(`capgame: the rest is fetched, for ${module}`);
+function fetchRest(py) {
   const request = new XMLHttpRequest();
   request.open("GET", rest, false);
   request.responseType = "arraybuffer";
