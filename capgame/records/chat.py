@@ -26,6 +26,7 @@ from capgame.records.capreplay import Replay
 from capgame.records.code import encode
 from capgame.records.links import Link
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 STARS_MOST = 3
 SPARK = "▁▂▃▄▅▆▇█"
@@ -47,14 +48,23 @@ def told(result: Result, level: Level, home: str = "", site: str = "") -> str:
     unserved = _spark(uptime, ((row.second, row.offered - row.in_time) for row in result.timeline), seconds)
     wrong = _spark(truth, ((one.at_us // SECOND_US, one.price) for one in result.anomalies), seconds)
     ending = came(result.outcome, result.stars, result.score)
-    code = encode(result, level)
+    code = Link(encode(result, level)).at(site) if site else encode(result, level)
+    game = where("" if site else home)
+    if level.is_attack and not result.moves:
+        return "\n".join([_dare(level), f"capgame try {code}", *game])
     lines = [
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
         f"#uptime {unserved} {uptime.points} #truth {wrong} {truth.points}",
-        f"capgame replay {Link(code).at(site) if site else code}",
-        *where("" if site else home),
+        f"capgame replay {code}",
+        *game,
     ]
     return "\n".join(lines)
+
+
+def _dare(attacked: Level) -> str:
+    from capgame.chair.defence import price
+
+    return f"#capgame {say('chair.chat-dare', puzzle=plain(attacked.title), price=price(attacked))}"
 
 
 def where(home: str) -> list[str]:

@@ -276,7 +276,9 @@ def judge(recording: Recording) -> Judged:
 
 
 def _attacked(run: Verification) -> Attacked | None:
-    price = defence.price(run.level) if run.level.is_attack else None
+    """On another night than its own an attack proves nothing, nor does whoever stands it."""
+    is_own = run.level.is_attack and canonical(run.result.seed) == canonical(run.level.seed)
+    price = defence.price(run.level) if is_own else None
     return None if price is None else Attacked(price, defence.first_lie(run.level, run.result) is not None)
 
 

@@ -101,7 +101,7 @@ def _game_files(packages: Iterable[Package], levels: Sequence[Level]) -> dict[st
         paths = (path.relative_to(top) for path in top.rglob("*") if path.is_file())
         wanted = (path for path in paths if not {"__pycache__", "_data", PAGE.name} & {*path.parts})
         found |= {f"lib/{below}/{path.as_posix()}": (top / path).read_bytes() for path in wanted}
-    own = {f"levels/{CHAIR if level.chair else '.'}/{level.id}{SUFFIX}": level.source.encode() for level in levels}
+    own = {f"levels/{CHAIR if level.is_puzzle else '.'}/{level.id}{SUFFIX}": level.source.encode() for level in levels}
     return found | own
 
 

@@ -6,14 +6,18 @@ import re
 from dataclasses import dataclass
 from enum import Enum
 
+from capgame.chair.defence import shipped_puzzle, told_of
 from capgame.errors import BadInput, CapgameError
 from capgame.game.result import Result
 from capgame.levels.level import Level
+from capgame.nemesis.sentences import label
 from capgame.records.capreplay import Replay
 from capgame.records.chat import came, told
 from capgame.records.code import codes_in, encode
 from capgame.records.homepage import homepage
 from capgame.records.links import Link
+from capgame.values.units import show_duration
+from capgame.words import say
 
 MOVES_SHOWN = 6
 PASTED = "code"  # how messages call it
@@ -41,6 +45,7 @@ class CodeView:
     facts: tuple[tuple[str, str], ...] = ()  # ("came to", "won ★★★ 861 of 1000")
     line: str = ""  # to be marked and copied; it may be several
     result: Result | None = None  # of a code that was verified
+    is_attack: bool = False  # one that nobody has answered: whoever reads it may
 
     @property
     def settled(self) -> bool:
@@ -55,6 +60,8 @@ def shared(result: Result, level: Level, sent: str, *, site: str = "", bare: boo
         sentences = (sent,)
     except BadInput as bad:
         line, sentences = "", (str(bad),)
+    if _is_attack(level, result):
+        return CodeView(say("chair.share-title"), CodeState.SHARED, sentences, _facts_of_attack(level, result), line)
     return CodeView("Share this run", CodeState.SHARED, sentences, facts_of(result), line)
 
 
@@ -76,6 +83,10 @@ def judged(text: str) -> CodeView:
         run = verify(recordings(text[:second], PASTED)[0].replay)
     except CapgameError as error:
         return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}: ", "", str(error)))
+    if _is_attack(run.level, run.result):
+        dare = (say("chair.dare"), *(() if shipped_puzzle(run.level) else (say("chair.own-puzzle"),)))
+        facts = _facts_of_attack(run.level, run.result)[:-1]
+        return CodeView(say("chair.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
     own = f"the level {run.level.id} is not a shipped one: the replay brought its own"
     return verdict(0, run.result, "" if run.level.shipped else own)
 
@@ -88,6 +99,22 @@ def verdict(exit_code: int, result: Result | None, said: str) -> CodeView:
     if standing is CodeState.VERIFIED:
         sentences = ("Played again here, it came to all that it claims.", *sentences)
     return CodeView("A pasted code", standing, sentences, facts_of(result) if result else (), result=result)
+
+
+def _is_attack(level: Level, result: Result) -> bool:
+    return level.is_attack and not result.moves
+
+
+def _facts_of_attack(level: Level, result: Result) -> tuple[tuple[str, str], ...]:
+    """Its faults last: a defender is not to read them."""
+    assert level.chair is not None, "an attack has the chair of its puzzle"
+    what, came_of_it = told_of(level, result)
+    return (
+        (say("chair.fact-what"), what),
+        (say("chair.fact-claim"), level.chair.claim),
+        (say("chair.fact-alone"), came_of_it),
+        (say("chair.fact-faults"), " · ".join(f"{show_duration(one.at)} {label(one)}" for one in level.faults)),
+    )
 
 
 def facts_of(result: Result) -> tuple[tuple[str, str], ...]:

@@ -312,6 +312,7 @@ def _records_of(progress: Progress, levels: Iterable[Level]) -> dict[str, LevelR
 # 1. The same night again is a choice, for whoever wants to know what another plan would have made of it.
 # 2. A night that was asked for is that of the first try.
 # 3. The very first shift of a player is its level's own night.
+# 4. An attack has one night: that for which it was made.
 
 COUNTED = "nights"  # in the save: the number of the next one
 
@@ -345,6 +346,8 @@ class Nights:
         return night
 
     def _new(self, level: Level) -> str:
+        if level.is_attack:
+            return level.seed
         first = self._progress.chosen(COUNTED) is None and not self._progress.played
         begin = int.from_bytes(os.urandom(4))  # or every player would have the same ones
         number = self._progress.count(COUNTED, begin)

@@ -17,7 +17,7 @@ from textual.binding import Binding
 from capgame.chair.attempt import GRID_US, NIGHTS, Attempt, noted, resumed, stars
 from capgame.chair.puzzle import Puzzle, Script, as_level, attack, puzzle_of
 from capgame.draw.canvas import Canvas, Meta
-from capgame.draw.chair import draw_chair, draw_road, instant_at, survivors_page
+from capgame.draw.chair import draw_chair, draw_road, instant_at
 from capgame.draw.home import draw_opening
 from capgame.errors import BadInput, plain
 from capgame.levels.catalogue import every, puzzles
@@ -26,20 +26,18 @@ from capgame.records.progress import Progress
 from capgame.telling.chair_view import (
     Known,
     PuzzleView,
-    Survivor,
     attacked,
     chair_view,
-    contenders,
     course,
     played,
     road_view,
-    try_on,
 )
 from capgame.tui.events import GoHome
-from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size, help_screen
+from capgame.tui.game_screen import PageScreen, Size, help_screen
 from capgame.tui.painting import hit_of
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHOW_KEY, Keys
+from capgame.tui.survivors_screen import survivors_screen
 from capgame.values.units import SECOND_US
 from capgame.words import say
 
@@ -293,23 +291,6 @@ async def share(screen: ChairScreen) -> None:
         screen.notify(say("chair.cannot-share"), severity="warning", markup=False)
     elif screen.app.screen is screen:
         screen.app.push_screen(share_screen(*night))
-
-
-def survivors_screen(game: Game, puzzle: Puzzle, script: Script) -> LongPageScreen:
-    """The same script against every strategy that can serve this level, a row as soon as it is known."""
-    found: list[Survivor] = []
-
-    def page(*, more: bool) -> Page:
-        return lambda width, look: survivors_page(width, found, look, more=more)
-
-    async def fill(screen: LongPageScreen) -> None:
-        for name in contenders(puzzle.level):
-            one = await ask(game.postmortems, try_on, puzzle, script, name)
-            found.extend([] if one is None else [one])
-            screen.show(say("chair.table"), page(more=True))
-        screen.show(say("chair.table"), page(more=False))
-
-    return LongPageScreen("survivors", say("chair.table"), page(more=True), fill)
 
 
 # ── What became of the night, as far as it is known.

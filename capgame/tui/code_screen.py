@@ -23,7 +23,7 @@ from capgame.telling.shared_code import CodeState, CodeView, claimed, judged, sh
 from capgame.tui.attempt import Rewind
 from capgame.tui.campaign import Campaign
 from capgame.tui.clipboard import send
-from capgame.tui.events import GoOn
+from capgame.tui.events import GoOn, TryOut
 from capgame.tui.game_screen import GameScreen, LongPageScreen
 from capgame.tui.past_screen import Played
 from capgame.tui.platform import Platform
@@ -109,13 +109,20 @@ def look_at(screen: LongPageScreen, replay: Replay, result: Result | None) -> No
     screen.app.push_screen(past, go_on)
 
 
+def _post(screen: LongPageScreen, message: TryOut) -> None:
+    screen.app.post_message(message)
+
+
 def verdict_screen(text: str) -> LongPageScreen:
     """What came of a pasted code: first what it claims, then what is so."""
     claimed = at_first(text)
 
     async def judge_it(screen: LongPageScreen) -> None:
         view = await judge(text, screen.game.platform)
-        if view.standing is CodeState.VERIFIED:
+        if view.is_attack:
+            defend = TryOut(level_of(decode(text)), view.result)
+            screen.offer(say("chair.defend-it"), partial(_post, screen, defend))
+        elif view.standing is CodeState.VERIFIED:
             screen.offer("look at it", partial(look_at, screen, decode(text), view.result))
         screen.show(view.title, partial(_page, view))
 

@@ -72,9 +72,11 @@ class GoHome(Message):
 
 @dataclass
 class TryOut(Message):
-    """The briefing of a level that is not of the campaign is wanted; that stays where it is."""
+    """The briefing of a level that is not of the campaign is wanted; that stays where it is. It is played
+    `against` somebody else's run of it."""
 
     level: Level
+    against: Result | None = None
 
 
 @dataclass

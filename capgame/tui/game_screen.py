@@ -244,7 +244,7 @@ BUILDING = (
     ("↑ ↓", "choose a fault"),
     ("< >", "a second to and fro"),
     ("↵ del", "change it · take it out"),
-    ("W", "another cluster"),
+    ("W f3", "another cluster · who survives"),
     ("ctrl+s f5 f2 f4", "save · play · edit · lint"),
     ("ctrl+z", "undo a change"),
     ("ctrl+r", "again from 0:00"),

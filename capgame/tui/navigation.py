@@ -21,6 +21,7 @@ from capgame.errors import BadInput, plain
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
+from capgame.moments.race import Opponent
 from capgame.tui.attempt import Start
 from capgame.tui.campaign import FIRST, Campaign
 from capgame.tui.events import Brief, CodePasted, Edit, GoOn, Play, PlayTonight, ShiftOver, TryOut
@@ -164,7 +165,7 @@ class Navigation:
         try:
             level = find(link.level or link.puzzle, self._folders)
             offer = choose(level, offer=link.strategy, seed=link.seed).offer.name
-            if level.chair is not None:
+            if level.is_puzzle:
                 check_scored(level)
                 return ChairScreen(level)
         except BadInput as bad:
@@ -264,7 +265,7 @@ class Navigation:
         await self._go(self._brief_on(OneNight(message.day, self._progress)))
 
     async def try_out(self, message: TryOut) -> None:
-        if message.level.chair is not None:
+        if message.level.is_puzzle:
             from capgame.chair.attempt import check_scored
             from capgame.tui.chair_screen import ChairScreen
 
@@ -274,8 +275,12 @@ class Navigation:
                 self._app.notify(plain(str(bad)), severity="warning", markup=False)
                 return
             await self._go(ChairScreen(message.level))
+        elif message.against is not None and self.may_lose:
+            self._app.notify(say("chair.shift-is-on"), markup=False)
         else:
-            await self._go(self._brief_on(self._alone(message.level)))
+            campaign = self._alone(message.level)
+            campaign.opponent = None if message.against is None else Opponent(message.level, message.against)
+            await self._go(self._brief_on(campaign))
 
     def _alone(self, level: Level) -> Campaign:
         """A level that is in no campaign, and takes no other's place in one."""

@@ -36,7 +36,7 @@ def play(
     code is the answer. `against` is somebody else's run of that level; a `link` says itself where to begin."""
     chosen = level if isinstance(level, Level) else find(level or FIRST, folders)
     choose(chosen, offer=offer, seed=seed)  # what was typed is refused before the screen is taken
-    if chosen.chair is not None:
+    if chosen.is_puzzle:
         from capgame.chair.attempt import check_scored
 
         check_scored(chosen)
@@ -44,7 +44,7 @@ def play(
     options, outside = options_of(ink=wanted), set_outside(ink=wanted)
     progress = Progress(saves_folder(saves), on_over)
     app = CapgameApp(
-        chosen if chosen.chair is None else find(FIRST),  # a puzzle is in no campaign
+        find(FIRST) if chosen.is_puzzle else chosen,  # a puzzle is in no campaign
         progress,
         at_once=level is not None,
         offer=offer,
@@ -55,7 +55,7 @@ def play(
         tonight=tonight,
         link=link,
         platform=Platform(site=site_of()),
-        first=None if chosen.chair is None else partial(_puzzle, chosen),
+        first=partial(_puzzle, chosen) if chosen.is_puzzle else None,
     )
     app.campaign.opponent = None if against is None else Opponent(chosen, against)
     return run(app)

@@ -12,14 +12,19 @@ from players import Player, playing
 from textual import events
 
 from capgame.errors import BadInput
+from capgame.levels.catalogue import puzzles
 from capgame.levels.load import load_text
 from capgame.records.progress import Progress
-from capgame.tui import chair_screen, open_game
+from capgame.telling.chair_view import road_view
+from capgame.tui import chair_screen, code_screen, open_game
+from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.chair_screen import ChairScreen, RoadScreen, keep, won
+from capgame.tui.events import CodePasted
 from capgame.tui.game import CapgameApp
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.playground.begin_screen import PlaygroundScreen
 from capgame.tui.postmortem_screen import SequenceScreen
+from capgame.tui.shift_screen import ShiftScreen
 
 BREAKS = load_text(f"{LEASE}  par: 5\n  afterwards: By its own watch.\n")
 HOLDS = load_text(f"{ASKS}  holds: 3\n".replace("id: small", "id: sound"))
@@ -164,3 +169,57 @@ def test_what_a_save_holds_is_counted_as_far_as_it_makes_sense(tmp_path: Path) -
     assert won(progress) == {"small": 3, "odd": 0, "older": 0}
     progress.choose(chair="none")
     assert won(progress) == {}
+
+
+def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The code opens the same night with moves; afterwards the attack stands beside the defence."""
+    sent: list[str] = []
+
+    async def send(_: object, text: str) -> bool:
+        return not sent.append(text)
+
+    monkeypatch.setattr(code_screen, "send", send)
+
+    async def play(player: Player) -> None:
+        await player.press("y")  # nothing is broken yet
+        await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
+        await player.until(lambda: "5 of 5 nights" in player.text)
+        await player.press("delete", "ctrl+r")  # the best script was kept
+        await player.until(lambda: "5 of 5 nights" in player.text)
+        await player.press("y")
+        await player.until(lambda: sent)
+        assert sent[0].startswith("#capgame I broke Small for 5 ◆. Can you defend it?\ncapgame try cap1:")
+        player.app.post_message(CodePasted(sent[0]))
+        await player.until(lambda: "defend it" in player.text and "VERIFIED" in player.text)
+        assert "clock n1" not in player.text
+        await player.press("v")
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        assert player.shift.setting.seed == "OWL"
+        await player.burst(":tune reads log\r")
+        await player.until_it_is_over()
+        await player.until(lambda: "both runs" in player.text)
+        assert player.app.progress.best("small-attacked").won
+
+    sit(tmp_path, play)
+
+
+def test_the_road_opens_by_what_was_solved_and_by_the_acts_that_were_met() -> None:
+    def open_ones(won: dict[str, int], met: set[int]) -> list[int]:
+        return [number for number, one in enumerate(road_view(puzzles(), won, met), 1) if not one.closed]
+
+    assert open_ones({}, set()) == [1, 2, 3]
+    assert open_ones({"one-answer": 1, "two-hands": 0}, set()) == [1, 2, 3, 4, 13]
+    assert open_ones({}, {1}) == [1, 2, 3, 8, 9, 13]
+
+
+def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> None:
+    async def play(player: Player) -> None:
+        await player.press("2", "b")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+        await player.press("f3")
+        await player.until(lambda: "Quorum" in player.text and "being tried" not in player.text)
+        assert all(name in player.text for name in ("Raft", "CRDT", "holds", "breaks"))
+
+    sit(tmp_path, play)

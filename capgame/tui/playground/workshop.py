@@ -501,7 +501,7 @@ def taken_out(text: str, level: Level, place: int) -> tuple[str, int]:
 def survivors(game: Game, stage: Stage) -> LongPageScreen:
     """Its faults against every strategy that can serve it, without the moves: those are for one strategy."""
     from capgame.chair.puzzle import unclaimed
-    from capgame.tui.chair_screen import survivors_screen
+    from capgame.tui.survivors_screen import survivors_screen
 
     level = stage.setting.level
     return survivors_screen(game, unclaimed(level), level.faults)
