@@ -19,8 +19,15 @@ from typing import Any, Final
 
 from capgame.checkers import linearizable
 from capgame.checkers.impossible import by_key
+from capgame.checkers.model import (
+    Begins,
+    Model,
+    ObjectType,
+    Takes,
+)
 from capgame.checkers.search import ILLEGAL, NEVER, Call, Search, Step
 from capgame.checkers.sentence import Context, by_node, explained, from_node, named, no_context, who
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation, Recorded
@@ -113,3 +120,21 @@ def _reason(op: Operation, before: list[Operation]) -> tuple[Kind, list[Operatio
 
 def _shown(text: str) -> str:
     return f'"{shorten(text, 40)}"'
+
+
+# ── as `capgame check` offers it
+
+TEXT = Takes("a text", lambda value: type(value) is str)
+TEXTS = ObjectType("texts", {"get": TEXT, "append": TEXT, "put": TEXT})
+MODEL = Model(
+    id="append-kv",
+    title="Linearizable texts",
+    definition="each operation takes effect at one instant between its call and its return; a get returns what the "
+    "updates before it have made",
+    paper="Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990; Lowe, Testing for linearizability, 2017",
+    complexity="NP-complete; linear where a text can be cut into appended pieces in one way",
+    judge=check,
+    things=(TEXTS,),
+    telling=answers("get"),
+    begins=Begins.TEXT,
+)

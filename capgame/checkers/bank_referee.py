@@ -32,13 +32,28 @@ The end of a run is judged in `endings.py`.
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from capgame.checkers import sentence as phrases
+from capgame.checkers.durability import Ending
+from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, is_pair
 from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.stats import telling
-from capgame.checkers.sums import Broken, Ledger, Mark, is_number
+from capgame.checkers.sums import (
+    Broken,
+    Kinds,
+    Ledger,
+    Mark,
+    Posting,
+    at_least,
+    bounds,
+    exactly,
+    imbalance,
+    in_decimals,
+    is_number,
+)
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
@@ -57,6 +72,11 @@ def postings(op: Operation) -> list[tuple[str, Any]]:
     if op.f in (DEPOSIT, WITHDRAW) and is_number(value):
         return [(op.key, value if op.f == DEPOSIT else -value)]
     raise Undecided(f"bank: {op.f} {phrases.spelt(value)} is no operation of it")
+
+
+def far_account(op: Operation) -> str | None:
+    far = op.value[0] if op.f == "transfer" and isinstance(op.value, tuple) and len(op.value) == 2 else None
+    return far if isinstance(far, str) else None
 
 
 def is_foreign(op: Operation) -> bool:
@@ -361,3 +381,116 @@ class Snapshots:
         said = f"{phrases.who(op)} read the balances {phrases.from_node(op)}, {why}"
         said = phrases.explained(said, op, self._context)
         return charge(kind, said, op, *phrases.first(proof), amount=amount)
+
+
+# ── What became of money at the end of a run: accounts that hold too much or too little, and accounts below zero.
+
+KINDS = Kinds(
+    credit_lost=Kind.MONEY_LOST,
+    credit_twice=Kind.MONEY_MADE,
+    debit_lost=Kind.MONEY_MADE,
+    debit_twice=Kind.DOUBLE_CHARGE,
+)
+
+
+def finish(ending: Ending, opening: Any = 0) -> list[Anomaly]:
+    """Accounts that hold too much or too little, accounts below zero, and replicas that disagree.
+
+    What was charged as an overdraft in the run is not charged again.
+    """
+    updates = [op for op in ending.operations if op.f in UPDATES and not is_foreign(op)]
+    paid = any(op.f != DEPOSIT and happened(op) for op in updates)  # else no account can have been overdrawn
+    live = judge(BankReferee(opening), Recorded(updates), unlimited()).anomalies if paid else ()
+    overdrafts = [anomaly for anomaly in live if anomaly.kind is Kind.OVERDRAFT]
+    charged = {anomaly.operations[0] for anomaly in overdrafts}
+    entries: dict[str, list[Posting]] = {}
+    for op in updates:
+        for key, amount in postings(op):
+            entries.setdefault(key, []).append(Posting(op, amount))
+    wrong = imbalance(entries, ending, opening, KINDS, charged)
+    if not wrong:
+        wrong = list(_torn(entries, ending, opening))
+    return wrong + list(_below(entries, ending, opening, overdrafts, charged))
+
+
+def _below(
+    entries: Mapping[str, Sequence[Posting]],
+    ending: Ending,
+    opening: Any,
+    overdrafts: Sequence[Anomaly],
+    charged: set[int],
+) -> Iterator[Anomaly]:
+    """Accounts below zero at the end by more than was charged, and not because money was lost."""
+    for key, shown in ending.finals.items():
+        sums = [value for value in shown.values() if is_number(value)]
+        booked = entries.get(key, ())
+        if not sums or max(sums) >= 0:
+            continue
+        amount = -max(*sums, bounds(booked, opening)[0]) - sum(it.amount for it in overdrafts if it.key == key)
+        debits = [op for op, posted in booked if posted < 0 and happened(op) and op.id not in charged]
+        if amount > 0 and debits:
+            last = max(debits, key=lambda op: op.returned or 0)
+            charged.add(last.id)
+            account = phrases.named(key, "the account")
+            said = f"{phrases.who(last)}'s {phrases.act(last)}, {phrases.history(last)}, left {account} below zero"
+            said = phrases.explained(f"{said}: {phrases.shown(shown)}", last, ending.context)
+            yield charge(Kind.OVERDRAFT, said, last, at=ending.at, amount=amount)
+
+
+def _torn(entries: Mapping[str, Sequence[Posting]], ending: Ending, opening: Any) -> Iterator[Anomaly]:
+    """Transfers that nobody knows about and of which one side was booked: every account is right by itself, and the sum
+    of all is not. Asked only where every account that was touched was read, and all replicas agree.
+    """
+    held = {key: next(iter(shown.values())) for key, shown in ending.finals.items() if shown}
+    if not all(map(is_number, held.values())) or not entries.keys() <= held.keys():
+        return
+    outside = [Posting(it.op, it.amount) for booked in entries.values() for it in booked if it.op.f != TRANSFER]
+    low, high = bounds(outside, opening * len(held))
+    total = sum(held.values())
+    gap = low - total if total < low else total - high
+    if gap <= 0:
+        return
+    unknown = {it.op.id: it.op for booked in entries.values() for it in booked if it.op.f == TRANSFER}
+    torn = [(op.value[1], op) for op in unknown.values() if not happened(op) and not refuted(op)]
+    kind = Kind.MONEY_LOST if total < low else Kind.MONEY_MADE
+    for op in exactly(torn, gap, gap + high - low) or at_least(torn, gap):
+        said = f"{phrases.who(op)}'s {phrases.act(op)}, {phrases.history(op)}, was booked on one side only"
+        said = f"{said}: all accounts came to {total} at the end, although there are {low if total < low else high}"
+        yield charge(kind, phrases.explained(said, op, ending.context), op, at=ending.at, amount=op.value[1])
+
+
+# ── as `capgame check` offers it
+
+
+def _is_balance(value: Any) -> bool:
+    return is_number(value) or balances_of(value) is not None
+
+
+def _is_transfer(value: Any) -> bool:
+    """One of ours, (to, amount), or a map of Jepsen's."""
+    return (is_pair(value) and is_number(value[1])) or (value != () and is_snapshot(value))
+
+
+BALANCES = Takes("a number, or a map of balances", _is_balance, judged=True)
+BANK = ObjectType(
+    "bank",
+    {
+        "read": BALANCES,
+        "balance": BALANCES,
+        "deposit": NUMBER,
+        "withdraw": NUMBER,
+        "transfer": Takes("[account amount], or a map of :from :to :amount", _is_transfer),
+    },
+    {"opening": NUMBER, "total": NUMBER, "negative-balances": ANYTHING},
+)
+MODEL = Model(
+    id="bank",
+    title="Bank",
+    definition="snapshots sum to one total; withdrawals are covered, and balances lie between what must and what "
+    "may have been booked",
+    paper="Kingsbury, Jepsen's bank test; O'Neil, The Escrow Transactional Method, ACM TODS 11(4), 1986",
+    complexity="O(n), and O(operations open at once) for each update that fails",
+    judge=in_decimals(check),
+    things=(BANK,),
+    telling=TELLS,
+)

@@ -24,14 +24,13 @@ from typing import Any, Final
 
 from capgame.checkers.feed_referee import is_feed
 from capgame.checkers.impossible import by_key, new
-from capgame.checkers.model import Model
+from capgame.checkers.model import MODELS, Begins, Model
 from capgame.checkers.sentence import listed, spelt
 from capgame.checkers.verdict import Budget, Result, Verdict
 from capgame.errors import BadInput, Problem, nearest
 from capgame.history.operation import Completion, Literal, Operation, Recorded
 from capgame.values.sequential import CAS, READ
 
-REGISTERS = ("register", "cas-register", "sequential", "causal", "causal-convergence", "sessions")
 TOGETHER = 64
 ABLE = (Verdict.VALID, Verdict.UNKNOWN)
 SHOWN_MAX = 5  # keys that a note names
@@ -92,8 +91,9 @@ def _note(begun: Recorded) -> Iterator[str]:
 
 def _expect(beginnings: Beginnings, model: Model, recorded: Recorded) -> None:
     said = "unknown" if beginnings.unknown else next(iter(beginnings.of_keys))
-    if model.id not in REGISTERS or is_feed(recorded):
-        advice = f"only --model {listed(REGISTERS, 'or')} takes what single keys begin with"
+    if model.begins is not Begins.KEY_BY_KEY or is_feed(recorded):
+        able = [it.id for it in MODELS.values() if it.begins is Begins.KEY_BY_KEY]
+        advice = f"only --model {listed(able, 'or')} takes what single keys begin with"
         raise BadInput(Problem("--initial", said, f"for {model.id}, where all keys begin alike", advice))
     known = dict.fromkeys(op.key for op in recorded.operations)
     for key in beginnings.of_keys:

@@ -14,100 +14,25 @@ of the object's `finish`, at most O(updates + final reads) where nothing is miss
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from capgame.checkers import bank_referee, counter_referee, durability, sentence, tickets_referee
+from capgame.checkers import bank_referee, counter_referee, durability, tickets_referee
 from capgame.checkers import sentence as phrases
 from capgame.checkers import set as sets
-from capgame.checkers.bank_referee import UPDATES, BankReferee, is_foreign, postings
 from capgame.checkers.durability import Ending, Finals
-from capgame.checkers.referee import happened, judge, refuted, unlimited
+from capgame.checkers.model import (
+    CAS_REGISTER,
+    Model,
+)
+from capgame.checkers.referee import happened, refuted
 from capgame.checkers.sentence import listed
-from capgame.checkers.stats import Telling
-from capgame.checkers.sums import Kinds, Posting, at_least, bounds, exactly, imbalance, is_number
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
+from capgame.checkers.stats import Telling, telling
+from capgame.checkers.sums import in_decimals
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
-from capgame.values.sequential import DEPOSIT, READS, TRANSFER
-
-# ── What became of money at the end of a run: accounts that hold too much or too little, and accounts below zero.
-
-KINDS = Kinds(
-    credit_lost=Kind.MONEY_LOST,
-    credit_twice=Kind.MONEY_MADE,
-    debit_lost=Kind.MONEY_MADE,
-    debit_twice=Kind.DOUBLE_CHARGE,
-)
-
-
-def finish(ending: Ending, opening: Any = 0) -> list[Anomaly]:
-    """Accounts that hold too much or too little, accounts below zero, and replicas that disagree.
-
-    What was charged as an overdraft in the run is not charged again.
-    """
-    updates = [op for op in ending.operations if op.f in UPDATES and not is_foreign(op)]
-    paid = any(op.f != DEPOSIT and happened(op) for op in updates)  # else no account can have been overdrawn
-    live = judge(BankReferee(opening), Recorded(updates), unlimited()).anomalies if paid else ()
-    overdrafts = [anomaly for anomaly in live if anomaly.kind is Kind.OVERDRAFT]
-    charged = {anomaly.operations[0] for anomaly in overdrafts}
-    entries: dict[str, list[Posting]] = {}
-    for op in updates:
-        for key, amount in postings(op):
-            entries.setdefault(key, []).append(Posting(op, amount))
-    wrong = imbalance(entries, ending, opening, KINDS, charged)
-    if not wrong:
-        wrong = list(_torn(entries, ending, opening))
-    return wrong + list(_below(entries, ending, opening, overdrafts, charged))
-
-
-def _below(
-    entries: Mapping[str, Sequence[Posting]],
-    ending: Ending,
-    opening: Any,
-    overdrafts: Sequence[Anomaly],
-    charged: set[int],
-) -> Iterator[Anomaly]:
-    """Accounts below zero at the end by more than was charged, and not because money was lost."""
-    for key, shown in ending.finals.items():
-        sums = [value for value in shown.values() if is_number(value)]
-        booked = entries.get(key, ())
-        if not sums or max(sums) >= 0:
-            continue
-        amount = -max(*sums, bounds(booked, opening)[0]) - sum(it.amount for it in overdrafts if it.key == key)
-        debits = [op for op, posted in booked if posted < 0 and happened(op) and op.id not in charged]
-        if amount > 0 and debits:
-            last = max(debits, key=lambda op: op.returned or 0)
-            charged.add(last.id)
-            account = sentence.named(key, "the account")
-            said = f"{sentence.who(last)}'s {sentence.act(last)}, {sentence.history(last)}, left {account} below zero"
-            said = sentence.explained(f"{said}: {sentence.shown(shown)}", last, ending.context)
-            yield charge(Kind.OVERDRAFT, said, last, at=ending.at, amount=amount)
-
-
-def _torn(entries: Mapping[str, Sequence[Posting]], ending: Ending, opening: Any) -> Iterator[Anomaly]:
-    """Transfers that nobody knows about and of which one side was booked: every account is right by itself, and the sum
-    of all is not. Asked only where every account that was touched was read, and all replicas agree.
-    """
-    held = {key: next(iter(shown.values())) for key, shown in ending.finals.items() if shown}
-    if not all(map(is_number, held.values())) or not entries.keys() <= held.keys():
-        return
-    outside = [Posting(it.op, it.amount) for booked in entries.values() for it in booked if it.op.f != TRANSFER]
-    low, high = bounds(outside, opening * len(held))
-    total = sum(held.values())
-    gap = low - total if total < low else total - high
-    if gap <= 0:
-        return
-    unknown = {it.op.id: it.op for booked in entries.values() for it in booked if it.op.f == TRANSFER}
-    torn = [(op.value[1], op) for op in unknown.values() if not happened(op) and not refuted(op)]
-    kind = Kind.MONEY_LOST if total < low else Kind.MONEY_MADE
-    for op in exactly(torn, gap, gap + high - low) or at_least(torn, gap):
-        said = f"{sentence.who(op)}'s {sentence.act(op)}, {sentence.history(op)}, was booked on one side only"
-        said = f"{said}: all accounts came to {total} at the end, although there are {low if total < low else high}"
-        yield charge(kind, sentence.explained(said, op, ending.context), op, at=ending.at, amount=op.value[1])
-
-
-# ── endings
+from capgame.values.sequential import READS
 
 Judge = Callable[[Recorded, Ending], list[Anomaly]]
 
@@ -232,7 +157,7 @@ def _sets(_: Recorded, ending: Ending) -> list[Anomaly]:
 
 
 def _banks(recorded: Recorded, ending: Ending) -> list[Anomaly]:
-    return finish(ending, bank_referee.opening_of(recorded))
+    return bank_referee.finish(ending, bank_referee.opening_of(recorded))
 
 
 def _tickets(recorded: Recorded, ending: Ending) -> list[Anomaly]:
@@ -251,4 +176,28 @@ KNOWN: tuple[tuple[Judge, frozenset[str]], ...] = (
     (_registers, frozenset({"write", "cas"})),
     (_banks, frozenset({"deposit", "withdraw", "transfer"})),
     (_tickets, frozenset({"reserve", "cancel"})),
+)
+
+
+# ── as `capgame check` offers them
+
+DURABLE = (CAS_REGISTER, sets.SET, counter_referee.COUNTER, bank_referee.BANK, tickets_referee.TICKETS)
+DURABILITY = Model(
+    id="durability",
+    title="Durability",
+    definition="after the last update, final reads still show what was acknowledged",
+    paper="Kingsbury, Jepsen's set checker",
+    complexity="O(n); subset sum where money or counts are missing",
+    judge=in_decimals(check_durability),
+    things=DURABLE,
+    telling=tells_of_durability,
+)
+CONVERGENCE = Model(
+    id="convergence",
+    title="Convergence",
+    definition="after the last update, all final reads of a key are equal",
+    paper="Shapiro et al., Conflict-free Replicated Data Types, SSS 2011",
+    complexity="O(n)",
+    judge=check_convergence,
+    telling=telling("read", lambda op: op.f in READS),
 )

@@ -37,6 +37,12 @@ from typing import Any, NamedTuple
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.jepsen.mutexes import mutex
+from capgame.checkers.model import (
+    ANYTHING,
+    Begins,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.seats import Seats
 from capgame.checkers.sentence import Context, no_context
@@ -270,3 +276,24 @@ def check(recorded: Recorded, budget: Budget) -> Result:
     plain = not jobs and not tokens and not leases
     # a stray release may have freed the lock for whom the referee charged before it was answered
     return mutex(recorded, budget) if plain and referee.strays and found.verdict is not Verdict.VALID else found
+
+
+# ── as `capgame check` offers it
+
+LOCKS = ObjectType(
+    LOCK,
+    {"acquire": ANYTHING, "release": ANYTHING, "job": ANYTHING},
+    {"jobs": ANYTHING, "tokens": ANYTHING, "leases": ANYTHING},
+)
+MODEL = Model(
+    id="lock",
+    title="Lock",
+    definition="no job is done at the resource after a newer holder of the lock did one; without jobs, no two "
+    "hold it at once",
+    paper="Burrows, The Chubby Lock Service, OSDI 2006; Kleppmann, How to do distributed locking, 2016",
+    complexity="O(log n) for a job, O(1) for all else",
+    judge=check,
+    things=(LOCKS,),
+    telling=tells,
+    begins=Begins.EMPTY,
+)

@@ -4,20 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from capgame.checkers.bank_referee import balances_of, is_snapshot
 from capgame.checkers.sentence import listed
 from capgame.checkers.stats import Tells, untested
 from capgame.checkers.sums import is_number
-from capgame.checkers.transactions.isolation import LEVEL, LEVELS, is_level
-from capgame.checkers.transactions.rw_register import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS
-from capgame.checkers.transactions.steps import APPENDS, WRITES, takes
 from capgame.checkers.verdict import Budget, Result, Verdict
 from capgame.errors import BadInput, Problem
 from capgame.history.formats.edn import spell
-from capgame.history.formats.steps import POLL, SEND, are_steps
-from capgame.history.operation import TXN, Completion, Operation, Recorded
+from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import READS
 
 # ── What operations each object has, and what they take: a history with others cannot be judged by it, and is refused.
@@ -87,32 +83,19 @@ def _told(op: Operation) -> bool:
     return op.f not in READS or (op.value is not None and op.completion is Completion.OK)
 
 
-# ── what there is
+# ── what many objects take
 
 
-def _is_pair(value: Any) -> bool:
+def is_pair(value: Any) -> bool:
     return type(value) is tuple and len(value) == 2
 
 
-def _is_tuple(value: Any) -> bool:
+def is_tuple(value: Any) -> bool:
     return type(value) is tuple
-
-
-def _is_text(value: Any) -> bool:
-    return type(value) is str
 
 
 def _is_count(value: Any) -> bool:
     return type(value) is int and value >= 0
-
-
-def _is_balance(value: Any) -> bool:
-    return is_number(value) or balances_of(value) is not None
-
-
-def _is_transfer(value: Any) -> bool:
-    """One of ours, (to, amount), or a map of Jepsen's."""
-    return (_is_pair(value) and is_number(value[1])) or (value != () and is_snapshot(value))
 
 
 def _is_truth(value: Any) -> bool:
@@ -121,64 +104,12 @@ def _is_truth(value: Any) -> bool:
 
 ANYTHING = Takes()
 NUMBER = Takes("a number", is_number)
-TEXT = Takes("a text", _is_text)
-SUM = Takes("a number", is_number, judged=True)
-ELEMENTS = Takes("its elements, a set or a vector", _is_tuple, judged=True)
-BALANCES = Takes("a number, or a map of balances", _is_balance, judged=True)
+ELEMENTS = Takes("its elements, a set or a vector", is_tuple, judged=True)
 
 REGISTER = ObjectType("register", {"read": ANYTHING, "write": ANYTHING})
-CAS_REGISTER = ObjectType("register", {**REGISTER.operations, "cas": Takes("[old new]", _is_pair)})
-TEXTS = ObjectType("texts", {"get": TEXT, "append": TEXT, "put": TEXT})
-FEED = ObjectType("feed", {"read": Takes("[post friends]", _is_pair), "post": ANYTHING, "set-acl": ANYTHING})
-COUNTER = ObjectType("counter", {"read": SUM, "add": NUMBER})
-SET = ObjectType("cart", {"read": ELEMENTS, "view": ELEMENTS, "add": ANYTHING, "remove": ANYTHING})
-BANK = ObjectType(
-    "bank",
-    {
-        "read": BALANCES,
-        "balance": BALANCES,
-        "deposit": NUMBER,
-        "withdraw": NUMBER,
-        "transfer": Takes("[account amount], or a map of :from :to :amount", _is_transfer),
-    },
-    {"opening": NUMBER, "total": NUMBER, "negative-balances": ANYTHING},
-)
-TICKETS = ObjectType(
-    "tickets",
-    {"read": ELEMENTS, "list": ELEMENTS, "reserve": ANYTHING, "cancel": ANYTHING},
-    {"seats": Takes("a whole number", _is_count)},
-)
-LOCK = ObjectType(
-    "lock",
-    {"acquire": ANYTHING, "release": ANYTHING, "job": ANYTHING},
-    {"jobs": ANYTHING, "tokens": ANYTHING, "leases": ANYTHING},
-)
+CAS_REGISTER = ObjectType("register", {**REGISTER.operations, "cas": Takes("[old new]", is_pair)})
+WHOLE = Takes("a whole number", _is_count)
 TRUTH = Takes("true or false", _is_truth)
-ISOLATION = {LEVEL: Takes(f"an isolation level: {', '.join(LEVELS)}", is_level)}
-LIST_APPEND = ObjectType(
-    "list-append", {TXN: Takes("a list of [:append k v] and [:r k [v ...]]", takes(APPENDS, lists=True))}, ISOLATION
-)
-RW_REGISTER = ObjectType(
-    "rw-register",
-    {TXN: Takes("a list of [:w k v] and [:r k v]", takes(WRITES, lists=False))},
-    {**ISOLATION, LINEARIZABLE_KEYS: TRUTH, SEQUENTIAL_KEYS: TRUTH},
-)
-MUTEX = ObjectType("mutex", {"acquire": ANYTHING, "release": ANYTHING})
-REENTRANT = ObjectType("mutex", MUTEX.operations, {"times": Takes("a whole number", _is_count)})
-QUEUE = ObjectType("queue", {"enqueue": ANYTHING, "dequeue": ANYTHING, "drain": ANYTHING})
-IDS = ObjectType("unique-ids", {"generate": ANYTHING})
-GROWING = ObjectType("set-full", {"read": ELEMENTS, "view": ELEMENTS, "add": ANYTHING}, {"linearizable": ANYTHING})
-STEPS = Takes("a list of [:send key message] and [:poll {key [[offset message] ...]}]", are_steps)
-LOGS = ObjectType(
-    "kafka",
-    {
-        **dict.fromkeys((SEND, POLL, TXN), STEPS),
-        **dict.fromkeys(("assign", "subscribe"), Takes("a list of keys", _is_tuple)),
-        **dict.fromkeys(("crash", "debug-topic-partitions"), ANYTHING),
-    },
-)
-REGISTERS = ObjectType("registers", {TXN: Takes("a list of [:w k v] and [:r k v]", takes(WRITES, lists=False))})
-DURABLE = (CAS_REGISTER, SET, COUNTER, BANK, TICKETS)  # what final reads can tell something of
 
 
 # ── model
@@ -187,9 +118,20 @@ MODELS_SHOWN = 3  # in a complaint about a history that is none of a model's
 TRIED = 20_000  # operations that a model is tried on before it is proposed, and as many steps
 
 
+class Begins(Enum):
+    """What somebody may say that keys begin with."""
+
+    ANYHOW = auto()  # one value for all
+    KEY_BY_KEY = auto()  # also a value for each, or that it is unknown (`beginning.py`)
+    NUMBER = auto()
+    TEXT = auto()  # the empty one, unless another is said
+    EMPTY = auto()  # nothing: it begins with nothing in it
+
+
 @dataclass(frozen=True, slots=True)
 class Model:
-    """What a history may be held to."""
+    """What a history may be held to. Its `judge` is a pure function of the history: it says valid, invalid or unknown,
+    spends at most its budget, and never guesses."""
 
     id: str
     title: str
@@ -200,6 +142,9 @@ class Model:
     things: tuple[ObjectType, ...] = ()  # the objects that it judges; any, where there are none
     explains: bool = False  # its judge tells why in full, and nobody need look for a witness
     telling: Tells | None = None  # what it can find wrong; None: its judge sees to it that something was tested
+    workloads: tuple[str, ...] = ()  # that it judges unless another is asked for: ours, Maelstrom's and Jepsen's
+    begins: Begins = Begins.ANYHOW
+    late: tuple[str, ...] = ()  # models of the same object that allow reads to come late
 
     @property
     def parameters(self) -> dict[str, Takes]:

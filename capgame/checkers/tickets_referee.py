@@ -39,10 +39,20 @@ from typing import Any
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
+from capgame.checkers.flags import Element, Fault, Shelf, Wrong
+from capgame.checkers.model import (
+    ANYTHING,
+    ELEMENTS,
+    WHOLE,
+    Begins,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.seats import Seats
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.set import Element, Fault, Shelf, Wrong, because, ended, lost, repeated, split
+from capgame.checkers.set import because, ended, lost, repeated, split
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
@@ -373,3 +383,24 @@ def _renamed(op: Operation, sales: Mapping[Place, Sequence[Sale]]) -> Operation:
         return op
     names = (Sold(it[1], _overlapped(op, sales[it])[0] + 1) if it in sales else it[1] for it in shown)
     return replace(op, value=tuple(names))
+
+
+# ── as `capgame check` offers it
+
+TICKETS = ObjectType(
+    "tickets",
+    {"read": ELEMENTS, "list": ELEMENTS, "reserve": ANYTHING, "cancel": ANYTHING},
+    {"seats": WHOLE},
+)
+MODEL = Model(
+    id="tickets",
+    title="Box office",
+    definition="never more tickets are reserved at once than there are seats, and no acknowledged reservation is "
+    "unknown to a later list",
+    paper="O'Neil, The Escrow Transactional Method, ACM TODS 11(4), 1986",
+    complexity="that of a set, and O(operations open at once) for each update that fails",
+    judge=check,
+    things=(TICKETS,),
+    telling=answers("list", "read", "reserve", "cancel"),
+    begins=Begins.EMPTY,
+)

@@ -25,11 +25,11 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from capgame.checkers.bank_referee import far_account
 from capgame.checkers.models import Model
 from capgame.checkers.picture import describe
 from capgame.checkers.referee import happened, refuted
 from capgame.checkers.sums import beginning, is_number
-from capgame.checkers.tally import other
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import CAS, READ, READS, WRITE
@@ -155,7 +155,7 @@ class _Search:
         yield self._ordered([*own, *sources])
         before = [op for op in self._recorded.operations if self._end is None or op.called <= self._end]
         keys = {self._anomaly.key, *(op.key for op in self._own)}
-        related = [op.id for op in before if op.key in keys or other(op) in keys]
+        related = [op.id for op in before if op.key in keys or far_account(op) in keys]
         for among in (related, [op.id for op in before]):
             size = WINDOW
             while size < len(among):

@@ -16,10 +16,10 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from capgame import garbage
-from capgame.checkers.beginning import REGISTERS, Beginnings, judged_from
+from capgame.checkers.beginning import Beginnings, judged_from
 from capgame.checkers.explain import Explanation, explain, happenings
-from capgame.checkers.model import able, expect_operations
-from capgame.checkers.models import MODELS, OPERATIONS_MAX, Model, otherwise
+from capgame.checkers.model import Begins, able, expect_operations
+from capgame.checkers.models import MODELS, OF_WORKLOAD, OPERATIONS_MAX, Model, otherwise
 from capgame.checkers.sentence import listed
 from capgame.checkers.stats import stats, warnings
 from capgame.checkers.sums import is_number
@@ -63,40 +63,9 @@ ARGUMENTS = (
     arguments.JSON,
 )
 EXAMPLES = ("capgame check history.edn --model cas-register", "capgame check run.jsonl --workload bank --json")
-OF_WORKLOAD = {
-    "register": "cas-register",
-    "config": "cas-register",
-    "counter": "counter",
-    "cart": "set",
-    "bank": "bank",
-    "tickets": "tickets",
-    "lock": "lock",
-    "feed": "causal",
-    # Maelstrom's, and those of Jepsen's tests that are not called as their model
-    "linearizable-register": "cas-register",
-    "non-reentrant-fenced-lock": "fenced-mutex",
-    "reentrant-fenced-lock": "reentrant-fenced-mutex",
-    "reentrant-lock": "reentrant-mutex",
-    "lin-kv": "cas-register",
-    "broadcast": "set-full",
-    "g-set": "set-full",
-    "set": "set-full",
-    "g-counter": "pn-counter",
-    "pn-counter": "pn-counter",
-    "unique-ids": "unique-ids",
-    "kafka": "kafka",
-    "txn-list-append": "list-append",
-    "txn-rw-register": "rw-register",
-}
 UNKNOWN = Literal("unknown")  # as what keys begin with
 OF_KEY = re.compile(r'([^="\[{(]+)=(.+)', re.DOTALL)
-TEXTS = {"append-kv": ""}  # models whose keys begin with something of their own
 NOT_EMPTY = "if the store was not empty at first, it is valid: --initial unknown"
-COUNTERS = ("counter", "pn-counter")
-EMPTY = (  # models of what begins with nothing in it, whatever anybody says
-    "kafka", "list-append", "lock", "long-fork", "queue", "tickets", "total-queue", "unique-ids",
-    "fenced-mutex", "mutex", "reentrant-fenced-mutex", "reentrant-mutex",
-)  # fmt: skip
 KEYED = {None: None, "keyed": True, "plain": False}
 DIFFERS = {None: None, "differs": True, "nothing": False}
 ORDERS = {None: False, "lines": True}
@@ -294,10 +263,9 @@ def _model_of(recorded: Recorded) -> Model:
 
 
 def _of_workload(workload: str, option: str) -> Model:
-    judged = {model: model for model in MODELS} | OF_WORKLOAD
-    if workload not in judged:
-        raise BadInput(Problem(option, workload, "a workload that has a model", nearest(workload, judged)))
-    return MODELS[judged[workload]]
+    if workload not in OF_WORKLOAD:
+        raise BadInput(Problem(option, workload, "a workload that has a model", nearest(workload, OF_WORKLOAD)))
+    return MODELS[OF_WORKLOAD[workload]]
 
 
 def _steps(text: str | None) -> int | None:
@@ -334,9 +302,9 @@ def _expect(model: Model, given: Iterable[str]) -> None:
 
 def _expect_beginning(model: Model, said: Sequence[str]) -> None:
     """Refuse what a model's judge would not look at."""
-    if said and model.id in EMPTY:
+    if said and model.begins is Begins.EMPTY:
         raise BadInput(Problem("--initial", said[-1], f"for use with {model.id}: it begins empty", "leave it out"))
-    if said and model.id in COUNTERS and not is_number(_initial(said)[0]):
+    if said and model.begins is Begins.NUMBER and not is_number(_initial(said)[0]):
         raise BadInput(Problem("--initial", said[-1], "the number that a counter begins with", "write for example 10"))
 
 
@@ -361,7 +329,7 @@ def _ways(options: argparse.Namespace, model: Model | None) -> dict[str, Any]:
         "differs": _one_of(DIFFERS, "--failed-cas", options.failed_cas),
         "operations": dict(map(_operation, options.operation)),
         "by_lines": bool(_one_of(ORDERS, "--order", options.order)),
-        "initial": TEXTS.get(model.id, DEFAULT) if model and initial is DEFAULT else initial,
+        "initial": "" if model and model.begins is Begins.TEXT and initial is DEFAULT else initial,
     }
 
 
@@ -397,7 +365,7 @@ def _from_the_beginning(
 def _was_not_empty(model: Model, recorded: Recorded, judged: Result) -> tuple[str, ...]:
     """What to say where all that is wrong may have been there from the beginning."""
     charged = {it.operations[0] for it in judged.anomalies if it.kind is Kind.PHANTOM_READ}
-    if not charged or model.id not in REGISTERS or len(recorded.operations) > OPERATIONS_MAX:
+    if not charged or model.begins is not Begins.KEY_BY_KEY or len(recorded.operations) > OPERATIONS_MAX:
         return ()
     found = {(op.key, str(op.value)) for op in recorded.operations if op.id in charged}
     if len(found) > len({key for key, _ in found}):  # a key began with one value

@@ -9,17 +9,20 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from capgame.checkers.verdict import Budget
 from capgame.draw.cells import fold, hang
 from capgame.errors import plain
 from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Run, rerun_of
-from capgame.game.judge import fewest_of, said
+from capgame.game.judge import Judge
 from capgame.game.refusals import Cause
 from capgame.game.result import Half, MoveMade, Result, WrongAnswer
 from capgame.game.score import Outcome
+from capgame.history.operation import Recorded
 from capgame.levels.level import Level
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import summary
+from capgame.values.units import show_count
 
 WIDTH = 80
 LINES = 40
@@ -37,7 +40,7 @@ COULD = {  # who could have served what was not served: the result's `ceiling`, 
 def page(run: Run, lines: Summary | None = None) -> str:
     """`lines` are its summary, where somebody has found it out."""
     judge, level = run.service.judge, run.setting.level
-    fewest = said(len(judge.charges), fewest_of(judge))
+    fewest = fewest_line(len(judge.charges), fewest_of(judge))
     return f"{postmortem(run.result, level, fewest, lines or summary(level, run))}\n{plain(rerun_of(run))}"
 
 
@@ -173,3 +176,36 @@ def percent(share: float) -> str:
 
 def _number(value: object) -> str:
     return f"{float(str(value)):,.1f}".removesuffix(".0")
+
+
+# ── What the charges of a run come to beside the fewest that would explain it, where that can be told.
+#
+# A run is charged as it happens, and greedily; afterwards the same history can be looked at as a whole. It can be told
+# for answers to questions about registers, counters and carts; what else is charged has no fewest
+# (`checkers/witness.py`).
+
+OF_REGISTERS = {"linearizable": "cas-register", "causal": "causal", "sessions": "sessions"}
+OF_WORKLOAD = {"counter": "counter", "cart": "set"}
+INITIAL = {"cart": ()}
+
+
+def fewest_of(judge: Judge) -> int | None:
+    """How many answers of the run must be set aside at least; None where that cannot be told."""
+    workload = judge.workload.id
+    known = OF_REGISTERS.get(judge.model) if workload in ("register", "config") else OF_WORKLOAD.get(workload)
+    if known is None or not judge.charges:
+        return None
+    from capgame.checkers.models import MODELS  # here: a run needs one judge, and this brings all
+    from capgame.checkers.witness import fewest_charges
+
+    recorded = Recorded(judge.history.operations, initial=INITIAL.get(workload, 0))
+    model = MODELS[known]
+    return fewest_charges(recorded, model.judge, model.judge(recorded, Budget()))
+
+
+def fewest_line(charged: int, fewest: int | None) -> str:
+    """The line about it, where it says something else."""
+    if fewest is None or fewest >= charged:
+        return ""
+    answers = show_count(fewest, "answer")
+    return f"They were counted as they came. Seen from the end of the night, at least {answers} must have been wrong."

@@ -35,6 +35,7 @@ class BankWorkload(Workload):
     )
     final = BALANCE
     final_rounds = 3
+    anomalies = frozenset((Kind.MONEY_MADE, Kind.MONEY_LOST, Kind.DOUBLE_CHARGE, Kind.OVERDRAFT))
     words = Words(
         "account",
         "SEES OLD BALANCES",
@@ -74,6 +75,6 @@ class BankWorkload(Workload):
         return bank_referee.BankReferee(self.sequential.initial, context)
 
     def finish(self, ending: Ending) -> list[Anomaly]:
-        from capgame.checkers import endings
+        from capgame.checkers import bank_referee
 
-        return endings.finish(ending, opening=self.sequential.initial)
+        return bank_referee.finish(ending, opening=self.sequential.initial)

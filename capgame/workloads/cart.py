@@ -29,6 +29,7 @@ class CartWorkload(Workload):
     plurals = {REMOVE: "removals"}
     parameters = (Parameter("carts", "count", "how many carts"),)
     final = VIEW
+    anomalies = frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD, Kind.RESURRECTED_ITEM))
     words = Words(
         "cart",
         "SEES OLD CARTS",

@@ -8,7 +8,7 @@ from typing import Any
 from capgame.checkers.durability import Ending
 from capgame.checkers.referee import Referee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly
+from capgame.checkers.verdict import Anomaly, Kind
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import ADD, COUNTER_READ, Counter
 from capgame.workloads.workload import Parameter, Words, Workload
@@ -23,6 +23,7 @@ class CounterWorkload(Workload):
     operations = {ADD: "one more", COUNTER_READ: "how many there are"}
     final_rounds = 3
     parameters = (Parameter("keys", "count", "how many counters"),)
+    anomalies = frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD))
     words = Words("counter", "SEES OLD COUNTS", held="{} counted")
     sequential = Counter()
 

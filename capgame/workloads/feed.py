@@ -15,7 +15,8 @@ from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
-from capgame.workloads.workload import Demand, Parameter, Words, Workload, finish_registers, register_referee
+from capgame.workloads.register import RegisterWorkload, finish_registers, register_referee
+from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
 class FeedWorkload(Workload):
@@ -36,6 +37,7 @@ class FeedWorkload(Workload):
     )
     models = ("causal", "transactional-causal", "sessions", "eventual", "linearizable", "sequential")
     letter = "u"
+    anomalies = RegisterWorkload.anomalies
     words = Words(
         past="SEES OLD POSTS",
         harms={

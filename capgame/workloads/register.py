@@ -11,16 +11,20 @@ A cas expects the newest value that some client has seen of its key, which may b
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from importlib import import_module
 from typing import Any
 
+from capgame.checkers import durability
 from capgame.checkers.durability import Ending
 from capgame.checkers.referee import Referee
+from capgame.checkers.register_referee import RegisterReferee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly
+from capgame.checkers.verdict import Anomaly, Budget, Kind
 from capgame.history.operation import OK, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE, Register
-from capgame.workloads.workload import Demand, Parameter, Words, Workload, finish_registers, register_referee
+from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
 class RegisterWorkload(Workload):
@@ -37,6 +41,7 @@ class RegisterWorkload(Workload):
     plurals = {CAS: "conditional writes"}
     parameters = (Parameter("keys", "fresh", "how many keys; fresh: one for every write, where lost writes matter"),)
     models = ("linearizable", "sequential", "causal", "sessions", "eventual")
+    anomalies = frozenset((Kind.LEAK, Kind.LOST_OWN_WRITE, Kind.WENT_BACK, Kind.LOST_WRITE, Kind.NEW_OLD_INVERSION))
     words = Words(versions=True)
     sequential = Register()
 
@@ -86,3 +91,57 @@ class ConfigWorkload(RegisterWorkload):
 
     id = "config"
     title = "Config"
+
+
+# ── The live judges of registers, by the model that a level names.
+
+REFEREES = {  # where each is, in the folder of the checkers: a run needs one of them
+    "linearizable": "cas_register:CasRegisterReferee",
+    "sequential": "sequential_consistency:SequentialReferee",
+    "causal": "causal:CausalReferee",
+    "transactional-causal": "causal:CausalReferee",  # of one read as several: checkers/feed_referee.py
+    "sessions": "causal:SessionsReferee",
+    "eventual": "causal:EventualReferee",
+}
+REAL_TIME = ("linearizable", "sequential")  # models under which a later write is the one that stays
+SETTLE_STEPS = 80_000  # what the order of a whole run may cost at its end: about a second
+
+
+def finish_registers(ending: Ending, model: str, referee: object) -> list[Anomaly]:
+    """What is wrong with registers at the end of a run, that `referee` has judged by a model."""
+    lost = durability.losses(ending)
+    if model not in REAL_TIME:
+        lost = _undone(lost, ending)
+    apart = durability.disagreements(ending)  # of writes that are shown, so none is lost
+    return (_out_of_order(ending, referee) if model == "sequential" else []) + lost + apart
+
+
+def _out_of_order(ending: Ending, referee: object) -> list[Anomaly]:
+    """Where a model asks for one order of everything, what only shows at the end: answers that no such order has,
+    beside those that were charged in the run."""
+    from capgame.checkers import sequential_consistency  # here: a run that asks for no such order does not need it
+
+    assert isinstance(referee, sequential_consistency.SequentialReferee)
+    return sequential_consistency.finish(ending.operations, referee.charged, Budget(SETTLE_STEPS), ending.context)
+
+
+def _undone(lost: Sequence[Anomaly], ending: Ending) -> list[Anomaly]:
+    """Those losses that hold in any order of concurrent writes: nothing is shown any more, or what the write's own
+    session had written before. Where the order of writes is nobody's promise, one that another replaced is not lost.
+    """
+    by_id, finals = {op.id: op for op in ending.operations}, ending.finals
+    return [loss for loss in lost if _is_undone(by_id[loss.operations[0]], finals[loss.key], ending.operations)]
+
+
+def _is_undone(write: Operation, shown: Mapping[str, Any], operations: Sequence[Operation]) -> bool:
+    before = {op.value for op in operations if op.key == write.key and op.process == write.process and op.id < write.id}
+    return all(value == INITIAL or value in before for value in shown.values())
+
+
+def register_referee(model: str, context: Context, *, plain: bool = False) -> Referee:
+    """The judge of registers under a model. A `plain` register has no compare-and-set: zones are enough."""
+    if plain and model == "linearizable":
+        return RegisterReferee(context)
+    module, _, name = REFEREES[model].partition(":")
+    referee: Referee = getattr(import_module(f"capgame.checkers.{module}"), name)(context)
+    return referee

@@ -34,6 +34,7 @@ class TicketsWorkload(Workload):
     )
     final = LIST
     letter = "e"
+    anomalies = frozenset((Kind.OVERSOLD, Kind.LOST_SEAT))
     words = Words(
         "event",
         "SEES OLD LISTS",

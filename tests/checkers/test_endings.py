@@ -7,7 +7,7 @@ import random
 import pytest
 from recording import Recording
 
-from capgame.checkers import counter_referee, endings, tickets_referee
+from capgame.checkers import bank_referee, counter_referee, tickets_referee
 from capgame.checkers import set as sets
 from capgame.checkers.durability import Ending
 from capgame.checkers.models import MODELS
@@ -184,7 +184,7 @@ def test_a_deposit_that_is_gone_is_money_lost():
     shift = Recording(key="a4")
     shift.did("deposit", 70, node="n3")
     shift.did("withdraw", 30)
-    (lost,) = endings.finish(Ending(shift.operations, {"a4": {"n1": 70, "n2": 70}}), opening=100)
+    (lost,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 70, "n2": 70}}), opening=100)
     assert (str(lost.kind), lost.operations, lost.amount) == ("money-lost", (0,), 70)
     assert lost.sentence == (
         "eu0's deposit of 70 to a4, acknowledged at 0.1 s by n3, was gone at the end: n1 and n2 had 70, although what "
@@ -195,7 +195,7 @@ def test_a_deposit_that_is_gone_is_money_lost():
 def test_a_withdrawal_that_is_gone_is_money_made():
     shift = Recording(key="a4")
     shift.did("withdraw", 30)
-    (made,) = endings.finish(Ending(shift.operations, {"a4": {"n1": 100}}), opening=100)
+    (made,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 100}}), opening=100)
     assert (str(made.kind), made.operations) == ("money-made", (0,))
 
 
@@ -204,7 +204,7 @@ def test_a_shortfall_that_a_withdrawal_explains_which_was_sent_again_is_a_double
     shift.did("deposit", 50)
     shift.did("withdraw", 30, attempts=3)
     shift.did("withdraw", 20)
-    (twice,) = endings.finish(Ending(shift.operations, {"a4": {"n1": 70}}), opening=100)
+    (twice,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 70}}), opening=100)
     assert (str(twice.kind), twice.operations, twice.amount) == ("double-charge", (1,), 30)
     assert twice.sentence == (
         "eu1's withdrawal of 30 from a4, sent 3 times and acknowledged at 0.3 s by n1, was booked more than once: n1 "
@@ -216,7 +216,7 @@ def test_a_shortfall_that_it_does_not_explain_is_money_lost():
     shift = Recording(key="a4")
     shift.did("deposit", 50)
     shift.did("withdraw", 30, attempts=2)
-    (lost,) = endings.finish(Ending(shift.operations, {"a4": {"n1": 70}}), opening=100)
+    (lost,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 70}}), opening=100)
     assert (str(lost.kind), lost.operations) == ("money-lost", (0,))
 
 
@@ -226,7 +226,7 @@ def test_an_answer_is_forgotten_rather_than_a_retry_booked_that_said_it_was_one(
         shift = Recording(key="a4")
         shift.did(lost, 30)
         shift.did(sent, 30, attempts=2, anew=anew)
-        (wrong,) = endings.finish(Ending(shift.operations, {"a4": {"n1": final}}), opening=100)
+        (wrong,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": final}}), opening=100)
         assert wrong.operations == (anew,)
         assert ("was booked more than once" if anew else "was gone at the end") in wrong.sentence
 
@@ -234,9 +234,9 @@ def test_an_answer_is_forgotten_rather_than_a_retry_booked_that_said_it_was_one(
 def test_a_transfer_may_be_lost_on_either_side():
     shift = Recording(key="a1")
     shift.did("transfer", ("a2", 40))
-    (made,) = endings.finish(Ending(shift.operations, {"a1": {"n1": 100}, "a2": {"n1": 140}}), opening=100)
+    (made,) = bank_referee.finish(Ending(shift.operations, {"a1": {"n1": 100}, "a2": {"n1": 140}}), opening=100)
     assert (str(made.kind), made.key) == ("money-made", "a1")
-    (lost,) = endings.finish(Ending(shift.operations, {"a1": {"n1": 60}, "a2": {"n1": 100}}), opening=100)
+    (lost,) = bank_referee.finish(Ending(shift.operations, {"a1": {"n1": 60}, "a2": {"n1": 100}}), opening=100)
     assert (str(lost.kind), lost.key) == ("money-lost", "a2")
 
 
@@ -244,8 +244,10 @@ def test_a_transfer_that_nobody_knows_about_is_booked_on_both_sides_or_on_none()
     shift = Recording(key="a1")
     shift.info(shift.begin("transfer", ("a2", 40)))
     for left, right in ((100, 100), (60, 140)):
-        assert endings.finish(Ending(shift.operations, {"a1": {"n1": left}, "a2": {"n1": right}}), opening=100) == []
-    (torn,) = endings.finish(Ending(shift.operations, {"a1": {"n1": 60}, "a2": {"n1": 100}}), opening=100)
+        assert (
+            bank_referee.finish(Ending(shift.operations, {"a1": {"n1": left}, "a2": {"n1": right}}), opening=100) == []
+        )
+    (torn,) = bank_referee.finish(Ending(shift.operations, {"a1": {"n1": 60}, "a2": {"n1": 100}}), opening=100)
     assert (str(torn.kind), torn.operations, torn.amount) == ("money-lost", (0,), 40)
     assert torn.sentence == (
         "eu0's transfer of 40 from a1 to a2, never answered, was booked on one side only: all accounts came to 160 at "
@@ -257,14 +259,14 @@ def test_an_overdraft_that_was_charged_in_the_run_is_not_charged_again():
     shift = Recording(key="a4")
     shift.did("withdraw", 150)
     shift.did("withdraw", 150)
-    assert endings.finish(Ending(shift.operations, {"a4": {"n1": -100}}), opening=200) == []
+    assert bank_referee.finish(Ending(shift.operations, {"a4": {"n1": -100}}), opening=200) == []
 
 
 def test_an_overdraft_that_only_the_end_proves_is_charged_with_its_amount():
     shift = Recording(key="a4")
     shift.info(shift.begin("deposit", 100))
     shift.did("withdraw", 250)
-    (overdraft,) = endings.finish(Ending(shift.operations, {"a4": {"n1": -50}}), opening=200)
+    (overdraft,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": -50}}), opening=200)
     assert (str(overdraft.kind), overdraft.operations, overdraft.amount) == ("overdraft", (1,), 50)
     assert overdraft.sentence == (
         "eu1's withdrawal of 250 from a4, acknowledged at 0.3 s by n1, left a4 below zero: n1 had -50"
@@ -274,7 +276,7 @@ def test_an_overdraft_that_only_the_end_proves_is_charged_with_its_amount():
 def test_what_was_booked_twice_is_not_an_overdraft_as_well():
     shift = Recording(key="a4")
     shift.did("withdraw", 80, attempts=2)
-    assert kinds(endings.finish(Ending(shift.operations, {"a4": {"n1": -60}}), opening=100)) == ["double-charge"]
+    assert kinds(bank_referee.finish(Ending(shift.operations, {"a4": {"n1": -60}}), opening=100)) == ["double-charge"]
 
 
 # ── tickets

@@ -136,7 +136,7 @@ def test_a_workload_has_a_model(at, capsys) -> None:
 
 
 def test_every_workload_has_a_model_that_there_is() -> None:
-    assert set(check.OF_WORKLOAD.values()) <= set(models.MODELS)
+    assert set(models.OF_WORKLOAD.values()) <= set(models.MODELS)
 
 
 def test_standard_input_is_a_history_too(capsys, monkeypatch) -> None:

@@ -9,7 +9,6 @@ import pytest
 from results import made
 
 from capgame.game.headless import rerun
-from capgame.game.judge import said
 from capgame.game.result import Result
 from capgame.levels.level import (
     Cluster,
@@ -22,7 +21,7 @@ from capgame.levels.level import (
     ScoreRules,
     WorkloadSpec,
 )
-from capgame.report.text import postmortem
+from capgame.report.text import fewest_line, postmortem
 from capgame.telling.postmortem_view import Summary
 
 
@@ -133,5 +132,5 @@ def test_a_loss_gives_nothing_away(level: Level) -> None:
 
 def test_the_fewest_wrong_answers_are_told_where_they_are_fewer() -> None:
     """The same number again would say nothing."""
-    assert said(169, 120).endswith("at least 120 answers must have been wrong.")
-    assert said(169, 169) == said(169, None) == ""
+    assert fewest_line(169, 120).endswith("at least 120 answers must have been wrong.")
+    assert fewest_line(169, 169) == fewest_line(169, None) == ""

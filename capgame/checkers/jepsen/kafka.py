@@ -38,12 +38,20 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any
 
+from capgame.checkers.model import (
+    ANYTHING,
+    Begins,
+    Model,
+    ObjectType,
+    Takes,
+    is_tuple,
+)
 from capgame.checkers.picture import describe
 from capgame.checkers.sentence import from_node, history, named, plainly, who
 from capgame.checkers.verdict import Anomaly, Budget, Kind, LogAnomaly, Phenomenon, Result, Verdict, charge
 from capgame.errors import shorten
-from capgame.history.formats.steps import POLL, SEEK, SEND, Message, key_of, messages, rebalanced
-from capgame.history.operation import FAIL, INFO, OK, Operation, Recorded
+from capgame.history.formats.steps import POLL, SEEK, SEND, Message, are_steps, key_of, messages, rebalanced
+from capgame.history.operation import FAIL, INFO, OK, TXN, Operation, Recorded
 from capgame.values.units import show_count
 
 ASSIGN, SUBSCRIBE, CRASH = MOVES = ("assign", "subscribe", "crash")
@@ -319,3 +327,28 @@ def _said(message: Message) -> str:
     if message.step == SEND:
         return f"{who(op)} sent {plainly(message.value)} ({where}), {history(op)}"
     return f"{who(op)} polled {plainly(message.value)} ({where}) {from_node(op)}"
+
+
+# ── as `capgame check` offers it
+
+STEPS = Takes("a list of [:send key message] and [:poll {key [[offset message] ...]}]", are_steps)
+LOGS = ObjectType(
+    "kafka",
+    {
+        **dict.fromkeys((SEND, POLL, TXN), STEPS),
+        **dict.fromkeys(("assign", "subscribe"), Takes("a list of keys", is_tuple)),
+        **dict.fromkeys(("crash", "debug-topic-partitions"), ANYTHING),
+    },
+)
+MODEL = Model(
+    id="kafka",
+    title="Logs that are sent to and polled",
+    definition="each offset of a log has one message, what was sent before a polled message is polled as well, and "
+    "clients go on in the order of the log",
+    paper="Kingsbury, Jepsen's kafka checker",
+    complexity="O(n log n)",
+    judge=check,
+    things=(LOGS,),
+    explains=True,
+    begins=Begins.EMPTY,
+)

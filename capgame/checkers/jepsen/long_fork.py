@@ -13,10 +13,14 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
+from capgame.checkers.model import (
+    Begins,
+    Model,
+)
 from capgame.checkers.referee import happened
 from capgame.checkers.sentence import from_node, listed, spelt, who
 from capgame.checkers.stats import telling
-from capgame.checkers.transactions.steps import READS
+from capgame.checkers.transactions.steps import READS, REGISTERS
 from capgame.checkers.verdict import Anomaly, Budget, Phenomenon, Result, Verdict, charge, result
 from capgame.history.operation import Operation, Recorded
 
@@ -63,3 +67,19 @@ def _told(op: Operation, other: Operation) -> str:
     saw = listed([spelt(key) for key in sorted(_seen(op) - _seen(other), key=str)])
     missed = listed([spelt(key) for key in sorted(_seen(other) - _seen(op), key=str)])
     return f"{who(op)} saw the write of {saw} and not that of {missed} {from_node(op)}"
+
+
+# ── as `capgame check` offers it
+
+MODEL = Model(
+    id="long-fork",
+    title="No long fork",
+    definition="no two reads of some keys saw the writes to them arrive in opposite orders",
+    paper="Kingsbury, Jepsen's long-fork; Sovran et al., Transactional Storage for Geo-replicated Systems, 2011",
+    complexity="O(n log n)",
+    judge=check,
+    things=(REGISTERS,),
+    explains=True,
+    telling=TELLS,
+    begins=Begins.EMPTY,
+)

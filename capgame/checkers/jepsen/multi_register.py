@@ -11,10 +11,13 @@ from typing import Any
 
 from capgame.checkers import linearizable
 from capgame.checkers.impossible import NO_ORDER
+from capgame.checkers.model import (
+    Model,
+)
 from capgame.checkers.search import ILLEGAL, NEVER, Call, Search
 from capgame.checkers.sentence import from_node, who
 from capgame.checkers.stats import telling
-from capgame.checkers.transactions.steps import READS, shown
+from capgame.checkers.transactions.steps import READS, REGISTERS, shown
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
@@ -45,3 +48,18 @@ def check(recorded: Recorded, budget: Budget) -> Result:
 def _charged(op: Operation, _story: Sequence[Operation], _initial: Any) -> Anomaly:
     said = f"{who(op)}'s transaction ({shown(op)}) was answered {from_node(op)}, although {NO_ORDER}"
     return charge(Kind.STALE_READ, said, op)
+
+
+# ── as `capgame check` offers it
+
+MODEL = Model(
+    id="multi-register",
+    title="Registers read and written together",
+    definition="each transaction takes effect at one instant between its call and its return",
+    paper="Kingsbury, Knossos' multi-register; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990",
+    complexity="NP-complete; linear where the search need not guess",
+    judge=check,
+    things=(REGISTERS,),
+    explains=True,
+    telling=TELLS,
+)

@@ -24,10 +24,18 @@ from typing import Any, NamedTuple
 
 from capgame.checkers import linearizable
 from capgame.checkers.impossible import NO_ORDER, by_key
+from capgame.checkers.model import (
+    ANYTHING,
+    WHOLE,
+    Begins,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.picture import describe
 from capgame.checkers.referee import happened
 from capgame.checkers.search import ILLEGAL, Call, Search, Step
 from capgame.checkers.sentence import by_node, explained, from_node, named, no_context, who
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
@@ -136,3 +144,58 @@ def _holder(op: Operation, story: Sequence[Operation]) -> Operation | None:
     if last is None or any(it.f == RELEASE and it.called > last.called for it in story):
         return None
     return last
+
+
+# ── as `capgame check` offers them
+
+MUTEX = ObjectType("mutex", {"acquire": ANYTHING, "release": ANYTHING})
+REENTRANT = ObjectType("mutex", MUTEX.operations, {"times": WHOLE})
+BY_SEARCH = "NP-complete; linear where the search need not guess"
+LOCKED = answers("acquire", "release")
+MODEL = Model(
+    id="mutex",
+    title="Lock without leases",
+    definition="nobody is given a lock that somebody has, and nobody gives back one that nobody has",
+    paper="Kingsbury, Knossos' mutex; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990",
+    complexity=BY_SEARCH,
+    judge=mutex,
+    things=(MUTEX,),
+    telling=LOCKED,
+    begins=Begins.EMPTY,
+)
+REENTRANT_MODEL = Model(
+    id="reentrant-mutex",
+    title="Reentrant lock",
+    definition="who has the lock may be given it again, up to `times`, and gives it back as often",
+    paper="Jepsen's tests of Hazelcast",
+    complexity=BY_SEARCH,
+    judge=reentrant_mutex,
+    things=(REENTRANT,),
+    telling=LOCKED,
+    workloads=("reentrant-lock",),
+    begins=Begins.EMPTY,
+)
+FENCED_MODEL = Model(
+    id="fenced-mutex",
+    title="Lock with fencing tokens",
+    definition="a lock that only its holder gives back, each time with a token above all before",
+    paper="Jepsen's tests of Hazelcast; Kleppmann, How to do distributed locking, 2016",
+    complexity=BY_SEARCH,
+    judge=fenced_mutex,
+    things=(MUTEX,),
+    telling=LOCKED,
+    workloads=("non-reentrant-fenced-lock",),
+    begins=Begins.EMPTY,
+)
+REENTRANT_FENCED_MODEL = Model(
+    id="reentrant-fenced-mutex",
+    title="Reentrant lock with fencing tokens",
+    definition="both: who is given the lock again keeps his token",
+    paper="Jepsen's tests of Hazelcast",
+    complexity=BY_SEARCH,
+    judge=reentrant_fenced_mutex,
+    things=(REENTRANT,),
+    telling=LOCKED,
+    workloads=("reentrant-fenced-lock",),
+    begins=Begins.EMPTY,
+)

@@ -14,9 +14,16 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from capgame.checkers.causality import events
+from capgame.checkers.model import (
+    ANYTHING,
+    Begins,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.picture import describe
 from capgame.checkers.referee import happened
 from capgame.checkers.sentence import spelt
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge, result
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.units import show_count
@@ -78,3 +85,30 @@ def _unfounded(op: Operation, element: Any, *, again: bool = False) -> Anomaly:
     kind = Kind.DOUBLE_ADD if again else Kind.PHANTOM_READ
     which = f", with {spelt(element)}" if op.f == DRAIN else ""
     return charge(kind, f"{describe(op)}{which}, although {why}", op)
+
+
+# ── as `capgame check` offers them
+
+QUEUE = ObjectType("queue", {"enqueue": ANYTHING, "dequeue": ANYTHING, "drain": ANYTHING})
+MODEL = Model(
+    id="queue",
+    title="Queue",
+    definition="everything that comes out was sent in before, and comes out once",
+    paper="Kingsbury, Jepsen's queue checker",
+    complexity="O(n)",
+    judge=queue,
+    things=(QUEUE,),
+    telling=answers("dequeue"),
+    begins=Begins.EMPTY,
+)
+TOTAL_MODEL = Model(
+    id="total-queue",
+    title="Queue that is emptied at the end",
+    definition="everything that was acknowledged comes out, and nothing that nobody sent in",
+    paper="Kingsbury, Jepsen's total-queue checker",
+    complexity="O(n)",
+    judge=total_queue,
+    things=(QUEUE,),
+    telling=answers("enqueue", "dequeue", "drain"),
+    begins=Begins.EMPTY,
+)

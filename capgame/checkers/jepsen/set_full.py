@@ -19,10 +19,17 @@ from collections.abc import Iterator
 from typing import Any
 
 from capgame.checkers.causality import events
+from capgame.checkers.model import (
+    ANYTHING,
+    ELEMENTS,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.picture import describe
 from capgame.checkers.referee import happened
 from capgame.checkers.sentence import from_node, spelt, who
 from capgame.checkers.set import repeated
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.units import show_count
@@ -139,3 +146,20 @@ def _charged(element: Element) -> Anomaly:
         return charge(Kind.LOST_ADD, said, add, lacking, at=lacking.ended)
     said = f"{describe(add)}, was there, and {missed}"
     return charge(Kind.STALE_READ, said, lacking, add)
+
+
+# ── as `capgame check` offers it
+
+GROWING = ObjectType("set-full", {"read": ELEMENTS, "view": ELEMENTS, "add": ANYTHING}, {"linearizable": ANYTHING})
+MODEL = Model(
+    id="set-full",
+    title="Set whose reads may come late",
+    definition="every element that was known to be there is in the last reads; before, a read may lack it, but "
+    "none shows one that nobody tried to add",
+    paper="Kingsbury, Jepsen's set-full checker",
+    complexity="O(reads elements)",
+    judge=check,
+    things=(GROWING,),
+    telling=answers("read", "view"),
+    workloads=("broadcast", "g-set", "set"),
+)

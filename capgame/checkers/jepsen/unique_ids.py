@@ -4,8 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
+from capgame.checkers.model import (
+    ANYTHING,
+    Begins,
+    Model,
+    ObjectType,
+)
 from capgame.checkers.referee import happened
 from capgame.checkers.sentence import from_node, spelt, who
+from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Budget, Phenomenon, Result, charge, result
 from capgame.history.operation import Operation, Recorded
 
@@ -19,3 +26,19 @@ def check(recorded: Recorded, _budget: Budget) -> Result:
             said = f"{who(op)} was given {spelt(op.value)} {from_node(op)}, as {who(other)} was {from_node(other)}"
             anomalies.append(charge(Phenomenon.DUPLICATE_ELEMENTS, said, op, other))
     return result(anomalies)
+
+
+# ── as `capgame check` offers it
+
+IDS = ObjectType("unique-ids", {"generate": ANYTHING})
+MODEL = Model(
+    id="unique-ids",
+    title="Generator of unique ids",
+    definition="no id is given out twice",
+    paper="Kingsbury, Jepsen's unique-ids checker",
+    complexity="O(n)",
+    judge=check,
+    things=(IDS,),
+    telling=answers("generate"),
+    begins=Begins.EMPTY,
+)

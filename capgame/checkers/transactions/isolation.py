@@ -8,14 +8,21 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TypeVar
 
+from capgame.checkers.model import (
+    TRUTH,
+    Begins,
+    Model,
+    ObjectType,
+    Takes,
+)
 from capgame.checkers.transactions import list_append as list_reads
 from capgame.checkers.transactions import rw_register as register_reads
 from capgame.checkers.transactions.graph import NAMES, PROCESS, REALTIME, Because, Cycle, Evidence, Finding, cycles
 from capgame.checkers.transactions.list_append import Lists
-from capgame.checkers.transactions.rw_register import Registers
-from capgame.checkers.transactions.steps import line_of, named, shown, spelt
+from capgame.checkers.transactions.rw_register import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS, Registers
+from capgame.checkers.transactions.steps import APPENDS, REGISTERS, line_of, named, shown, spelt, takes
 from capgame.checkers.verdict import Budget, Phenomenon, Result, Verdict, charge
-from capgame.history.operation import Completion, Operation, Recorded
+from capgame.history.operation import TXN, Completion, Operation, Recorded
 from capgame.values.units import show_count
 
 # ── Isolation levels, which of them are stronger, and the weakest that each anomaly rules out.
@@ -271,3 +278,43 @@ class Told:
 
 def _key(why: Because) -> str | None:
     return None if why.key is None else spelt(why.key)
+
+
+# ── as `capgame check` offers them
+
+ISOLATION = {LEVEL: Takes(f"an isolation level: {', '.join(LEVELS)}", is_level)}
+LIST_APPEND = ObjectType(
+    "list-append", {TXN: Takes("a list of [:append k v] and [:r k [v ...]]", takes(APPENDS, lists=True))}, ISOLATION
+)
+RW_REGISTER = ObjectType(
+    "rw-register",
+    REGISTERS.operations,
+    {**ISOLATION, LINEARIZABLE_KEYS: TRUTH, SEQUENTIAL_KEYS: TRUTH},
+)
+LIST_APPEND_MODEL = Model(
+    id="list-append",
+    title="Transactions that append to lists",
+    definition="no anomaly that the isolation level forbids, strict-serializable unless consistency-model says "
+    "another: no cycle of who overwrote, read or did not see whom, and no read of what was not committed",
+    paper="Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental Observations, VLDB 14(3), "
+    "2020; Adya, Weak Consistency, MIT 1999",
+    complexity="O(n); to find the smallest cycle, what the budget allows",
+    judge=list_append,
+    things=(LIST_APPEND,),
+    explains=True,
+    workloads=("txn-list-append",),
+    begins=Begins.EMPTY,
+)
+RW_REGISTER_MODEL = Model(
+    id="rw-register",
+    title="Transactions that overwrite registers",
+    definition="the same as list-append, as far as reads show the order of versions: the initial state came before "
+    "every write, and what a transaction read before what it wrote",
+    paper="Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental Observations, VLDB 14(3), "
+    "2020; Adya, Weak Consistency, MIT 1999",
+    complexity="O(n); to find the smallest cycle, what the budget allows",
+    judge=rw_register,
+    things=(RW_REGISTER,),
+    explains=True,
+    workloads=("txn-rw-register",),
+)

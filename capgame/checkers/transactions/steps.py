@@ -9,9 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from typing import Any
 
+from capgame.checkers.model import (
+    ObjectType,
+    Takes,
+)
 from capgame.errors import shorten
 from capgame.history.formats.edn import NAMES, spell
-from capgame.history.operation import Completion, Literal, Operation, Recorded
+from capgame.history.operation import TXN, Completion, Literal, Operation, Recorded
 
 READ, APPEND, WRITE = NAMES["r"], NAMES["append"], NAMES["w"]  # the quick reader's own objects, to be told by `is`
 READS: frozenset[Any] = frozenset({READ, Literal(":read"), "r", "read"})
@@ -81,3 +85,6 @@ def shown(op: Operation) -> str:
     ]
     more = len(op.value) - len(said)
     return ", ".join(said) + (f" and {more} more" if more else "")
+
+
+REGISTERS = ObjectType("registers", {TXN: Takes("a list of [:w k v] and [:r k v]", takes(WRITES, lists=False))})
