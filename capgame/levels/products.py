@@ -10,12 +10,9 @@ from dataclasses import dataclass, replace
 from itertools import product as every
 from typing import Annotated, TypeVar
 
-from pydantic import ValidationError
-
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.checks import check_across, play_names
 from capgame.levels.diagnostics import located, problems_of
-from capgame.levels.file_model import read_keys
 from capgame.levels.key import Key
 from capgame.levels.level import LEAST, MOST, Level, Offer, Play, Product
 from capgame.levels.names import Mapping, Mark, Names, Scalar, Sequence, names_of, place, scalar
@@ -193,6 +190,10 @@ def read_level(tree: Mapping, name: str, others: Iterable[Mapping] = ()) -> Leve
 
 def read_checked(made: type[T], tree: Mapping, names: Names, name: str, found: list[tuple[Mark, Problem]]) -> T:
     """What the keys spell; what was `found` before is told beside what is wrong with them."""
+    from pydantic import ValidationError  # here, both: puzzles and codes ask this module for a name only
+
+    from capgame.levels.file_model import read_keys
+
     read = None
     try:
         read = read_keys(made, tree, names)
