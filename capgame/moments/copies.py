@@ -69,18 +69,24 @@ class Done(NamedTuple):
 
 
 @dataclass(slots=True)
-class Copy:
-    """A copy as its keeper knows it. Whatever is asked of one that is gone raises EOFError or OSError."""
+class Place:
+    """Where a run stands, and what was asked for by then."""
 
     at: int
     moves: Moves
-    process: int
-    wire: Connection
 
     def leads_to(self, moves: Moves, at: int) -> bool:
-        """Whether a run that stood there with these moves has been where this copy is."""
+        """Whether a run that stood there with these moves has been here."""
         known = len(self.moves)
         return self.at <= at and moves[:known] == self.moves and all(asked >= self.at for asked, _ in moves[known:])
+
+
+@dataclass(slots=True)
+class Copy(Place):
+    """A copy as its keeper knows it. Whatever is asked of one that is gone raises EOFError or OSError."""
+
+    process: int
+    wire: Connection
 
     def go(self, moves: Moves, at: int) -> None:
         """Raises SimulationError where the strategy breaks on the way."""

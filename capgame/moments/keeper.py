@@ -10,15 +10,17 @@ of them together take more than `MOST_MB`, the one is given up whose neighbours 
 from __future__ import annotations
 
 import os
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
+from capgame import garbage
 from capgame.errors import CapgameError
 from capgame.game.conclusion import Projection
 from capgame.game.session import Session
 from capgame.game.setting import Setting
-from capgame.moments.copies import Copy, Job, Moves, first_copy, go_on
+from capgame.moments.copies import Copy, Job, Moves, Place, first_copy, go_on
 from capgame.pool.pool import CAN_FORK, wait
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
@@ -28,6 +30,7 @@ EVERY_US = 4_000_000
 MOST_MB = 90
 FEW = 6  # copies, which always fit; where nobody tells what a process takes there are twice as many at most
 LOOK_EVERY = 4  # copies: to measure them all takes as long as to simulate a second or two
+WAITING_MOST = 2  # runs, where there are no copies: each takes all of its memory
 
 T = TypeVar("T")
 
@@ -139,23 +142,43 @@ def _megabytes(process: int) -> float | None:
 
 
 class FromTheStart:
-    """Where a process cannot copy itself the run is played again for every question."""
+    """Where a process cannot copy itself, the run is played again for a question. One that a job has only looked at
+    waits where it stands: whoever goes through a run asks about a later moment next."""
 
     def __init__(self, setting: Setting) -> None:
         self._setting = setting
+        self._waiting: list[tuple[Place, Session]] = []  # the one that was used last at the end
 
     def follow(self, moves: Moves, now: int, job: Job[T], ahead_us: int = 0) -> T:
         return self.look(moves, now + ahead_us, job)
 
     def look(self, moves: Moves, at: int, job: Job[T]) -> T:
-        session = Session(self._setting, watched=True)
-        try:
+        session = self._take(moves, at)
+        with ExitStack() as over, garbage.ignored():
+            over.callback(session.close)
             go_on(session, moves, at)
-            return step(job(session))
-        finally:
-            session.close()
+            said = step(job(session))
+            if session.now == at and not session.over:
+                over.pop_all()
+                self._leave(Place(at, moves), session)
+        return said
 
-    def close(self) -> None: ...
+    def _take(self, moves: Moves, at: int) -> Session:
+        before = [one for one in self._waiting if one[0].leads_to(moves, at)]
+        if not before:
+            return Session(self._setting, watched=True)
+        nearest = max(before, key=lambda one: one[0].at)
+        self._waiting.remove(nearest)
+        return nearest[1]
+
+    def _leave(self, place: Place, session: Session) -> None:
+        self._waiting.append((place, session))
+        if len(self._waiting) > WAITING_MOST:
+            self._waiting.pop(0)[1].close()
+
+    def close(self) -> None:
+        while self._waiting:
+            self._waiting.pop()[1].close()
 
 
 # ── The keeper's own process: it answers the game's questions about one run after the other.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.game.conclusion import project
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.keeper import FromTheStart, picture
@@ -30,3 +31,17 @@ def test_between_two_seconds_one_goes_from_message_to_message() -> None:
     seen = FromTheStart(setting).look((), 5 * S, to_be_seen(0, (), 6 * S))
     assert len(seen) > 50
     assert (seen[0] >= 5 * S, seen[-1] <= 6 * S, list(seen)) == (True, True, sorted(set(seen)))
+
+
+def test_a_run_that_waits_for_the_next_question_tells_what_a_new_one_does() -> None:
+    """On, back, after a job that settles it, and after one that goes on by itself."""
+    setting = choose(find("two-rooms"), offer="pb-async")
+    moves = ((3 * S, parse_move("promote n2")),)
+    keeper = FromTheStart(setting)
+    asked = [
+        ((), 1 * S, picture(0)), ((), 3 * S, picture(0)), (moves, 3 * S, picture(0)), (moves, 4 * S, project),
+        (moves, 4 * S, picture(0)), ((), 5 * S, picture(0)), (moves, 4 * S, to_be_seen(0, moves, 5 * S)),
+        (moves, 5 * S, picture(0)), ((), 2 * S, picture(0)),
+    ]  # fmt: skip
+    for question in asked:
+        assert keeper.look(*question) == FromTheStart(setting).look(*question), question[:2]
