@@ -20,7 +20,8 @@ What lives where; imports go down this list only, and what stands in one line ne
     playground    the level that is built while it runs
     moments       any moment of a run, as it was
     telling       what people are told of a run: views, and every sentence in them
-    lint  records whether a level teaches | replays, codes, the save, rankings, deeds
+    lint  nodes  records
+                  whether a level teaches | other people's programs, in real time | replays, codes, the save, rankings
     chair         the attacker's side: what breaks a claim most cheaply
     game          one run of one level: session, console, judges, meters, score, result
     levels        YAML to a Level: schema, catalogue, expectations, errors with a position

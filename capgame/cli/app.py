@@ -38,13 +38,14 @@ COMMANDS = {
     "serve": "The game in browsers, for a class or a team.",
     "site": "The whole game as static files, for any web server.",
     "check": "Judge a history that any system recorded.",
+    "test": "Your own nodes, in any language, tested as Maelstrom does it.",
     "playground": "A cluster to break and mend as you like; saved as a level.",
     "lint": "Do levels teach what they say? They are played, also wrongly.",
     "sweep": "Levels on many nights, with every offer and a range of knobs.",
     "soak": "A hunt for broken promises: random faults against claims.",
     "break": "The cheapest faults that make a cluster's claim false.",
     "edit": "Write a level, and see what it means while you type.",
-    "new": "A level to begin with, with comments; it can be won.",
+    "new": "A level to begin with, which can be won; or a first node.",
     "docs": "The manual: how levels are written, how histories are judged.",
     "schema": "The JSON Schema of levels, for editors.",
     "completion": "What makes your shell complete commands, options and levels.",
@@ -64,6 +65,7 @@ MODULES = {
 # Commands that share a line of the overview.
 TOGETHER = {
     ("play", "tonight", "playground"): "a level; the shift of the day; a cluster to break.",
+    ("check", "test"): "judge any system's history; run nodes written for Maelstrom.",
     ("run", "frontier"): "one run and its postmortem; every strategy on one night.",
     ("replay", "report"): "is a saved run what it claims; the same as a page to show.",
     ("rank", "try", "diff"): "many runs in order; a run's night for you; two runs compared.",
@@ -133,6 +135,8 @@ def _dispatch(words: Sequence[str]) -> int:
         raise BadInput(Problem("capgame", name, "a command", nearest(name, COMMANDS)))
     program = f"capgame {name}"
     command = command_of(name)
+    if command.main is not None:
+        return command.main(rest)
     options = arguments.parse(program, command.arguments, rest)
     if options.help:
         print(arguments.help_text(program, COMMANDS[name], command.arguments, command.examples, command.about))

@@ -23,6 +23,7 @@ class Argument:
     value: str = ""  # what stands for the value in the help: "KEY=VALUE"
     many: bool = False  # may be given again and again, or, a positional one, any number of times
     optional: bool = False  # a positional one that may be left out
+    listed: bool = True  # in `--help`, which has one screen; the man page has all
 
     @property
     def positional(self) -> bool:
@@ -46,6 +47,7 @@ class Command:
     examples: tuple[str, ...]
     act: Callable[[argparse.Namespace], int]
     about: tuple[str, ...] = ()  # more lines for its help
+    main: Callable[[Sequence[str]], int] | None = None  # given the words as they are: it follows another tool's ways
 
 
 def one_or_all(thing: str, name: str | None, known: Mapping[str, T]) -> dict[str, T]:
@@ -152,7 +154,7 @@ def help_text(
     places = [_place(argument) for argument in declared if argument.positional]
     usage = " ".join([program, *places, "[options]"])
     everywhere = ", ".join(argument.shown for argument in EVERYWHERE), "print the version, or this"
-    shown = columns([*((argument.shown, argument.help) for argument in declared), everywhere])
+    shown = columns([*((argument.shown, argument.help) for argument in declared if argument.listed), everywhere])
     return "\n".join([usage, summary, *about, "", *shown, "", "examples:", *(f"  {example}" for example in examples)])
 
 

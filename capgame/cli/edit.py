@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import shlex
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from capgame.levels.editor_schema import editor_schema
 from capgame.levels.level import Level
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.records.progress import saves_folder
+from capgame.words import say
 
 ARGUMENTS = (
     Argument("LEVEL", "a .yaml file, new or not; of a shipped level, a copy"),
@@ -62,14 +64,16 @@ EDIT_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
 # ── `capgame new`: a level to begin with, and what to do next.
 
 NEW_ARGUMENTS = (
-    Argument("PATH", "the file to write; its kebab-case name is the level's id"),
+    Argument("PATH", "NAME.yaml, a level of that id; NAME.py, a node to test"),
     Argument("--like", "begin as this level, comments and all", "LEVEL"),
 )
-NEW_EXAMPLES = ("capgame new my-level.yaml", "capgame new my-cut.yaml --like first-cut")
+NEW_EXAMPLES = ("capgame new my-cut.yaml --like first-cut", "capgame new node.py")
 
 
 def new_act(options: argparse.Namespace) -> int:
     path = Path(options.path)
+    if path.suffix == ".py":
+        return _new_node(path, options.like)
     name = id_for(path)
     like = find(options.like) if options.like else None
     _write(path, begin(name, like.source if like else ""))
@@ -80,6 +84,20 @@ def new_act(options: argparse.Namespace) -> int:
     print(f"  capgame play {shown}")
     if like:
         print(f"It plays as {like.id} does, and says so: change its faults, then its plays, story, hints and debrief.")
+    return 0
+
+
+def _new_node(path: Path, like: str | None) -> int:
+    from capgame.nodes import first_node
+
+    if like is not None:
+        raise BadInput(Problem("--like", like, "for use with a node", "leave it out"))
+    _write(path, first_node())
+    with suppress(OSError):  # a disk without modes: `capgame test` says what to do then
+        path.chmod(path.stat().st_mode | 0o111)
+    print(say("nodes.new-node", path=path))
+    print(f"  capgame test --challenge echo --bin {shlex.quote(str(path))}")
+    print("  capgame test --challenges")
     return 0
 
 

@@ -281,7 +281,7 @@ def _filled(ours: Any, theirs: Any) -> Any:
 # ── save
 
 VARIABLE = "CAPGAME_SAVES"
-DEEDS, PLAYER = "deeds", "player"
+DEEDS, PLAYER, CHALLENGES = "deeds", "player", "challenges"
 
 
 @dataclass(frozen=True, slots=True)
@@ -374,6 +374,11 @@ class Progress:
         found = known.items() if isinstance(known, dict) else ()
         return {name: str(how.get("level", "")) for name, how in found if isinstance(how, dict)}
 
+    @property
+    def challenges(self) -> frozenset[str]:
+        """Those of `capgame test` that were passed."""
+        return frozenset(_table(self._document, CHALLENGES))
+
     def unlocked(self, level: Level, offer: str) -> bool:
         """Whether an offer may be shown: `first-win` waits for the first win of its level."""
         found = next(known for known in level.offers if known.name == offer)
@@ -407,6 +412,11 @@ class Progress:
         done = {name: {"level": result.level.id, "night": result.seed} for name in deeds}
         if done:
             self._file.change(lambda document: document.update({DEEDS: done | _table(document, DEEDS)}))
+
+    def pass_challenges(self, names: Iterable[str], seed: str) -> None:
+        """Keep challenges of `capgame test` with the seed of the run that first passed them."""
+        passed = {name: {"seed": seed} for name in names}
+        self._file.change(lambda document: document.update({CHALLENGES: passed | _table(document, CHALLENGES)}))
 
     def choose(self, **values: Any) -> None:
         """Keep what the player has set: names, with whatever JSON can say. A table adds to the one that is there."""

@@ -44,7 +44,8 @@ def test_every_sentence_stands_once_and_has_words(room: str) -> None:
 def test_what_code_asks_for_is_there_with_its_names() -> None:
     for id_, given in asked().items():
         forms = catalogue(id_.partition(".")[0])[id_]
-        assert set().union(*map(names, forms)) == given, id_
+        chooses = {"count"} if len(forms) > 1 else set()  # the form, whether it is said or not
+        assert chooses.union(*map(names, forms)) == given, id_
 
 
 def test_nothing_is_there_that_nobody_asks_for() -> None:

@@ -1,0 +1,490 @@
+"""`capgame test`: Maelstrom's `test`, with its flags and its exit codes. What it does is in `capgame/nodes/`."""
+
+from __future__ import annotations
+
+import argparse
+import math
+import os
+import shlex
+import shutil
+import sys
+import time
+import traceback
+from collections.abc import Callable, Collection, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from capgame import __version__, garbage, nodes
+from capgame.cli import arguments
+from capgame.cli.arguments import Argument, Command
+from capgame.cli.output import complain, print_json, read_text, write_text
+from capgame.draw.cells import hang
+from capgame.errors import BadInput, CapgameError, Crashed, Problem, nearest, plain
+from capgame.nodes import Line, Plan, Recording, Report, Script
+from capgame.values.seed import sayable
+from capgame.values.units import whole_number
+from capgame.words import say
+
+if TYPE_CHECKING:
+    from capgame.records.progress import Progress
+
+PROGRAM, SUMMARY = "capgame test", "Your own nodes, in any language, tested as Maelstrom does it."
+EXITS = {"valid": 0, "invalid": 1, "unknown": 2}
+BAD_ARGUMENTS, CRASHED, INTERRUPTED = 254, 255, 130
+STORE, SUFFIX = "store", ".captest"
+LATEST = f"latest{SUFFIX}"
+DAY_S = 86_400
+COLOURS = {
+    "valid": "1;32", "invalid": "1;31", "unknown": "1;33", "title": "1", "wrong": "35", "fault": "31", "lost": "31",
+    "muted": "2",
+}  # fmt: skip
+
+
+_more = partial(Argument, listed=False)
+UNUSED = "Jepsen's; Maelstrom takes it, and has no use for it"
+
+# What a test is. `--again` and `--challenge` say all of this themselves.
+SETTINGS = (
+    Argument("--workload", "or -w: echo, broadcast, kafka, ... (lin-kv)", "W"),
+    Argument("--node-count", "how many nodes: n0, n1, ... (n1 to n5)", "N"),
+    Argument("--time-limit", "seconds of load (60)", "S"),
+    Argument("--rate", "requests a second (5)", "R"),
+    Argument("--latency", "mean delay between servers (0)", "MS"),
+    Argument("--nemesis", "partition, kill, pause; with commas (none)", "FAULTS"),
+    _more("--nemesis-interval", "mean seconds between start and stop of a fault (10)", "S"),
+    _more("--latency-dist", "constant, uniform or exponential (constant)", "D"),
+    _more("--concurrency", "clients: 4, or 2n for two a node (1n)", "N"),
+    _more("--nodes", "the nodes' names, with commas", "NAMES"),
+    _more("--node", "or -n: the name of a node; repeatable", "NAME", many=True),
+    _more("--nodes-file", "the nodes' names, one a line", "FILE"),
+    _more("--topology", "for broadcast: grid, line, tree2 to tree4, total (grid)", "T"),
+    _more("--availability", "total, or the share of requests that must succeed", "A"),
+    _more("--consistency-models", "for transactions, with commas (strict-serializable)", "M"),
+    _more("--key-count", "keys in use at a time, in transactions and kafka (10)", "N"),
+    _more("--max-txn-length", "steps of a transaction (4)", "N"),
+    _more("--max-writes-per-key", "before a new key takes its place (16)", "N"),
+    _more("--recovery", "seconds between the load and the final reads (10)", "S"),
+)
+BIN = Argument("--bin", "the program of a node; its arguments follow --", "FILE")
+AGAIN = Argument("--again", "a recorded run's load and faults, against --bin", "FILE")
+CHALLENGE = _more("--challenge", "the settings and targets of one challenge", "NAME")
+SEED = _more("--seed", "the same load, faults and latencies (a new one)", "WORD")
+OUT = _more("--out", "where the run is recorded (a new file in store/)", "FILE")
+ARGUMENTS = (
+    BIN,
+    *SETTINGS,
+    Argument("--explain", "a workload's messages; also services, errors", "W"),
+    Argument("--challenges", "the path from echo to a log; --challenge NAME"),
+    CHALLENGE,
+    Argument("--look", "a recorded run: any moment, and what led there", "FILE"),
+    AGAIN,
+    Argument("--plain", "only the verdict, no live screen"),
+    arguments.JSON,
+    SEED,
+    OUT,
+    _more("--history", "write the history: Jepsen's EDN, or JSON for .jsonl", "FILE"),
+    _more("--logs", "write each node's stderr into this folder", "DIR"),
+    _more("--test-count", "run it so often, or until a run is not valid (1)", "N"),
+    _more("--log-stderr", "print the nodes' stderr as it comes"),
+    _more("--log-net-send", "print each message as it is sent"),
+    _more("--log-net-recv", "print each message as it is delivered"),
+    replace(arguments.SAVES, listed=False),
+    replace(arguments.INK, listed=False),
+    *(
+        _more(name, UNUSED)
+        for name in ("--no-ssh", "--leave-db-running", "--logging-json", "--strict-host-key-checking")
+    ),
+    *(_more(name, UNUSED, "TEXT") for name in ("--username", "--password", "--ssh-private-key")),
+)
+SHORT = {"-w": "--workload", "-n": "--node"}
+EXAMPLES = (
+    "capgame test -w echo --bin ./node.py --node-count 1 --time-limit 10",
+    "capgame test -w broadcast --bin ./node --time-limit 20 --nemesis partition",
+)
+ABOUT = ("All its flags work, and so do its exit codes. The rest: capgame docs nodes",)
+
+
+def main(words: Sequence[str]) -> int:
+    """0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the nodes did not start or capgame crashed."""
+    try:
+        own, theirs = _split(words)
+        options = arguments.parse(PROGRAM, ARGUMENTS, own)
+        if options.help or options.version:
+            helped = arguments.help_text(PROGRAM, SUMMARY, ARGUMENTS, EXAMPLES, ABOUT)
+            print(helped if options.help else f"capgame {__version__}")
+            return 0
+        options.args = theirs
+        return act(options)
+    except CapgameError as error:
+        complain(str(error))
+        return CRASHED if isinstance(error, Crashed) else BAD_ARGUMENTS
+    except BrokenPipeError:
+        raise
+    except Exception as error:
+        complain(f"{traceback.format_exc()}capgame has crashed, which is a bug of ours: {type(error).__name__}")
+        return CRASHED
+
+
+def _split(words: Sequence[str]) -> tuple[list[str], list[str]]:
+    """Our words, and the program's: those after `--`, and as in Maelstrom any that is no flag or a flag's value."""
+    valued = {argument.name for argument in ARGUMENTS if argument.value}
+    own: list[str] = []
+    theirs: list[str] = []
+    for place, word in enumerate(words):
+        if word == "--":
+            return own, [*theirs, *words[place + 1 :]]
+        if word.startswith(("–", "—")):  # as web pages print them, the Gossip Glomers' among them
+            complain(say("nodes.dash", word=word, flag=(word := "--" + word.lstrip("–—-"))))
+        (own if word.startswith("-") or (own and own[-1] in valued) else theirs).append(SHORT.get(word, word))
+    return own, theirs
+
+
+def act(options: argparse.Namespace) -> int:
+    if options.explain is not None:
+        _print(nodes.explanation(_one_of("--explain", options.explain, nodes.TOPICS)))
+        return 0
+    if options.challenges:
+        return _path(options)
+    if options.look is not None:
+        _alone(options, "--look", [*SETTINGS, BIN, AGAIN, CHALLENGE, SEED, OUT])
+        return _look(options, Recording(Path(options.look)))
+    plan, script = _wanted(options)
+    runs = _whole("--test-count", options.test_count or "1", 1_000_000)
+    if runs > 1:
+        _alone(options, "--test-count", [arguments.JSON] * options.json)
+    for _ in range(runs):
+        seeded = replace(plan, seed=plan.seed or sayable(int.from_bytes(os.urandom(4))))
+        if code := _test(options, seeded, script, live=runs == 1 and _has_screen(options)):
+            return code
+    return 0
+
+
+# ── what is asked
+
+
+def _wanted(options: argparse.Namespace) -> tuple[Plan, Script | None]:
+    script = None
+    if options.again is not None:
+        _alone(options, "--again", [*SETTINGS, CHALLENGE, SEED])
+        before = Recording(Path(options.again))
+        if "load" not in before.phases:
+            raise BadInput(Problem("--again", options.again, say("nodes.again-expected"), say("nodes.again-no-load")))
+        lasted = (before.phases.get("rest", before.now) - before.phases["load"]) / 1e6
+        plan, script = replace(before.plan, time_limit=min(before.plan.time_limit, lasted + 0.01)), before.script()
+    elif options.challenge is not None:
+        _alone(options, "--challenge", [it for it in SETTINGS if it.name != "--topology"])
+        plan = nodes.CHALLENGES[_one_of("--challenge", options.challenge, nodes.CHALLENGES)].plan
+        plan = replace(plan, challenge=options.challenge, **_settings(options))
+    else:
+        names = _names(options)
+        plan = Plan(nodes=names, workers=_workers(options.concurrency or "1n", len(names)), **_settings(options))
+    if options.bin is None:  # never the one that a recording names: it may be anybody's
+        raise BadInput(Problem("--bin", "", "given", say("nodes.bin-wanted")))
+    if os.name != "posix":
+        raise CapgameError(say("nodes.posix"))
+    return replace(plan, command=nodes.command_of(options.bin, options.args), seed=options.seed or plan.seed), script
+
+
+def _settings(options: argparse.Namespace) -> dict[str, Any]:
+    readers: dict[str, tuple[str, Callable[[str, str], Any]]] = {
+        "--workload": ("workload", partial(_one_of, known=nodes.WORKLOADS)),
+        "--rate": ("rate", partial(_number, most=1_000_000)),
+        "--time-limit": ("time_limit", partial(_number, least=0.01)),
+        "--recovery": ("recovery", _number),
+        "--latency": ("latency_ms", _number),
+        "--latency-dist": ("latency_dist", partial(_one_of, known=nodes.DISTRIBUTIONS)),
+        "--nemesis": ("nemesis", _nemeses),
+        "--nemesis-interval": ("nemesis_interval", partial(_number, least=0.01)),
+        "--topology": ("topology", partial(_one_of, known=nodes.TOPOLOGIES)),
+        "--availability": ("availability", _availability),
+        "--consistency-models": ("consistency_models", _levels),
+        "--key-count": ("key_count", partial(_whole, most=nodes.WORKERS_MAX)),
+        "--max-txn-length": ("max_txn_length", partial(_whole, most=1_000)),
+        "--max-writes-per-key": ("max_writes_per_key", partial(_whole, most=10**9)),
+    }
+    given = {argument.name: getattr(options, argument.key) for argument in SETTINGS}
+    return {field: read(flag, given[flag]) for flag, (field, read) in readers.items() if given[flag] is not None}
+
+
+def _names(options: argparse.Namespace) -> tuple[str, ...]:
+    if options.node_count is not None:
+        return nodes.numbered(_whole("--node-count", options.node_count, nodes.NODES_MAX))
+    filed = read_text(options.nodes_file, "--nodes-file").split() if options.nodes_file else []
+    names = tuple(dict.fromkeys([*filed, *_listed(options.nodes or ""), *options.node]))
+    for name in names:
+        taken = name in nodes.SERVICES or nodes.CLIENT.fullmatch(name)
+        if taken or not name.isprintable() or "/" in name or len(names) > nodes.NODES_MAX:
+            raise BadInput(Problem("--nodes", name, say("nodes.name-expected", most=nodes.NODES_MAX)))
+    return names or Plan().nodes
+
+
+def _workers(text: str, count: int) -> int:
+    each = count if text.endswith("n") else 1
+    number = whole_number(text.removesuffix("n"), 1, nodes.WORKERS_MAX // each)
+    if number is None:
+        raise BadInput(Problem("--concurrency", text, say("nodes.concurrency-expected", most=nodes.WORKERS_MAX)))
+    return number * each
+
+
+def _listed(text: str) -> list[str]:
+    return [word.strip() for word in text.split(",") if word.strip()]
+
+
+def _one_of(flag: str, word: str, known: Collection[str]) -> str:
+    if word not in known:
+        raise BadInput(Problem(flag, word, "known", nearest(word, known)))
+    return word
+
+
+def _nemeses(flag: str, text: str) -> tuple[str, ...]:
+    given = [_one_of(flag, word, nodes.NEMESES) for word in _listed(text)]
+    return tuple(name for name in nodes.NEMESES if name in given)
+
+
+def _levels(flag: str, text: str) -> tuple[str, ...]:
+    from capgame.checkers.transactions.isolation import LEVELS, OTHER_NAMES
+
+    return tuple(_one_of(flag, word, [*LEVELS, *OTHER_NAMES]) for word in _listed(text) or [text])
+
+
+def _availability(flag: str, text: str) -> float:
+    with suppress(BadInput):
+        return 1 if text == "total" else _number(flag, text, most=1)
+    raise BadInput(Problem(flag, text, say("nodes.availability-expected")))
+
+
+def _number(flag: str, text: str, least: float = 0, most: float = DAY_S) -> float:
+    number = math.nan
+    with suppress(ValueError):
+        number = float(text)
+    if not least <= number <= most:
+        raise BadInput(Problem(flag, text, f"a number from {least:g} to {most:,}", say("nodes.no-unit")))
+    return number
+
+
+def _whole(flag: str, text: str, most: int) -> int:
+    number = whole_number(text, 1, most)
+    if number is None:
+        raise BadInput(Problem(flag, text, f"a whole number from 1 to {most:,}"))
+    return number
+
+
+def _alone(options: argparse.Namespace, flag: str, others: Iterable[Argument]) -> None:
+    for other in others:
+        if getattr(options, other.key):
+            raise BadInput(Problem(other.name, "", f"for use with {flag}", "leave one of the two out"))
+
+
+def _has_screen(options: argparse.Namespace) -> bool:
+    logs = options.log_stderr or options.log_net_send or options.log_net_recv
+    terminal = all(stream is not None and stream.isatty() for stream in (sys.stdin, sys.stdout))
+    return terminal and os.environ.get("TERM") != "dumb" and not (options.json or options.plain or logs)
+
+
+# ── a run
+
+
+def _test(options: argparse.Namespace, plan: Plan, script: Script | None, *, live: bool) -> int:
+    path = _new_recording(options, plan)
+    if live:
+        return _conclude(options, _watched(options, plan, path, script), ran=True)
+    if not options.json:
+        complain(
+            say(
+                "nodes.begins",
+                workload=plan.workload,
+                count=len(plan.nodes),
+                seconds=f"{nodes.duration(plan):g}",
+                path=path,
+            )
+        )
+    try:
+        nodes.run(plan, path, script, _hooks(options))
+    except KeyboardInterrupt:
+        complain(say("nodes.interrupted", path=shlex.quote(str(path))))
+        return INTERRUPTED
+    with garbage.ignored():
+        return _conclude(options, nodes.judge(Recording(path)), ran=True)
+
+
+def _hooks(options: argparse.Namespace) -> nodes.Hooks:
+    def stderr(node: str, text: bytes) -> None:
+        complain("\n".join(f"{node}  {line.expandtabs(4)}" for line in text.decode(errors="replace").splitlines()))
+
+    def trace(what: str, line: str) -> None:
+        if options.log_net_send if what == "send" else options.log_net_recv:
+            complain(f"{what} {line}")
+
+    traced = options.log_net_send or options.log_net_recv
+    return nodes.Hooks(complain, stderr if options.log_stderr else None, trace if traced else None)
+
+
+def _new_recording(options: argparse.Namespace, plan: Plan) -> Path:
+    """An empty file: `--out`, or a new one in `store/`, where Maelstrom keeps its own."""
+    for named in (options.out, options.history):
+        _expect_writable(named, [options.again, plan.command[0], *options.args])
+    try:
+        if options.out is not None:
+            Path(options.out).write_bytes(b"")
+            return Path(options.out)
+        Path(STORE).mkdir(exist_ok=True)
+        stem, number = f"{plan.workload}-{time.strftime('%Y%m%d-%H%M%S')}", 1
+        while True:
+            path = Path(STORE, f"{stem}{f'-{number}' * (number > 1)}{SUFFIX}")
+            with suppress(FileExistsError):
+                path.touch(exist_ok=False)
+                break
+            number += 1
+    except OSError as error:
+        advice = say("nodes.out-advice", why=error.strerror)
+        raise BadInput(Problem("--out", options.out or STORE, "a place that can be written", advice)) from None
+    with suppress(OSError):  # a disk without links
+        Path(STORE, LATEST).unlink(missing_ok=True)
+        Path(STORE, LATEST).symlink_to(path.name)
+    return path
+
+
+def _expect_writable(named: str | None, inputs: Iterable[str | None]) -> None:
+    """Before a run, not after it; and nothing that the run reads is written over."""
+    if named is None:
+        return
+    if os.path.exists(named) and any(it and os.path.exists(it) and os.path.samefile(it, named) for it in inputs):
+        raise BadInput(Problem("file", named, say("nodes.out-is-input"), "choose another name"))
+    if not os.path.isdir(os.path.dirname(named) or ".") or (os.path.exists(named) and not os.path.isfile(named)):
+        raise BadInput(Problem("file", named, "a file that can be written"))
+
+
+def _watched(options: argparse.Namespace, plan: Plan, path: Path, script: Script | None) -> Report:
+    """The test runs in a process of its own, which begins at once; this one loads the screen, and reads the recording
+    as it grows. So no frame delays a message, and looking on is the same as looking back."""
+    ink = _ink(options)
+    (orders, to_runner), (complaints, to_screen) = os.pipe(), os.pipe()
+    runner = os.fork()
+    if not runner:
+        code = 0
+        try:
+            os.close(to_runner)
+            os.setsid()  # the terminal's signals are for the screen; this ends when its orders do
+            nodes.run(plan, path, script, nodes.Hooks(orders=orders))
+        except CapgameError as error:
+            code = BAD_ARGUMENTS
+            os.write(to_screen, str(error).encode(errors="replace"))
+        except Exception:
+            code = CRASHED
+            os.write(to_screen, traceback.format_exc()[-4000:].encode(errors="replace"))
+        finally:
+            os._exit(code)
+    os.close(orders)
+    os.close(to_screen)
+    try:
+        with garbage.ignored():
+            from capgame.tui.nodes_screen import Runner, watch
+        report = watch(path, Runner(to_runner, complaints), saves=options.saves, ink=ink)
+    finally:
+        os.close(to_runner)
+        code = os.waitstatus_to_exitcode(os.waitpid(runner, 0)[1])
+        if code:
+            why = os.read(complaints, 1 << 16).decode(errors="replace")
+            raise CapgameError(why) if code == BAD_ARGUMENTS else Crashed(why or say("nodes.runner-killed"))
+    return report or nodes.judge(Recording(path))
+
+
+def _ink(options: argparse.Namespace) -> str:
+    return _one_of("--ink", options.ink, ("full", "line", "ascii")) if options.ink else ""
+
+
+def _look(options: argparse.Namespace, recording: Recording) -> int:
+    _expect_writable(options.history, [options.look])
+    with garbage.ignored():
+        report = nodes.judge(recording)
+    if _has_screen(options) and not (options.history or options.logs):
+        with garbage.ignored():
+            from capgame.tui.nodes_screen import look
+        look(report, saves=options.saves, ink=_ink(options))
+    return _conclude(options, report, ran=False)
+
+
+# ── what came of it
+
+
+def _conclude(options: argparse.Namespace, report: Report, *, ran: bool) -> int:
+    recording = report.recording
+    if options.json:
+        print_json(nodes.document(report))
+    else:
+        _print(nodes.lines(report))
+    passed = _keep(options, report) if ran and report.passed and options.again is None else []
+    if not options.json:
+        _print([*passed, *(_next_steps(options, report) if ran and recording.ops else ())])
+    _export(options, recording)
+    if recording.how == "failed":
+        return CRASHED
+    return INTERRUPTED if ran and recording.how != "done" else EXITS[report.verdict]
+
+
+def _next_steps(options: argparse.Namespace, report: Report) -> list[Line]:
+    path = shlex.quote(str(report.recording.path))
+    program = shlex.join([options.bin, *["--"] * bool(options.args), *options.args])
+    steps = [Line(""), Line(say("nodes.next-look"), f"capgame test --look {path}", "code")]
+    if report.verdict == "invalid":
+        steps.append(Line(say("nodes.next-again"), f"capgame test --again {path} --bin {program}", "code"))
+    return steps
+
+
+def _export(options: argparse.Namespace, recording: Recording) -> None:
+    if options.history is not None:
+        edn = not options.history.lower().endswith((".json", ".jsonl"))
+        write_text(options.history, "--history", nodes.history(recording, edn=edn))
+    if options.logs is not None:
+        with suppress(OSError):  # the first file says what is wrong
+            Path(options.logs).mkdir(parents=True, exist_ok=True)
+        for node in recording.plan.nodes:
+            write_text(
+                str(Path(options.logs, f"{node.replace('/', '_')}.log")),
+                "--logs",
+                [recording.stderr(node).encode(errors="replace").decode()],
+            )
+
+
+def _progress(options: argparse.Namespace) -> Progress:
+    from capgame.records.progress import Progress, saves_folder
+
+    return Progress(saves_folder(options.saves))
+
+
+def _keep(options: argparse.Namespace, report: Report) -> list[Line]:
+    """Put passed challenges into the save; what to say of that."""
+    progress = _progress(options)
+    progress.pass_challenges(report.passed, report.recording.plan.seed)
+    if progress.warning:
+        complain(progress.warning)
+    coming = nodes.next_challenge(progress.challenges, after=report.passed[-1])
+    said = [Line(""), Line("", say("nodes.passed", names=", ".join(report.passed), count=len(report.passed)), "valid")]
+    return [*said, Line("", say("nodes.path-next", name=coming), "code")] if coming else said
+
+
+def _path(options: argparse.Namespace) -> int:
+    passed = _progress(options).challenges
+    if options.json:
+        print_json(
+            [{"name": name, "about": it.about(), "passed": name in passed} for name, it in nodes.CHALLENGES.items()]
+        )
+    else:
+        _print(nodes.path(passed))
+    return 0
+
+
+def _print(lines: Iterable[Line]) -> None:
+    """Wrapped on a terminal, but for what is there to be copied; in a pipe a sentence is one line."""
+    terminal = sys.stdout.isatty()
+    width = min(120, shutil.get_terminal_size().columns) if terminal else 0
+    coloured = terminal and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    for head, text, tone in lines:
+        said = "\n".join(hang(head, text, width)) if width and text and tone != "code" else plain(head + text)
+        print(f"\x1b[{COLOURS[tone]}m{said}\x1b[0m" if coloured and tone in COLOURS else said)
+
+
+TEST_COMMAND = Command(ARGUMENTS, EXAMPLES, act, ABOUT, main)

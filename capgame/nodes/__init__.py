@@ -1,0 +1,23 @@
+"""`capgame test`: programs that were written for Maelstrom, run on a network that breaks, recorded and judged."""
+
+from capgame.nodes._challenges import CHALLENGES
+from capgame.nodes._faults import ENDED_BY, Damage, told
+from capgame.nodes._manual import TOPICS, explanation, first_node, next_challenge, path
+from capgame.nodes._network import CLIENT
+from capgame.nodes._plan import DISTRIBUTIONS, NEMESES, NODES_MAX, TOPOLOGIES, WORKERS_MAX, Plan, numbered
+from capgame.nodes._playback import FLIGHT_US, Moment, Playback
+from capgame.nodes._programs import command_of
+from capgame.nodes._recording import Message, Op, Recording, Script, history, naming
+from capgame.nodes._run import FINISH, GO, HOLD, MEND, Hooks, run
+from capgame.nodes._services import SERVICES
+from capgame.nodes._trail import Finding, Step, Trail, label, seconds, shown, trail
+from capgame.nodes._verdict import Line, Report, document, judge, lines
+from capgame.nodes._workloads import WORKLOADS, duration
+
+__all__ = [
+    "CHALLENGES", "CLIENT", "DISTRIBUTIONS", "ENDED_BY", "FINISH", "FLIGHT_US", "GO", "HOLD", "MEND", "NEMESES",
+    "NODES_MAX", "SERVICES", "TOPICS", "TOPOLOGIES", "WORKERS_MAX", "WORKLOADS", "Damage", "Finding", "Hooks", "Line",
+    "Message", "Moment", "Op", "Plan", "Playback", "Recording", "Report", "Script", "Step", "Trail", "command_of",
+    "document", "duration", "explanation", "first_node", "history", "judge", "label", "lines", "naming",
+    "next_challenge", "numbered", "path", "run", "seconds", "shown", "told", "trail",
+]  # fmt: skip

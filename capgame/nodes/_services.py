@@ -1,0 +1,129 @@
+"""Maelstrom's four services: nodes of the network that programs build on, each as weak as its name allows.
+
+A service answers the body of a request with the body of a reply, or with None where it does not know the request. It
+never answers that with an error: a program that does the same would exchange errors with it for ever.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import deque
+from itertools import count
+from typing import Any, Protocol
+
+from capgame.sim.streams import Draw, Streams, below
+
+Body = dict[str, Any]
+SERVICES = ("lin-kv", "seq-kv", "lww-kv", "lin-tso")
+KEY_VALUE = ("read", "write", "cas")
+STATES = 32  # that a read of seq-kv may see
+
+_spelt = json.JSONEncoder(sort_keys=True, separators=(",", ":")).encode  # 1, 1.0, true and "1" are four values
+
+
+class Service(Protocol):
+    def answer(self, client: str, request: Body, /) -> Body | None: ...
+
+
+def services(streams: Streams) -> dict[str, Service]:
+    return {
+        "lin-kv": Linearizable(),
+        "seq-kv": Sequential(streams.draw("seq-kv")),
+        "lww-kv": LastWriteWins(streams.draw("lww-kv")),
+        "lin-tso": Timestamps(),
+    }
+
+
+def _step(held: str | None, request: Body, *, creates: bool = True) -> tuple[str | None, Body]:
+    """What a key holds after a request, and the reply. A value is its JSON; None is no value."""
+    if request["type"] == "write":
+        return _spelt(request.get("value")), {"type": "write_ok"}
+    if held is None:
+        if request["type"] == "cas" and creates and request.get("create_if_not_exists"):
+            return _spelt(request.get("to")), {"type": "cas_ok"}
+        return None, {"type": "error", "code": 20, "text": "key does not exist"}
+    if request["type"] == "read":
+        return held, {"type": "read_ok", "value": json.loads(held)}
+    if held != (expected := _spelt(request.get("from"))):
+        return held, {"type": "error", "code": 22, "text": f"current value {held} is not {expected}"}
+    return _spelt(request.get("to")), {"type": "cas_ok"}
+
+
+class Linearizable:
+    def __init__(self) -> None:
+        self._held: dict[str, str | None] = {}
+
+    def answer(self, _client: str, request: Body, /) -> Body | None:
+        if request.get("type") not in KEY_VALUE:
+            return None
+        key = _spelt(request.get("key"))
+        self._held[key], reply = _step(self._held.get(key), request)
+        return reply
+
+
+class Sequential:
+    """A request that changes nothing sees any of the last states, but never one older than its client has seen.
+    A change happens to the newest."""
+
+    def __init__(self, draw: Draw) -> None:
+        self._draw = draw
+        self._held: dict[str, str | None] = {}
+        self._undo: deque[tuple[str, str | None]] = deque(maxlen=STATES - 1)  # key and old value of each change
+        self._newest = 0
+        self._seen: dict[str, int] = {}
+
+    def answer(self, client: str, request: Body, /) -> Body | None:
+        if request.get("type") not in KEY_VALUE:
+            return None
+        key = _spelt(request.get("key"))
+        age = below(self._draw, 1 + min(len(self._undo), self._newest - self._seen.get(client, 0)))
+        newest = self._held.get(key)
+        changes = (self._undo[place] for place in range(-age, 0))
+        old = next((before for changed, before in changes if changed == key), newest)
+        after, reply = _step(old, request)
+        if after != old:
+            age = 0
+            self._held[key], reply = _step(newest, request)
+            self._undo.append((key, newest))
+            self._newest += 1
+        self._seen[client] = self._newest - age
+        return reply
+
+
+class LastWriteWins:
+    """Two replicas with Lamport clocks. Each request goes to either, and now and then one hears from the other."""
+
+    def __init__(self, draw: Draw) -> None:
+        self._draw = draw
+        self._replicas: tuple[dict[str, tuple[int, int, str]], ...] = ({}, {})  # clock, replica, value
+        self._unsent: tuple[set[str], ...] = (set(), set())
+        self._clocks = [0, 0]
+
+    def answer(self, _client: str, request: Body, /) -> Body | None:
+        if request.get("type") not in KEY_VALUE:
+            return None
+        source, target, asked = (below(self._draw, 2) for _ in range(3))
+        if source != target:
+            self._merge(source, target)
+        key, replica = _spelt(request.get("key")), self._replicas[asked]
+        value, reply = _step(replica[key][2] if key in replica else None, request, creates=False)
+        if value is not None and reply["type"] in ("write_ok", "cas_ok"):
+            self._clocks[asked] += 1
+            replica[key] = self._clocks[asked], asked, value
+            self._unsent[asked].add(key)
+        return reply
+
+    def _merge(self, source: int, target: int) -> None:
+        theirs, ours = self._replicas[source], self._replicas[target]
+        for key in self._unsent[source]:
+            ours[key] = max(theirs[key], ours.get(key, theirs[key]))
+        self._unsent[source].clear()
+        self._clocks[target] = max(self._clocks)
+
+
+class Timestamps:
+    def __init__(self) -> None:
+        self._next = count()
+
+    def answer(self, _client: str, request: Body, /) -> Body | None:
+        return {"type": "ts_ok", "ts": next(self._next)} if request.get("type") == "ts" else None

@@ -1,0 +1,240 @@
+"""From a wrong answer back to its causes: the operations that prove it, the faults meanwhile, and the messages between.
+
+What programs say to each other is their own business, so a message is tied to an operation only by where and when it
+went, and by the keys and values that stand in it. That explains, and never decides, a verdict.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any, NamedTuple
+
+from capgame.errors import plain, shorten
+from capgame.nodes._faults import ENDED_BY, SLOW_MS, Fault, names, told
+from capgame.nodes._recording import Message, Op, Recording, naming
+from capgame.nodes._services import SERVICES
+from capgame.nodes._workloads import QUESTIONS
+from capgame.words import say
+
+OPS_MAX, FAULTS_MAX, MESSAGES_MAX = 4, 4, 4  # in a trail; of messages, for each operation
+LOOKED_AT = 5_000  # messages, for each operation
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """Something that makes a run invalid."""
+
+    kind: str
+    sentence: str
+    ops: Sequence[Op] = ()  # the wrong answer, then what proves it wrong
+    element: int | None = None  # of a set, that it is about
+    because: str = ""
+    maelstrom: str = ""  # how that would judge otherwise, and why
+
+
+class Step(NamedTuple):
+    at: int
+    kind: str  # "fault", "repair", "ok", "unanswered", "wrong", "message" or "lost"
+    sentence: str
+    op: Op | None = None
+    message: Message | None = None
+    fault: Fault | None = None
+
+
+class Trail(NamedTuple):
+    because: str
+    steps: Sequence[Step]
+
+
+def trail(recording: Recording, finding: Finding) -> Trail:
+    if not finding.ops:
+        return Trail(finding.because, ())
+    ops, wrong = finding.ops[:OPS_MAX], finding.ops[0]
+    if finding.element is None:
+        messages = [message for op in ops for message in _around(recording, op)]
+        because = finding.because or _state_of(recording, ops)
+    else:
+        carriers = list(islice(_carriers(recording, finding, "[^,]*", re.escape(json.dumps(wrong.node))), LOOKED_AT))
+        first_hop = islice(_carriers(recording, finding, re.escape(json.dumps(ops[1].node)), "[^,]*"), 1)
+        messages = [*first_hop, *carriers[: MESSAGES_MAX - 2], *carriers[-1:]]
+        because = _fate(recording, finding, carriers) if finding.kind == "lost-element" else ""
+    steps = [
+        *(Step(op.ended or op.at, _kind(op, wrong), _op_told(op, finding), op=op) for op in ops),
+        *_faults(recording, min(op.at for op in ops), max(op.ended or op.at for op in ops)),
+        *{(it.sent, it.src, it.dest): _message_step(it) for it in messages}.values(),
+    ]
+    return Trail(because, sorted(steps, key=lambda step: step.at))
+
+
+def seconds(us: int, decimals: int = 1) -> str:
+    return f"{us // 10 ** (6 - decimals) / 10**decimals:.{decimals}f}"
+
+
+def shown(value: Any, most: int = 60) -> str:
+    """A value as it was on the wire."""
+    return shorten(plain(json.dumps(value, ensure_ascii=False, separators=(",", ":"))), most)
+
+
+def label(op: Op) -> str:
+    """What was asked: "broadcast 7", "cas k0 [3,4]", "send 4 to key 9"."""
+    f, value, key, _ = op.ask
+    if f == "send":
+        return say("nodes.op-send", value=value[0][2], key=plain(value[0][1]))
+    return " ".join(
+        [f, *([] if key is None else [f"k{key}"]), *([] if value is None or f == "poll" else [shown(value)])]
+    )
+
+
+# ── steps
+
+
+def _kind(op: Op, wrong: Op) -> str:
+    return "wrong" if op is wrong else "ok" if op.ok else "unanswered"
+
+
+def _op_told(op: Op, finding: Finding) -> str:
+    if not op.ok:
+        answer = op.error or say("nodes.op-open")
+    elif finding.element is not None and op.ask.f == "read":
+        times = op.result.count(finding.element)
+        answer = say("nodes.op-read-set", count=len(op.result), times=times, element=finding.element)
+        answer = answer if times else say("nodes.op-read-without", count=len(op.result), element=finding.element)
+    elif op.ask.f == "send":
+        answer = say("nodes.op-offset", offset=op.result[0][2][0])
+    else:
+        result = op.result[0][1] if op.ask.f == "poll" else op.result
+        answer = "ok" if op.ask.f in ("add", "broadcast", "write", "cas", "assign") else shown(result, 80)
+    return say("nodes.op", process=op.process, node=op.node, asked=label(op), answer=answer)
+
+
+def _faults(recording: Recording, since: int, until: int) -> list[Step]:
+    nodes, steps = recording.plan.nodes, []
+    for span in recording.spans():
+        if span.fault.at <= until and span.until >= since:
+            steps.append(Step(span.fault.at, "fault", told(span.fault, nodes), fault=span.fault))
+            ends = (it for it in recording.faults if it.at == span.until <= until and it.kind not in ENDED_BY)
+            steps += [Step(it.at, "repair", told(it, nodes), fault=it) for it in islice(ends, 1)]
+    return sorted(steps, key=lambda step: step.at)[:FAULTS_MAX]
+
+
+def _message_step(message: Message) -> Step:
+    fates = {
+        "cut": say("nodes.lost-cut"), "down": say("nodes.lost-down", node=message.dest), "full": say("nodes.lost-full"),
+    }  # fmt: skip
+    said = plain(f"{message.src} → {message.dest} {shown(_content(message), 90)} {fates.get(message.lost, '')}")
+    return Step(message.sent, "lost" if message.lost else "message", said.rstrip(), message=message)
+
+
+def _content(message: Message) -> dict[str, Any]:
+    return {name: value for name, value in message.body.items() if name not in ("msg_id", "in_reply_to")}
+
+
+# ── messages
+
+
+def _word(value: Any) -> str:
+    """A pattern for a number or a text standing by itself, also in `log-9`."""
+    return rf"(?<![0-9A-Za-z.]){re.escape(str(value))}(?![0-9A-Za-z.])"
+
+
+def _carriers(recording: Recording, finding: Finding, src: str, dest: str) -> Iterator[Message]:
+    """Messages between servers in which an element stands. `src` and `dest` are patterns."""
+    word, servers = _word(finding.element), {*recording.plan.nodes, *SERVICES}
+    pattern = re.compile(rf'^\["m",\d+,\d+,{src},{dest},"\w*",{{.*{word}'.encode())
+    found = recording.messages(finding.ops[1].at, finding.ops[0].ended, pattern)
+    return (it for it in found if {it.src, it.dest} <= servers and re.search(word, json.dumps(_content(it))))
+
+
+def _around(recording: Recording, op: Op) -> list[Message]:
+    """What an operation's node sent while it had it, or just after, that looks most like it; with the replies."""
+    plan, ended = recording.plan, op.ended or op.at
+    way_us = int(1000 * (3 * plan.latency_ms + SLOW_MS * bool(recording.damage(op.at).slow))) + 20_000
+    servers = {*plan.nodes, *SERVICES}
+    found = recording.messages(op.at, ended + way_us, naming(op.node))
+    near = [it for it in islice(found, LOOKED_AT) if it.src in servers and it.dest in servers]
+    words = [re.compile(_word(value)) for value in set(islice(_leaves([op.ask.key, op.ask.value]), 12))]
+
+    def likeness(message: Message) -> tuple[int, bool]:
+        text = json.dumps(_content(message))
+        return sum(bool(word.search(text)) for word in words), message.sent <= ended
+
+    after_us = 0 if op.ask.f in QUESTIONS else 20_000  # a write may be passed on after its reply
+    sent = [it for it in near if it.src == op.node and op.at <= it.sent <= ended + after_us]
+    sent = [it for it in sent if it.sent <= ended or likeness(it)[0] == len(words)]
+    best = sorted((it for it in sent if it.lost or likeness(it)[0]), key=likeness, reverse=True)[: MESSAGES_MAX // 2]
+    return [*best, *(reply for request in best for reply in islice(_replies(request, near), 1))]
+
+
+def _replies(request: Message, messages: Sequence[Message]) -> Iterator[Message]:
+    number, back = request.body.get("msg_id"), (request.dest, request.src)
+    return (
+        it
+        for it in messages
+        if number is not None and (it.src, it.dest) == back and it.body.get("in_reply_to") == number
+    )
+
+
+def _leaves(value: Any) -> Iterator[Any]:
+    if type(value) is list:
+        for part in value:
+            yield from _leaves(part)
+    elif type(value) is int or (type(value) is str and value.isdigit()):
+        yield value
+
+
+# ── why, in a sentence
+
+
+def _fate(recording: Recording, finding: Finding, carriers: Sequence[Message]) -> str:
+    """What became of an element on its way to the node that lacks it."""
+    (read, add, *_), element = finding.ops, finding.element
+    node, delivered = read.node, [it for it in carriers if not it.lost]
+    had_since = add.ended if add.node == node and add.ok else delivered[0].arrived if delivered else None
+    if had_since is not None:
+        kills = [
+            it for it in recording.faults if it.kind in ("kill", "died") and node in it.nodes and it.at > had_since
+        ]
+        if kills:
+            return say("nodes.because-killed", node=node, element=element, at=seconds(kills[0].at))
+        if add.node == node:
+            return say("nodes.because-forgot", node=node, element=element)
+        return say("nodes.because-ignored", node=node, element=element, src=delivered[0].src, at=seconds(had_since))
+    if recording.tick(read.ended).unrecorded > recording.tick(add.at).unrecorded:
+        return ""  # what would tell may not have been recorded
+    if not carriers:
+        return say("nodes.because-never-sent", node=node, element=element)
+    last = carriers[-1]
+    how = (
+        say("nodes.how-cut")
+        if last.lost == "cut"
+        else say("nodes.how-down", node=node)
+        if last.lost == "down"
+        else say("nodes.how-full")
+    )
+    return say("nodes.because-lost", count=len(carriers), element=element, node=node, at=seconds(last.sent), how=how)
+
+
+def _state_of(recording: Recording, ops: Sequence[Op]) -> str:
+    """What had been done to the node that gave the wrong answer."""
+    node, at, since = ops[0].node, ops[0].ended or ops[0].at, min(op.at for op in ops)
+    damage = recording.damage(at)
+    if damage.cut is not None and (away := [it for it in recording.plan.nodes if it in damage.unreachable[node]]):
+        said = say("nodes.because-cut-off", node=node, others=names(away), at=seconds(damage.cut.at))
+        return f"{said} {say('nodes.because-alone')}" if _answered_alone(recording, ops[0]) else said
+    for span in reversed(recording.spans()):
+        if node in span.fault.nodes and span.fault.at < at and span.until > since:
+            if span.fault.kind in ("kill", "died"):
+                return say("nodes.because-restarted", node=node, at=seconds(span.fault.at))
+            if span.fault.kind == "pause":
+                return say("nodes.because-paused", node=node, at=seconds(span.fault.at), until=seconds(span.until))
+    return ""
+
+
+def _answered_alone(recording: Recording, op: Op) -> bool:
+    servers = {*recording.plan.nodes, *SERVICES}
+    heard = any(it.dest == op.node and it.src in servers and not it.lost for it in recording.messages(op.at, op.ended))
+    return op.ok and not heard and not recording.ticks[-1].unrecorded

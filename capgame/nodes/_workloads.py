@@ -1,0 +1,453 @@
+"""Maelstrom's ten workloads: what clients ask, how that goes over the wire, and what they ask at the end.
+
+A workload makes up operations (`next`), from the seed alone, and performs them through a client (`perform`). The two
+are apart so that recorded operations can be performed again. Its requests stand here by example; the same examples
+check replies and make up `--explain`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections import Counter
+from collections.abc import Awaitable, Callable, Sequence
+from itertools import count
+from typing import Any, ClassVar, NamedTuple
+
+from capgame.nodes._client import DEFINITE, TIMEOUT_S, Client, Failed, Rpc
+from capgame.nodes._plan import Plan
+from capgame.nodes._services import Body
+from capgame.sim.streams import Streams, below
+from capgame.words import say
+
+QUESTIONS = frozenset({"read", "poll", "assign", "crash"})  # operations that change nothing
+
+
+class Ask(NamedTuple):
+    """An operation as it is invoked, with its value as Jepsen writes it."""
+
+    f: str
+    value: Any = None
+    key: int | None = None
+    final: bool = False
+
+
+Do = Callable[[Ask], Awaitable[Any]]  # has one worker perform an operation: its result, or None where it has none
+
+
+class Workload:
+    rpcs: ClassVar[tuple[Rpc, ...]]
+    model: ClassVar[str] = ""  # the checker's
+    keeps_client: ClassVar[bool] = False  # after an operation whose outcome is unknown
+    converges: ClassVar[bool] = False  # after the load there is a rest, and then `finish`
+
+    def __init__(self, plan: Plan) -> None:
+        self.plan = plan
+        self.draw = Streams(plan.seed).draw("operations")
+
+    @staticmethod
+    def about() -> str:
+        raise NotImplementedError
+
+    async def set_up(self, client: Client) -> None:
+        """What a node is told after `init`. Raises Failed."""
+
+    def next(self, worker: int) -> Ask:
+        raise NotImplementedError
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        """The operation's value when it has succeeded. Raises Failed."""
+        raise NotImplementedError
+
+    def unsure(self, ask: Ask) -> None:
+        """An operation has ended, and nobody knows whether it happened."""
+
+    async def finish(self, worker: int, do: Do) -> None:
+        await do(Ask("read", final=True))
+
+
+def _is_list(value: Any) -> bool:
+    """Go writes an empty slice as null, and Maelstrom takes that."""
+    return value is None or type(value) is list
+
+
+class Echo(Workload):
+    ECHO = Rpc({"type": "echo", "echo": "Please echo 35"}, {"type": "echo_ok", "echo": "Please echo 35"})
+    rpcs = (ECHO,)
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-echo")
+
+    def next(self, worker: int) -> Ask:
+        return Ask("echo", f"Please echo {below(self.draw, 128)}")
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        return (await client.ask(self.ECHO, {"echo": ask.value}))["echo"]
+
+
+class UniqueIds(Workload):
+    GENERATE = Rpc({"type": "generate"}, {"type": "generate_ok", "id": "n0-17"})
+    rpcs, model, keeps_client = (GENERATE,), "unique-ids", True
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-unique-ids")
+
+    def next(self, worker: int) -> Ask:
+        return Ask("generate")
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        return (await client.ask(self.GENERATE))["id"]
+
+
+# ── sets and counters
+
+
+class GSet(Workload):
+    ADD = Rpc({"type": "add", "element": 7}, {"type": "add_ok"})
+    READ = Rpc({"type": "read"}, {"type": "read_ok", "value": [1, 7, 4]}, lambda _, reply: _is_list(reply["value"]))
+    rpcs: ClassVar[tuple[Rpc, ...]] = (ADD, READ)
+    model, converges = "set-full", True
+
+    def __init__(self, plan: Plan) -> None:
+        super().__init__(plan)
+        self._elements = count()
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-g-set")
+
+    def next(self, worker: int) -> Ask:
+        return Ask(self.ADD.request["type"], next(self._elements)) if self.draw() < 0.5 else Ask("read")
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        if ask.f == "read":
+            return (await client.ask(self.READ))["value"] or []
+        await client.ask(self.ADD, {"element": ask.value})
+        return ask.value
+
+
+class Broadcast(GSet):
+    TOPOLOGY = Rpc(
+        {"type": "topology", "topology": {"n0": ["n1", "n2"], "n1": ["n0"], "n2": ["n0"]}}, {"type": "topology_ok"}
+    )
+    ADD = Rpc({"type": "broadcast", "message": 7}, {"type": "broadcast_ok"})
+    READ = Rpc(
+        {"type": "read"}, {"type": "read_ok", "messages": [1, 7, 4]}, lambda _, reply: _is_list(reply["messages"])
+    )
+    rpcs = (TOPOLOGY, ADD, READ)
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-broadcast")
+
+    async def set_up(self, client: Client) -> None:
+        await client.ask(self.TOPOLOGY, {"topology": topology(self.plan.topology, self.plan.nodes)})
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        if ask.f == "read":
+            return (await client.ask(self.READ))["messages"] or []
+        await client.ask(self.ADD, {"message": ask.value})
+        return ask.value
+
+
+def topology(shape: str, nodes: Sequence[str]) -> dict[str, list[str]]:
+    """The neighbours that each node is offered."""
+    side = math.ceil(math.sqrt(len(nodes)))
+
+    def near(place: int) -> list[int]:
+        if shape == "grid":
+            beside = [place + step for step in (1, -1) if 0 <= place % side + step < side]
+            return [place + side, place - side, *beside]
+        if shape == "total":
+            return [other for other in range(len(nodes)) if other != place]
+        children = 1 if shape == "line" else int(shape.removeprefix("tree") or 2)
+        return [(place - 1) // children, *range(place * children + 1, (place + 1) * children + 1)]
+
+    return {node: [nodes[it] for it in near(place) if 0 <= it < len(nodes)] for place, node in enumerate(nodes)}
+
+
+class PnCounter(Workload):
+    ADD = Rpc({"type": "add", "delta": 3}, {"type": "add_ok"})
+    READ = Rpc({"type": "read"}, {"type": "read_ok", "value": 41}, lambda _, reply: type(reply["value"]) is int)
+    rpcs, model, converges = (ADD, READ), "pn-counter", True
+    deltas = range(-5, 5)
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-pn-counter")
+
+    def next(self, worker: int) -> Ask:
+        return Ask("add", self.deltas[below(self.draw, len(self.deltas))]) if self.draw() < 0.5 else Ask("read")
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        if ask.f == "read":
+            return (await client.ask(self.READ))["value"]
+        await client.ask(self.ADD, {"delta": ask.value})
+        return ask.value
+
+
+class GCounter(PnCounter):
+    deltas = range(5)
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-g-counter")
+
+
+# ── registers
+
+
+class LinKv(Workload):
+    """Workers form groups, two for each node, and each group has a key. One half of a full group only reads: writers
+    that wait for a node that is cut off would leave nobody to see what it answers."""
+
+    READ = Rpc({"type": "read", "key": 0}, {"type": "read_ok", "value": 3})
+    WRITE = Rpc({"type": "write", "key": 0, "value": 3}, {"type": "write_ok"})
+    CAS = Rpc({"type": "cas", "key": 0, "from": 3, "to": 4}, {"type": "cas_ok"})
+    rpcs, model, keeps_client = (READ, WRITE, CAS), "cas-register", True
+    VALUES = 5
+    UNSURE_MAX = 10  # of one key: each doubles the orders that the checker may have to try
+
+    def __init__(self, plan: Plan) -> None:
+        super().__init__(plan)
+        self._size = 2 * len(plan.nodes)
+        self._keys = list(range(max(1, plan.workers // self._size)))
+        self._unsure: Counter[int | None] = Counter()
+        self._written: dict[int, int] = {}  # what was last asked for
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-lin-kv")
+
+    def next(self, worker: int) -> Ask:
+        key = self._keys[worker // self._size % len(self._keys)]
+        kind, old, new = self.draw(), below(self.draw, 2 * self.VALUES), below(self.draw, self.VALUES)
+        if worker % self._size < len(self.plan.nodes) if self.plan.workers >= self._size else self.draw() < 0.5:
+            return Ask("read", key=key)
+        if kind < 1 / 3 or key not in self._written:
+            self._written[key] = new
+            return Ask("write", new, key)
+        old = old if old < self.VALUES else self._written[key]  # so that a short run sees a cas succeed
+        self._written[key] = new if old == self._written[key] else self._written[key]
+        return Ask("cas", [old, new], key)
+
+    def unsure(self, ask: Ask) -> None:
+        self._unsure[ask.key] += 1
+        if self._unsure[ask.key] == self.UNSURE_MAX and ask.key in self._keys:
+            self._keys[self._keys.index(ask.key)] = max(self._keys) + 1
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        timeout_s = max(1, self.plan.latency_ms / 100)
+        if ask.f == "write":
+            await client.ask(self.WRITE, {"key": ask.key, "value": ask.value}, timeout_s)
+        elif ask.f == "cas":
+            await client.ask(self.CAS, {"key": ask.key, "from": ask.value[0], "to": ask.value[1]}, timeout_s)
+        else:
+            try:
+                return (await client.ask(self.READ, {"key": ask.key}, timeout_s))["value"]
+            except Failed as failed:  # "no such key" is an answer too, and may be a stale one
+                if failed.error != DEFINITE[20]:
+                    raise
+        return ask.value
+
+
+# ── transactions
+
+
+class Keys:
+    """`--key-count` keys at a time, each twice as popular as the one before. A key is given the values 1, 2, 3...,
+    and after `--max-writes-per-key` of them a new key takes its place."""
+
+    def __init__(self, workload: Workload) -> None:
+        self._plan, self._draw = workload.plan, workload.draw
+        self._live = list(range(self._plan.key_count))
+        self._fresh = count(self._plan.key_count)
+        self.written: Counter[int] = Counter()
+
+    def any(self) -> int:
+        return self._live[self._place()]
+
+    def write(self) -> tuple[int, int]:
+        place = self._place()
+        key = self._live[place]
+        self.written[key] += 1
+        if self.written[key] >= self._plan.max_writes_per_key:
+            self._live[place] = next(self._fresh)
+        return key, self.written[key]
+
+    def _place(self) -> int:
+        return -1 - int(-math.log2(1 - self._draw())) % len(self._live)
+
+
+def _same_steps(request: Body, reply: Body, read: Callable[[Any], bool]) -> bool:
+    asked, told = request["txn"], reply["txn"]
+    if type(told) is not list or len(told) != len(asked):
+        return False
+    return all(
+        type(step) is list
+        and len(step) == 3
+        and step[:2] == own[:2]
+        and (read(step[2]) if own[0] == "r" else step == own)
+        for own, step in zip(asked, told, strict=True)
+    )
+
+
+class ListAppend(Workload):
+    TXN = Rpc(
+        {"type": "txn", "txn": [["r", 1, None], ["append", 1, 6]]},
+        {"type": "txn_ok", "txn": [["r", 1, [4, 5]], ["append", 1, 6]]},
+        lambda request, reply: _same_steps(request, reply, _is_list),
+    )
+    rpcs: ClassVar[tuple[Rpc, ...]] = (TXN,)
+    model, keeps_client = "list-append", True
+    verb = "append"
+
+    def __init__(self, plan: Plan) -> None:
+        super().__init__(plan)
+        self._keys = Keys(self)
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-txn-list-append")
+
+    def next(self, worker: int) -> Ask:
+        length = 1 + below(self.draw, self.plan.max_txn_length)
+        return Ask("txn", [self._step() for _ in range(length)])
+
+    def _step(self) -> list[Any]:
+        return ["r", self._keys.any(), None] if self.draw() < 0.5 else [self.verb, *self._keys.write()]
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        return (await client.ask(self.TXN, {"txn": ask.value}))["txn"]
+
+
+class RwRegister(ListAppend):
+    TXN = Rpc(
+        {"type": "txn", "txn": [["r", 1, None], ["w", 1, 6]]},
+        {"type": "txn_ok", "txn": [["r", 1, 5], ["w", 1, 6]]},
+        lambda request, reply: _same_steps(request, reply, lambda _: True),
+    )
+    rpcs, model, verb = (TXN,), "rw-register", "w"
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-txn-rw-register")
+
+
+# ── logs
+
+
+def _are_messages(_: Body, reply: Body) -> bool:
+    logs = reply["msgs"]
+    if type(logs) is not dict or not all(map(_is_list, logs.values())):
+        return False
+    pairs = (pair for log in logs.values() for pair in log or ())
+    return all(type(pair) is list and len(pair) == 2 and type(pair[0]) is int for pair in pairs)
+
+
+def _are_offsets(_: Body, reply: Body) -> bool:
+    return type(reply["offsets"]) is dict and all(type(offset) is int for offset in reply["offsets"].values())
+
+
+class Kafka(Workload):
+    """A consumer is assigned some logs, polls on from where it was, and commits what it has seen. Now and then it
+    crashes, and a new one begins at the committed offsets. At the end each worker reads every log from offset 0."""
+
+    SEND = Rpc(
+        {"type": "send", "key": "9", "msg": 4}, {"type": "send_ok", "offset": 3},
+        lambda _, reply: type(reply["offset"]) is int,
+    )  # fmt: skip
+    POLL = Rpc(
+        {"type": "poll", "offsets": {"9": 2}}, {"type": "poll_ok", "msgs": {"9": [[2, 3], [3, 4]]}}, _are_messages
+    )
+    COMMIT = Rpc({"type": "commit_offsets", "offsets": {"9": 3}}, {"type": "commit_offsets_ok"})
+    COMMITTED = Rpc(
+        {"type": "list_committed_offsets", "keys": ["8", "9"]},
+        {"type": "list_committed_offsets_ok", "offsets": {"9": 3}},
+        _are_offsets,
+    )
+    rpcs, model, converges = (SEND, POLL, COMMIT, COMMITTED), "kafka", True
+    ASSIGNED = 8  # logs at a time, in the final reads
+    FINISH_S = 2 * TIMEOUT_S
+
+    def __init__(self, plan: Plan) -> None:
+        super().__init__(plan)
+        self._keys = Keys(self)
+        self._assigned: set[int] = set()  # workers
+        self._sent_to: dict[str, None] = {}
+
+    @staticmethod
+    def about() -> str:
+        return say("nodes.about-kafka")
+
+    def next(self, worker: int) -> Ask:
+        kind = self.draw()
+        if kind < 0.1 or worker not in self._assigned:
+            self._assigned.add(worker)
+            return Ask("assign", [str(key) for key in sorted({self._keys.any() for _ in range(4)})])
+        if kind < 0.105 and not self.plan.availability:  # a crash is never an `ok`
+            self._assigned.remove(worker)
+            return Ask("crash")
+        if kind < 0.55:
+            key, value = self._keys.write()
+            return Ask("send", [["send", str(key), value]])
+        return Ask("poll", [["poll"]])
+
+    async def perform(self, client: Client, ask: Ask) -> Any:
+        if ask.f == "crash":
+            raise Failed("crash")
+        if ask.f == "poll":
+            return [["poll", await self._poll(client)]]
+        if ask.f == "send":
+            ((_, key, value),) = ask.value
+            self._sent_to[key] = None
+            return [["send", key, [(await client.ask(self.SEND, {"key": key, "msg": value}))["offset"], value]]]
+        begins = (
+            {} if ask.final else (await client.ask(self.COMMITTED, {"keys": ask.value}))["offsets"] | client.offsets
+        )
+        client.offsets = {key: begins.get(key, 0) for key in ask.value}
+        return ask.value
+
+    async def _poll(self, client: Client) -> Body:
+        logs = {
+            key: log or [] for key, log in (await client.ask(self.POLL, {"offsets": client.offsets}))["msgs"].items()
+        }
+        seen = {key: max(offset for offset, _ in log) for key, log in logs.items() if log}
+        if seen:
+            await client.ask(self.COMMIT, {"offsets": seen})
+        # only now: a poll that failed has shown nothing, and the next one would seem to skip
+        client.offsets = {key: max(offset, seen.get(key, -1) + 1) for key, offset in client.offsets.items()}
+        return logs
+
+    async def finish(self, worker: int, do: Do) -> None:
+        keys, now = list(self._sent_to), asyncio.get_running_loop().time
+        first, until = len(keys) * worker // self.plan.workers, now() + self.FINISH_S
+        keys = keys[first:] + keys[:first]  # where there is no time for all, each worker reads others
+        for place in range(0, len(keys), self.ASSIGNED):
+            await do(Ask("assign", keys[place : place + self.ASSIGNED], final=True))
+            while (polled := await do(Ask("poll", [["poll"]], final=True))) and any(polled[0][1].values()):
+                if now() > until:
+                    return
+            if now() > until:
+                return
+
+
+WORKLOADS: dict[str, type[Workload]] = {
+    "echo": Echo,
+    "unique-ids": UniqueIds,
+    "broadcast": Broadcast,
+    "g-set": GSet,
+    "g-counter": GCounter,
+    "pn-counter": PnCounter,
+    "lin-kv": LinKv,
+    "txn-list-append": ListAppend,
+    "txn-rw-register": RwRegister,
+    "kafka": Kafka,
+}
+
+
+def duration(plan: Plan) -> float:
+    """Seconds from the start of the load to the final reads."""
+    return plan.time_limit + plan.recovery * WORKLOADS[plan.workload].converges
