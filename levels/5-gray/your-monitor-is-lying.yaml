@@ -9,12 +9,11 @@ teaches: >
   before you shoot.
 story: >
   n1 takes the orders; its copies are a second and a half behind. You see all this through a dashboard in the tower
-  across the road, where some customers live too. They agree on everything, the tower and its tenants. What is that
-  worth?
+  across the road, where some customers live too. The tower and its tenants always agree. What is that worth?
 
 cluster:
   regions:
-    hall: {nodes: n1 n2, clients: 11/s}
+    hall: {nodes: n1 n2, clients: {0s: 5/s, 36s: 14/s}}
     tower: {nodes: n3, clients: 4/s}
   rtt: {inside: 2ms, hall~tower: 4ms}
   lag: {n2: 1500ms, n3: 1500ms}
@@ -27,23 +26,36 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 85s
+duration: 80s
 seed: OWL
+
+causes:
+  blind: {was: "n1 was fine: only the tower could not see it. Later n1's disk filled up."}
+  hung: {was: "n1 had hung, with orders that no copy had yet. Later n3's disk filled up."}
+  dead: {was: "n1 ran out of disk and died; its copies had every order. Later n3 slowed to a crawl."}
+  twins: {was: "Only the tower could not see n1. Later both disks in the hall filled up."}
 
 faults:
   - at: 11s..14s
     for: 27s
     cut: tower -/- n1
+    if: blind or twins
     say: "Dashboard: n1 is dead. The tenants say so too."
-  - at: 44s..48s
-    for: 35s
+  - at: 44s..46s
     disk-full: primary
+    if: blind
     say: "Dashboard: all green. The phones ring."
+  - {at: fault 1 + 0s, pause: n1, if: hung, say: "Dashboard: n1 is dead. The tenants say so too."}
+  - {at: fault 2 + 0s, disk-full: n3, if: hung, say: "Dashboard: all green. The phones ring."}
+  - {at: fault 1 + 0s, disk-full: n1, if: dead, say: "Dashboard: n1 is dead. The tenants say so too."}
+  - {at: fault 1 + 1700ms, crash: n1, if: dead, page: 300ms}
+  - {at: fault 2 + 0s, slow: n3, factor: 200, if: dead, say: "Dashboard: all green. The phones ring."}
+  - {at: fault 2 + 0s, disk-full: [n1, n2], if: twins, say: "Dashboard: all green. The phones ring."}
 
-moves: {budget: 5, allow: [probe, promote, fence, route], from: page}
+moves: {budget: 7, allow: [probe, promote, fence, route, restart], from: page}
 
 score:
-  uptime: 84%
+  uptime: 77%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
   stars: [700, 800]
@@ -54,34 +66,58 @@ plays:
     expect: [outcome is lost, truth is 100%, "page 1 + 20s served(hall, 15s) >= 99%", "page 2 + 30s served(hall, 15s) < 50%"]
   - name: the robot believes the tower
     strategy: robot
-    expect: [outcome is lost, page 1 + 15s primary is not n1, counts.lost-write >= 5]
+    expect: [outcome is lost, page 1 + 15s primary is not n1, counts.lost-write >= 3]
   - name: tempting, believe the red light
     strategy: by-hand
     moves: [page 1 + 4s promote n2]
-    expect: [outcome is lost, counts.lost-write >= 5]
+    expect: [outcome is lost, counts.lost-write >= 3]
   - {name: shoot first, strategy: by-hand, moves: [page 1 + 4s fence n1, page 1 + 6s promote n2], expect: [outcome is lost]}
   - {name: the tenants only, strategy: by-hand, moves: [page 1 + 4s route tower n2], expect: [outcome is lost]}
   - {name: and tell nobody, strategy: by-hand, moves: [page 2 + 4s promote n2], expect: [stars < 3]}
-  - name: sit the first one out
+  - name: bury the sleeper
     strategy: by-hand
-    moves: [page 2 + 4s promote n2, page 2 + 6s route hall n2]
-    expect: [stars < 3]
+    cause: hung
+    moves: [page 1 + 4s promote n2]
+    expect: [outcome is lost, contracts.no-lost-writes is broken]
+  - {name: wake the dead, strategy: by-hand, cause: dead, moves: [page 1 + 4s restart n1], expect: [outcome is lost]}
+  - name: from one full disk to the next
+    strategy: by-hand
+    cause: twins
+    moves: [page 1 + 4s route tower n2, page 2 + 4s promote n2, page 2 + 5s route hall n2]
+    expect: [outcome is lost]
   - name: reference
     strategy: by-hand
-    moves: [page 1 + 3s probe n1, page 1 + 5s route tower n2, page 2 + 4s promote n2, page 2 + 6s route hall n2]
+    moves:
+      - page 1 + 2s probe n1
+      - page 1 + 4s route tower n2 if blind or twins
+      - page 1 + 4s restart n1 if hung
+      - page 1 + 4s promote n2 if dead
+      - page 1 + 5s route hall n2 if dead
+      - page 2 + 2s probe n2 if blind or twins
+      - page 2 + 2s probe n3 if hung or dead
+      - page 2 + 4s promote n2 if blind
+      - page 2 + 5s route hall n2 if blind
+      - page 2 + 4s route tower n2 if hung or dead
+      - page 2 + 4s promote n3 if twins
+      - page 2 + 5s route hall n3 if twins
+      - page 2 + 6s route tower n3 if twins
     expect: [stars is 3, truth is 100%]
 lesson: {without: [promote]}
 
 hints:
-  - "First page: who says that n1 is dead, and what would you see in the sales if it were?"
-  - A `probe` looks from another seat. Whoever is promoted lacks the last second and a half. Is it worth that?
-  - "Second page: n1 breathes, and cannot write. Type `promote n2`, and `route hall n2` for those who still ask n1."
+  - "First page: who says that n1 is dead, and what would the hall's customers see if it were?"
+  - >
+    `probe n1` looks from another seat: fine, standing still, or down? A copy that you promote lacks the last 1.5 s of
+    orders. When all is green, see whose customers suffer, and probe again.
+  - >
+    n1 is fine: `route tower n2`. Standing still: `restart n1`. Down: `promote n2`. Later, route customers around a slow
+    or full machine, and if the primary is full, promote a copy that has room.
 
 debrief:
   aha: >
-    Dead for the tower was not dead for the customers, and green for the tower was not green for them either. Two
-    observers who differ are the finding; the one who pays is right.
-  ask: Does your health check do what a customer does, or does it only ask whether somebody breathes?
+    The same red light can mean a dead machine, a hung one or a broken path, and the cure for one ruins another. A green
+    light only means that a heartbeat arrived. When the dashboard and the customers disagree, believe the customers.
+  ask: Does your health check do what a customer does, or does it only ask whether the machine is breathing?
   sources:
     - "Huang et al. 2017: Gray failure, the Achilles' heel of cloud-scale systems, on differential observability"
     - "orchestrator's documentation: failure detection, where an unreachable primary is not yet a dead one"
