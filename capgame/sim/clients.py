@@ -314,6 +314,13 @@ class Clients(Group):
         self._opened += 1
         return ClientSession(self.counters.new_process(), self._opened - 1, place)
 
+    def spread(self) -> None:
+        """Have those who are idle ask all of their region's nodes alike again, at least one each."""
+        idle = self._idle[self.group]
+        idle.extend(self._open_session(self) for _ in range(-len(idle) % len(self.home) if idle else len(self.home)))
+        for turn, session in enumerate(idle):
+            session.turn = turn
+
     def _attempt(self, pending: Pending) -> None:
         op, timeline = pending.operation, self.timeline
         if op.completion is not None:
