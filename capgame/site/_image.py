@@ -39,9 +39,9 @@ NEVER = (
 READERS = ("pydantic", "pydantic_core")
 # What libraries import only when it is first used.
 LAZY = (
-    "gzip", "textual.pilot", "textual.layouts.factory", "textual.scrollbar",    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig",
-    "importlib.resources._adapters",
-    "importlib.resources.readers", "textual.widgets._toast", "textual.widgets._tooltip",
+    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig", "gzip", "importlib.metadata._adapters",
+    "importlib.resources._adapters", "importlib.resources.readers", "platform", "textual.layouts.factory",
+    "textual.pilot", "textual.scrollbar", "textual.widgets._toast", "textual.widgets._tooltip",
 )  # fmt: skip
 
 
@@ -132,6 +132,7 @@ def _archive(file: Path, paths: Iterable[Path]) -> None:
 
 def wake(missed: Callable[[str], bool]) -> None:
     """`missed` hears of each module that is not in the image; it says whether it has just put the `rest` in place."""
+    FOLDERS[0].mkdir(exist_ok=True)  # an archive has files only
 
     class Finder:
         """It finds no module, but sees to it that the next one does."""

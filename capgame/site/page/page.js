@@ -3,7 +3,7 @@
 // The game runs in a worker; _tab.py is the other side of every message here. Whatever comes from a link, a file or
 // the game is put into the page as text.
 
-import { load } from "./archives.js";
+import { load, opened } from "./archives.js";
 
 const STORED = "capgame/"; // in localStorage, before the name of each file
 const FILE_MOST = 4_000_000; // bytes, of one that is opened: no save is larger
@@ -11,7 +11,7 @@ const KEYS = { Escape: "\x1b", Enter: "\r", Tab: "\t", Space: " ", ArrowUp: "\x1
 
 const $ = (selector) => document.querySelector(selector);
 const helpers = new Map(); // workers that do the game's tasks, by its numbers
-let files, terminal, game;
+let code, files, terminal, game;
 let rest = new URL("rest.bin", import.meta.url).href;
 
 const tell = (...message) => game?.postMessage(message);
@@ -45,7 +45,7 @@ function worker(role, heard) {
   one.onmessage = ({ data: [kind, ...what] }) => heard[kind](...what);
   one.onerror = (event) => heard.died(event.message ?? "A script could not be loaded.");
   one.postMessage(["rest", rest]);
-  one.postMessage(["wake", role, files]);
+  one.postMessage(["wake", role, code, files]);
   return one;
 }
 
@@ -70,6 +70,7 @@ async function begin() {
   const scripts = [import("./terminal.js"), ...["pyodide.js", "pyodide.asm.js"].map((name) => fetch(new URL(name, import.meta.url)).then((it) => it.blob()))];
   const [loaded, { openTerminal }] = await Promise.all([loading, ...scripts]);
   files = loaded;
+  code = await WebAssembly.compileStreaming(opened(files["python.bin"], "application/wasm"));
   game = worker("game", asked);
   terminal = await openTerminal($("#terminal"), files, {
     typed: (text) => tell("typed", text),

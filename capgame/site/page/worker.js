@@ -22,10 +22,11 @@ function died(error) {
   postMessage(["died", String(error?.message ?? error)]);
 }
 
-async function wake(role, files) {
+async function wake(role, code, files) {
   const [head, data] = await Promise.all([files["head.bin"], files["data.bin"]].map((file) => opened(file).arrayBuffer()));
-  // Pyodide asks for its code and its standard library; that is in the image, or else among the rest.
-  self.fetch = async (url) => (String(url).endsWith(".wasm") ? opened(files["python.bin"], "application/wasm") : new Response());
+  // Pyodide would fetch its code, which the page has compiled for all, and its library, which is in the image or the rest.
+  self.fetch = async () => new Response();
+  WebAssembly.instantiateStreaming = async (_, imports) => ({ module: code, instance: await WebAssembly.instantiate(code, imports) });
   const py = await loadPyodide({
     indexURL: new URL(".", import.meta.url).href,
     lockFileContents: { info: { abi_version: ABI }, packages: {} },
@@ -64,11 +65,13 @@ async function wake(role, files) {
 async function fill(module, image) {
   const size = new DataView(await image.slice(-4).arrayBuffer()).getUint32(0, true); // gzip ends with it
   module.growMemory(size);
+  const { port1: nowhere, port2 } = new MessageChannel();
+  port2.close();
   const pieces = opened(image).body.getReader();
   for (let at = 0, piece; (piece = (await pieces.read()).value); ) {
     const place = module.HEAPU8.subarray(at, (at += piece.length));
     if (!isEmpty(piece) || !isEmpty(place)) place.set(piece);
-    piece.buffer.transfer?.(0); // free it now: the search for garbage would come late
+    nowhere.postMessage(null, [piece.buffer]); // that frees it: a worker that waits never searches for garbage
   }
 }
 
