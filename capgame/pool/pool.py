@@ -140,6 +140,7 @@ def _portable(error: Exception) -> Exception:
 # Tasks come by standard input and answers go by standard output, both pickled. What a task prints is an error's.
 
 TRIES = 2  # of a task: who was lost with it may have been ended for another reason
+FIRST: list[Callable[[], object]] = []  # what a child that begins anew does before any task; a copy has it done
 BEGIN = "import sys; from capgame.pool.pool import serve; serve(int(sys.argv[1]))"
 PR_SET_PDEATHSIG = 1  # of prctl(2): the signal that a process is sent when the thread that began it has ended
 
@@ -147,12 +148,19 @@ PR_SET_PDEATHSIG = 1  # of prctl(2): the signal that a process is sent when the 
 class Child:
     """As its parent sees it."""
 
-    def __init__(self, process: subprocess.Popen[bytes] | Copy) -> None:
+    def __init__(self, process: subprocess.Popen[bytes] | Copy, first: Iterable[Callable[[], object]] = ()) -> None:
         self._process = process
+        self._first = [pickle.dumps(task) for task in first]
         self._ending = threading.Lock()
 
     def do(self, task: bytes) -> bytes:
-        """Raises EOFError, OSError or UnpicklingError where the child is lost."""
+        """Raises EOFError, OSError or UnpicklingError where the child is lost, and what a first task raised."""
+        while self._first:
+            read(self._ask(self._first[0]))
+            del self._first[0]
+        return self._ask(task)
+
+    def _ask(self, task: bytes) -> bytes:
         assert self._process.stdin is not None
         assert self._process.stdout is not None
         pickle.dump(task, self._process.stdin)
@@ -180,7 +188,8 @@ def anew() -> Child:
             stdout=subprocess.PIPE,
             env={**os.environ, "PYTHONPATH": places},
             start_new_session=True,
-        )
+        ),
+        FIRST,
     )
 
 
