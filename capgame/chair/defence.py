@@ -36,8 +36,9 @@ from capgame.words import say
 ATTACKED = "-attacked"  # behind the id of its puzzle
 WARNED_US = 3 * SECOND_US
 ATTENTION = 3
+TRUTH = "90%"  # for wrong answers that the claim says nothing of
 DEAR = "1000"  # a price above the whole budget of a puzzle
-FOR_ANYBODY = ("route", "freeze", "drain", "fence", "clock")
+FOR_ANYBODY = ("route", "freeze", "drain", "fence")
 WHERE_KNOWN = ("reads", "promote", "transfer", "repair")
 SHORT = "attack on "  # no level's text begins so
 HASH = re.compile("[0-9a-f]{16}")
@@ -58,6 +59,7 @@ def _defence(puzzle: Level, faults: Any) -> Level:
         "faults": faults,
         "moves": Line(_moves(puzzle)),
         "score": Line({**tree_at(puzzle, "score"), **_promises(puzzle)}),
+        "hints": None,  # they are for the attacker
         "chair": chair,
     }
     return load_text(rewritten(puzzle.source, keys), puzzle.path)
@@ -78,7 +80,7 @@ def _promises(puzzle: Level) -> dict[str, Any]:
         return {"truth": "99.99%"}
     contracts = [name for name in breaks if name in CONTRACTS]
     prices = {name: DEAR for name in breaks if name not in CONTRACTS}
-    return {key: value for key, value in (("prices", prices), ("contracts", contracts)) if value}
+    return {key: value for key, value in (("truth", TRUTH), ("prices", prices), ("contracts", contracts)) if value}
 
 
 def _claimed(level: Level) -> frozenset[Kind]:

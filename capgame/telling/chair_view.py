@@ -7,6 +7,7 @@ whether it did, is not to wait for that.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
@@ -23,12 +24,15 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
+from capgame.nemesis.cuts import HOLDER
+from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, show_duration
 from capgame.words import say
 
 STEP_US = SECOND_US // 4  # between two looks at who leads
+CUSTOMERS = re.compile(rf"\b{CLIENT}(\S+)")
 
 
 # ── the night, machine by machine
@@ -175,6 +179,7 @@ class Known(NamedTuple):
     waiting: bool = True
     asked: bool = False  # whether the player means it, that the claim holds
     given_up: str = ""  # "right" or "wrong", once it was said
+    hints: int = 0  # so many were asked for
 
     @property
     def violation(self) -> Violation | None:
@@ -202,7 +207,8 @@ def _track(attempt: Attempt, place: int) -> TrackView:
     """Called as it is on offer, with whom it befalls."""
     one = attempt.placed[place]
     name, word = attempt.puzzle.words[one.word]
-    said = f"{name} {one.fault.target.replace('*', say('chair.all-others'))}"
+    whom = one.fault.target.replace("*", say("chair.all-others")).replace(HOLDER, say("chair.holder"))
+    said = f"{name} {CUSTOMERS.sub(lambda found: say('chair.customers', group=found[1]), whom).replace('-/>', '→')}"
     return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen)
 
 
@@ -231,9 +237,10 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
         return Outcome(say("chair.tag-breaks"), "you", (say("chair.it-breaks"),))
     if known.outcome is None:
         return Outcome(say("chair.tag-playing"), "", (say("chair.playing"),))
+    hints = [say("chair.hint", hint=hint.strip()) for hint in attempt.puzzle.level.hints[: known.hints][-1:]]
     if not attempt.placed:
-        return Outcome(say("chair.tag-quiet"), "", (say("chair.quiet"),))
-    return Outcome(say("chair.tag-true"), "ok", (say("chair.true", count=known.outcome.answered),))
+        return Outcome(say("chair.tag-quiet"), "", (say("chair.quiet"), *hints))
+    return Outcome(say("chair.tag-true"), "ok", (say("chair.true"), *hints))
 
 
 def _worth(attempt: Attempt, known: Known) -> tuple[str, ...]:

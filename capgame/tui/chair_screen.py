@@ -58,13 +58,14 @@ HELP: Keys = (
     ("y", "dare a friend to defend it"),
     ("ctrl+r", "your best script again"),
     ("b", "sit through it, live"),
+    ("h", "a hint"),
     ("H", "no script can break it"),
     ("n", "next puzzle"),
     ("mouse", "pull a fault, or its end"),
     ("esc", "back to all puzzles"),
 )
 KEYS: Keys = (
-    ("←→", "move"), ("-+", "length"), ("tab", "machine"), ("del", "out"), ("H", "it holds"), ("w", "others"),
+    ("←→", "move"), ("-+", "length"), ("tab", "machine"), ("del", "out"), ("H", "it holds"), ("h", "hint"),
     HELP_KEY, BACK_KEY,
 )  # fmt: skip
 BROKEN_KEYS: Keys = (
@@ -99,6 +100,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
         Binding("delete,backspace", "drop", "take the fault out", id="chair.drop"),
         Binding("ctrl+z", "undo", "undo", id="chair.undo"),
         Binding("H", "holds", "it holds", id="chair.holds"),
+        Binding("h", "hint", "a hint", id="chair.hint"),
         Binding("v", "show", "show me", id="chair.show"),
         Binding("w", "survivors", "who survives it", id="chair.survivors"),
         Binding("y", "share", "share the attack", id="chair.share"),
@@ -227,6 +229,12 @@ class ChairScreen(PageScreen, inherit_bindings=False):
         else:
             note(progress, self._level.id, {MISSED: True})
             self.nights.learn(known._replace(asked=False, given_up="wrong"))
+
+    def action_hint(self) -> None:
+        if self._level.hints:
+            self.nights.learn(self.nights.known._replace(hints=self.nights.known.hints + 1, asked=False, given_up=""))
+        else:
+            self.notify(say("chair.no-hint"), markup=False)
 
     def action_show(self) -> None:
         """How the first wrong answer came about."""

@@ -20,6 +20,9 @@ deadline: 500ms
 duration: 15s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    After a second without its backups the primary goes on alone. What has it confirmed by the time it is replaced?
 
 chair:
   claim: No confirmed write is lost.

@@ -6,8 +6,7 @@ act: 2
 number: 12
 story: >
   The same cluster, and no lease. Before each answer the leader asks the others whether it still leads. That costs a
-    round
-  trip.
+  round trip.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -19,6 +18,9 @@ deadline: 500ms
 duration: 14s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    Try what broke The Slow Watch. Whom does this leader ask before it answers?
 
 chair:
   claim: Every answer is up to date.

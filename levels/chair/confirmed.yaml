@@ -3,7 +3,7 @@ capgame: 1
 id: confirmed
 title: Confirmed
 act: 1
-number: 8
+number: 6
 story: >
   The primary confirms a write and sends it on to its two backups. A monitor watches from all three rooms: when it has
   missed the primary for two seconds, it promotes a backup.
@@ -20,6 +20,9 @@ deadline: 500ms
 duration: 15s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    You need two things, in order: a write that only n1 has, and a reason for the monitor to replace n1.
 
 chair:
   claim: No confirmed write is lost.

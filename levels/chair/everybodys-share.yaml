@@ -5,19 +5,25 @@ title: Everybody’s Own Share
 act: 4
 number: 3
 story: >
-  The same twelve seats and the same three box offices. This time each has been given seats of its own to sell, and asks
-  the others only when it runs out.
+  The same twenty seats, the same three box offices, the same rush. This time each office has been given seats of its
+  own to sell, and asks the others only when it runs out.
 
 cluster:
-  regions: {a: {nodes: n1, clients: 0.5/s}, b: {nodes: n2, clients: 0.5/s}, c: {nodes: n3, clients: 0.5/s}}
+  regions:
+    a: {nodes: n1, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
+    b: {nodes: n2, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
+    c: {nodes: n3, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
   rtt: {inside: 4ms, a~b: 20ms, a~c: 20ms, b~c: 20ms}
 strategies:
   own-share: {is: escrow}
-workload: {kind: tickets, seats: 12, reserve: 90%, list: 10%}
+workload: {kind: tickets, seats: 20, reserve: 90%, list: 10%}
 deadline: 500ms
-duration: 18s
+duration: 16s
 seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
+hints:
+  - >
+    Cut an office off in the rush, and look at what it does when its own seats are gone.
 
 chair:
   claim: No seat is sold twice.
@@ -28,9 +34,9 @@ chair:
     cut: {price: 2, is: {cut: X | *}}
   holds: 3
   obvious:
-    what worked last time: [{at: 3s, cut: n1 | *}]
+    what worked last time: [{at: 10s, cut: n1 | *}]
     everybody alone:
-      - {at: 3s, cut: n1 | *}
-      - {at: 3s, cut: n2 | *}
+      - {at: 10s, cut: n1 | *}
+      - {at: 10s, cut: n2 | *}
   afterwards: >
     It holds. If you only sell what you were given beforehand, you have nobody to ask.

@@ -5,9 +5,8 @@ title: One Answer Is Enough
 act: 3
 number: 1
 story: >
-  Three copies. A write is done when one of them has it, and a read asks one of them. Fast, always open, and they
-    catch up
-  with each other all the time.
+  Three copies. A write is done when one of them has it, and a read asks one of them. Fast, always open, and they catch
+  up with each other all the time.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -20,6 +19,9 @@ deadline: 500ms
 duration: 18s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    A machine that is down or asleep answers nobody. You need one that goes on answering, and hears no news.
 
 chair:
   claim: Every answer is up to date.

@@ -6,8 +6,7 @@ act: 2
 number: 14
 story: >
   Writes go down a chain from the first machine to the last, and are confirmed at its end. So whatever is confirmed is
-    on
-  all three disks.
+  on all three disks.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -19,6 +18,9 @@ deadline: 500ms
 duration: 12s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    A chain drops whoever is silent and goes on with the rest. How short can it get?
 
 chair:
   claim: No confirmed write is lost.

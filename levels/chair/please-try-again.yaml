@@ -5,12 +5,11 @@ title: Please Try Again
 act: 4
 number: 4
 story: >
-  A bank on Raft: three machines, one log, no payment ever lost. An app that gets no answer within half a second sends
-    the
-  same withdrawal again.
+  A bank on Raft: three machines, one log, no payment ever lost. All customers live in a and talk to n1. An app that
+  gets no answer sends the same withdrawal again.
 
 cluster:
-  regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
+  regions: {a: {nodes: n1, clients: 6/s}, b: {nodes: n2}, c: {nodes: n3}}
   rtt: {inside: 4ms, a~b: 20ms, a~c: 20ms, b~c: 20ms}
 strategies:
   raft: {is: raft, leader: n1}
@@ -20,20 +19,22 @@ deadline: 500ms
 duration: 14s
 seed: OWL
 score: {model: invariant, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The app cannot tell a request that never arrived from an answer that never came back. The bank can.
 
 chair:
   claim: Every withdrawal is booked once.
   breaks: [money-conserved]
   words:
-    pause: {price: 1, is: {pause: X, for: 6s}}
     crash: {price: 2, is: {crash: X}}
-    cut: {price: 2, is: {cut: X | *}}
-    slow-line: {price: 1, is: {link: X <-> *, delay: 400ms}}
+    lose-requests: {price: 1, is: {cut: "c:a -/> X", for: 2s}}
+    lose-answers: {price: 1, is: {cut: "X -/> c:a", for: 2s}}
   par: 1
   script:
-    - {at: 3s, pause: n2, for: 6s}
+    - {at: 3s, cut: "n1 -/> c:a", for: 2s}
   obvious:
     crash the leader: [{at: 3s, crash: n1}]
-    cut it off: [{at: 3s, cut: n1 | *}]
+    lose the requests: [{at: 3s, cut: "c:a -/> n1", for: 2s}]
   afterwards: >
     No answer does not mean no. If you ask again and do not say so, you have asked for two.

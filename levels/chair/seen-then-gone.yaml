@@ -6,8 +6,7 @@ act: 2
 number: 10
 story: >
   No leader and no clocks: a write goes to a majority, a read asks a majority, and any two majorities share a machine.
-    The
-  reader takes the newest version that it hears of.
+  The reader takes the newest version that it hears of.
 
 cluster:
   regions: {a: {nodes: n1, clients: 8/s}, b: {nodes: n2, clients: 8/s}, c: {nodes: n3, clients: 8/s}}
@@ -20,6 +19,9 @@ deadline: 500ms
 duration: 14s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    A write that reaches only one machine is never confirmed, but it can be read. Once.
 
 chair:
   claim: Once somebody has seen a write, everybody does.

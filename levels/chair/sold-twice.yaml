@@ -5,32 +5,39 @@ title: Sold Twice
 act: 4
 number: 2
 story: >
-  Twelve seats, three box offices. Each sells on its own and tells the others fifty times a second, so everybody knows
-  everything almost at once.
+  Twenty seats, three box offices. Each sells on its own and tells the others fifty times a second, so everybody knows
+  everything almost at once. Your scissors only hold for three seconds.
 
 cluster:
-  regions: {a: {nodes: n1, clients: 0.5/s}, b: {nodes: n2, clients: 0.5/s}, c: {nodes: n3, clients: 0.5/s}}
+  regions:
+    a: {nodes: n1, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
+    b: {nodes: n2, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
+    c: {nodes: n3, clients: {0s: 0.2/s, 10s: 4/s, 13s: 0.2/s}}
   rtt: {inside: 4ms, a~b: 20ms, a~c: 20ms, b~c: 20ms}
 strategies:
   tells-later: {is: crdt, gossip: 20ms}
   asks-first: {is: raft}
-workload: {kind: tickets, seats: 12, reserve: 90%, list: 10%}
+workload: {kind: tickets, seats: 20, reserve: 90%, list: 10%}
 deadline: 500ms
-duration: 18s
+duration: 16s
 seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
+hints:
+  - >
+    A box office that is out of touch does no harm while there are plenty of seats. When do the lines turn thick?
 
 chair:
   claim: No seat is sold twice.
   breaks: [oversold]
   words:
-    crash: {price: 2, is: {crash: X}}
-    cut: {price: 2, is: {cut: X | *}}
+    crash: {price: 2, is: {crash: X, for: 3s}}
+    cut: {price: 2, is: {cut: X | *, for: 3s}}
   par: 2
   script:
-    - {at: 3s, cut: n1 | *}
+    - {at: 10s, cut: n1 | *, for: 3s}
   obvious:
-    crash a box office: [{at: 3s, crash: n1}]
+    what worked last time: [{at: 3s, cut: n2 | *, for: 3s}]
+    crash a box office in the rush: [{at: 10s, crash: n1, for: 3s}]
   remedy: asks-first
   afterwards: >
     Copies that agree in the end have sold the last seat before the end.

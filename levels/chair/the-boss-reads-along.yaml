@@ -20,6 +20,9 @@ deadline: 500ms
 duration: 20s
 seed: OWL
 score: {model: causal, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The post and the list cross the sea separately. Which of them must be late?
 
 chair:
   claim: Nobody sees a post without the list that came before it.

@@ -27,6 +27,9 @@ deadline: 500ms
 duration: 12s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    Let two neighbours sign for a house they cannot reach. Then think about where that letter is.
 
 chair:
   claim: No confirmed write is lost.

@@ -5,9 +5,8 @@ title: The Long Nap
 act: 4
 number: 5
 story: >
-  One job at a time: whoever has the lock may work in the shop. The lock is a lease of five seconds. If you are silent
-    for
-  longer, it goes to somebody else.
+  One job at a time: whoever holds the lock may work in the shop. The lock is a lease of five seconds, and after that it
+  goes to somebody else. You can put anybody to sleep, for four seconds at a time: a machine, or the holder of the lock.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3 shop, clients: 2/s}}
@@ -21,18 +20,23 @@ deadline: 500ms
 duration: 12s
 seed: OWL
 score: {model: invariant, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The lock service is not the weak spot; the worker who holds the lock is. Can he sleep through his lease?
 
 chair:
-  claim: No two workers are in the shop at once.
+  claim: No worker writes over the work of a later one.
   breaks: [double-execution]
   words:
-    pause: {price: 1, is: {pause: X, for: 6s}}
+    nap: {price: 1, is: {pause: X, for: 4s}}
     crash: {price: 2, is: {crash: X}}
     cut: {price: 2, is: {cut: X | *}}
-  par: 1
+  par: 2
   script:
-    - {at: 3s, pause: holder, for: 6s}
+    - {at: 3s, pause: holder, for: 4s}
+    - {at: 6s, pause: holder, for: 4s}
   obvious:
+    one nap: [{at: 3s, pause: holder, for: 4s}]
     crash the holder: [{at: 3s, crash: holder}]
     cut off the leader: [{at: 3s, cut: n1 | *}]
   remedy: token

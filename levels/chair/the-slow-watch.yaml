@@ -6,8 +6,7 @@ act: 2
 number: 11
 story: >
   Raft, with a short way to read: while the leader holds its lease, nobody else can have been elected, so it answers
-    from
-  its own memory and asks nobody.
+  from its own memory and asks nobody.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -20,6 +19,9 @@ deadline: 500ms
 duration: 14s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The leader counts its lease on its own clock. The others count their patience on theirs.
 
 chair:
   claim: Every answer is up to date.

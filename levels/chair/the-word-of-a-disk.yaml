@@ -18,6 +18,9 @@ deadline: 500ms
 duration: 13s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    Make the lying disk the one that completes a majority, then take its power.
 
 chair:
   claim: No confirmed write is lost.

@@ -20,6 +20,9 @@ deadline: 500ms
 duration: 15s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The write is on the primary and one backup. See to it that the monitor has to take the other one.
 
 chair:
   claim: No confirmed write is lost.

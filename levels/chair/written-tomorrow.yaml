@@ -3,7 +3,7 @@ capgame: 1
 id: written-tomorrow
 title: Written Tomorrow
 act: 4
-number: 6
+number: 8
 story: >
   Two of three copies confirm every write, and two answer every read, so they always meet. If their versions differ, the
   later one wins, by the clock of whoever took it.
@@ -19,6 +19,9 @@ deadline: 500ms
 duration: 14s
 seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
+hints:
+  - >
+    The quorums do overlap. Who decides which of two versions is the later one?
 
 chair:
   claim: Every answer is up to date.

@@ -95,7 +95,7 @@ def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
 def test_attacks_are_ranked_by_price_and_defences_by_score(tmp_path):
     runs = {
         "anna": code(DEARER), "ben": code(IN_VAIN), "cleo": code(PAR),
-        "dan": code(PAR, "1s clock n3"), "eve": code(PAR, "2s tune reads log"),
+        "dan": code(PAR, "12s freeze n3"), "eve": code(PAR, "2s tune reads log"),
     }  # fmt: skip
     (tmp_path / "chat.txt").write_text("".join(f"{who}: {text}\n" for who, text in runs.items()))
     assert run(["rank", str(tmp_path / "chat.txt"), "--jobs", "1", "--csv", str(tmp_path / "all.csv")]) == 0

@@ -12,7 +12,7 @@ from capgame.lint.linter import Remembered, lint
 from capgame.lint.puzzles import Audit, skeleton_keys
 from capgame.pool.pool import ThisProcess
 
-SOUND = find("sold-twice")
+SOUND = find("one-answer")
 CHAIR = read_yaml(SOUND.source.encode(), "level")["chair"]
 CUT = {"at": "3s", "cut": "n1 | *"}
 WORDS = {"cut": Line({"price": "2", "is": Line({"cut": "X | *"})})}

@@ -211,7 +211,7 @@ def test_the_road_opens_by_what_was_solved_and_by_the_acts_that_were_met() -> No
 
     assert open_ones({}, set()) == [1, 2, 3]
     assert open_ones({"one-answer": 1, "two-hands": 0}, set()) == [1, 2, 3, 4, 13]
-    assert open_ones({}, {1}) == [1, 2, 3, 8, 9, 13]
+    assert open_ones({}, {1}) == [1, 2, 3, 6, 9, 13]
 
 
 def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> None:
