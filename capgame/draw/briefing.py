@@ -5,7 +5,7 @@ A paper is a page of its own, and a hint lies over the foot of what is given.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
@@ -17,6 +17,7 @@ from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_span
 from capgame.strategies.knob import Risk, Sin
 from capgame.telling.briefing_view import BriefingView
 from capgame.telling.plan import OfferCard, Outlook, PaperView, PlanKnob
+from capgame.words import say
 
 STORY, PLAN = 0, 1  # the pages of a small canvas
 
@@ -107,7 +108,8 @@ def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most:
 
 def _chosen(canvas: Canvas, rect: Rect, brief: BriefingView, eyes: BriefingLook) -> None:
     """Offers, knobs, and what they come to. The bars keep their rows; notes of knobs fold before cards close."""
-    canvas.rule(rect.x, rect.y, rect.width, "CHOOSE A STRATEGY")
+    par = "" if brief.par is None else f" · {say('verdict.par', count=brief.par)}"
+    canvas.rule(rect.x, rect.y, rect.width, f"CHOOSE A STRATEGY{par}")
     paper = canvas.caps.get("p", "p")
     canvas.right(
         rect.right - 1, rect.y, " ", Span(paper, canvas.palette.you, True, None, ("key", paper)),
@@ -119,7 +121,7 @@ def _chosen(canvas: Canvas, rect: Rect, brief: BriefingView, eyes: BriefingLook)
     free -= (outlook_rows(brief.outlooks) + air) if air else 0  # a small canvas has it only if there is room left
     folded = knobs_rows(brief.knobs, width, eyes.knob)
     knobs = max(folded, min(knobs_rows(brief.knobs, width), free - cards_rows(canvas, brief.offers, width)))
-    y = draw_cards(canvas, Rect(rect.x, rect.y + 1, width, max(1, free - knobs)), brief.offers) + air
+    y = draw_cards(canvas, Rect(rect.x, rect.y + 1, width, max(1, free - knobs)), brief.offers, brief.hopeless) + air
     if brief.knobs:
         y = draw_knobs(canvas, Rect(rect.x, y, width, knobs), brief.knobs, eyes.knob) + air
     y = draw_good_day(canvas, Rect(rect.x, y, width, max(0, rect.bottom - y)), brief.good_day) + air
@@ -148,7 +150,7 @@ def _title_row(canvas: Canvas, brief: BriefingView, eyes: BriefingLook, *, pages
     right = [Span(f"night {brief.night}" if brief.night else "a new night", paint.muted)]
     if brief.best is not None:
         right = [*right, Span("   best ", paint.muted), Span(f"{brief.best.score} ", paint.text, True),
-                 *star_spans(canvas, brief.best.stars)]  # fmt: skip
+                 *star_spans(canvas, brief.best.stars, hollow=brief.best.hollow)]  # fmt: skip
         if brief.best.kept:
             told = right[1:] if pages and not brief.night else right  # that it is a new one makes way for the key
             right = [*told, Span("  "), *key_spans(canvas, "y", "share")]
@@ -183,14 +185,15 @@ def cards_rows(canvas: Canvas, cards: tuple[OfferCard, ...], width: int) -> int:
     return sum(1 + (len(list(_lines(canvas, card, width))) if card.chosen else 0) for card in cards)
 
 
-def draw_cards(canvas: Canvas, rect: Rect, cards: tuple[OfferCard, ...]) -> int:
-    """As many rows as there is room for; gives the row after the last card."""
+def draw_cards(canvas: Canvas, rect: Rect, cards: tuple[OfferCard, ...], hopeless: Container[str] = ()) -> int:
+    """As many rows as there is room for; gives the row after the last card. Offers that are `hopeless` say so."""
     spare = max(1, rect.height - len(cards) + 1)
     y = rect.y
     for card in cards:
         rows = min(spare, 1 + len(list(_lines(canvas, card, rect.width)))) if card.chosen else 1
         rows = max(0, min(rows, rect.bottom - y))
-        _card(canvas, Rect(rect.x, y, rect.width, rows), card, _differs(card, cards), choice=len(cards) > 1)
+        at = Rect(rect.x, y, rect.width, rows)
+        _card(canvas, at, card, _differs(card, cards), choice=len(cards) > 1, hopeless=card.name in hopeless)
         y += rows
     return y
 
@@ -202,7 +205,7 @@ def _differs(card: OfferCard, cards: tuple[OfferCard, ...]) -> str:
     return ", ".join(own) or card.promises
 
 
-def _card(canvas: Canvas, rect: Rect, card: OfferCard, differs: str, *, choice: bool) -> None:
+def _card(canvas: Canvas, rect: Rect, card: OfferCard, differs: str, *, choice: bool, hopeless: bool) -> None:
     paint = canvas.palette
     ground = paint.chip if card.chosen else paint.area
     canvas.fill(rect.x, rect.y, rect.width, rect.height, ground)
@@ -218,6 +221,8 @@ def _card(canvas: Canvas, rect: Rect, card: OfferCard, differs: str, *, choice: 
     x = canvas.spans(rect.x + 2, rect.y, glyph, Span(clip(name, rect.width - 10), paint.text, True), bg=ground)
     if card.new:
         x = canvas.put(x + 1, rect.y, " new ", paint.background, paint.you, bold=True)
+    if hopeless:
+        x = canvas.put(x + 1, rect.y, say("verdict.no-known-win"), paint.unanswered, ground)
     room = rect.right - x - (8 if choice else 4)
     canvas.put(x + 2, rect.y, clip(_source(card, room) if card.chosen else differs, room), paint.muted, ground)
     if choice:

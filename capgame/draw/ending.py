@@ -67,17 +67,21 @@ def draw_ending_small(canvas: Canvas, y: int, report: PostmortemView) -> None:
     _sentence(canvas, 1, y + 1, report, rows=2)
 
 
-def star_spans(canvas: Canvas, stars: int, apart: str = "") -> list[Span]:
+def star_spans(canvas: Canvas, stars: int, apart: str = "", *, hollow: int = 0) -> list[Span]:
+    """So many of them are `hollow`: they were won with going back."""
     paint = canvas.palette
     won = max(0, min(3, stars))
     return [
-        Span(f"★{apart}" * won, paint.text, bold=True), Span(f"☆{apart}" * (3 - won), paint.dim)
+        Span(f"★{apart}" * (won - hollow) + f"✧{apart}" * hollow, paint.text, bold=True),
+        Span(f"☆{apart}" * (3 - won), paint.dim),
     ]  # fmt: skip
 
 
 def won_spans(canvas: Canvas, report: PostmortemView) -> list[Span]:
     """The stars of a run; of a shift that was left, that there are none."""
-    return star_spans(canvas, report.stars) if report.counted else [Span("not counted", canvas.palette.muted)]
+    if not report.counted:
+        return [Span("not counted", canvas.palette.muted)]
+    return star_spans(canvas, report.stars, hollow=report.stars * report.went_back)
 
 
 def draw_score(canvas: Canvas, x: int, y: int, report: PostmortemView) -> int:
@@ -93,7 +97,7 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
         canvas.put(x, y, "so far,", paint.muted)
         canvas.put(x, y + 1, "not counted", paint.muted)
         return
-    canvas.spans(x, y, *star_spans(canvas, report.stars, " "))
+    canvas.spans(x, y, *star_spans(canvas, report.stars, " ", hollow=report.stars * report.went_back))
     if report.new_best:
         canvas.put(x, y + 1, "a new best", paint.you)
     elif report.best is not None:

@@ -138,7 +138,7 @@ GLYPHS = (
             Entry("▲", "a move of yours, under the timeline", "you"),
             Entry("‖", "stopped: a page, a fall, two in charge", "you"),
             Entry("page", "a call; your moves open with the first", "fault"),
-            Entry("★ ☆", "stars: a win, then two thresholds", "text"),
+            Entry("★ ✧ ☆", "stars: won, won with going back, open", "text"),
             Entry("◉ ●", "you, and strategies left alone", "you"),
         ),
     ),

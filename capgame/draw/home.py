@@ -20,6 +20,7 @@ from capgame.levels.acts import act_of
 from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import STARS_MOST, DayView, DeedView, HomeView, StationView
 from capgame.values.units import SECOND_US, show_count
+from capgame.words import say
 
 OWN_WIDTH = 44  # of the names of one's own levels
 
@@ -144,7 +145,8 @@ def _what_it_takes(home: HomeView, room: int) -> str:
 def _panel(canvas: Canvas, y: int, home: HomeView, *, told: bool = False) -> int:
     """The chosen level: its story, unless that was told, and the best run or what opens it; gives the row after it."""
     paint, width, bottom = canvas.palette, canvas.width - 4, canvas.height - 1
-    canvas.rule(2, y, width, home.title.upper(), home.place)
+    advice = clip(home.advice, width - width_of(home.title) - width_of(home.place) - 10)
+    canvas.rule(2, y, width, home.title.upper(), f"{advice}   {home.place}".strip())
     rows = _record(canvas, home)
     y += 1
     if not told:
@@ -180,9 +182,12 @@ def _record(canvas: Canvas, home: HomeView) -> list[list[Span]]:
     night = f", night {best.night}" if best.night else ""
     times = "once" if best.played == 1 else f"{best.played:,} times"
     rows = [[
-        Span("best   ", paint.muted), Span(f"{best.score} ", paint.text, bold=True), *star_spans(canvas, best.stars),
+        Span("best   ", paint.muted), Span(f"{best.score} ", paint.text, bold=True),
+        *star_spans(canvas, best.stars, hollow=best.hollow),
         Span(f"  with {best.offer}, {moves}{night}", paint.muted),
     ]]  # fmt: skip
+    if best.in_one_go is not None:
+        rows[0].insert(4, Span(f"  {say('verdict.best-in-one-go', score=best.in_one_go)}", paint.data))
     if best.kept:
         rows[0] += [Span("   "), *key_spans(canvas, "y", "share")]
     halves = [
@@ -327,7 +332,7 @@ def _station(canvas: Canvas, rect: Rect, station: StationView) -> None:
     if moves and width >= ROOMY:
         moves = f"{moves} move{'s' if station.fewest != 1 else ''}"
     least = [Span(" ▲", paint.you), Span(moves, paint.data)] if moves else []
-    canvas.spans(x + 2, y, *star_spans(canvas, station.stars), score, *least)
+    canvas.spans(x + 2, y, *star_spans(canvas, station.stars, hollow=station.hollow), score, *least)
 
 
 # ── TONIGHT: the shifts of the last days, the same for everybody, and what one made of them.

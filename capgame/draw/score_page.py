@@ -19,16 +19,18 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from capgame.draw.canvas import Canvas, Meta, Rect, Span
-from capgame.draw.cells import clip_middle, width_of, wrap
-from capgame.draw.ending import draw_score, draw_stars, draw_title, lead_hue, won_spans
+from capgame.draw.cells import clip_middle, pad, width_of, wrap
+from capgame.draw.ending import draw_score, draw_stars, draw_title, lead_hue, star_spans, won_spans
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
 from capgame.draw.shift import TALL, WIDE, draw_keys, draw_too_small, too_small
 from capgame.draw.time_axis import draw_course
 from capgame.draw.top import percent
 from capgame.telling.comparison import BothView
+from capgame.telling.other_nights import WithCause
 from capgame.telling.postmortem_view import HalfView, OfferView, PostmortemView
 from capgame.values.units import clock, show_share
+from capgame.words import say
 
 Keys = tuple[tuple[str, str], ...]
 
@@ -100,6 +102,9 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0) -> list[Summ
                 8 if report.stars > 2 or report.outcome != "won" else 5,
             ),
         ]
+    if report.was:
+        was = f"{report.was} {say('verdict.other-causes', count=report.other_causes)}"
+        found.insert(0, SummaryLine(say("verdict.really-was"), was, 3))
     if report.deeds:
         found.append(SummaryLine(DEED, _deeds(report.deeds), 4))
     asked, many = min(hints, len(report.hints)), len(report.hints)
@@ -116,6 +121,8 @@ def _deeds(deeds: Sequence[tuple[str, str]]) -> str:
 
 def _to_try(report: PostmortemView, found: str, hints: int) -> str:
     """Where nothing was found, there may still be a hint."""
+    if report.went_back and report.outcome == "won":
+        return f"{say('verdict.hollow-stars')} {found}".strip()
     if found or report.outcome != "lost" or hints >= len(report.hints):
         return found
     return f"Press h for {'another' if hints else 'a'} hint."
@@ -127,6 +134,29 @@ def _how_it_was_played(report: PostmortemView) -> str:
         left = clock(report.left_at, tenths=False)
         return f"You left at {left}. Had everything healed then, the shift would have come to this. "
     return "Left alone, it came to this. " if report.watched else ""
+
+
+def causes_page(found: Sequence[WithCause] | None, width: int, look: Look) -> Canvas:
+    """Each cause, and what the player's moves come to with it. None: that is being worked out."""
+    left, room = 22, max(1, width - 24)
+    rows = [(one, wrap(one.was, room), wrap(one.cost, room)) for one in found or ()]
+    without = say("verdict.causes-waiting") if found is None else say("verdict.causes-failed")
+    head = wrap(say("verdict.causes-told") if found else without, width - 4)
+    canvas = look.canvas(width, len(head) + 2 + sum(max(2, len(was) + len(cost)) + 1 for _, was, cost in rows))
+    paint = canvas.palette
+    for y, line in enumerate(head, 1):
+        canvas.put(2, y, line, paint.data)
+    y = len(head) + 2
+    for one, was, cost in rows:
+        word, hue = (say("verdict.won"), paint.ok) if one.won else (say("verdict.lost"), paint.unanswered)
+        came = Span(f"{pad(word, 5)} ", hue, bold=True), Span(f"{one.score:>4} ", paint.text, bold=True)
+        canvas.spans(2, y, *came, *star_spans(canvas, one.stars))
+        if one.tonight:
+            canvas.put(2, y + 1, f" {say('verdict.tonight')} ", paint.background, paint.you, bold=True)
+        for row, line in enumerate((*was, *cost)):
+            canvas.put(left, y + row, line, paint.text if row < len(was) else paint.muted)
+        y += max(2, len(was) + len(cost)) + 1
+    return canvas
 
 
 # ── the score

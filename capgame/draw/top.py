@@ -12,6 +12,7 @@ from capgame.draw.cells import clip, width_of
 from capgame.draw.look import Look
 from capgame.telling.shift_view import BudgetView, ProductView, ShiftView
 from capgame.values.units import clock, show_count, show_share
+from capgame.words import say
 
 WAITING = "What this would come to is being worked out."
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
@@ -108,7 +109,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     worst = min(view.products, key=lambda product: product.score).name if told else ""
     word = "about" if look.waiting else "score"
     score = [
-        Span(f"{word} of {worst} " if worst else f"{word} ", paint.muted),
+        Span(f"{word} ({say('verdict.worse-product', product=worst)}) " if worst else f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.text, bold=True),
         Span("★" * stars, paint.text, bold=True), Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
+from capgame.levels.causes_key import moves_for
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS
 from capgame.strategies import STRATEGIES
@@ -145,5 +146,8 @@ REFERENCE = "reference"  # the play that proves that a level can be won
 
 
 def par(level: Level) -> int | None:
-    """The moves of the play that proves the level; None where there is none."""
-    return next((len(play.moves) for play in level.plays if play.name == REFERENCE), None)
+    """The moves of the play that proves the level, with the cause that takes most; None where there is none."""
+    play = next((play for play in level.plays if play.name == REFERENCE), None)
+    if play is None:
+        return None
+    return max((len(moves_for(play.written, cause.name)) for cause in level.causes), default=len(play.moves))

@@ -103,6 +103,7 @@ class Replay:
     source: str | None  # the level itself, where it is not a shipped one
     whole: bool = True  # all is claimed that can be; a code (`code.py`) claims a few things, and of digests the last
     rules: int = RULES  # which judged it
+    went_back: bool | None = None  # as its player says, in a code; nothing can verify that
 
 
 # ── writing

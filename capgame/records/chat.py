@@ -36,19 +36,20 @@ OUTCOMES = {said: outcome for outcome, said in ENDINGS.items()}
 
 _BETWEEN = re.compile(r"[>\s]+")  # chats wrap anywhere, and quote
 _HEAD = re.compile(
-    "#capgame([a-z0-9-]+),night([0-9A-Z]+):(won|lost|stopped)([★☆]*)([0-9]{1,4})of1000"
+    "#capgame([a-z0-9-]+),night([0-9A-Z]+):(won|lost|stopped)([★✧☆]*)([0-9]{1,4})of1000"
     "(?:#uptime[^#]{1,30}#truth[^#]{1,30}?)?(?:capgamereplay(?:https?://[^#]*#)?)?$"  # and then the code
 )
 
 
-def told(result: Result, level: Level, home: str = "", site: str = "") -> str:
+def told(result: Result, level: Level, home: str = "", site: str = "", went_back: bool | None = None) -> str:
     """`home` is where others get the game, and `site` where they can play it. Raises BadInput where the level is too
     large for a code."""
     uptime, truth, seconds = result.uptime, result.truth, len(result.timeline)
     unserved = _spark(uptime, ((row.second, row.offered - row.in_time) for row in result.timeline), seconds)
     wrong = _spark(truth, ((one.at_us // SECOND_US, one.price) for one in result.anomalies), seconds)
-    ending = came(result.outcome, result.stars, result.score)
-    code = Link(encode(result, level)).at(site) if site else encode(result, level)
+    ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back))
+    code = encode(result, level, went_back)
+    code = Link(code).at(site) if site else code
     game = where("" if site else home)
     if level.is_attack and not result.moves:
         return "\n".join([_dare(level), f"capgame try {code}", *game])
@@ -72,9 +73,10 @@ def where(home: str) -> list[str]:
     return [f"#the game is at {home}"] if home else []
 
 
-def came(outcome: str, won: int, score: object) -> str:
-    """`won ★★★ 861`; stars are for a shift that is over."""
-    return f"{ENDINGS[outcome]} {score}" if outcome == Outcome.PENDING else f"{ENDINGS[outcome]} {stars(won)} {score}"
+def came(outcome: str, won: int, score: object, *, went_back: bool = False) -> str:
+    """`won ★★★ 861`; stars are for a shift that is over, and hollow where its player went back."""
+    shown = stars(won).replace("★", "✧") if went_back else stars(won)
+    return f"{ENDINGS[outcome]} {score}" if outcome == Outcome.PENDING else f"{ENDINGS[outcome]} {shown} {score}"
 
 
 def stars(won: int) -> str:
@@ -100,5 +102,7 @@ def with_what_was_said(replay: Replay, text: str) -> Replay:
     if (level, night) != (replay.level, replay.seed):
         what = f"the text speaks of {level}, night {night}; its code is of {replay.level}, night {replay.seed}"
         raise NotVerified(plain(f"{replay.name}: not verified, {what}"))
-    said = {"outcome": OUTCOMES[ending], "score": score} | ({"stars": str(shown.count("★"))} if shown else {})
+    said = {"outcome": OUTCOMES[ending], "score": score} | (
+        {"stars": str(len(shown) - shown.count("☆"))} if shown else {}
+    )
     return replace(replay, claims=replay.claims | said)

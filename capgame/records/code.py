@@ -47,9 +47,9 @@ _RAW = -15  # deflate without zlib's own header and checksum
 _SUM_BYTES = 4
 
 
-def encode(result: Result, level: Level) -> str:
+def encode(result: Result, level: Level, went_back: bool | None = None) -> str:
     """The code of a run. Raises BadInput where the level that has to travel along is too large."""
-    content = _packed(write_body(result, level))
+    content = _packed(write_body(result, level, went_back))
     if len(content) > BYTES_MAX:
         advice = "share the replay as a file: capgame run LEVEL --save F"
         raise BadInput(Problem("code", level.id, "a level small enough to travel in it", advice))
@@ -173,6 +173,7 @@ def _unpacked(content: bytes) -> bytes:
 # 4. Who made these bytes may have meant anything: whatever does not fit is `Unfit`.
 
 OUTCOMES = ("won", "lost", "pending")
+WAYS = (None, False, True)  # whether its player went back in time: not said, as by a script; no; yes
 STARS = 4  # none to three
 HASH_BYTES = 8
 NUMBER_BYTES_MAX = 9
@@ -186,14 +187,14 @@ class Unfit(Exception):
 # ── writing
 
 
-def write_body(result: Result, level: Level) -> bytes:
+def write_body(result: Result, level: Level, went_back: bool | None = None) -> bytes:
     texts = _Texts()
     knobs, moves, stop = knobs_of(result, level), result.moves, result.stopped_us
     what = texts.write(level.id) + bytes.fromhex(level.hash) + texts.write(result.offer)
     how = texts.write(result.seed.strip()) + number(len(knobs))
     how += b"".join(texts.write(name) + texts.write(value) for name, value in knobs.items())
     how += number(len(moves)) + _moves(moves, texts) + number(0 if stop is None else stop + 1)
-    ending = OUTCOMES.index(result.outcome) * STARS + result.stars
+    ending = (WAYS.index(went_back) * len(OUTCOMES) + OUTCOMES.index(result.outcome)) * STARS + result.stars
     came = bytes([ending]) + number(result.score) + bytes.fromhex(result.digest)
     return what + how + came + _travelling(level).encode()
 
@@ -293,7 +294,7 @@ def _replay(body: Reader, name: str) -> Replay:
     check_value("seed", seed)
     knobs = {body.text(): body.text() for _ in range(body.number(MOVES_MAX))}
     moves, stop = _read_moves(body), body.number()
-    claims = _read_claims(body)
+    went_back, claims = _read_claims(body)
     return Replay(
         name=name,
         level=level,
@@ -307,6 +308,7 @@ def _replay(body: Reader, name: str) -> Replay:
         digests=(),
         source=_decoded(body.data[body.at :]) or None,
         whole=False,
+        went_back=went_back,
     )
 
 
@@ -318,10 +320,11 @@ def _read_moves(body: Reader) -> tuple[str, ...]:
     return tuple(moves)
 
 
-def _read_claims(body: Reader) -> dict[str, str]:
-    outcome, stars = divmod(body.number(len(OUTCOMES) * STARS - 1), STARS)
+def _read_claims(body: Reader) -> tuple[bool | None, dict[str, str]]:
+    how, stars = divmod(body.number(len(WAYS) * len(OUTCOMES) * STARS - 1), STARS)
+    way, outcome = divmod(how, len(OUTCOMES))
     claims = {"outcome": OUTCOMES[outcome], "stars": str(stars), "score": str(body.number())}
-    return claims | {"digest": body.take(HASH_BYTES).hex()}
+    return WAYS[way], claims | {"digest": body.take(HASH_BYTES).hex()}
 
 
 def _decoded(data: bytes) -> str:

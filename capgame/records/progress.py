@@ -236,6 +236,23 @@ def tries(entry: Entry) -> tuple[Try, ...]:
     )
 
 
+# ── Stars that were won in one go are full, others hollow. What a game won before it told the two apart is full.
+
+ONE_GO = "one_go"
+
+
+def in_one_go(entry: Entry) -> tuple[int, int]:
+    """The most stars, and the best score, without going back."""
+    found = entry.get(ONE_GO)
+    if isinstance(found, dict) and _is_count(found.get("stars")) and _is_count(found.get("score")):
+        return found["stars"], found["score"]
+    return entry.get("stars", 0), entry.get("score", 0)
+
+
+def _best_in_one_go(*known: tuple[int, int]) -> Entry:
+    return {"stars": max(stars for stars, _ in known), "score": max(score for _, score in known)}
+
+
 # ── Two saves as one: the best that either has come to.
 #
 # To take in the same file twice changes nothing. So counts of runs are the larger of the two, and not their sum.
@@ -258,6 +275,8 @@ def _entry(ours: Document, theirs: Document) -> Document:
         found["best"] = max(ours["best"], theirs["best"], key=lambda run: run["score"])
     if fewest := [run for run in (fewest_run(ours), fewest_run(theirs)) if run]:
         found[FEWEST] = min(fewest, key=lambda run: int(run["moves"]))
+    if ONE_GO in found:
+        found[ONE_GO] = _best_in_one_go(in_one_go(ours), in_one_go(theirs))
     if TRIES in found:
         found[TRIES] = _both(theirs.get(TRIES), ours.get(TRIES))[-TRIES_MOST:]
     if "offers" in found:
@@ -357,6 +376,19 @@ class Progress:
         """The fewest moves that three stars took; None without three stars."""
         return fewest(self._levels.get(level, {}))
 
+    def hollow(self, level: str) -> int:
+        """How many of its stars were only won with going back."""
+        return max(0, self.best(level).stars - in_one_go(self._levels.get(level, {}))[0])
+
+    def best_in_one_go(self, level: str) -> int | None:
+        """The best score of a win without going back, where a run that went back has more."""
+        stars, score = in_one_go(self._levels.get(level, {}))
+        return score if stars and score < self.best(level).score else None
+
+    def best_went_back(self, level: str) -> bool:
+        """Whether no run in one go has come to its best score."""
+        return in_one_go(self._levels.get(level, {}))[1] < self.best(level).score
+
     def tries(self, level: str) -> tuple[Try, ...]:
         """The last runs of a level, the newest at the end."""
         return tries(self._levels.get(level, {}))
@@ -399,11 +431,11 @@ class Progress:
 
     # ── recording
 
-    def record(self, result: Result) -> None:
+    def record(self, result: Result, *, went_back: bool = False) -> None:
         """Keep how a run ended; one that was not played to its end is passed over."""
         if result.outcome == "pending":
             return
-        self._file.change(lambda document: _note(document, result))
+        self._file.change(lambda document: _note(document, result, went_back=went_back))
         if self._on_over is not None:
             self._on_over(result)
 
@@ -454,9 +486,11 @@ class Apart(Progress):
 # ── changes
 
 
-def _note(document: Document, result: Result) -> None:
+def _note(document: Document, result: Result, *, went_back: bool) -> None:
     level = document.setdefault("levels", {}).setdefault(result.level.id, {})
     note(level, result)  # first: the fewest moves may be those of the best run so far
+    if went_back or ONE_GO in level:
+        level[ONE_GO] = _best_in_one_go(in_one_go(level), (0, 0) if went_back else (result.stars, result.score))
     if result.score >= level.get("best", {}).get("score", 0):
         level["best"] = _run(result)
     for entry in (level, level.setdefault("offers", {}).setdefault(result.offer, {})):

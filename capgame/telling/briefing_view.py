@@ -18,10 +18,12 @@ from itertools import combinations
 from capgame.game.judge import CONTRACTS
 from capgame.game.score import amount, amounts
 from capgame.game.setting import choose, geography
-from capgame.levels.acts import Novelty, NoveltyKind
+from capgame.levels.acts import Novelty, NoveltyKind, par
 from capgame.levels.level import Level, ScoreRules
+from capgame.levels.night import as_written
 from capgame.moves.verbs import VERBS
 from capgame.sim.cluster import quorum_of
+from capgame.telling.advice import cannot_win
 from capgame.telling.causes import plural
 from capgame.telling.home_view import LevelRecord, place_of
 from capgame.telling.plan import (
@@ -188,6 +190,8 @@ class BriefingView:
     roles: tuple[tuple[str, str], ...] = ()  # nodes that are no copies: what they are instead
     monitor: str = ""  # what looks at them, in a sentence
     products: tuple[tuple[str, ContractView], ...] = ()  # of several services, what was promised of each
+    par: int | None = None  # moves, once it was won
+    hopeless: tuple[str, ...] = ()  # offers with which no play of the level wins
 
     @property
     def card(self) -> OfferCard:
@@ -203,6 +207,7 @@ def briefing_view(
     what the level introduces."""
     setting = choose(level, offer=offer, knobs=knobs, seed=night)
     won = best is not None and best.stars > 0
+    level = as_written(level)  # with the customers that `cluster` has: those of a cause would give it away
     return BriefingView(
         title=level.title,
         place=place_of(level),
@@ -237,6 +242,8 @@ def briefing_view(
         ),
         monitor=_monitor(level),
         products=tuple((part.product, contract(part.level, part.share_ppm)) for part in setting.products),
+        par=par(level) if won else None,
+        hopeless=tuple(one.name for one in level.offers if cannot_win(level, one.name)),
     )  # fmt: skip
 
 

@@ -10,11 +10,13 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
-from capgame.levels.acts import Career, opened_by, par
+from capgame.checkers.sentence import listed
+from capgame.levels.acts import Career, NoveltyKind, introduced, left_off, opened_by, par
 from capgame.levels.level import Level
 from capgame.records.calendar import Tonight, kept, last_days, level_of, tonight
 from capgame.records.deeds import DEEDS
 from capgame.records.progress import Progress
+from capgame.words import say
 
 # ── The shifts of the last dates, and what the player made of them.
 
@@ -70,6 +72,8 @@ class LevelRecord:
     won_with: tuple[str, ...] = ()  # offers
     fewest: int | None = None  # moves, of all runs with three stars
     kept: bool = False  # whether the best run can be played again, and so be shared
+    hollow: int = 0  # of its stars so many were only won with going back
+    in_one_go: int | None = None  # the best score without going back, where that is less
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +87,7 @@ class StationView:
     open: bool = True  # may be played
     score: int | None = None  # the best; None: never played
     fewest: int | None = None  # moves with three stars
+    hollow: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +110,7 @@ class HomeView:
     deeds: tuple[int, int] = (0, 0)  # that were done, of how many
     days: tuple[DayView, ...] = ()  # the shifts of the last dates, tonight's first
     own: tuple[str, ...] = ()  # titles of what the player has written, the last one first
+    advice: str = ""  # what to play next, and why
 
     @property
     def stars(self) -> int:
@@ -140,6 +146,22 @@ def home_view(levels: Sequence[Level], records: Mapping[str, LevelRecord], past:
     )
 
 
+def what_next(levels: Sequence[Level], records: Mapping[str, LevelRecord], past: Career, chosen: Level) -> str:
+    """Nothing, once all are won."""
+    level = left_off(levels, past)
+    if past.stars.get(level.id):
+        return ""
+    if level.id != chosen.id:
+        return say("verdict.next-elsewhere", level=level.title)
+    if level.id in records:
+        return say("verdict.next-unwon")
+    new = [thing.name for thing in introduced(level, levels) if thing.sort in (NoveltyKind.SETTING, NoveltyKind.MOVE)]
+    if new:
+        return say("verdict.next-brings", things=listed(new[:2]))
+    opens = next((one.title for one in levels if opened_by(one, levels, past) is level), "")
+    return say("verdict.next-opens", level=opens) if opens else say("verdict.next-plain")
+
+
 def _unwon(level: Level, record: LevelRecord | None) -> tuple[str, ...]:
     won = record.won_with if record else ()
     return tuple(offer.name for offer in level.offers if offer.name not in won)
@@ -157,7 +179,7 @@ def _station(
     return StationView(
         level.id, level.title, level.act, place_of(level), record.stars if record else 0, here,
         open=not opened_by(level, levels, past), score=record.score if record else None,
-        fewest=record.fewest if record else None,
+        fewest=record.fewest if record else None, hollow=record.hollow if record else 0,
     )  # fmt: skip
 
 

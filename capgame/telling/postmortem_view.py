@@ -16,7 +16,7 @@ from capgame.game.headless import Frontier
 from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.game.score import Outcome
 from capgame.levels.level import Level
-from capgame.levels.night import is_open, night
+from capgame.levels.night import cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_answers
@@ -154,6 +154,9 @@ class PostmortemView:
     hints: tuple[str, ...]
     lines: Summary | None  # what to read first; None while it is still being found out
     deeds: tuple[tuple[str, str], ...] = ()  # that this run has done for the first time: ("By a Hair", "won with ...")
+    was: str = ""  # what was behind its pages, in a level with several causes
+    other_causes: int = 0
+    went_back: bool = False  # its stars are hollow
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -187,7 +190,7 @@ class PostmortemView:
 def postmortem_view(
     result: Result, level: Level, frontier: Frontier | None, best: int | None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
-    lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (),
+    lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
 ) -> PostmortemView:  # fmt: skip
     """The view of a result. `best` is the best score of an earlier win; `unlocked` names the offers (None: all)."""
     if is_open(level):
@@ -231,6 +234,9 @@ def postmortem_view(
         hints=level.hints,
         lines=lines,
         deeds=deeds,
+        was=cause_on(level, result.seed).was if level.causes else "",
+        other_causes=max(0, len(level.causes) - 1),
+        went_back=went_back,
     )
 
 

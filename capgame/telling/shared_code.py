@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 
 from capgame.chair.defence import shipped_puzzle, told_of
@@ -52,17 +52,20 @@ class CodeView:
         return self.standing is not CodeState.PLAYING
 
 
-def shared(result: Result, level: Level, sent: str, *, site: str = "", bare: bool = False) -> CodeView:
+def shared(
+    result: Result, level: Level, sent: str, *, site: str = "", bare: bool = False, went_back: bool | None = None
+) -> CodeView:
     """The page of one's own run; `sent` says what became of the clipboard. With a `site` its code is a link to there,
     which is `bare` of all else for a player who has no shell."""
     try:
-        line = Link(encode(result, level)).at(site) if site and bare else told(result, level, homepage(), site)
+        whole = told(result, level, homepage(), site, went_back)
+        line = Link(encode(result, level, went_back)).at(site) if site and bare else whole
         sentences = (sent,)
     except BadInput as bad:
         line, sentences = "", (str(bad),)
     if _is_attack(level, result):
         return CodeView(say("chair.share-title"), CodeState.SHARED, sentences, _facts_of_attack(level, result), line)
-    return CodeView("Share this run", CodeState.SHARED, sentences, facts_of(result), line)
+    return CodeView("Share this run", CodeState.SHARED, sentences, facts_of(result, went_back), line)
 
 
 def claimed(replay: Replay) -> CodeView:
@@ -80,7 +83,8 @@ def judged(text: str) -> CodeView:
 
     second = next((begin for begin, _ in codes_in(text)[1:]), len(text))
     try:
-        run = verify(recordings(text[:second], PASTED)[0].replay)
+        replay = recordings(text[:second], PASTED)[0].replay
+        run = verify(replay)
     except CapgameError as error:
         return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}: ", "", str(error)))
     if _is_attack(run.level, run.result):
@@ -88,7 +92,8 @@ def judged(text: str) -> CodeView:
         facts = _facts_of_attack(run.level, run.result)[:-1]
         return CodeView(say("chair.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
     own = f"the level {run.level.id} is not a shipped one: the replay brought its own"
-    return verdict(0, run.result, "" if run.level.shipped else own)
+    view = verdict(0, run.result, "" if run.level.shipped else own)
+    return replace(view, facts=facts_of(run.result, replay.went_back))
 
 
 def verdict(exit_code: int, result: Result | None, said: str) -> CodeView:
@@ -117,12 +122,14 @@ def _facts_of_attack(level: Level, result: Result) -> tuple[tuple[str, str], ...
     )
 
 
-def facts_of(result: Result) -> tuple[tuple[str, str], ...]:
+def facts_of(result: Result, went_back: bool | None = None) -> tuple[tuple[str, str], ...]:
+    how = say("verdict.went-back") if went_back else say("verdict.in-one-go")
     done = [move.told for move in result.moves_done]
     more = [f"and {len(done) - MOVES_SHOWN} more"] if len(done) > MOVES_SHOWN else []
     return (
         ("level", f"{result.level.title} ({result.level.id})"),
-        ("came to", f"{came(result.outcome, result.stars, result.score)} of 1000"),
+        ("came to", f"{came(result.outcome, result.stars, result.score, went_back=bool(went_back))} of 1000"),
+        *([] if went_back is None else [(say("verdict.fact-how"), how)]),
         ("halves", f"uptime {result.uptime.points}, truth {result.truth.points}"),
         ("with", f"{result.offer}, night {result.seed}"),
         ("moves", " · ".join([*done[:MOVES_SHOWN], *more]) or "none"),

@@ -5,7 +5,7 @@ Rules:
 2. What happened is the costliest impact, and what led to it: a move of the player's, or a fault (`summary.py`).
 3. What to try is true and gives no solution away: another strategy, where this one cannot win (`advice.py`);
    what the night had come to without that move, if that is much better; else what to look for (`advice.py`). After a
-   win it is what the next star is short of.
+   win it is what the next star is short of, and how far the best run known is.
 """
 
 from __future__ import annotations
@@ -25,7 +25,6 @@ from capgame.game.result import MoveMade, Result
 from capgame.game.score import Outcome, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.levels.acts import par
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.levels.night import night, rings
@@ -43,8 +42,10 @@ from capgame.telling.advice import (
     winning_moves,
 )
 from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts
+from capgame.telling.other_nights import short_of_the_best
 from capgame.telling.postmortem_view import Summary, worth
 from capgame.values.units import SECOND_US, clock, show_count, show_duration
+from capgame.words import say
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -429,7 +430,7 @@ def _together(unserved: Sequence[Impact]) -> str:
 
 def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events: int) -> str:
     if run.result.won:
-        return _next_star(run, worst)
+        return _next_star(level, run, worst)
     if worst is None:
         return ""
     if cause.sooner:
@@ -463,28 +464,20 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
     return f"Without {what} this night {comes}{left}."
 
 
-def _next_star(run: Run, worst: Impact | None) -> str:
+def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     """How much less of the costliest impact the next star asks for."""
     result, stars = run.result, run.result.stars
     if stars >= 3 or worst is None:
-        return _golf(run)
+        return short_of_the_best(level, run) or say("verdict.all-stars")
     wanted = run.service.level.score.stars[stars - 1]
     goal = f"{'★' * (stars + 1)} takes {wanted} points"
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
-        return f"{goal}: {wanted - result.score} more."
+        return f"{goal}: {wanted - result.score} more. {short_of_the_best(level, run)}".strip()
     became = "right" if worst.charged else "served in time"
-    return f"{goal}: {fewer:,} of those {worst.count:,} would have to be {became}."
-
-
-def _golf(run: Run) -> str:
-    """All stars are won: what is left is to do it with fewer moves."""
-    least, taken = par(run.setting.level), len(run.result.moves_done)
-    if least is None:
-        return "Nothing: all three stars."
-    if taken <= least:
-        return "Nothing: all three stars, and in no more moves than its author needed."
-    return f"Nothing but golf: it took you {show_count(taken, 'move')}, and it can be done in {least}."
+    return (
+        f"{goal}: {fewer:,} of those {worst.count:,} would have to be {became}. {short_of_the_best(level, run)}".strip()
+    )
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

@@ -197,12 +197,12 @@ class Campaign:
         titles = {level.id: level.title for level in self.levels}
         return deed_views({deed: titles.get(level, level) for deed, level in self.progress.deeds.items()})
 
-    def keep(self, result: Result, course: Sequence[Sample] | None) -> tuple[Deed, ...]:
+    def keep(self, result: Result, course: Sequence[Sample] | None, *, went_back: bool = False) -> tuple[Deed, ...]:
         """A run was played to its end; the deeds that were done in it for the first time."""
-        self.progress.record(result)
+        self.progress.record(result, went_back=went_back)
         if course is not None:
             self.keep_course(result, course)
-        return self.judge(result)
+        return () if self.level.is_attack else self.judge(result)
 
     def judge(self, result: Result) -> tuple[Deed, ...]:
         """What the run that was just recorded has done for the first time; that is kept."""
@@ -227,11 +227,12 @@ class Campaign:
         """The start, with the chosen level marked."""
         from capgame.playground.drafts import own_titles
         from capgame.records.calendar import today
-        from capgame.telling.home_view import day_views, home_view
+        from capgame.telling.home_view import day_views, home_view, what_next
 
         home, deeds = home_view(self.levels, self._records, self._past, chosen=self.level.id), self.deeds()
         days = day_views(self.progress, WEEK, today())
         done = sum(deed.done for deed in deeds)
+        home = replace(home, advice=what_next(self.levels, self._records, self._past, self.level))
         return replace(home, deeds=(done, len(deeds)), days=days, own=own_titles(self.progress))
 
     def briefing(self) -> BriefingView:
@@ -302,6 +303,7 @@ def _records_of(progress: Progress, levels: Iterable[Level]) -> dict[str, LevelR
             records[level.id] = LevelRecord(
                 run.score, best.stars, run.offer, run.moves, run.uptime, run.truth, best.played, run.night, won_with,
                 progress.fewest(level.id), _kept_run(progress, level.id) is not None,
+                progress.hollow(level.id), progress.best_in_one_go(level.id),
             )  # fmt: skip
     return records
 

@@ -42,15 +42,16 @@ def _page(view: CodeView, width: int, look: Look) -> Canvas:
     return code_page(width, view, look)
 
 
-def share_screen(level: Level, result: Result) -> LongPageScreen:
+def share_screen(level: Level, result: Result, went_back: bool | None = None) -> LongPageScreen:
     """One's own run as a line, sent to the clipboard at once."""
     view = replace(shared(result, level, SENDING), line="")
-    return LongPageScreen(SHARED, view.title, partial(_page, view), partial(_send, level=level, result=result))
+    sends = partial(_send, level=level, result=result, went_back=went_back)
+    return LongPageScreen(SHARED, view.title, partial(_page, view), sends)
 
 
-async def _send(screen: LongPageScreen, level: Level, result: Result) -> None:
+async def _send(screen: LongPageScreen, level: Level, result: Result, went_back: bool | None) -> None:
     platform = screen.game.platform
-    page = partial(shared, result, level, site=platform.site, bare=not platform.desktop)
+    page = partial(shared, result, level, site=platform.site, bare=not platform.desktop, went_back=went_back)
     view = page(SENDING)
     screen.show(view.title, partial(_page, view))
     if view.line:
@@ -76,7 +77,7 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
         except BadInput:
             result = None
         if result is not None and result.score == best.score:
-            await _send(page, level, result)
+            await _send(page, level, result, campaign.progress.best_went_back(level.id))
             return
         today = "It cannot be played now" if result is None else f"It comes to {result.score} now, not {best.score}"
         says = f"{today}: level or rules have changed."

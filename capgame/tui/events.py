@@ -25,6 +25,7 @@ class Play(Message):
     offer: str = ""
     watch: bool = False
     seed: str = ""
+    taught: str = ""  # by the try before
 
 
 @dataclass
@@ -45,6 +46,7 @@ class ShiftOver(Message):
     watched: bool = False
     left: bool = False
     played: Played | None = None  # what one may look back at
+    went_back: bool = False  # it goes on from a moment of another run
 
 
 @dataclass

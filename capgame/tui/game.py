@@ -77,7 +77,7 @@ class CommandsProvider(Provider):
                 fact = console.preview(move.verb, move.args)
                 says = fact.says if fact is not None and fact.says else f"{move.row.help}."
                 price = f"Costs {'◆' * move.cost or 'nothing'}."
-                yield Command(move.text, f"{says} {price}", partial(screen.orders.submit, move))
+                yield Command(move.text, f"{says} {price}", partial(screen.orders.give, move))
         if isinstance(screen, GameScreen):
             pressed, seen = screen.game.options.keyboard.pressed, set(STAY)
             for key, (_, binding, _, _) in screen.active_bindings.items():

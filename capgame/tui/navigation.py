@@ -97,7 +97,7 @@ class Navigation:
         if code:
             app.post_message(CodePasted(code))
         self._warn()
-        if (opponent := self._own.opponent) is not None:
+        if (opponent := self._own.opponent) is not None and not opponent.level.is_attack:
             app.notify(f"Their run stands beside yours: {opponent.told}.", markup=False)
 
     async def _come_home(self, code: str) -> None:
@@ -123,13 +123,13 @@ class Navigation:
         self.campaign, self._briefing = campaign, BriefingScreen(campaign)
         return self._briefing
 
-    def _shift(self, *, night: str = "", watch: bool = False, running: bool = False) -> ShiftScreen:
+    def _shift(self, *, night: str = "", watch: bool = False, running: bool = False, taught: str = "") -> ShiftScreen:
         campaign, self._watching, self._borrowed = self.campaign, watch, False
         seed = campaign.night(night, watch=watch)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
-            seed=seed, coach=not self._progress.won_any, watch=watch, running=running,
-            race=None if watch else campaign.race(seed),
+            seed=seed, coach=not (self._progress.won_any or taught or campaign.level.is_attack), watch=watch,
+            running=running, race=None if watch else campaign.race(seed), last_night=taught,
         )  # fmt: skip
 
     # ── links
@@ -217,7 +217,7 @@ class Navigation:
         self.campaign.keep_plan()
         # Who has just read a briefing starts the clock themselves, but on a night that they have seen.
         running = self._app.screen is not self._briefing or bool(message.seed)
-        await self._go(self._shift(night=message.seed, watch=message.watch, running=running))
+        await self._go(self._shift(night=message.seed, watch=message.watch, running=running, taught=message.taught))
 
     async def go_on(self, message: GoOn) -> None:
         """From a moment of a run; its night and its plan stay."""
@@ -276,7 +276,7 @@ class Navigation:
                 return
             await self._go(ChairScreen(message.level))
         elif message.against is not None and self.may_lose:
-            self._app.notify(say("chair.shift-is-on"), markup=False)
+            self._app.notify(STILL_ON, markup=False)
         else:
             campaign = self._alone(message.level)
             campaign.opponent = None if message.against is None else Opponent(message.level, message.against)
@@ -322,12 +322,13 @@ class Navigation:
         best = before.score if before.won else None
         deeds: tuple[Deed, ...] = ()
         if not (message.watched or message.left or self._borrowed):
-            deeds = campaign.keep(outcome, None if message.played is None else message.played.race.course)
+            course = None if message.played is None else message.played.race.course
+            deeds = campaign.keep(outcome, course, went_back=message.went_back)
             self._warn()
         following = campaign.following()
         findings = Findings(
             self._postmortems, campaign.level, outcome, best=best, unlocked=campaign.unlocked,
-            watched=message.watched, left=message.left, deeds=deeds,
+            watched=message.watched, left=message.left, deeds=deeds, went_back=message.went_back,
         )  # fmt: skip
         on = following.id if following else ""
         await self._go(PostmortemScreen(findings, following=on, planned=self._briefed, played=message.played))

@@ -19,7 +19,8 @@ from capgame.game.console import TOO_SOON
 from capgame.moves.legal import Board, complete, spelt
 from capgame.moves.move import Move, parse_now
 from capgame.moves.verbs import VERBS, Argument
-from capgame.telling.preview import Fact, preview
+from capgame.telling.evidence import is_for_good, told
+from capgame.telling.preview import Fact
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Attempt
 from capgame.tui.clipboard import paste
@@ -29,6 +30,7 @@ from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
 from capgame.values.units import SECOND_US, show_seconds
+from capgame.words import say
 
 NOTE_US = 5_000_000  # of real time that an answer stays
 TARGETS = {Argument.GROUP: {"group", "region"}, Argument.PLACE: {"node", "region"}}  # what is clicked; else a node
@@ -50,7 +52,9 @@ class Orders:
         self.line = CommandLine(board, heard=self.hear, run=self.run, closed=self.shut)
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> Fact | None:
-        return preview(self._attempt.live.session, verb, args, self._seen.view.nodes)
+        picking = self.console.picking
+        whole = picking is not None and picking.whole and picking.args == args
+        return told(self._attempt.live.session, verb, args, self._seen.view.nodes, whole=whole)
 
     def offers(self, name: str) -> bool:
         """Whether this level has the verb."""
@@ -140,7 +144,7 @@ class Orders:
             return
         self.line.remember(text)
         try:
-            await self.submit(parse_now(text))
+            await self.give(parse_now(text))
         except BadInput as bad:
             self.say(str(bad), refused=True)
         if self.console.refused and self.console.doing is Doing.NOTHING:
@@ -158,12 +162,28 @@ class Orders:
 
     # ── what becomes of them
 
+    async def give(self, move: Move) -> None:
+        """One that was typed, or taken from the palette. What loses data for good is asked for once more, as if it had
+        been picked by keys."""
+        is_legal = spelt(move.text, self.console.board) is not None and not _too_dear(move.verb, self._seen.view)
+        if not (is_legal and is_for_good(move.verb, self._preview(move.verb, move.args))):
+            await self.submit(move)
+            return
+        self.console.pick(move.verb, self._seen.view)
+        for word in move.args:
+            self.console.choose(word, self._seen.view)
+        if move.row.repeats:
+            self.console.press("enter", self._seen.view)
+        await self._go_on(None)
+
     async def submit(self, move: Move) -> None:
         """Ask for a move; the answer is on the command row."""
         if self._attempt.watched:
             return
         answer = await self._attempt.submit(move)
-        if answer.accepted:
+        if answer.accepted and self._attempt.live.paused and not answer.why:
+            self.say(say("evidence.accepted-standing", move=move.text))
+        elif answer.accepted:
             caution = f"; {answer.why}" if answer.why else ""
             self.say(f"{move.text}: accepted, takes {move.row.takes_us / SECOND_US:g} s{caution}")
         else:

@@ -8,25 +8,28 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.postmortem import draw_postmortem
-from capgame.draw.score_page import draw_both, draw_summary
+from capgame.draw.score_page import causes_page, draw_both, draw_summary
 from capgame.draw.sequence import draw_sequence_page
 from capgame.levels.level import Level
 from capgame.moments.past import Moment
 from capgame.moments.race import Race
 from capgame.telling.comparison import BothView
 from capgame.telling.diagram import SequencesView, SequenceView
+from capgame.telling.other_nights import WithCause, with_each_cause
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view, told_alone
 from capgame.tui.events import Brief, GoHome, GoOn, Play
-from capgame.tui.game_screen import PageScreen, Size
+from capgame.tui.game_screen import LongPageScreen, PageScreen, Size
 from capgame.tui.past_screen import Played
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, Keys
+from capgame.words import say
 
 if TYPE_CHECKING:
     from capgame.game.headless import Frontier
@@ -63,6 +66,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         Binding("left", "look_back", "go back into it", id="postmortem.look_back"),
         Binding("b", "both", "beside the old run", id="postmortem.both"),
         Binding("v", "show", "show me", id="postmortem.show"),
+        Binding("c", "causes", "other causes", id="postmortem.causes"),
         Binding("y", "share", "share", id="postmortem.share"),
         Binding("question_mark", "app.help", "help", id="postmortem.help"),
         Binding("escape", "back", "back", id="postmortem.back"),
@@ -109,6 +113,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         keys = tuple(key for key in (BUILD_KEYS if self._builds else SUMMARY_KEYS) if key[0] != "h" or self._hints_left)
         if self._race.old is not None:
             keys = (BOTH_KEY, *keys)
+        if self.report.other_causes:
+            keys = (("c", say("verdict.causes-key")), *keys)
         return draw_summary(
             size, self.report, self.look(keys), choices=self._choices(), hints=self._hints, waited=self._waited
         )
@@ -155,9 +161,28 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         """Once more, on another night or on the same one; with another strategy, if its number is said."""
         offers = [one.name for one in self.report.offers]
         if not offer:
-            self.post_message(Play(self._result.offer, seed=self._result.seed if same_night else ""))
+            self.post_message(
+                Play(self._result.offer, seed=self._result.seed if same_night else "", taught=self._taught)
+            )
         elif offer <= len(offers) > 1:
-            self.post_message(Play(offers[offer - 1]))
+            self.post_message(Play(offers[offer - 1], taught=self._taught))
+
+    @property
+    def _taught(self) -> str:
+        """What a loss leaves for the next night."""
+        lines = self.report.lines
+        return "" if lines is None or self._result.won else f"{self.report.was} {lines.next or lines.happened}".strip()
+
+    def action_causes(self) -> None:
+        """The same moves against all that may be behind the page."""
+
+        async def fill(screen: LongPageScreen) -> None:
+            found = await self._findings.with_each_cause()
+            screen.show(title, partial(causes_page, found or ()))
+
+        title = say("verdict.causes-title")
+        if self.report.other_causes:
+            self.app.push_screen(LongPageScreen("causes", title, partial(causes_page, None), fill))
 
     def action_hint(self) -> None:
         if self._hints_left:
@@ -223,7 +248,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         """The run as one line, for whoever would like to see it."""
         from capgame.tui.code_screen import share_screen
 
-        self.app.push_screen(share_screen(self._findings.level, self._result))
+        self.app.push_screen(share_screen(self._findings.level, self._result, self.report.went_back))
 
     def action_back(self) -> None:
         """From all that was counted to the first lines, and from there home."""
@@ -253,11 +278,12 @@ class Findings:
 
     def __init__(
         self, worker: PostmortemWorker, level: Level, result: Result, *, best: int | None, unlocked: Collection[str],
-        watched: bool = False, left: bool = False, deeds: Sequence[Deed] = (),
+        watched: bool = False, left: bool = False, deeds: Sequence[Deed] = (), went_back: bool = False,
     ) -> None:  # fmt: skip
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._deeds = tuple((deed.name, deed.told) for deed in deeds)
+        self._went_back = went_back
         self._frontier: Frontier | None = None
         self._lines: Summary | None = None
         self.report: PostmortemView = self._view()
@@ -265,7 +291,7 @@ class Findings:
     def _view(self) -> PostmortemView:
         return postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
-            left=self._left, lines=self._lines, deeds=self._deeds,
+            left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
         )  # fmt: skip
 
     async def sum_up(self) -> None:
@@ -281,6 +307,10 @@ class Findings:
         """The strategies left alone: a run of each."""
         self._frontier = await self._worker.frontier(self.level, self.result.seed)
         self.report = self._view()
+
+    async def with_each_cause(self) -> tuple[WithCause, ...] | None:
+        level, result = self.level, self.result
+        return await self._worker.ask((level.hash, result.digest), with_each_cause, level.source, level.path, result)
 
     async def both(self, old: Past, name: str) -> BothView | None:
         return await self._worker.both(self.level, self.result, old, name)

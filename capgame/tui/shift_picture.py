@@ -29,7 +29,7 @@ from capgame.draw.shift import (
 from capgame.draw.side import draw_drawer, draw_side
 from capgame.draw.time_axis import draw_timeline
 from capgame.draw.top import draw_top
-from capgame.telling.shift_view import Headline, ShiftView
+from capgame.telling.shift_view import Headline, ShiftView, Suggestion
 from capgame.tui.bridge import LiveRun
 from capgame.tui.headlines import LiveView, gone, headline, lost
 from capgame.tui.orders import Orders
@@ -38,6 +38,7 @@ from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.settings import HELP_KEY, Keys
 from capgame.tui.stops import Stop
 from capgame.tui.theme import Appearance
+from capgame.words import say
 
 PARTS = ("top", "map", "side", "headline", "timeline", "breaks", "moves", "command", "keys", "small")
 _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
@@ -211,6 +212,10 @@ def _why(stop: Stop | None, view: ShiftView) -> str:
     return "" if stop is None or (stop.kind == "loss" and not gone(view)) else stop.why
 
 
+LAST_NIGHT_US = 7_000_000
+START = Suggestion("space", "start the clock")
+
+
 def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenState, *, brief: bool) -> Headline | None:
     """What is told in place of the shift's own: a hint that was asked for, or that it is lost, unless the player is at
     something else."""
@@ -223,6 +228,8 @@ def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenSta
             return said._replace(sentence=f"{broken} {said.sentence}".strip())
         if state.quiet and live.running:
             return QUIET
+        if state.last_night and view.headline.mood == "calm" and live.stop is None and view.now < LAST_NIGHT_US:
+            return Headline(say("evidence.last-night"), "you", state.last_night, () if live.running else (START,))
     return headline(view, live, console, coach=state.coach, settling=state.settling, brief=brief)
 
 
@@ -276,6 +283,7 @@ INSPECT, PAGER = "inspect", "pager"
 class ScreenState:
     watching: bool = False  # nothing can be done
     coach: bool = False
+    last_night: str = ""  # what the postmortem of the try before has taught
     script: tuple[Planned, ...] | None = None  # the playground's
     # `look` and `rest` write these, and so does a click:
     node: str = ""

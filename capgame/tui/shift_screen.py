@@ -223,7 +223,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
         coach: bool = False, watch: bool = False, running: bool = False, race: Race | None = None,
-        start: Start | None = None,
+        start: Start | None = None, last_night: str = "",
     ) -> None:  # fmt: skip
         super().__init__()
         self.setting = choose(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.setting
@@ -232,7 +232,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._watch, self._at_once = watch, running or watch
         self._free = False  # nothing but the player stops the clock, or hurries it
         self._hints = Hints(level.hints)
-        self._state = ScreenState(watching=watch, coach=coach)
+        self._state = ScreenState(watching=watch, coach=coach, last_night=last_night)
 
     def compose(self) -> ComposeResult:
         options = self.game.options
@@ -290,7 +290,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             result, left = await self.attempt.settle(), self.live.session.now < self.live.session.duration
             if result is not None:
                 played = Played.of(self.game, self.attempt, self._seen)
-                self._end(ShiftOver(result, watched=self._watch, left=left, played=played))
+                went_back = self._start is not None or self._seen.race is not self._race
+                self._end(ShiftOver(result, watched=self._watch, left=left, played=played, went_back=went_back))
             elif self.live.error is not None:
                 self._state.settling = False
                 self.look_anew()

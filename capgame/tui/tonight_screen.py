@@ -109,9 +109,9 @@ class OneNight(Campaign):
         super().__init__(level, Apart(own), lambda: (level,))
         self._nights = _Same(drawn.seed)
 
-    def keep(self, result: Result, course: Sequence[Sample] | None) -> tuple[()]:
+    def keep(self, result: Result, course: Sequence[Sample] | None, *, went_back: bool = False) -> tuple[()]:
         """See Campaign. There are no deeds to be done in it."""
-        super().keep(result, course)
+        super().keep(result, course, went_back=went_back)
         keep(self._own, self.day, result)
         return ()
 

@@ -111,7 +111,7 @@ def test_a_win_says_which_moves_it_needed() -> None:
         "You kept both promises. Your “promote n2” at 0:45 and “route north n2” at 0:46 saved the night: without "
         "either, it is lost."
     )
-    assert lines.next == "Nothing: all three stars, and in no more moves than its author needed."
+    assert lines.next == "You matched the best run known for this night."
     assert lines.prevented.startswith("Without “route north n2”: ")
     assert "north’s requests got no answer" in lines.prevented
 
@@ -124,10 +124,13 @@ def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
     assert told.startswith("Without “fence n1”: Both budgets held, but this level allows no split brain at all.")
 
 
-def test_after_all_stars_there_is_golf() -> None:
+def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     """Moves that changed nothing are still moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
-    assert lines.next == "Nothing but golf: it took you 4 moves, and it can be done in 2."
+    assert lines.next == (
+        "You are 11 points short of the best run known for this night. "
+        "It needs 2 moves fewer and serves 6 more requests."
+    )
 
 
 CARTS = """
@@ -159,7 +162,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "25s route a n2")
-    assert lines.next == "★★★ takes 800 points: 163 of those 362 would have to be served in time."
+    assert lines.next.startswith("★★★ takes 800 points: 163 of those 362 would have to be served in time. You are 106")
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}

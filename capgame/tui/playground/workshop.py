@@ -244,8 +244,11 @@ class Workshop:
         screen, file = self._screen, self._saving.file
         if file is None:
             return
-        if self._playing or self.chosen is not None or not screen.is_attached:  # somebody is at something else
-            screen.app.notify(self._saving.found, title=file.name, timeout=15, markup=False)
+        if self._playing or not screen.is_attached:  # the player has gone on to another screen
+            screen.app.notify(self._saving.found, title=file.name, markup=False)
+            return
+        if self.chosen is not None:  # somebody is at something else
+            self._say(f"{file.name}: {self._saving.found}")  # no toast: that would lie over the keys
             return
         self.state.told = says.saved(file, self._saving.found, web=screen.app.is_web)
         screen.look_anew()

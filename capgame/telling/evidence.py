@@ -1,0 +1,132 @@
+"""What a console may say of a move before it is made: what is known of its target, and what it would lose for good.
+
+Rules:
+1. In act 1 a preview tells what would follow (`preview.py`). After that it tells what was last heard of a machine, and
+   how old that is: to draw the conclusion is the game.
+2. A move that cannot be undone, and may lose acknowledged updates, is asked for once more, with what they would cost.
+   Only then is that told, and in fog only as the monitor last saw it.
+3. In the playground everything is told, and nothing asked twice: all of it can be undone there.
+"""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from capgame.game.judge import LOSSES
+from capgame.game.score import amounts
+from capgame.game.session import Session
+from capgame.history.operation import OK
+from capgame.moves.attention import FREE
+from capgame.moves.verbs import VERBS
+from capgame.telling.preview import Fact, preview
+from capgame.telling.shift_view import NodeView
+from capgame.values.units import SECOND_US
+from capgame.words import say
+
+Args = tuple[str, ...]
+
+VEILED = ("route", "transfer", "promote", "reconfigure", "force", "restart", "replace", "fence", "freeze", "clock")
+OF_COPIES = ("transfer", "promote", "reconfigure", "force")  # for which it matters how far a copy is
+FOR_GOOD = ("promote", "force", "replace")
+LATELY_US = 30 * SECOND_US
+
+
+def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *, whole: bool = False) -> Fact | None:
+    """The fact about the last of `args`. `whole`: the move is made unless it is taken back now."""
+    fact = preview(session, verb, args, nodes)
+    if fact is None or fact.moot or session.level.moves.budget == FREE:
+        return fact
+    by_name = {node.name: node for node in nodes}
+    if lost := _lost(session, verb, args, by_name):
+        warning = f"{_cost(session, lost)} {fact.says if fact.harmful else ''}".strip()
+        fact = fact._replace(harmful=True, says=warning if whole else fact.says)
+    node = by_name.get(args[-1])
+    undoes = node is not None and VERBS[verb].sets in node.flags
+    if session.level.act == 1 or (whole and fact.harmful) or undoes:
+        return fact
+    if verb == "tune" and len(args) > 1:
+        return fact._replace(text="", good=True, says=_risk(session, *args) or fact.says)
+    return fact if node is None or verb not in VEILED else _known(session, verb, args, node, harmful=fact.harmful)
+
+
+def is_for_good(verb: str, fact: Fact | None) -> bool:
+    """Whether a move is asked for once more, however it was given."""
+    return verb in FOR_GOOD and fact is not None and fact.harmful
+
+
+# ── what is known
+
+
+def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: bool) -> Fact:
+    text, says, lately = _seen(node) if session.level.cluster.fog else _answered(session, node)
+    if verb == "route":
+        says += " " + say("evidence.distance", group=args[0], ms=session.round_trip_us(args[0], node.name) // 1000)
+    elif verb in OF_COPIES and node.lag < 0 and not node.own_count:
+        says += " " + say("evidence.behind", count=-node.lag)
+    return Fact(text, lately, says, harmful=harmful)
+
+
+def _seen(node: NodeView) -> tuple[str, str, bool]:
+    ago = node.seen_us_ago // SECOND_US
+    if not ago:
+        return say("evidence.seen-now-tag"), say("evidence.seen-now", node=node.name), True
+    return say("evidence.seen-tag", seconds=ago), say("evidence.seen", node=node.name, seconds=ago), False
+
+
+def _answered(session: Session, node: NodeView) -> tuple[str, str, bool]:
+    """When a customer last had an answer from it, or through it."""
+    for op in reversed(session.judge.history.operations):
+        if op.at < session.now - LATELY_US:
+            break
+        if op.completion is OK and op.ended is not None and node.name in (op.node, op.asked):
+            ago = (session.now - op.ended) // SECOND_US
+            if not ago:
+                return say("evidence.answers-tag"), say("evidence.answers", node=node.name), True
+            return (
+                say("evidence.answered-tag", seconds=ago),
+                say("evidence.answered", node=node.name, seconds=ago),
+                True,
+            )
+    return say("evidence.unheard-tag"), say("evidence.unheard", node=node.name), node.state == "ok"
+
+
+def _risk(session: Session, name: str, text: str) -> str:
+    """What the strategy says of a value on any night; not what it would do to this one."""
+    service = next(each for each in session.services if name.startswith(each.setting.begins))
+    knob = service.setting.strategy.knobs[name.removeprefix(service.setting.begins)]
+    risk = knob.risk(knob.parse(text))
+    return risk.text if risk is not None else f"{knob.help}."
+
+
+# ── what would be lost
+
+
+def _lost(session: Session, verb: str, args: Args, nodes: dict[str, NodeView]) -> int:
+    """Acknowledged updates that go with this move."""
+    named = [nodes[name] for name in args if name in nodes]
+    if verb not in FOR_GOOD or not named:
+        return 0
+    if verb == "replace":
+        return named[0].lag if named[0].forked else 0
+    if verb == "force" or session.level.cluster.fog:
+        return max(0, -max(node.lag for node in named))
+    cluster, (heir,) = session.cluster, named
+    handed_over = any(node.leads and node.state == "ok" for node in nodes.values())
+    if heir.leads or (handed_over and not cluster.geography.lag_us.get(heir.name)):
+        return 0
+    return session.service.setting.strategy.debts(cluster).get(heir.name, 0)
+
+
+def _cost(session: Session, lost: int) -> str:
+    """In terms of the budget."""
+    rules = session.service.level.score
+    if "no-lost-writes" in rules.contracts:
+        return say("evidence.breaks-contract", count=lost)
+    prices = amounts(rules.prices)
+    price = next((prices[kind] for kind in LOSSES if kind in prices), Decimal(1))
+    left = session.judge.meters.tally.truth.left
+    if left <= 0 or left < lost * price < 2 * left:
+        return say("evidence.costs-more", count=lost)
+    if lost * price >= 2 * left:
+        return say("evidence.costs-times", count=lost, times=int(lost * price / left))
+    return say("evidence.costs-part", count=lost, percent=max(1, round(100 * lost * price / left)))

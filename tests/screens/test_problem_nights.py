@@ -1,0 +1,154 @@
+"""A night that is a problem, on the screen: evidence instead of answers, a second thought before a loss for good, the
+other causes afterwards, and stars that show whether one went back."""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from players import playing
+from results import made
+
+from capgame.game.headless import run_level
+from capgame.levels.load import load_text
+from capgame.levels.night import nights_with
+from capgame.records.chat import told as in_a_chat
+from capgame.records.progress import Progress, join
+from capgame.records.recordings import recordings
+from capgame.records.verification import verify
+from capgame.telling.evidence import told
+from capgame.telling.scene import view
+from capgame.telling.shared_code import judged
+from capgame.tui.frames import READ_US
+from capgame.tui.shift_screen import ShiftScreen
+
+S = 1_000_000
+TEXT = (Path(__file__).parent.parent / "levels" / "two-causes.yaml").read_text(encoding="utf-8")
+LEVEL = load_text(TEXT)
+LAGGING = load_text(TEXT.replace("  rtt:", "  lag: {n2: 3s}\n  rtt:"))
+CUT = next(nights_with(LEVEL, "cut"))
+
+
+def fact(level, move, *, seed="", whole=False):
+    found = []
+
+    def ask(session):
+        verb, *args = move.split()
+        found.append(told(session, verb, tuple(args), view(session).nodes, whole=whole))
+
+    run_level(level, seed=seed, until_us=15 * S, hooks=[(14 * S, ask)])
+    return found[0]
+
+
+def test_after_act_one_a_target_says_what_was_heard_of_it_and_not_what_would_follow():
+    assert fact(replace(LEVEL, act=1), "promote n2", seed=CUT).text == "two primaries"
+    veiled = fact(LEVEL, "promote n2", seed=CUT)
+    assert "primar" not in veiled.text + veiled.says
+    assert "n1 last answered a customer" in fact(LEVEL, "route south n1").says
+
+
+def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_about_to_be():
+    assert "for good" not in fact(LAGGING, "promote n2").says
+    asked = fact(LAGGING, "promote n2", whole=True)
+    assert asked.harmful
+    assert asked.says == "This loses up to 16 acknowledged updates for good: 3 times all the truth you have left."
+    cheap = load_text(LAGGING.source.replace("diverged-write: 4", "lost-write: 0.5"))
+    assert "% of the truth you have left" in fact(cheap, "promote n2", whole=True).says
+    assert not fact(LEVEL, "promote n2", whole=True).harmful
+
+
+def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
+    async def play():
+        async with playing(tmp_path, level=LAGGING, won=True, at_once=True, seed="OWL") as player:
+            await player.press("enter", "space")
+            while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+                await player.frames(1, S)
+            records = player.shift.live.session.operator.records
+            await player.burst(":promote n2\r\r")
+            assert "for good" in player.text
+            assert not records
+            await player.frames(1, READ_US)
+            await player.press("enter")
+            assert [record.move.text for record in records] == ["promote n2"]
+            assert "The clock is stopped" in player.text
+
+    asyncio.run(play())
+
+
+def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(tmp_path):
+    tempted = run_level(LEVEL, seed=CUT, moves=["page 1 + 2s promote n2", "page 1 + 2s route north n2"]).result
+    lost = run_level(LEVEL).result
+
+    async def play():
+        async with playing(tmp_path, level=LEVEL, won=True, at_once=True, size=(80, 24)) as player:
+            await player.end_with(tempted)
+            await player.until(lambda: "Only the cable was cut." in player.text)
+            await player.press("c")
+            await player.until(lambda: "n1 was dead." in player.text)
+            rows = {words: next(row for row in player.text.splitlines() if words in row) for words in ("cable", "dead")}
+            assert (rows["cable"].split()[0], rows["dead"].split()[0]) == ("lost", "won")
+            await player.press("escape")
+            await player.end_with(lost)
+            await player.until(lambda: player.app.screen.report.lines)
+            await player.press("enter")
+            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+            await player.frames(3)
+            assert "LAST NIGHT  n1 was dead." in player.text
+
+    asyncio.run(play())
+
+
+def test_a_run_that_went_back_is_known_as_one(tmp_path):
+    async def play():
+        async with playing(tmp_path, level=LEVEL, won=True, at_once=True, seed="OWL") as player:
+            await player.press("enter", "space")
+            await player.until_it_stops()
+            await player.burst(":route north n2\r")
+            await player.press("space")
+            await player.frames(3, S)
+            await player.press("backspace")
+            await player.burst(":promote n2\r:route north n2\r")
+            await player.until_it_is_over()
+            assert "✧✧✧" in player.text
+            assert player.app.progress.hollow(LEVEL.id) == 3
+
+    asyncio.run(play())
+
+
+def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are(tmp_path):
+    progress = Progress(tmp_path)
+    progress.record(made(stars=1, score=600))
+    name = made().level.id
+    progress.record(made(stars=3, score=900), went_back=True)
+    assert (progress.hollow(name), progress.best_in_one_go(name), progress.best_went_back(name)) == (2, 600, True)
+    elsewhere = {"levels": {name: {"stars": 2, "score": 750}}}
+    assert join(progress._document, elsewhere)["levels"][name]["one_go"] == {"stars": 2, "score": 750}
+    progress.record(made(stars=3, score=910))
+    assert (progress.hollow(name), progress.best_in_one_go(name), progress.best_went_back(name)) == (0, None, False)
+
+
+@pytest.mark.parametrize(("went_back", "said"), [(True, "with going back"), (False, "in one go"), (None, None)])
+def test_a_shared_code_says_how_it_was_played(went_back, said):
+    result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result
+    text = in_a_chat(result, LEVEL, went_back=went_back)
+    (recording,) = recordings(text, "chat")
+    assert ("✧" in text) == bool(went_back)
+    assert verify(recording.replay).result.stars == 3
+    how = dict(judged(text).facts).get("played")
+    assert how is None if said is None else how.startswith(said)
+
+
+def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_path):
+    async def play():
+        async with playing(tmp_path, won=True) as player:
+            assert "next: Two Rooms" in player.text
+            await player.press("enter")
+            await player.until(lambda: "CHOOSE A STRATEGY · par 1 move" in player.text)
+            marked = [row for row in player.text.splitlines() if "no known win" in row]
+            assert ["pb-async" in row for row in marked] == [True]
+            await player.press("escape", "down")
+            await player.until(lambda: "play this next: it brings promote" in player.text)
+
+    asyncio.run(play())
