@@ -14,7 +14,7 @@ from capgame import garbage
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import complain
-from capgame.cli.run_options import folders, seed_of
+from capgame.cli.run_options import LOAD, folders, level_of, loaded, offering, seed_of
 from capgame.draw.canvas import Ink
 from capgame.errors import BadInput, Problem, nearest
 from capgame.game.result import Result
@@ -27,6 +27,7 @@ ARGUMENTS = (
     arguments.STRATEGY,
     SEED,
     arguments.SEED_PER,
+    LOAD,
     arguments.SAVES,
     arguments.LEVELS,
     arguments.INK,
@@ -37,9 +38,11 @@ NO_TERMINAL = "capgame needs a terminal to play in; without one there is: capgam
 
 
 def act(options: argparse.Namespace) -> int:
+    own = loaded(options)
     if options.level.startswith(("http://", "https://", "#")):
         return _follow(options)
-    return open_game(options, level=options.level, offer=options.strategy or "", seed=seed_of(options))
+    level = offering(level_of(options), own) if own else options.level
+    return open_game(options, level=level, offer=options.strategy or "", seed=seed_of(options))
 
 
 def _follow(options: argparse.Namespace) -> int:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.play import ink_named, on_terminal
+from capgame.cli.run_options import LOAD, loaded, offering
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.catalogue import find
 from capgame.playground.cluster_form import begin
@@ -17,6 +18,7 @@ from capgame.strategies import STRATEGIES
 PLAYGROUND_ARGUMENTS = (
     Argument("LEVEL", "begin as a level: its id, or a .yaml file", optional=True),
     Argument("--strategy", "begin with the smallest cluster of a strategy", "S"),
+    LOAD,
     arguments.SAVES,
     arguments.INK,
 )
@@ -24,7 +26,7 @@ PLAYGROUND_EXAMPLES = ("capgame playground", "capgame playground --strategy quor
 
 
 def playground_act(options: argparse.Namespace) -> int:
-    ink, text = ink_named(options.ink), _text(options.level, options.strategy)
+    ink, text = ink_named(options.ink), _text(options.level, options.strategy, loaded(options))
 
     def load() -> Callable[[], int]:
         from capgame.tui.workbench import build
@@ -34,10 +36,12 @@ def playground_act(options: argparse.Namespace) -> int:
     return on_terminal(load)
 
 
-def _text(level: str | None, strategy: str | None) -> str:
-    """What it begins with; nothing: with the form."""
+def _text(level: str | None, strategy: str | None, own: Sequence[str]) -> str:
+    """What it begins with; nothing: with the form. `own` are strategies that were loaded."""
+    if level is None and own:
+        strategy = strategy or own[0]
     if strategy is None:
-        return find(level).source if level else ""
+        return offering(find(level), own).source if level else ""
     if level is not None:
         raise BadInput(Problem("--strategy", strategy, "for use with a level", "leave one out; W changes the strategy"))
     if strategy not in STRATEGIES:

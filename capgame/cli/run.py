@@ -12,7 +12,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import complain, print_json, remark, write_text
 from capgame.cli.progress_bar import Runs, Waiting
-from capgame.cli.run_options import LOAD, Wanted, loaded, wanted
+from capgame.cli.run_options import LOAD, Wanted, wanted
 from capgame.errors import BadInput, Problem
 from capgame.game.claims import Claims
 from capgame.game.headless import Run, rerun_of, run_level
@@ -48,7 +48,6 @@ HISTORIES = {".edn": edn_lines, ".jsonl": json_lines}
 
 
 def act(options: argparse.Namespace) -> int:
-    loaded(options)
     asked = wanted(options)
     claims = Claims((*asked.expect, *options.expect), rings(night(asked.level, asked.seed)))
     until = None if options.until is None else parse_instant(options.until, "--until")

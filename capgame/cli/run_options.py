@@ -9,6 +9,7 @@ import argparse
 import sys
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 
 from capgame.cli.arguments import Argument
@@ -46,7 +47,8 @@ def level_of(options: argparse.Namespace) -> Level:
 
 
 def wanted(options: argparse.Namespace) -> Wanted:
-    level = level_of(options)
+    own = loaded(options)
+    level = offering(level_of(options), own)
     if options.play is not None:
         return _of_play(level, _play(options, level))
     seed = seed_of(options)
@@ -66,13 +68,28 @@ def loaded(options: argparse.Namespace) -> tuple[str, ...]:
     """The names of the strategies in the user's files, which are run; before a level is read that may offer them."""
     if not options.load:
         return ()
-    from capgame.strategies.user_strategies import load_strategies
+    from capgame.pool.pool import FIRST
+    from capgame.strategies.user_strategies import load_once, load_strategies
 
     found: list[str] = []
     for path in options.load:
         complain(f"--load runs the code in {path}")
         found += load_strategies(path)
+        FIRST.append(partial(load_once, str(Path(path).resolve())))
     return tuple(found)
+
+
+def offering(level: Level, own: Sequence[str]) -> Level:
+    """The level with loaded strategies as its first offers, unless it knows one of them already. It has another id
+    then: what is won with them is not won in the campaign."""
+    if not own or level.products or any(offer.strategy in own for offer in level.offers):
+        return level
+    from capgame.chair.puzzle import tree_at
+    from capgame.levels.load import load_text
+    from capgame.levels.rewrite import rewritten
+
+    name, offers = f"my-{level.id}", {**{strategy: {} for strategy in own}, **tree_at(level, "strategies")}
+    return load_text(rewritten(level.source, {"id": name, "strategies": offers}), f"{name}.yaml")
 
 
 def knobs(pairs: Sequence[str]) -> dict[str, str]:

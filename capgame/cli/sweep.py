@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
 
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
@@ -11,7 +13,7 @@ from capgame.cli.arguments import Argument, Command
 from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
 from capgame.cli.output import complain, print_json, print_table, write_text
 from capgame.cli.progress_bar import Bar
-from capgame.cli.run_options import knobs
+from capgame.cli.run_options import LOAD, knobs, loaded, offering
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.grid import Point, Swept, points, sweep
 from capgame.game.setting import find_offer
@@ -33,6 +35,7 @@ ARGUMENTS = (
     Argument("--strategies", "offers, as `raft,crdt`; repeatable (all there are)", "S", many=True),
     Argument("--knob", "values to try: n=1..5, n=1,3, t=100ms..1s; repeatable", "KEY=A..B", many=True),
     arguments.MOVE,
+    LOAD,
     Argument("--out", "every run, as a table for a spreadsheet", "FILE.csv"),
     arguments.JOBS,
     DASK,
@@ -117,10 +120,11 @@ def _points(options: argparse.Namespace) -> list[Point]:
         raise BadInput(Problem("LEVEL", "", "given", "name one: `capgame levels` lists them"))
     seeds = _seeds(options.seeds)
     found: list[Point] = []
+    own, files = loaded(options), tuple(str(Path(path).resolve()) for path in options.load)
     for name in dict.fromkeys(options.level):
-        level = find(name)
+        level = offering(find(name), own)
         for point in points(level, _offers(options.strategies, level), knobs(options.knob), seeds, options.move):
-            found.append(point)
+            found.append(replace(point, loads=files))
             if len(found) > POINTS_MOST:
                 raise BadInput(Problem("sweep", "", f"at most {POINTS_MOST:,} runs", "ask for fewer values or nights"))
     return found

@@ -18,6 +18,7 @@ from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.pool.pool import Lost, Pool, in_order
 from capgame.strategies.knob import FEW, Count, Knob
+from capgame.strategies.user_strategies import load_once
 from capgame.values.seed import SAYABLE, canonical, sayable
 
 BETWEEN = ".."
@@ -32,6 +33,7 @@ class Point:
     knobs: tuple[tuple[str, str], ...]  # all that are swept: where the offer has no such knob, its value is empty
     seed: str
     moves: tuple[str, ...] = ()
+    loads: tuple[str, ...] = ()  # files with strategies of the user's own
 
     @property
     def chosen(self) -> dict[str, str]:
@@ -110,11 +112,15 @@ def sweep(wanted: Sequence[Point], pool: Pool) -> Iterator[Swept]:
             yield Swept(point, None, str(error))
 
 
-def _rest(point: Point) -> tuple[str, dict[str, str], str, tuple[str, ...]]:
-    return point.offer, point.chosen, point.seed, point.moves
+def _rest(point: Point) -> tuple[str, dict[str, str], str, tuple[str, ...], tuple[str, ...]]:
+    return point.offer, point.chosen, point.seed, point.moves, point.loads
 
 
-def _run(source: str, path: str, offer: str, knobs: dict[str, str], seed: str, moves: tuple[str, ...]) -> Result:
+def _run(
+    source: str, path: str, offer: str, knobs: dict[str, str], seed: str, moves: tuple[str, ...], loads: tuple[str, ...]
+) -> Result:
+    for file in loads:  # a worker of Dask's is no child of ours
+        load_once(file)
     level = _open(_level(source, path), tuple(knobs))
     return brief(run_level(level, strategy=offer, knobs=knobs, seed=seed, moves=moves).result)
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import importlib.util
 import re
 import sys
+from functools import cache
 from pathlib import Path
 from types import ModuleType
 
@@ -29,6 +30,12 @@ def load_strategies(path: str) -> tuple[str, ...]:
         strategy.id = _name(strategy)
         STRATEGIES[strategy.id] = strategy
     return tuple(strategy.id for strategy in own)
+
+
+@cache
+def load_once(path: str) -> None:
+    """The same in a worker process, which may be handed many tasks."""
+    load_strategies(path)
 
 
 def _run(path: str) -> ModuleType:
