@@ -19,9 +19,9 @@ from dataclasses import dataclass
 from functools import partial
 from itertools import count
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
-from capgame.errors import shorten
+from capgame.errors import BadInput, shorten
 from capgame.nodes._client import INIT, NO_REPLY, Client, Failed
 from capgame.nodes._faults import Damage, Fault
 from capgame.nodes._nemesis import nemesis
@@ -68,16 +68,25 @@ async def _run(plan: Plan, path: Path, script: Script | None, hooks: Hooks) -> N
 
 
 class Loop(asyncio.SelectorEventLoop):
-    stood_s = 0.0
+    """Its clock can stand still."""
+
+    _stood_s = 0.0
+    stands_at: float | None = None
 
     def time(self) -> float:
-        return time.monotonic() - self.stood_s
+        return time.monotonic() - self._stood_s if self.stands_at is None else self.stands_at
+
+    def stand(self) -> None:
+        self.stands_at = self.time()
+
+    def go_on(self) -> None:
+        self._stood_s, self.stands_at = time.monotonic() - self.time(), None
 
 
 class Test:
     def __init__(self, plan: Plan, recorder: Recorder, script: Script | None, hooks: Hooks) -> None:
         self._plan, self._recorder, self._script, self._hooks = plan, recorder, script, hooks
-        self._loop = asyncio.get_running_loop()
+        self._loop = cast("Loop", asyncio.get_running_loop())
         self._cluster = Cluster(plan, recorder, hooks)
         self._workers = [Worker(number, self._cluster) for number in range(plan.workers)]
         self._free = asyncio.Semaphore(plan.workers)
@@ -86,6 +95,7 @@ class Test:
         self._writes = 0
         self._orders = b""
         self._loading = False
+        self._storm: tuple[str, str, int] | None = None
 
     async def run(self) -> str:
         """How it ended."""
@@ -105,7 +115,7 @@ class Test:
             raise group.exceptions[0] from None
         finally:
             cluster.end()
-            self._record_traffic(None)
+            self._record_traffic()
         return "done" if started else "failed"
 
     # ── phases
@@ -135,11 +145,11 @@ class Test:
         cluster = self._cluster
         self._recorder.event("phase", "rest")
         cluster.mend(crashed=False)
-        until = self._loop.time() + self._plan.recovery
         for worker in self._workers:
             await worker.wait_idle()
         await cluster.wait_restarted()
         if cluster.workload.converges:
+            until = self._loop.time() + self._plan.recovery
             while cluster.alive and self._loop.time() < until:
                 await asyncio.sleep(min(TICK_S, until - self._loop.time()))
             self._recorder.event("phase", "final")
@@ -177,14 +187,14 @@ class Test:
     # ── beside them
 
     async def _tick(self) -> None:
-        storm, since = None, self._loop.time()
+        since = self._loop.time()
         while True:
             await asyncio.sleep(TICK_S)
             self._cluster.look_after()
             if (passed := self._loop.time() - since) >= 1:
-                storm, since = self._cluster.network.storm(passed), since + passed
-                if storm is not None:
-                    self._recorder.note("storm", "", partial(storm_told, storm))
+                self._storm, since = self._cluster.network.storm(passed), since + passed
+                if self._storm is not None:
+                    self._recorder.note("storm", "", partial(storm_told, self._storm))
             if self._loading and self._recorder.history_bytes > HISTORY_MAX:
                 self._recorder.note("history", "", lambda: say("nodes.history-full", megabytes=HISTORY_MAX >> 20))
                 self._loaded.set()
@@ -192,38 +202,33 @@ class Test:
                 self._loaded.set()
                 for worker in self._workers:
                     worker.give_up()
-            self._record_traffic(storm)
+            self._record_traffic()
             self._recorder.flush()
 
-    def _record_traffic(self, storm: tuple[str, str, int] | None) -> None:
+    def _record_traffic(self) -> None:
         network = self._cluster.network
         self._recorder.event(
-            "tick", network.servers, network.with_clients, network.lost, self._recorder.unrecorded, storm
+            "tick", network.servers, network.with_clients, network.lost, self._recorder.unrecorded, self._storm
         )
 
     def _obey(self, pipe: int) -> None:
         """Do what the player has ordered. While everything is held, so is this process: it waits here."""
-        held_since = None
-        while (order := self._order(pipe, wait=held_since is not None)) is not None:
-            kind, nodes = order
-            if kind == HOLD and held_since is None:
-                self._cluster.hold(signal.SIGSTOP)
-                self._record_traffic(None)
-                held_since = time.monotonic()
-            elif held_since is not None:
-                assert isinstance(self._loop, Loop)
-                self._loop.stood_s += time.monotonic() - held_since
-                held_since = time.monotonic() if kind != GO else None
-            if kind == GO:
-                self._cluster.hold(signal.SIGCONT)
-            elif kind != HOLD:
-                self._carry_out(kind, nodes)
-            with suppress(Exception):  # the next tick meets it again, and ends the run
+        while (order := self._order(pipe, wait=self._loop.stands_at is not None)) is not None:
+            self._carry_out(*order)
+            with suppress(BadInput):  # the next tick meets it again, and ends the run
                 self._recorder.flush()
+        self._loop.go_on()
 
     def _carry_out(self, kind: str, nodes: Sequence[str]) -> None:
-        """Only while the load lasts: a fault just before the final reads would make any program look wrong."""
-        if kind == FINISH:
+        """Faults only while the load lasts: just before the final reads they would make any program look wrong."""
+        if kind == HOLD:
+            self._cluster.hold(signal.SIGSTOP)
+            self._loop.stand()
+            self._record_traffic()
+        elif kind == GO:
+            self._loop.go_on()
+            self._cluster.hold(signal.SIGCONT)
+        elif kind == FINISH:
             self._loaded.set()
         elif self._loading and kind == MEND:
             self._cluster.mend(crashed=True, by_hand=True)

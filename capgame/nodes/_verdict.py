@@ -156,6 +156,8 @@ def _otherwise(recording: Recording, findings: Sequence[Finding], unlucky: str) 
     yield from (finding.maelstrom for finding in findings if finding.maelstrom)
     if any(finding.kind == "crash" for finding in findings):
         yield say("nodes.maelstrom-crash")
+    elif not findings and (unread := [op.node for op in recording.ops if op.ask.final and not op.ok]):
+        yield from [say("nodes.maelstrom-unread", node=unread[0])] * (plan.workload != "kafka")
     if unlucky:
         yield say("nodes.maelstrom-unlucky")
     if any(kind in counts for kind in FATAL):

@@ -1,0 +1,179 @@
+"""What is said of a recording: the verdict, the sentence, the trail, and where Maelstrom would differ."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command import capgame
+from programs import Story, lost_in_a_cut, text
+
+from capgame import nodes
+
+RELEASED = sorted(Path(__file__).parents[1].glob("released/*.captest"))
+
+
+def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: Path) -> None:
+    """Neither 17 nor a msg_id of 7 is taken for it."""
+    report = lost_in_a_cut(tmp_path).end()
+    (finding,) = report.findings
+    assert finding.sentence == "n0 acknowledged broadcast 7 at 0.4 s, but n1 didn't have it in its final read at 1.1 s."
+    because, steps = nodes.trail(report.recording, finding)
+    assert because.startswith("The only message to n1 that contained 7 was sent at 0.6 s and lost in the cut.")
+    assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
+    assert "n1 is cut off from n0 and n2: 1 write meanwhile, 1 acknowledged" in text(report)
+
+
+@pytest.mark.parametrize(("finals", "differs"), [(([], [1], [1]), True), (([1], [1], []), False)])
+def test_maelstrom_only_looks_at_the_last_final_read(tmp_path: Path, finals: tuple, differs: bool) -> None:
+    story = Story(tmp_path, "g-set")
+    story.op(1, "add", 1)
+    story.finals(*finals)
+    report = story.end()
+    assert (report.verdict, bool(report.maelstrom)) == ("invalid", differs)
+
+
+@pytest.mark.parametrize(
+    ("finals", "verdict", "said"),
+    [
+        (([1], [1], [1]), "valid", ""),
+        (([1, 2], [1, 2], [1, 2]), "valid", ""),
+        (([1, 2], [1], [1, 2]), "invalid", "n0 had 2 in a read at 0.4 s, but n1 didn't have it"),
+        (([1, 1], [1], [1]), "invalid", "n0 had 1 more than once"),
+        (([1, "1"], [1], [1]), "invalid", 'n0 had "1" in a read at 0.4 s, but no client ever sent that'),
+        (([1], [1]), "unknown", "No final read was answered by n2"),
+    ],
+)
+def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple, verdict: str, said: str) -> None:
+    story = Story(tmp_path, "g-set")
+    story.op(0, "add", 1)
+    story.op(1, "add", 2, ends="info", error="net-timeout")
+    story.finals(*finals)
+    report = story.end()
+    assert report.verdict == verdict
+    assert said in text(report)
+
+
+@pytest.mark.parametrize(
+    ("read", "said"),
+    [
+        (10, "valid"),
+        (7, "3 too few.\n  That is exactly the sum of the 2 adds that were acknowledged on the far side of a cut"),
+        (17, "7 too many.\n  That is exactly the sum of the 2 adds that n0 acknowledged itself"),
+        (11, "It first showed at 0.8 s, when n0 read 11 although clients had only sent 10"),
+    ],
+)
+def test_a_wrong_count_is_matched_with_the_usual_mistakes(tmp_path: Path, read: int, said: str) -> None:
+    story = Story(tmp_path, "g-counter")
+    story.op(0, "add", 4)
+    story.op(0, "add", 3)
+    story.fault("cut", "n0")
+    story.op(1, "add", 1)
+    story.op(2, "add", 2)
+    story.fault("heal")
+    story.finals(read, 10, 10)
+    assert said in text(story.end())
+
+
+def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
+    story = Story(tmp_path, "lin-kv")
+    story.op(0, "write", 3, key=0)
+    story.op(1, "read", None, 3, key=0)
+    story.fault("kill", "n1")
+    story.fault("restart", "n1")
+    story.op(1, "read", None, None, key=0)
+    said = text(story.end())
+    assert "read k0=nil at 0.6 s from n1" in said
+    assert "n1 had been killed at 0.4 s" in said
+    assert 'it takes "key does not exist" for a failed read' in said
+
+
+@pytest.mark.parametrize(("error", "verdict"), [("precondition-failed", "unknown"), ("not-supported", "invalid")])
+def test_an_operation_that_never_succeeds_is_never_valid(tmp_path: Path, error: str, verdict: str) -> None:
+    story = Story(tmp_path, "lin-kv")
+    story.op(0, "write", 3, key=0)
+    story.op(1, "read", None, 3, key=0)
+    story.op(1, "cas", [1, 2], key=0, ends="fail", error=error)
+    assert story.end().verdict == verdict
+
+
+@pytest.mark.parametrize(("level", "verdict"), [("read-committed", "valid"), ("serializable", "invalid")])
+def test_transactions_are_held_to_the_model_that_was_asked(tmp_path: Path, level: str, verdict: str) -> None:
+    story = Story(tmp_path, "txn-list-append", consistency_models=(level,))
+    story.op(0, "txn", [["r", 2, None], ["append", 1, 1]])
+    story.op(1, "txn", [["r", 1, None], ["append", 2, 1]])
+    story.op(2, "txn", [["r", 1, None], ["r", 2, None]], [["r", 1, [1]], ["r", 2, [1]]])
+    assert story.end().verdict == verdict
+
+
+@pytest.mark.parametrize(("wanted", "verdict"), [(0, "valid"), (0.6, "valid"), (1, "invalid")])
+def test_availability_is_the_share_that_succeeded(tmp_path: Path, wanted: float, verdict: str) -> None:
+    story = Story(tmp_path, "unique-ids", availability=wanted)
+    story.op(0, "generate", None, 1)
+    story.op(1, "generate", None, "1")
+    story.op(2, "generate", ends="fail", error="temporarily-unavailable")
+    assert story.end().verdict == verdict
+
+
+@pytest.mark.parametrize("workload", nodes.WORKLOADS)
+def test_a_run_without_operations_is_unknown(tmp_path: Path, workload: str) -> None:
+    assert Story(tmp_path, workload).end().verdict == "unknown"
+
+
+def test_a_run_that_was_stopped_is_not_valid(tmp_path: Path) -> None:
+    story = Story(tmp_path, "echo")
+    story.op(0, "echo", "a")
+    assert story.end("stopped").verdict == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("each", "by_hand", "asked", "verdict", "passed"),
+    [
+        (19, False, "", "valid", ["broadcast-fast", "broadcast-frugal"]),
+        (25, False, "", "valid", ["broadcast-fast"]),
+        (25, False, "broadcast-frugal", "invalid", []),
+        (19, True, "", "valid", []),
+    ],
+)
+def test_a_challenge_is_passed_by_its_settings_and_targets(
+    tmp_path: Path, each: int, by_hand: bool, asked: str, verdict: str, passed: list[str]
+) -> None:
+    story = Story(tmp_path, plan=replace(nodes.CHALLENGES["broadcast-fast"].plan, challenge=asked))
+    story.op(0, "broadcast", 1)
+    story.fault("heal", by_hand=by_hand)
+    story.now, story.servers = 20_100_000, 26 * each
+    story.event("phase", "rest")
+    story.finals(*[[1]] * 25)
+    report = story.end()
+    assert (report.verdict, report.passed) == (verdict, passed)
+
+
+def test_a_recording_that_breaks_off_is_read_as_far_as_it_goes(tmp_path: Path) -> None:
+    story = lost_in_a_cut(tmp_path)
+    story.end()
+    story.path.write_bytes(story.path.read_bytes()[:-400].replace(b"\n", b"\r\n"))
+    said = capgame("test", "--look", str(story.path), "--json")
+    assert (said.returncode, json.loads(said.stdout)["ended"]) == (2, "stopped")
+
+
+def test_a_damaged_recording_is_refused_or_judged_and_never_a_crash(tmp_path: Path) -> None:
+    """Each field of each event in turn becomes something else."""
+    story = lost_in_a_cut(tmp_path)
+    story.end()
+    head, *events = story.path.read_text().splitlines()
+    for place, event in enumerate(map(json.loads, events[:16])):
+        for field in range(len(event)):
+            for other in (None, "x", [[]]):
+                changed = json.dumps([*event[:field], other, *event[field + 1 :]], separators=(",", ":"))
+                story.path.write_text("\n".join([head, *events[:place], changed, *events[place + 1 :], ""]))
+                said = capgame("test", "--look", str(story.path))
+                assert said.returncode != 255, (changed, said.stderr)
+
+
+@pytest.mark.parametrize("path", RELEASED, ids=lambda path: path.name)
+def test_a_released_recording_is_still_judged(path: Path) -> None:
+    said = capgame("test", "--look", str(path))
+    assert said.returncode == 1
+    assert "and lost in the cut. Nobody sent it again." in said.stdout
