@@ -21,7 +21,7 @@ from capgame.words import say
 
 NAMES = ("level", "puzzle", "seed", "strategy")
 
-_NAMING = re.compile(rf"#((?:{'|'.join(NAMES)})=[\w&=%+.,-]*)")
+_NAMING = re.compile(rf"#((?:{'|'.join(NAMES)})=[\w&=%+,-]*)")
 
 
 class Link(NamedTuple):

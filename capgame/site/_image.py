@@ -23,8 +23,9 @@ from pathlib import Path
 
 import capgame
 from capgame import garbage, words
-from capgame.levels.catalogue import every, puzzles
-from capgame.levels.load import keep
+from capgame.levels.catalogue import EARLIER, every, puzzles, shipped_folder
+from capgame.levels.level import Level
+from capgame.levels.load import keep, load_file
 
 TOP, OUT = Path("/game"), Path("/out")
 FOLDERS = (TOP / "levels",)  # of the site's own levels
@@ -40,8 +41,9 @@ READERS = ("pydantic", "pydantic_core")
 # What libraries import only when it is first used.
 LAZY = (
     "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig", "gzip", "importlib.metadata._adapters",
-    "importlib.resources._adapters", "importlib.resources.readers", "platform", "textual.layouts.factory",
-    "textual.pilot", "textual.scrollbar", "textual.widgets._toast", "textual.widgets._tooltip",
+    "importlib.resources._adapters", "importlib.resources.readers", "platform", "rich.traceback",
+    "textual.layouts.factory", "textual.pilot", "textual.scrollbar", "textual.widgets._toast",
+    "textual.widgets._tooltip",
 )  # fmt: skip
 
 
@@ -53,7 +55,7 @@ def read_levels() -> str:
     sys.dont_write_bytecode = False
     FOLDERS[0].mkdir(exist_ok=True)
     _import_all()  # to compile leaves litter in memory, which the image would carry
-    for level in (*every(FOLDERS), *puzzles(FOLDERS)):
+    for level in _levels():
         if not level.shipped:
             keep(level.source.encode(), level.path, level)
     return " ".join(name for name in sys.modules if name.partition(".")[0] in sys.stdlib_module_names)
@@ -69,12 +71,18 @@ def load(standard: str) -> None:
         import_module("capgame.site._tab")  # whatever else is left out
         for name in READERS:
             del sys.modules[name]
-        every(FOLDERS), puzzles(FOLDERS)
+        _levels()
         for room in words.FOLDER.glob("*.po"):
             words.catalogue(room.stem)
         _measure_text()
     gc.collect()
     garbage.seldom()
+
+
+def _levels() -> list[Level]:
+    """Also earlier editions: tonight's shift may be of one."""
+    earlier = [load_file(path, shipped=True) for path in sorted((shipped_folder() / EARLIER).glob("*.level"))]
+    return [*earlier, *every(FOLDERS), *puzzles(FOLDERS)]
 
 
 def _modules(package: str) -> Iterable[str]:

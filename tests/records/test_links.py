@@ -1,0 +1,78 @@
+"""Links to a page that plays: what they may say, and that a terminal takes and gives them."""
+
+from __future__ import annotations
+
+import pytest
+from command import capgame
+from players import FIRST_CUT, left_alone
+
+from capgame.cli import play
+from capgame.errors import BadInput
+from capgame.records.chat import told
+from capgame.records.links import Link, link_in, read_link
+from capgame.tui.platform import site_of
+
+SITE = "https://example.org/capgame/"
+
+
+@pytest.mark.parametrize(
+    ("fragment", "link"),
+    [
+        ("#level=two-rooms&seed=KIWI", Link(level="two-rooms", seed="KIWI")),
+        ("#level=the-long-night&strategy=cart%3Dcrdt", Link(level="the-long-night", strategy="cart=crdt")),
+        ("#puzzle=sold-twice", Link(puzzle="sold-twice")),
+        ("#cap1:0RNG", Link(code="cap1:0RNG")),
+        ("", Link()),
+    ],
+)
+def test_a_link_is_read_as_it_is_written(fragment: str, link: Link) -> None:
+    """These are out in the world: they are read for good."""
+    assert (read_link(fragment), link.at(SITE)) == (link, SITE + fragment)
+
+
+def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
+    assert read_link("#cap1%3A0RNG") == Link(code="cap1:0RNG")
+    assert link_in(f"try (<{SITE}#level=two-rooms&seed=KIWI>)") == "level=two-rooms&seed=KIWI"
+    assert link_in(f"try {SITE}#level=two-rooms.") == "level=two-rooms"
+
+
+@pytest.mark.parametrize(
+    ("fragment", "said"),
+    [
+        ("#level=../secret.yaml", "is not an id"),
+        ("#level=-", "is not an id"),
+        ("#level=two-rooms&seed=%1b[2J", "is not a seed"),
+        ("#levle=two-rooms", "did you mean level"),
+        ("#seed=KIWI", "one level or one puzzle"),
+        ("#level=a&puzzle=b", "one level or one puzzle"),
+        ("#" + "x" * 1_000_000, "is not a part"),
+    ],
+    ids=lambda text: text[:30],
+)
+def test_a_link_that_says_something_else_is_refused(fragment: str, said: str) -> None:
+    with pytest.raises(BadInput, match=said) as refused:
+        read_link(fragment)
+    assert str(refused.value).isprintable()
+    assert len(str(refused.value)) < 300
+
+
+def test_a_text_with_a_link_is_verified_with_all_that_it_says() -> None:
+    text = told(left_alone(), FIRST_CUT, "https://example.org/source", SITE)
+    assert text.splitlines()[-1].startswith(f"capgame replay {SITE}#cap1:")
+    assert capgame("replay", text).returncode == 0
+    assert capgame("replay", text.replace("lost", "won")).returncode == 1
+
+
+def test_play_takes_a_link(monkeypatch: pytest.MonkeyPatch) -> None:
+    opened = []
+    monkeypatch.setattr(play, "open_game", lambda _, **how: opened.append(how) or 0)
+    for fragment in ("level=two-rooms&seed=KIWI", "cap1:0RNG"):
+        assert capgame("play", f"{SITE}#{fragment}").returncode == 0
+    assert opened == [{"level": "two-rooms", "offer": "", "seed": "KIWI"}, {"link": "cap1:0RNG"}]
+
+
+def test_the_address_that_is_set_is_one_of_a_page() -> None:
+    assert (site_of({}), site_of({"CAPGAME_SITE": f"{SITE}#level=x"})) == ("", SITE)
+    for address in ("example.org", f"{SITE};ls"):
+        with pytest.raises(BadInput, match="the address of a page"):
+            site_of({"CAPGAME_SITE": address})

@@ -1,0 +1,105 @@
+"""The site in Chromium. No plain run collects this: it needs Node.js, a browser, and `pip install -e '.[browser]'`.
+
+    pytest -n0 tests/site/in_browser.py            what CI plays; $SITE names a site that is built already
+    pytest -n0 tests/site/in_browser.py -m soak    every reference, and a level that is built there
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from pathlib import Path
+
+import pytest
+from browser import CHROMIUM, Visitor, profile, served
+from command import capgame
+
+ROOT = Path(__file__).parents[2]
+FONT = '100px "capgame mono", "capgame braille", serif'
+WIDTHS = f"""glyphs => {{
+  const pen = Object.assign(document.createElement("canvas").getContext("2d"), {{ font: '{FONT}' }});
+  return [...glyphs].map((glyph) => Math.round(pen.measureText(glyph).width));
+}}"""
+KEPT = "navigator.serviceWorker.ready.then(() => true)"
+
+pytestmark = pytest.mark.skipif(not (CHROMIUM and shutil.which("npm")), reason="it takes Chromium, and npm")
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    if built := os.environ.get("SITE"):
+        return Path(built).absolute()
+    folder = tmp_path_factory.mktemp("host") / "capgame"
+    said = capgame("site", str(folder))
+    assert said.returncode == 0, said.stderr
+    return folder
+
+
+def glyphs() -> str:
+    """All that is beyond ASCII in what paints."""
+    painters = [path for part in ("draw", "tui", "telling") for path in (ROOT / "capgame" / part).rglob("*.py")]
+    texts = (path.read_text(encoding="utf-8") for path in (*painters, *(ROOT / "capgame" / "words").glob("*.po")))
+    return "".join(sorted({glyph for text in texts for glyph in text if not glyph.isascii()}))
+
+
+def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site: Path) -> None:
+    """One evening, for a browser takes its time to begin."""
+    asked, said = [], []
+    with profile() as context:
+        context.on("request", lambda request: asked.append(request.url.removeprefix("blob:")))
+        context.on("console", lambda message: said.append(message.text))
+        with served(site) as address:
+            player = Visitor(context, address)
+            player.until("YOU ARE ON CALL")
+            widths = dict(zip(glyphs(), player.page.evaluate(WIDTHS, glyphs()), strict=True))
+            assert {glyph for glyph, width in widths.items() if width != 60} == set()
+            player.press("Space", "+", "+", "+", "+")
+            player.until("‖ 0:14")
+            player.move("route eu n1")
+            player.until("▲")
+            player.to_the_postmortem()
+            player.until("You kept both promises")
+            link = player.shared()
+            assert player.page.evaluate(KEPT)
+            player.page.close()
+
+        here = capgame("replay", link)
+        assert (here.returncode, link.partition("#")[0]) == (0, address), here.stderr
+        assert "digest" in here.stdout
+
+        later = Visitor(context, link)  # the server is gone
+        later.until("VERIFIED")
+        later.press("Escape", "Escape")
+        later.until("★ 3 of")
+    assert [url for url in asked if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
+    assert said == []  # nothing broke the policy, and all of this was in the image
+
+
+@pytest.mark.soak
+def test_every_reference_has_the_same_digest_there(site: Path) -> None:
+    """A replay claims the digest of every second."""
+    with profile() as context, served(site) as address:
+        player = Visitor(context, address)
+        player.until("YOU ARE ON CALL")
+        for reference in sorted((ROOT / "saves" / "reference").glob("*.capreplay")):
+            player.page.set_input_files("#drawer input", reference)
+            assert player.until("NOT VERIFIED", "NOT JUDGED", "NOT A RUN", "VERIFIED") == "VERIFIED", player.text
+            assert f"({reference.stem})" in player.text
+            player.press("Escape")
+            player.until("YOU ARE ON CALL")
+
+
+@pytest.mark.soak
+def test_a_level_is_added_and_found_again_without_a_network(site: Path, tmp_path: Path) -> None:
+    """To read it takes what is not in the image."""
+    assert capgame("new", str(tmp_path / "my-night.yaml")).returncode == 0
+    with profile() as context:
+        with served(site) as address:
+            player = Visitor(context, address)
+            player.until("YOU ARE ON CALL")
+            assert player.page.evaluate(KEPT)
+        player.page.reload()
+        player.until("YOU ARE ON CALL")
+        player.page.set_input_files("#drawer input", tmp_path / "my-night.yaml")
+        player.until("My night")
+        player.page.wait_for_function("() => localStorage.getItem('capgame/my-night.yaml')")

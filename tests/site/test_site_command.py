@@ -1,0 +1,87 @@
+"""`capgame site`, as far as it goes without Node.js: what it refuses, what it checks, and what it leaves alone."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import re
+import tarfile
+import tomllib
+from pathlib import Path
+
+import pytest
+from command import capgame
+from packaging.requirements import Requirement
+
+from capgame.errors import BadInput, CapgameError
+from capgame.levels.catalogue import begin
+from capgame.site import _folder, _runtime
+
+ROOT = Path(__file__).parents[2]
+
+
+@pytest.mark.parametrize(
+    ("words", "said"),
+    [
+        (["taken"], "its index.html was not written by capgame"),
+        (["two-rooms.yaml"], "is not a folder"),
+        (["new", "--level", "gone.yaml"], "no such file"),
+        (["new", "--level", "two-rooms.yaml"], "another level of the site has it"),
+        (["new", "--title", "a\nb"], "one line of 1 to 100 characters"),
+        (["new"], "needs Node.js"),
+    ],
+)
+def test_bad_input_is_refused_before_anything_is_written(words, said, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PATH", "")
+    Path("taken").mkdir()
+    Path("taken/index.html").write_text("somebody's")
+    Path("two-rooms.yaml").write_text(begin("two-rooms"), encoding="utf-8")
+    before = sorted(tmp_path.rglob("*"))
+    ended = capgame("site", *words)
+    assert (ended.returncode, sorted(tmp_path.rglob("*"))) == (2, before)
+    assert said in ended.stderr
+
+
+def test_a_second_site_replaces_the_first_and_nothing_else(tmp_path: Path) -> None:
+    (tmp_path / "CNAME").write_text("example.org")
+    for edition in (b"old", b"new"):
+        _folder._check_free(tmp_path)
+        _folder._write(tmp_path, "<b>$5 & co", dict.fromkeys(_folder.FIRST, edition), b"")
+    (game,) = tmp_path.glob("game-*")
+    page = (tmp_path / "index.html").read_text(encoding="utf-8")
+    assert (game / "image.bin").read_bytes() == b"new"
+    assert (tmp_path / "CNAME").exists()
+    assert "<title>&lt;b&gt;$5 &amp; co</title>" in page
+    assert f'"{game.name}/image.bin"' in (tmp_path / "offline.js").read_text(encoding="utf-8")
+
+
+def test_the_page_names_no_host() -> None:
+    texts = [path.read_text(encoding="utf-8") for path in _folder.PAGE.iterdir() if path.suffix != ".svg"]
+    assert [found for text in texts for found in re.findall(r"\w+://\S+", text)] == []
+
+
+def test_a_file_of_the_runtime_is_opened_only_with_its_hash(tmp_path: Path, monkeypatch) -> None:
+    """A folder that is complete needs no npm."""
+    file = tmp_path / "some-thing-1.0.tgz"
+    with tarfile.open(file, "w:gz") as tar:
+        tar.addfile(tarfile.TarInfo("package/LICENSE"), io.BytesIO())
+    pin = _runtime.Pin("npm", "@some/thing@1.0", hashlib.sha256(file.read_bytes()).hexdigest())
+    monkeypatch.setattr(_runtime, "pins", lambda: [pin])
+    monkeypatch.setenv("PATH", "")
+    assert _runtime.packages_in(tmp_path, print)["@some/thing"].licences == {"LICENSE": b""}
+    file.write_bytes(file.read_bytes() + b"\0")
+    with pytest.raises(BadInput, match="SHA-256 differs"):
+        _runtime.packages_in(tmp_path, print)
+    file.unlink()
+    with pytest.raises(CapgameError, match="npm is not on the PATH"):
+        _runtime.packages_in(tmp_path, print)
+
+
+def test_the_pinned_libraries_are_versions_that_the_game_asks_for() -> None:
+    """Others it does without there."""
+    pinned = {pin.name: pin.asked.partition("==")[2] for pin in _runtime.pins() if pin.tool == "pip"}
+    asked = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
+    wanted = {one.name.replace(".", "-"): one.specifier for one in map(Requirement, asked)}
+    assert wanted.keys() - pinned.keys() == {"argcomplete", "outcome", "pyperclip", "pytest", "trio"}
+    assert [name for name in wanted.keys() & pinned.keys() if pinned[name] not in wanted[name]] == []

@@ -1,0 +1,165 @@
+"""The game as a page sees it, without a browser: messages in, messages out."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import pickle
+import time
+from collections.abc import Awaitable, Callable
+from concurrent.futures import CancelledError
+from functools import partial
+from pathlib import Path
+
+import pytest
+from command import capgame
+from players import FIRST_CUT, PATIENT_S, a_win, left_alone
+
+from capgame.errors import BadInput
+from capgame.levels.catalogue import begin
+from capgame.pool.pool import Lost, answer
+from capgame.records.code import encode
+from capgame.records.progress import Progress
+from capgame.site._tab import Disk, Tab, Workers
+from capgame.values.seed import canonical
+
+SITE = "https://example.org/capgame/"
+
+
+class Page:
+    """It keeps what is stored, and its workers are this process."""
+
+    def __init__(self, saves: Path) -> None:
+        self.tab = Tab(self.post, saves)
+        self.painted, self.stored, self.posted = "", {}, {}
+
+    def post(self, kind: str, *what: object) -> None:
+        if kind == "paint":
+            self.painted += what[0]
+        elif kind == "store":
+            self.stored[what[0]] = what[1]
+        elif kind == "ask":
+            asyncio.get_running_loop().call_soon(lambda: self.tab.hear("answered", what[0], answer(what[1])))
+        else:
+            self.posted[kind] = what
+
+    async def until(self, ready: Callable[[], object]) -> None:
+        end = time.monotonic() + PATIENT_S
+        while not ready():
+            assert time.monotonic() < end, self.posted
+            await asyncio.sleep(0.01)
+
+    async def shows(self, words: str) -> None:
+        await self.until(lambda: words in self.painted)
+        self.painted = ""
+
+
+@pytest.fixture
+def visit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+    monkeypatch.chdir(tmp_path)  # the game goes into its saves
+    monkeypatch.setattr("capgame.moments.keeper.CAN_FORK", False)
+
+    async def main(play: Callable[[Page], Awaitable[None]], link: str) -> None:
+        page = Page(tmp_path / "saves")
+        page.tab.hear("resized", 120, 40)
+        page.tab.hear("begin", SITE, link, True)
+        await play(page)
+        page.tab.hear("typed", "\x11")  # ctrl+q
+        await page.until(lambda: "over" in page.posted)
+        assert page.posted["over"] == ("",)
+
+    return lambda play, link="": asyncio.run(main(play, link))
+
+
+def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -> None:
+    async def play(page: Page) -> None:
+        for link, words in (("#level=two-rooms&seed=MANGO", "Two Rooms"), ("#puzzle=sold-twice", "CLAIM")):
+            page.tab.hear("follow", link) if "puzzle" in link else None
+            await page.shows(words)
+            page.tab.hear("link")
+            await page.until(lambda link=link: page.tab.app.clipboard == SITE + link)
+
+    visit(play, "#level=two-rooms&seed=MANGO")
+
+
+def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> None:
+    async def play(page: Page) -> None:
+        await page.shows("did you mean two-rooms?")
+        page.tab.hear("typed", "?")
+        await page.shows("THE TWO PROMISES")
+        page.tab.hear("typed", "\x1b")
+        page.tab.hear("typed", "\x0f")  # ctrl+o at once: both are keys of their own
+        await page.shows("HOW IT LOOKS")
+        assert len(page.tab.app.screen_stack) == 3
+
+    visit(play, "#level=two-room")
+
+
+def test_the_link_of_a_run_is_verified_and_plays(visit) -> None:
+    async def play(page: Page) -> None:
+        await page.shows("VERIFIED")
+        await page.until(lambda: getattr(page.tab.app.screen, "view", None) and page.tab.app.screen.view.now > 0)
+
+    visit(play, f"#{encode(left_alone(), FIRST_CUT)}")
+
+
+def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path) -> None:
+    """And a level joins the player's own; what is neither is refused."""
+    Progress(tmp_path / "there").record(a_win())
+    exported = capgame("save", "export", "-", "--saves", str(tmp_path / "there")).stdout
+
+    async def play(page: Page) -> None:
+        await page.shows("ON CALL")
+        page.tab.hear("open", "mine.json", exported.encode("utf-16"))
+        await page.shows("1 run is in this browser")
+        page.tab.hear("open", "cat.png", b"\x89PNG")
+        await page.shows("cat.png")
+        page.tab.hear("open", "my-night (1).yaml", begin("my-night").encode())
+        await page.until(lambda: "my-night.yaml" in page.stored)
+        page.tab.hear("export")
+        back = capgame("save", "import", "-", "--saves", str(tmp_path / "back"), given=page.posted["download"][1])
+        assert back.stdout.startswith("1 run is in")
+        assert json.loads(page.stored["progress.json"])["levels"]["first-cut"]["stars"] == 2
+
+    visit(play)
+
+
+def test_two_tabs_lose_nothing_of_each_other(tmp_path: Path) -> None:
+    disks: list[Disk] = []
+    for name, other in (("one", 1), ("two", 0)):
+        disks.append(Disk(lambda _, *what, other=other: disks[other].stored(*what), tmp_path / name))
+    one, two = (Progress(disk.folder) for disk in disks)
+    one.record(a_win())
+    disks[0].store()
+    two.choose(theme="cap-day")
+    disks[1].store()
+    for disk in disks:
+        assert (Progress(disk.folder).won_any, Progress(disk.folder).chosen("theme")) == (True, "cap-day")
+
+
+def test_what_is_stored_stays_in_the_folder_of_saves(tmp_path: Path) -> None:
+    disk = Disk(print, tmp_path / "saves")
+    for name in ("../out", str(tmp_path / "out"), "..", "", "a\0b"):
+        disk.stored(name, "text")
+    assert list(tmp_path.rglob("*")) == [disk.folder]
+
+
+def test_a_worker_keeps_the_promises_of_a_pool() -> None:
+    """In order; what is cancelled is not done, what was lost is done again, and closing ends it."""
+    posted = []
+    workers = Workers(lambda *message: posted.append(message))
+    pool = workers.another()
+    first, unwanted, bad, lost, left = (pool.submit(partial(canonical, seed)) for seed in ("kiwi", "a", "?", "b", "c"))
+    unwanted.cancel()
+    workers.lost(0)
+    for _ in range(2):
+        workers.answered(0, answer(posted[-1][2]))
+    workers.lost(0)
+    workers.lost(0)
+    waits = pool.submit(list)
+    pool.close()
+    assert [pickle.loads(message[2]).args[0] for message in posted[:-1]] == ["kiwi", "kiwi", "?", "b", "b", "c"]
+    assert (first.result(), posted[-1]) == ("K1W1", ("end", 0))
+    for future, error in ((bad, BadInput), (lost, Lost), (left, Lost), (waits, CancelledError)):
+        with pytest.raises(error):
+            future.result()
