@@ -84,7 +84,7 @@ def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -
 
 def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> None:
     async def play(page: Page) -> None:
-        await page.shows("did you mean two-rooms?")
+        await page.shows("This link leads nowhere")
         page.tab.hear("typed", "?")
         await page.shows("THE TWO PROMISES")
         page.tab.hear("typed", "\x1b")
