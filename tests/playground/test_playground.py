@@ -33,6 +33,7 @@ from capgame.playground.drafts import Drafts, Stage, only_adds, sees_from
 from capgame.playground.promises import finished, name_of, proven, told
 from capgame.sim.stepped import step
 from capgame.strategies import STRATEGIES
+from capgame.tui.platform import Platform
 from capgame.tui.playground.forms import FaultForm, SetupForm, said_of
 from capgame.tui.playground.sheet import Sheet
 from capgame.tui.playground.workshop import SaveForm, Saving, taken_out
@@ -216,7 +217,7 @@ def test_a_draft_of_another_release_stays(tmp_path: Path) -> None:
 def test_what_cannot_be_saved_is_refused(title: str, folder: str, wrong: str, tmp_path: Path) -> None:
     """Nothing is written, what was built goes on, and what was typed stands there the next time."""
     said = {"title": title, "file": str(tmp_path / folder / "mine.yaml"), "story": "Once.", "teaches": ""}
-    stage, saving, told = Stage(begin({})), Saving(lambda: None, Drafts(tmp_path)), []
+    stage, saving, told = Stage(begin({})), Saving(lambda: None, Drafts(tmp_path), Platform().worker), []
     text = asyncio.run(saving.save(stage, said, lambda note, *, refused=False: told.append((note, refused))))
     assert (text, saving.called(stage.level), list(tmp_path.iterdir())) == (stage.text, said, [])
     assert wrong in told[0][0]
@@ -232,7 +233,7 @@ def test_a_level_that_somebody_changed_meanwhile_is_not_saved_over(tmp_path: Pat
     file.write_text(stage.text)
     first.keep(stage)
     first.note(file, file.read_bytes())
-    saving = Saving(lambda: None, Drafts(tmp_path, first.number))
+    saving = Saving(lambda: None, Drafts(tmp_path, first.number), Platform().worker)
     form, said = saving.form(stage.level, web=False)
     assert (said["file"], form.wrong(said)) == ("mine.yaml", "")
     file.write_text(stage.text + "# A remark.\n")
@@ -268,3 +269,8 @@ def test_whoever_plays_it_has_to_read_the_page_first() -> None:
     at = rings(level)[0]
     for moved, after in ((at - SECOND_US, "2s"), (at, "2s"), (at + 7 * SECOND_US, "7s")):
         assert told(level, moved, parse_now("route eu n1")) == f"page 1 + {after} route eu n1"
+
+
+def test_a_level_is_saved_into_no_folder_where_there_are_none():
+    said = {"title": "Mine", "file": "levels/mine.yaml"}
+    assert "call it mine.yaml" in SaveForm(Path.exists, "", folders=False).wrong(said)

@@ -253,10 +253,10 @@ class OwnScreen(PageScreen, inherit_bindings=False):
         return self._levels[self._here] if self._levels else None
 
     def paint(self, size: Size) -> Canvas:
-        marked = self._marked
+        marked, desktop = self._marked, self.game.platform.desktop
         ways = WAYS if marked else (("b", "build one"),)
-        keys = tuple(way for way in ways if not (self.app.is_web and way[0] in AT_SERVERS))
-        where = "" if marked is None else marked.file.name if self.app.is_web else str(marked.file)
+        keys = tuple(way for way in ways if desktop or way[0] not in AT_SERVERS)
+        where = "" if marked is None else str(marked.file) if desktop else marked.file.name
         return draw_own(size, self._levels, self._here, where, self.look((*keys, HOME_KEY, HELP_KEY)))
 
     def action_mark(self, by: int) -> None:

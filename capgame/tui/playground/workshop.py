@@ -28,7 +28,7 @@ from capgame.nemesis.words import FAULTS, Fault
 from capgame.playground.cluster_form import NAME, changed, faults_of, form_of, left_out, replaced, why, without
 from capgame.playground.drafts import Drafts, Stage, only_adds, remember, sees_from
 from capgame.playground.promises import finished, name_of, proven
-from capgame.pool.pool import Processes
+from capgame.pool.pool import Pool
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.attempt import Rewind, Start, approach
 from capgame.tui.events import Edit, TryOut
@@ -41,6 +41,7 @@ from capgame.tui.shift_picture import ScreenState
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock, show_duration
+from capgame.words import say
 
 BY_US = {"earlier": -SECOND_US, "later": SECOND_US}
 
@@ -60,7 +61,7 @@ class Workshop:
         self._stale = False  # the run is of an earlier text
         self._playing = self._ran = False  # it is played again; the clock ran when a key was pressed
         self._wanted: tuple[str, str, str] | None = None
-        self._saving = Saving(self._tell_saved, drafts)
+        self._saving = Saving(self._tell_saved, drafts, lambda: self._screen.game.platform.worker())
 
     def enter(self, screen: ShiftScreen, go_on: Callable[[Start], None]) -> None:
         """`state` is then a new one: the screen before may still write into its own."""
@@ -115,7 +116,7 @@ class Workshop:
                 setup = SetupForm(self._text, before, title="THE CLUSTER", does="play the same night with it")
                 self._ask(setup, before, lambda said: self.go_on(changed(self._text, before, said)))
             case "save":
-                self._ask(*self._saving.form(self.stage.level, web=screen.app.is_web), self._save)
+                self._ask(*self._saving.form(self.stage.level, web=not screen.game.platform.desktop), self._save)
             case "help" | "survivors":
                 screen.app.push_screen(help_screen(BUILDING) if what == "help" else survivors(screen.game, self.stage))
                 screen.attempt.go(self._ran)  # once it can be seen again
@@ -250,7 +251,7 @@ class Workshop:
         if self.chosen is not None:  # somebody is at something else
             self._say(f"{file.name}: {self._saving.found}")  # no toast: that would lie over the keys
             return
-        self.state.told = says.saved(file, self._saving.found, web=screen.app.is_web)
+        self.state.told = says.saved(file, self._saving.found, web=not screen.game.platform.desktop)
         screen.look_anew()
 
     def _open(self, what: str) -> None:
@@ -340,8 +341,8 @@ class Saving:
     """`drafts` know the files that were written here: they may be written again, until somebody else changes them.
     `found` is what the last one can promise; `news` is called when that is known."""
 
-    def __init__(self, news: Callable[[], None], drafts: Drafts) -> None:
-        self._news, self._drafts, self.found = news, drafts, ""
+    def __init__(self, news: Callable[[], None], drafts: Drafts, worker: Callable[[], Pool]) -> None:
+        self._news, self._drafts, self._worker, self.found = news, drafts, worker, ""
         self.file: Path | None = None  # the last one, if it could be written
         self._said: dict[str, str] = {}  # the last time, also if it could not be written
         self._proofs: set[asyncio.Task[None]] = set()  # under way; only kept
@@ -355,7 +356,7 @@ class Saving:
             free = next(name for name in names if not name.exists())
             said["file"] = str(free)
             told = f"{path.name} holds something else by now, and stays as it is: this goes to {free.name}."
-        return SaveForm(self._drafts.knows, "" if web else f", from {Path.cwd()}", told), said
+        return SaveForm(self._drafts.knows, "" if web else f", from {Path.cwd()}", told, folders=not web), said
 
     def _is_taken(self, path: Path) -> bool:
         with suppress(OSError):  # the form says what is wrong with it
@@ -393,7 +394,7 @@ class Saving:
     async def _prove(self, file: Path, text: str) -> None:
         """Work out what it can promise, in another process, and write that as well."""
         try:
-            with Processes(1) as worker:
+            with self._worker() as worker:
                 better, found = await asyncio.wrap_future(worker.submit(partial(proven, text, str(file))))
             if file.read_text(encoding="utf-8") == text:  # else its author was faster
                 files.replace(file, better)
@@ -416,8 +417,8 @@ class SaveForm:
 
     title, does = "SAVE IT AS A LEVEL", "save"
 
-    def __init__(self, owns: Callable[[Path], bool], here: str, told: str = "") -> None:
-        self._owns, self._here, self._told = owns, here, told
+    def __init__(self, owns: Callable[[Path], bool], here: str, told: str = "", *, folders: bool = True) -> None:
+        self._owns, self._here, self._told, self._folders = owns, here, told, folders
         titles = ("My shift", *(f"My shift {number}" for number in range(2, 100)))
         # Whoever has no keyboard takes it as it stands.
         self._free = next((title for title in titles if not Path(f"{name_of(title)}{SUFFIX}").exists()), titles[0])
@@ -440,6 +441,8 @@ class SaveForm:
         path = Path(said["file"])
         if not said[TITLE].strip():
             return "It needs a title."
+        if not self._folders and len(path.parts) > 1:
+            return say("site.no-folders", name=path.name)
         if path.suffix != SUFFIX:
             return f"A level's file ends in {SUFFIX}."
         try:
@@ -524,7 +527,7 @@ def play_file(screen: GameScreen, file: Path) -> None:
 
 def edit_file(screen: GameScreen, file: Path, *, lints: bool = False) -> None:
     """Open a file there, with its lint under way if that is what somebody wants to see."""
-    if screen.app.is_web:
+    if not screen.game.platform.desktop:
         screen.notify("Files are not edited in a browser.", markup=False)
         return
     from capgame.tui.author_screen import AuthorScreen  # most never open it
