@@ -29,6 +29,7 @@ from dataclasses import dataclass
 from capgame.checkers.verdict import Kind
 from capgame.errors import CapgameError
 from capgame.game.judge import CONTRACTS, Charge
+from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Workload
 
 CRASH = "crash"  # a kind of violation beside those of wrong answers
@@ -55,17 +56,7 @@ BREAKS: dict[str, tuple[frozenset[Kind], frozenset[Kind]]] = {
     "convergent": (frozenset(), frozenset((Kind.DIVERGED_WRITE,))),
     "": (frozenset(), frozenset()),
 }
-# Kinds that only some objects have; of registers and feeds the last three under models without real time.
-SEEN = frozenset((Kind.LEAK, Kind.LOST_OWN_WRITE, Kind.WENT_BACK))
-OWN: dict[str, frozenset[Kind]] = {
-    "counter": frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD)),
-    "cart": frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD, Kind.RESURRECTED_ITEM)),
-    "bank": (TWICE | {Kind.OVERDRAFT}) - {Kind.DOUBLE_ADD},
-    "tickets": frozenset((Kind.OVERSOLD, Kind.LOST_SEAT)),
-    "lock": frozenset((Kind.DOUBLE_EXECUTION,)),
-    "register": SEEN | {Kind.LOST_WRITE, Kind.NEW_OLD_INVERSION},
-}
-OWN |= {"config": OWN["register"], "feed": OWN["register"]}
+SEEN = frozenset((Kind.LEAK, Kind.LOST_OWN_WRITE, Kind.WENT_BACK))  # only under models without real time
 ANY_TIME = ("sequential", "causal", "transactional-causal", "sessions")  # less than real time: rule 2
 
 
@@ -113,7 +104,7 @@ def claim_against(names: Iterable[str]) -> Claim:
 
 def may_break(claim: Claim, workload: Workload, model: str) -> bool:
     """Whether answers of such an object, judged by such a model, can break it at all."""
-    strange = frozenset(kind for kinds in OWN.values() for kind in kinds) - OWN.get(workload.id, frozenset())
+    strange = frozenset(kind for each in WORKLOADS.values() for kind in each.anomalies) - workload.anomalies
     unseen = frozenset() if model in ("causal", "transactional-causal", "sessions") else SEEN
     return bool((claim.live | claim.end) - strange - unseen)
 
