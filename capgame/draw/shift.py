@@ -57,7 +57,9 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
     command = 0 if needed > 1 and not tall and not (look.command.open or look.command.note) else 1
     # What is built has every move there is: they stay where they are, for whoever has but a mouse.
     moves = 1 if needed > 1 and not tall and command and look.script is None else needed
-    map_top = top + headline
+    said = _headline_rows(look, width, headline)
+    # A page stands for as long as it is read, and the map makes room. Under a hand that picks, the map must not move.
+    map_top = top + (said if look.headline is not None and look.headline.mood == "trouble" else headline)
     breaks = int(look.script is not None)
     rows = max(0, height - map_top - timeline - breaks - moves - command - 1)
     y = map_top + rows
@@ -65,7 +67,7 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
     area = Rect(0, map_top, map_width, rows)
     return ShiftParts(
         top=Rect(0, 0, width, top),
-        headline=Rect(0, top, width, _headline_rows(look, width, headline)),
+        headline=Rect(0, top, width, said),
         map=area,
         side=Rect(map_width, map_top, SIDE_WIDTH, rows) if wide else None,
         drawer=_drawer(area, view, look) if look.drawer and not wide else None,
@@ -78,7 +80,7 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
 
 
 def _headline_rows(look: Look, width: int, least: int) -> int:
-    """What is said to the player is read whole: it lies over the first rows of the map where it needs them. Answers
+    """What is said to the player is read whole: it takes the first rows of the map where it needs them. Answers
     to a question are part of it; other suggestions stand at the foot of the screen as well."""
     said = look.headline
     if said is None:

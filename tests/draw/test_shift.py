@@ -309,3 +309,10 @@ def test_a_terminal_that_is_too_small_is_told_so() -> None:
     """79 columns are one too few."""
     assert "80x24" in draw_shift((79, 24), first_cut(), look()).text()
     assert isinstance(draw_shift((0, 0), first_cut(), look()), Canvas)
+
+
+def test_a_long_page_hides_nothing_of_the_map():
+    page = Headline("PAGE", "trouble", "Somebody has a great deal to say tonight. " * 6)
+    parts = shift_parts(80, 24, first_cut(), replace(look(), headline=page))
+    assert parts.headline.height == 4
+    assert parts.map.y == parts.headline.bottom
