@@ -22,8 +22,8 @@ def help_page(width: int, keys: Keys, look: Look) -> Canvas:
     bound = Section("KEYS", tuple(Entry(key, label) for key, label in keys))
     if width >= WIDE:
         left = _sections(page, 1, 1, GLYPH_COLUMN - 2, GLYPHS, GLYPH_WIDTH)
-        right = _sections(page, GLYPH_COLUMN + 2, 1, width - GLYPH_COLUMN - 3, WORDS, WORD_WIDTH)
-        right = _keys(page, GLYPH_COLUMN + 2, right, width - GLYPH_COLUMN - 3, bound)
+        right = _keys(page, GLYPH_COLUMN + 2, 1, width - GLYPH_COLUMN - 3, bound)
+        right = _sections(page, GLYPH_COLUMN + 2, right, width - GLYPH_COLUMN - 3, WORDS, WORD_WIDTH)
         for line in wrap(STRETCHED, GLYPH_COLUMN - 2):
             page.put(1, left, line, page.palette.muted)
             left += 1
