@@ -38,7 +38,10 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         return fact
     by_name = {node.name: node for node in nodes}
     if lost := _lost(session, verb, args, by_name):
-        warning = f"{_cost(session, lost)} {fact.says if fact.harmful else ''}".strip()
+        if session.level.cluster.fog:  # what is true of the old leader is not known here
+            warning = f"{_cost(session, lost)} {say('evidence.as-last-seen')}"
+        else:
+            warning = f"{_cost(session, lost)} {fact.says if fact.harmful else ''}".strip()
         fact = fact._replace(harmful=True, says=warning if whole else fact.says)
     node = by_name.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags

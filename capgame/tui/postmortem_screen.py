@@ -171,7 +171,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
     def _taught(self) -> str:
         """What a loss leaves for the next night."""
         lines = self.report.lines
-        return "" if lines is None or self._result.won else f"{self.report.was} {lines.next or lines.happened}".strip()
+        return "" if lines is None or self._result.won else self.report.was or lines.happened
 
     def action_causes(self) -> None:
         """The same moves against all that may be behind the page."""
