@@ -349,9 +349,9 @@ class Nights:
             return
         self._win(attempt)
         for night in NIGHTS if stars(attempt.chair, attempt.price, 1) > 1 else ():
-            if self._wanted.is_set():
+            other = None if self._wanted.is_set() else await ask(worker, attack, puzzle, script, night)
+            if self._wanted.is_set():  # what came is of the script before, and must not count for the next
                 return
-            other = await ask(worker, attack, puzzle, script, night)
             broke = other is not None and other.violation is not None
             self.learn(self.known._replace(nights=(*self.known.nights, broke)))
             self._win(attempt)
