@@ -67,8 +67,10 @@ def _puzzle(canvas: Canvas, view: ChairView) -> None:
     y = _tracks(canvas, y, view, max(1, room)) + air
     y = _night(canvas, y, view, apart) + air
     y = _outcome(canvas, y, view.outcome, waiting=view.waiting)
-    if canvas.height < TALL and not view.tracks:  # there is room for it as long as nothing has happened
-        for row, line in enumerate(wrap(view.story, canvas.width - 3, max(0, canvas.height - 2 - y)), start=y + 1):
+    story, left = wrap(view.story, canvas.width - 3), canvas.height - 2 - y
+    if canvas.height < TALL and (len(story) <= left or not view.tracks):  # at the foot, while there is room for it
+        story = wrap(view.story, canvas.width - 3, max(0, left))
+        for row, line in enumerate(story, start=canvas.height - 1 - len(story)):
             canvas.put(1, row, line, canvas.palette.data)
 
 

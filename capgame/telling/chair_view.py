@@ -8,8 +8,9 @@ whether it did, is not to wait for that.
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import NamedTuple
 
 from capgame import garbage
@@ -22,13 +23,14 @@ from capgame.game.headless import run_level
 from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
+from capgame.history.operation import OK
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.nemesis.cuts import HOLDER
 from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
-from capgame.values.units import SECOND_US, show_duration
+from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import say
 
 STEP_US = SECOND_US // 4  # between two looks at who leads
@@ -52,6 +54,8 @@ class Course(NamedTuple):
     lanes: tuple[Lane, ...]
     guilty: str = ""
     answered: int = 0
+    asked: int = 0
+    served: int = 0  # of those, in time
 
 
 @garbage.ignored()
@@ -75,11 +79,14 @@ def course(puzzle: Puzzle, script: Script, outcome: Attack) -> Course:
     operations = session.service.judge.history.operations
     answers = {name: [0] * len(looks) for name, looks in stood.items()}
     for op in operations:
-        if op.ended is not None and op.node in answers and op.ended < until:
+        if op.completion is OK and op.ended is not None and op.node in answers and op.ended < until:
             answers[op.node][min(op.ended // STEP_US, len(answers[op.node]) - 1)] += 1
     lanes = tuple(Lane(name, tuple(stood[name]), tuple(answers[name])) for name in stood)
     guilty = operations[wrong.operation - 1] if wrong is not None and 0 < wrong.operation <= len(operations) else None
-    return Course(lanes) if guilty is None else Course(lanes, guilty.node or "", guilty.ended or guilty.at)
+    if guilty is not None:
+        return Course(lanes, guilty.node or "", guilty.ended or guilty.at)
+    due = [op for op in operations if op.at + op.deadline_us <= until]
+    return Course(lanes, asked=len(due), served=sum(op.in_time for op in due))
 
 
 def attacked(puzzle: Puzzle, script: Script) -> tuple[Level, Result]:
@@ -240,7 +247,31 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
     hints = [say("chair.hint", hint=hint.strip()) for hint in attempt.puzzle.level.hints[: known.hints][-1:]]
     if not attempt.placed:
         return Outcome(say("chair.tag-quiet"), "", (say("chair.quiet"), *hints))
-    return Outcome(say("chair.tag-true"), "ok", (say("chair.true"), *hints))
+    return Outcome(say("chair.tag-true"), "ok", (" ".join(_instead(attempt, known)), *hints))
+
+
+def _instead(attempt: Attempt, known: Known) -> Iterator[str]:
+    """What the cluster did rather than lie: a script that fails is to show why."""
+    yield say("chair.true")
+    seen = known.course
+    if seen is None or known.waiting or not seen.asked:
+        return
+    began = min(fault.at for fault in attempt.script) // STEP_US
+    crowned = sorted(
+        (look, lane.name)
+        for lane in seen.lanes
+        for look, (before, now) in enumerate(pairwise(lane.stood), start=1)
+        if look > began and now == "leads" and before == "runs"
+    )
+    leaders = [lane.name for lane in seen.lanes if "leads" in lane.stood]
+    if crowned:
+        yield say("chair.took-over", node=crowned[0][1], at=clock((crowned[0][0] + 1) * STEP_US))
+    elif len(leaders) == 1:
+        monitor = attempt.puzzle.level.cluster.monitor
+        watched = monitor is not None and monitor.auto
+        yield say("chair.monitor-kept", node=leaders[0]) if watched else say("chair.led-on", node=leaders[0])
+    failed = seen.asked - seen.served
+    yield say("chair.went-without", count=failed, asked=seen.asked) if failed else say("chair.all-served")
 
 
 def _worth(attempt: Attempt, known: Known) -> tuple[str, ...]:

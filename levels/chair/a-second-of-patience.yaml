@@ -3,10 +3,10 @@ capgame: 1
 id: a-second-of-patience
 title: A Second of Patience
 act: 1
-number: 9
+number: 12
 story: >
-  The lesson was learned: now the primary confirms a write only when a backup has it as well. If no backup answers for a
-  second, it goes on alone, because the shop has to stay open. The monitor is the same.
+  The lesson of Confirmed was learned: now the primary confirms a write only when a backup has it as well. If no backup
+  answers for a second, it goes on alone, because the shop has to stay open. The monitor is the same.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}

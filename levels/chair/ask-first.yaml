@@ -3,7 +3,7 @@ capgame: 1
 id: ask-first
 title: Ask First
 act: 2
-number: 12
+number: 5
 story: >
   The same cluster, and no lease. Before each answer the leader asks the others whether it still leads. That costs a
   round trip.

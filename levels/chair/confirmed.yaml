@@ -3,10 +3,10 @@ capgame: 1
 id: confirmed
 title: Confirmed
 act: 1
-number: 6
+number: 3
 story: >
-  The primary confirms a write and sends it on to its two backups. A monitor watches from all three rooms: when it has
-  missed the primary for two seconds, it promotes a backup.
+  The primary confirms a write and sends it on to its two backups. A monitor has an eye in each of the three rooms. When
+  none of them has seen the primary for two seconds, it promotes a backup.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}

@@ -3,10 +3,10 @@ capgame: 1
 id: everybodys-share
 title: Everybody’s Own Share
 act: 4
-number: 3
+number: 8
 story: >
-  The same twenty seats, the same three box offices, the same rush. This time each office has been given seats of its
-  own to sell, and asks the others only when it runs out.
+  The twenty seats of Sold Twice, the same three box offices, the same rush. This time each office has been given seats
+  of its own to sell, and asks the others only when it runs out.
 
 cluster:
   regions:

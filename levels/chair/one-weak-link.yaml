@@ -3,7 +3,7 @@ capgame: 1
 id: one-weak-link
 title: One Weak Link
 act: 2
-number: 14
+number: 15
 story: >
   Writes go down a chain from the first machine to the last, and are confirmed at its end. So whatever is confirmed is
   on all three disks.

@@ -3,10 +3,10 @@ capgame: 1
 id: please-try-again
 title: Please Try Again
 act: 4
-number: 4
+number: 7
 story: >
-  A bank on Raft: three machines, one log, no payment ever lost. All customers live in a and talk to n1. An app that
-  gets no answer sends the same withdrawal again.
+  A bank on Raft: three machines, one log, no payment ever lost. Every customer talks to n1, through an app that never
+  gives up.
 
 cluster:
   regions: {a: {nodes: n1, clients: 6/s}, b: {nodes: n2}, c: {nodes: n3}}

@@ -3,7 +3,7 @@ capgame: 1
 id: seen-then-gone
 title: Seen, Then Gone
 act: 2
-number: 10
+number: 13
 story: >
   No leader and no clocks: a write goes to a majority, a read asks a majority, and any two majorities share a machine.
   The reader takes the newest version that it hears of.

@@ -6,7 +6,7 @@ act: 4
 number: 2
 story: >
   Twenty seats, three box offices. Each sells on its own and tells the others fifty times a second, so everybody knows
-  everything almost at once. Your scissors only hold for three seconds.
+  everything almost at once. In three years they have never sold a seat twice.
 
 cluster:
   regions:

@@ -3,7 +3,7 @@ capgame: 1
 id: the-boss-reads-along
 title: The Boss Reads Along
 act: 3
-number: 7
+number: 10
 story: >
   First you take the boss off the list of readers, then you post. Lists and posts are kept on machines of their own, and
   each is copied across the sea, at once and in order.

@@ -3,7 +3,7 @@ capgame: 1
 id: the-kind-stranger
 title: The Kind Stranger
 act: 3
-number: 15
+number: 16
 story: >
   Each write belongs on n3, n4 and n5, and two signatures confirm it. If somebody is not at home, a neighbour signs and
   keeps the letter until later.

@@ -3,10 +3,10 @@ capgame: 1
 id: the-long-nap
 title: The Long Nap
 act: 4
-number: 5
+number: 9
 story: >
-  One job at a time: whoever holds the lock may work in the shop. The lock is a lease of five seconds, and after that it
-  goes to somebody else. You can put anybody to sleep, for four seconds at a time: a machine, or the holder of the lock.
+  One job at a time: whoever holds the lock may work in the shop. The lock is a lease of five seconds, and no nap that
+  you can order lasts longer than four. It looks safe.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3 shop, clients: 2/s}}

@@ -3,7 +3,7 @@ capgame: 1
 id: the-slow-watch
 title: The Slow Watch
 act: 2
-number: 11
+number: 4
 story: >
   Raft, with a short way to read: while the leader holds its lease, nobody else can have been elected, so it answers
   from its own memory and asks nobody.

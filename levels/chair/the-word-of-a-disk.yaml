@@ -3,7 +3,7 @@ capgame: 1
 id: the-word-of-a-disk
 title: The Word of a Disk
 act: 2
-number: 16
+number: 6
 story: >
   Raft as the paper has it. A majority has written an entry to disk before anybody hears that it is confirmed, and a
   machine may lose its power at any time. The disk of n2 was surprisingly cheap.

@@ -3,7 +3,7 @@ capgame: 1
 id: two-hands
 title: Two Hands on It
 act: 1
-number: 13
+number: 14
 story: >
   Every write is on two machines before it is confirmed, and nobody gives up waiting. When the monitor has missed the
   primary for two seconds, it promotes a backup.

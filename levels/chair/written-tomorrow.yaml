@@ -3,7 +3,7 @@ capgame: 1
 id: written-tomorrow
 title: Written Tomorrow
 act: 4
-number: 8
+number: 11
 story: >
   Two of three copies confirm every write, and two answer every read, so they always meet. If their versions differ, the
   later one wins, by the clock of whoever took it.

@@ -63,7 +63,7 @@ def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
 
     async def play(player: Player) -> None:
         await player.press("3", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: "STILL TRUE" in player.text)
+        await player.until(lambda: "STILL TRUE" in player.text and "took over at" in player.text)
         await player.press("up", "tab", "tab")
         await player.until(lambda: "is par" in player.text and "5 of 5 nights" in player.text)
         assert "≠" in player.text
@@ -210,8 +210,8 @@ def test_the_road_opens_by_what_was_solved_and_by_the_acts_that_were_met() -> No
         return [number for number, one in enumerate(road_view(puzzles(), won, met), 1) if not one.closed]
 
     assert open_ones({}, set()) == [1, 2, 3]
-    assert open_ones({"one-answer": 1, "two-hands": 0}, set()) == [1, 2, 3, 4, 13]
-    assert open_ones({}, {1}) == [1, 2, 3, 6, 9, 13]
+    assert open_ones({"one-answer": 1, "two-hands": 0}, set()) == [1, 2, 3, 4, 14]
+    assert open_ones({}, {1}) == [1, 2, 3, 12, 14]
 
 
 def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> None:
