@@ -1,7 +1,7 @@
 """The site in Chromium. No plain run collects this: it needs Node.js, a browser, and `pip install -e '.[browser]'`.
 
-    pytest -n0 tests/site/in_browser.py            what CI plays; $SITE names a site that is built already
-    pytest -n0 tests/site/in_browser.py -m soak    every reference, and a level that is built there
+pytest -n0 tests/site/in_browser.py            what CI plays; $SITE names a site that is built already
+pytest -n0 tests/site/in_browser.py -m soak    every reference, and a level that is built there
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 // The large files of a site, which are compressed: to load them, and to open them.
 
-/** Blobs by name. `sizes` are theirs by name; `told` hears of the bytes that have come, and of how many. */
-export async function load(sizes, told = () => {}) {
+/** Promises of blobs, by name. `sizes` are theirs by name; `told` hears of the bytes that have come, and of how many. */
+export function load(sizes, told) {
   const all = Object.values(sizes).reduce((sum, size) => sum + size);
   let come = 0;
   const one = async (name) => {
@@ -15,9 +15,9 @@ export async function load(sizes, told = () => {}) {
     });
     const blob = await new Response(response.body.pipeThrough(counted)).blob();
     if (blob.size !== sizes[name]) throw new Error(`${name} has ${blob.size} bytes, not ${sizes[name]}`);
-    return [name, blob];
+    return blob;
   };
-  return Object.fromEntries(await Promise.all(Object.keys(sizes).map(one)));
+  return Object.fromEntries(Object.keys(sizes).map((name) => [name, one(name)]));
 }
 
 /** A response with what is in one of them. */

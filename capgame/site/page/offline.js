@@ -4,17 +4,21 @@
 // from the cache. Several sites may share a host, so each looks after the caches of its own address only.
 
 const SITE = registration.scope;
-const CACHE = SITE + " $edition";
+const CACHE = SITE + "$edition/";
 const FILES = $files;
 const PATIENCE_MS = 2000; // with a network that is there and does not answer
 
-addEventListener("install", (event) => {
-  const page = new Request("./", { cache: "no-cache" });
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([page, ...FILES])).then(() => skipWaiting()));
-});
+addEventListener("install", (event) => event.waitUntil(install()));
+
+async function install() {
+  const cache = await caches.open(CACHE);
+  const there = await Promise.all(FILES.map(kept)); // the page has put in the large ones, which it had loaded
+  await cache.addAll([new Request("./", { cache: "no-cache" }), ...FILES.filter((_, place) => !there[place])]);
+  await skipWaiting();
+}
 
 addEventListener("activate", (event) => {
-  const old = (name) => name.startsWith(SITE + " ") && name !== CACHE;
+  const old = (name) => /^game-\w+\/$$/.test(name.replace(SITE, "")) && name !== CACHE;
   const tidy = caches.keys().then((names) => Promise.all(names.filter(old).map((name) => caches.delete(name))));
   event.waitUntil(tidy.then(() => clients.claim()));
 });

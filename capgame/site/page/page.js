@@ -21,8 +21,10 @@ const tell = (...message) => game?.postMessage(message);
 const asked = {
   paint(text) {
     terminal.write(text);
+    $("#busy").hidden = true;
     if (!$("#cover").hidden && text.length > 1000) begun();
   },
+  busy: () => ($("#busy").hidden = false),
   ask(number, task) {
     if (!helpers.has(number)) helpers.set(number, helper(number));
     helpers.get(number).postMessage(["task", task]);
@@ -44,13 +46,16 @@ function worker(role, heard) {
   const one = new Worker(URL.createObjectURL(script), { type: "module", name: role });
   one.onmessage = ({ data: [kind, ...what] }) => heard[kind](...what);
   one.onerror = (event) => heard.died(event.message ?? "A script could not be loaded.");
-  one.postMessage(["rest", rest]);
-  one.postMessage(["wake", role, code, files]);
   return one;
 }
 
+function wake(one, role) {
+  one?.postMessage(["rest", rest]);
+  one?.postMessage(["wake", role, code, files]);
+}
+
 function helper(number) {
-  return worker("helper", {
+  const one = worker("helper", {
     answer: (answer) => tell("answered", number, answer),
     died(why) {
       console.error(why);
@@ -58,6 +63,8 @@ function helper(number) {
       tell("lost", number);
     },
   });
+  wake(one, "helper");
+  return one;
 }
 
 // ── Beginning and end
@@ -67,16 +74,20 @@ async function begin() {
     $("progress").value = come / all;
     $("#status").textContent = come < all ? `Loading the game: ${(come / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB` : "Starting the cluster …";
   });
-  const scripts = [import("./terminal.js"), ...["pyodide.js", "pyodide.asm.js"].map((name) => fetch(new URL(name, import.meta.url)).then((it) => it.blob()))];
-  const [loaded, { openTerminal }] = await Promise.all([loading, ...scripts]);
-  files = loaded;
-  code = await WebAssembly.compileStreaming(opened(files["python.bin"], "application/wasm"));
+  // Whatever can be got ready is, while the image is still on its way.
+  const compiled = loading["python.bin"].then((blob) => WebAssembly.compileStreaming(opened(blob, "application/wasm")));
+  const all = Promise.all(Object.entries(loading).map(async ([name, blob]) => [name, await blob])).then(Object.fromEntries);
+  const shown = import("./terminal.js").then(({ openTerminal }) =>
+    openTerminal($("#terminal"), loading, {
+      typed: (text) => tell("typed", text),
+      resized: (columns, rows) => tell("resized", columns, rows),
+      copied: copy,
+    }),
+  );
   game = worker("game", asked);
-  terminal = await openTerminal($("#terminal"), files, {
-    typed: (text) => tell("typed", text),
-    resized: (columns, rows) => tell("resized", columns, rows),
-    copied: copy,
-  });
+  [code, files, terminal] = await Promise.all([compiled, all, shown]);
+  wake(game, "game");
+  tell("resized", terminal.cols, terminal.rows);
   restore();
   tell("begin", location.origin + location.pathname, location.hash, matchMedia("(prefers-reduced-motion)").matches);
   addEventListener("hashchange", () => location.hash && tell("follow", location.hash));
@@ -87,15 +98,23 @@ async function begun() {
   $("#link").disabled = $("#files").disabled = false;
   showKeyboard(!matchMedia("(pointer: coarse)").matches);
   performance.mark("capgame: first screen");
-  try {
-    // In memory, too: a page that is not served by https has no service worker.
-    const response = await fetch(rest);
-    if (response.ok) rest = URL.createObjectURL(await response.blob());
-    for (const one of [game, ...helpers.values()]) one?.postMessage(["rest", rest]);
-    await navigator.serviceWorker?.register("offline.js");
-  } catch (error) {
-    console.warn("capgame: not kept for playing offline", error);
+  keep().catch((error) => console.warn("capgame: not kept for playing offline", error));
+}
+
+// For playing without a network. The rest is kept in memory, too: without https there is no service worker.
+async function keep() {
+  const response = await fetch(rest);
+  if (!response.ok) throw new Error(`${rest}: ${response.status}`);
+  const large = { ...files, "rest.bin": await response.blob() };
+  rest = URL.createObjectURL(large["rest.bin"]);
+  for (const one of [game, ...helpers.values()]) one?.postMessage(["rest", rest]);
+  if (!navigator.serviceWorker) return;
+  const cache = await caches.open(new URL(".", import.meta.url).href); // as offline.js names it, which adds all else
+  for (const [name, blob] of Object.entries(large)) {
+    const address = new URL(name, import.meta.url);
+    if (!(await cache.match(address))) await cache.put(address, new Response(blob));
   }
+  await navigator.serviceWorker.register("offline.js");
 }
 
 function stop(status, report = "") {

@@ -9,7 +9,7 @@ const ROOMY = { columns: 120, rows: 40, leastPx: 11.5 }; // what the game likes,
 const LEAST = { columns: 80, rows: 24 }; // and what it needs
 const USUAL_PX = 17; // more only where the window has more than enough
 
-/** `game` hears of what is `typed`, of each size (`resized`), and of what is `copied`. */
+/** `files` are promises. `game` hears of what is `typed`, of each size (`resized`), and of what is `copied`. */
 export async function openTerminal(element, files, game) {
   await loadFonts(files);
   const terminal = new Terminal({ fontFamily: FONT, scrollback: 0, theme: { background: "#0c0f14" } });
@@ -35,7 +35,7 @@ export async function openTerminal(element, files, game) {
 
 async function loadFonts(files) {
   for (const [name, weight] of [["mono.bin", "normal"], ["mono-bold.bin", "bold"]]) {
-    document.fonts.add(await new FontFace("capgame mono", await opened(files[name]).arrayBuffer(), { weight }).load());
+    document.fonts.add(await new FontFace("capgame mono", await opened(await files[name]).arrayBuffer(), { weight }).load());
   }
   await document.fonts.load('16px "capgame braille"', "⣀");
 }

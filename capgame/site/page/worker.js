@@ -14,7 +14,7 @@ let python;
 onmessage = ({ data: [kind, ...what] }) => {
   if (kind === "rest") [rest] = what;
   else if (kind === "wake") python = wake(...what);
-  else python.then((hear) => hear(kind, ...what)).catch(died);
+  else python?.then((hear) => hear(kind, ...what)).catch(died);
 };
 onunhandledrejection = (event) => died(event.reason);
 
@@ -43,6 +43,7 @@ async function wake(role, code, files) {
   py.pyimport("capgame.site._image").wake((module) => {
     if (whole) return false;
     console.debug(`capgame: ${module} is not in the image`);
+    if (role === "game") postMessage(["busy"]);
     unpack(py.FS, fetchRest(py));
     return (whole = true);
   });
