@@ -29,11 +29,12 @@ from capgame.levels.load import load_text
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.pool.pool import Processes, ThisProcess
 from capgame.records.code import encode
-from capgame.telling.chair_view import course
+from capgame.telling.chair_view import course, try_on
 from capgame.telling.shared_code import judged, verdict
 from capgame.tui import author_screen as linting
 from capgame.tui import chair_screen, clipboard
 from capgame.tui.author_screen import AuthorScreen
+from capgame.tui.chair_screen import ChairScreen, RoadScreen
 from capgame.tui.events import Brief, CodePasted, Play, TryOut
 from capgame.tui.past_screen import WAITING
 from capgame.tui.settings import Options
@@ -157,7 +158,7 @@ def few_processes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
         return None
 
     def submit(_: object, task: partial[Any]) -> Future[Any]:
-        if getattr(task, "func", None) in (proof, attack, course):
+        if getattr(task, "func", None) in (proof, attack, course, try_on):
             return ThisProcess().submit(task)
         if getattr(task, "func", None) is judged:
             return ThisProcess().submit(partial(verdict, 0, left_alone(), ""))
@@ -214,3 +215,29 @@ def test_random_hands_break_nothing_and_find_home(tmp_path: Path, few_processes:
 
     with keeping() as keeper, keeping() as beside:
         asyncio.run(play(keeper, beside))
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("ink", Ink)
+@pytest.mark.parametrize("size", SIZES[:2], ids=str)
+def test_random_hands_that_stay_in_the_other_chair_break_nothing(tmp_path, few_processes, size, ink):
+    """Whoever wanders off is led back: over 20,000 events in all, on the puzzle, its road and its table."""
+
+    def seated(player):
+        return isinstance(player.app.screen, (ChairScreen, RoadScreen)) or "Who survives" in player.text
+
+    async def play():
+        async with playing(tmp_path, size=size, won=True, options=Options(ink=ink)) as player:
+            player.app.exit = lambda *_, **__: None
+            somebody = Hands(player, f"{size} {ink}")
+            own = (key for binding in ChairScreen.BINDINGS for key in binding.key.split(","))
+            somebody.keys = (*[key for key in own if key not in ("escape", "q", "b")] * 8, *ANYWHERE)
+            for _ in range(3_400):
+                if not seated(player):
+                    await somebody.go_home()
+                    somebody.resize(size)
+                    await somebody.begin(*SCENES["other chair"])
+                await somebody.do_something()
+            await somebody.go_home()
+
+    asyncio.run(play())
