@@ -1,0 +1,44 @@
+"""No shift is lost before its player can act, with any offer that the briefing does not warn of."""
+
+import pytest
+from many import level_names, some
+
+from capgame.game.session import Session
+from capgame.game.setting import choose
+from capgame.levels.catalogue import find
+from capgame.levels.night import rings
+from capgame.lint.tries import SOON_US
+from capgame.sim.stepped import run
+from capgame.telling.advice import cannot_win
+
+
+def lost_too_soon(level, offer, seed):
+    """Whether a budget or a contract is gone by the time that the quickest answer to the first page comes."""
+    setting = choose(level, offer=offer, seed=seed)
+    session = Session(setting, traced=False)
+    run(session.timeline, lambda: session.advance(rings(setting.level)[0] + SOON_US))
+    return not all(service.judge.meters.tally.holds for service in session.services)
+
+
+def unfair(name, nights):
+    level = find(name)
+    offers = [offer.name for offer in level.offers if not cannot_win(level, offer.name)]
+    seeds = [f"N{night}" for night in range(nights)]
+    return [(offer, seed) for offer in offers for seed in seeds if lost_too_soon(level, offer, seed)]
+
+
+def test_an_offer_that_is_lost_at_the_first_page_is_warned_of():
+    level = find("first-cut")
+    assert lost_too_soon(level, "pb-async", level.seed)
+    assert cannot_win(level, "pb-async")
+
+
+@pytest.mark.parametrize("name", some(level_names(), 11))
+def test_the_first_page_comes_while_a_move_still_helps(name):
+    assert unfair(name, 1) == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", level_names())
+def test_it_does_so_on_a_hundred_nights(name):
+    assert unfair(name, 100) == []
