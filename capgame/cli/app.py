@@ -26,7 +26,8 @@ COMPLETING = "_ARGCOMPLETE"  # a shell asks what may come next on its command li
 # Each is a `Command` of its name, in a module of that name or of the one below.
 COMMANDS = {
     "play": "The game, straight to the briefing of that level.",
-    "tonight": "One shift a day, the same for everybody.",
+    "week": "A week on call: seven nights, one budget, and debts that come back.",
+    "tonight": "Tonight's night of the week, the same for everybody.",
     "run": "One headless run; prints its postmortem.",
     "frontier": "Every offered strategy, left alone on one seed, side by side.",
     "replay": "Run a saved run again and compare: nothing it claims is believed.",
@@ -55,7 +56,7 @@ COMMANDS = {
     "moves": "What an operator can do about it.",
 }
 MODULES = {
-    "tonight": "play",
+    "tonight": "week",
     "break": "attack",
     **dict.fromkeys(("rank", "try", "diff"), "replay"),
     **dict.fromkeys(("new", "schema"), "edit"),
@@ -64,7 +65,7 @@ MODULES = {
 }
 # Commands that share a line of the overview.
 TOGETHER = {
-    ("play", "tonight", "playground"): "a level; the shift of the day; a cluster to break.",
+    ("play", "week", "tonight", "playground"): "a level; seven nights; one; a sandbox.",
     ("check", "test"): "judge any system's history; run nodes written for Maelstrom.",
     ("run", "frontier"): "one run and its postmortem; every strategy on one night.",
     ("replay", "report"): "is a saved run what it claims; the same as a page to show.",

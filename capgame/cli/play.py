@@ -12,7 +12,7 @@ from typing import TextIO
 
 from capgame import garbage
 from capgame.cli import arguments
-from capgame.cli.arguments import Argument, Command
+from capgame.cli.arguments import Command
 from capgame.cli.output import complain
 from capgame.cli.run_options import LOAD, folders, level_of, loaded, offering, seed_of
 from capgame.draw.canvas import Ink
@@ -125,25 +125,3 @@ def _is_console(stream: TextIO) -> bool:
 
 
 PLAY_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
-
-
-# ── `capgame tonight`: the shift of the date, the same for everybody.
-
-TONIGHT_ARGUMENTS = (Argument("--date", "a night that is over (today's, UTC)", "DATE"), arguments.SAVES, arguments.INK)
-TONIGHT_EXAMPLES = ("capgame tonight", "capgame tonight --date 2026-12-20")
-
-
-def tonight_act(options: argparse.Namespace) -> int:
-    from capgame.records.calendar import day_named
-
-    day, ink = day_named(options.date), ink_named(options.ink)
-
-    def load() -> Callable[[], int]:
-        from capgame.tui.open_game import play
-
-        return partial(play, saves=options.saves, ink=ink, tonight=day)
-
-    return on_terminal(load)
-
-
-TONIGHT_COMMAND = Command(TONIGHT_ARGUMENTS, TONIGHT_EXAMPLES, tonight_act)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from capgame.chair.defence import shipped_puzzle, told_of
-from capgame.cli import arguments
+from capgame.cli import arguments, week
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
@@ -142,6 +142,8 @@ def act(options: argparse.Namespace) -> int:
     """Verify it, or say what differs and exit with 1. What was judged by older rules, or on a level that is not here,
     is told with what it had scored, and exits with 3."""
     found = named(options.file_or_code)
+    if week.are_weeks(found):
+        return week.replay(found, options)
     if options.look and options.json:
         raise BadInput(Problem("--look", "--json", "for use with it", "leave one of the two out"))
     if options.look and len(found) > 1:
@@ -245,6 +247,10 @@ def rank_act(options: argparse.Namespace) -> int:
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _spare(option, Path(path))
+    return (week.rank if week.are_weeks(found) else _rank)(found, options)
+
+
+def _rank(found: Sequence[Recording], options: argparse.Namespace) -> int:
     judged: list[Judged] = []
     with as_far_as_it_comes(), pool_of(options, most=len(found)) as pool, Bar("runs", len(found)) as bar:
         for one in judge_all(found, pool):
@@ -314,7 +320,10 @@ DIFF_EXAMPLES = ("capgame diff mine.capreplay yours.capreplay", "capgame diff mi
 
 
 def diff_act(options: argparse.Namespace) -> int:
-    compared = diff(*(verified(one(word, "diff")).result for word in (options.a, options.b)))
+    both = [one(word, "diff") for word in (options.a, options.b)]
+    if week.are_weeks(both):
+        return week.diff(both, options)
+    compared = diff(*(verified(recording).result for recording in both))
     if options.json:
         print_json({"format": DIFF_FORMAT, **as_json(compared)})
     else:

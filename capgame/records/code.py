@@ -31,7 +31,7 @@ from capgame.records.capreplay import MOVES_MAX, NEWER, Replay, check_rules, che
 from capgame.values.seed import ALIKE, ALPHABET
 from capgame.values.units import show_duration
 
-FORMAT = "1"
+FORMAT, WEEK = "1", "7"
 PREFIX = f"cap{FORMAT}:"
 BYTES_MAX = 60_000  # a run of a shipped level needs some 70, a level of one's own 1,500
 TEXT_MAX = 300_000  # characters that are looked at
@@ -53,8 +53,19 @@ def encode(result: Result, level: Level, went_back: bool | None = None) -> str:
     if len(content) > BYTES_MAX:
         advice = "share the replay as a file: capgame run LEVEL --save F"
         raise BadInput(Problem("code", level.id, "a level small enough to travel in it", advice))
-    framed = number(result.rules) + number(len(content)) + content
-    return PREFIX + _spell(framed + _sum(framed))
+    return framed(content, result.rules)
+
+
+def framed(content: bytes, rules: int, form: str = FORMAT) -> str:
+    """Any content as a code. One that is no run has a form of its own: `WEEK`."""
+    frame = number(rules) + number(len(content)) + content
+    return f"cap{form}:{_spell(frame + _sum(frame))}"
+
+
+def unframed(text: str, name: str, form: str = FORMAT) -> tuple[int, bytes]:
+    """The rules and the content of the first code in a text. Raises as `decode` does."""
+    rules, content = _unframed(_letters(text, name, form), name)
+    return check_rules(rules, name), content
 
 
 def is_code(text: str) -> bool:
@@ -67,8 +78,7 @@ def decode(text: str, name: str = "code") -> Replay:
 
     Raises BadInput for what is no code, and Undecided where a newer capgame wrote it.
     """
-    rules, content = _unframed(_letters(text, name), name)
-    check_rules(rules, name)
+    rules, content = unframed(text, name)
     try:
         return replace(read_body(_unpacked(content), name), rules=rules)
     except Unfit:
@@ -100,13 +110,15 @@ def _bytes(letters: str) -> bytes:
     return base64.b32hexdecode(padded.translate(_TO_HEX))[: len(letters) * 5 // 8]
 
 
-def _letters(text: str, name: str) -> str:
+def _letters(text: str, name: str, form: str) -> str:
     """Everything behind the prefix that may be a letter of the code."""
     begins = _BEGINS.search(text)
     if begins is None:
         advice = f"it begins with {PREFIX}; y at the end of a shift makes one"
         raise BadInput(Problem(name, text.strip(), "the code of a run", advice))
-    if begins[1] != FORMAT:
+    if begins[1] == WEEK != form:
+        raise BadInput(Problem(name, "", "the code of one run: it is a week's", "replay, rank and diff take those"))
+    if begins[1] != form:
         raise Undecided(f"{name}: written in form {begins[1]}, read here is form {FORMAT}; {NEWER}")
     found = text[begins.end() : begins.end() + TEXT_MAX].upper().translate(ALIKE)
     return _STRANGE.sub("", found)
@@ -120,12 +132,12 @@ def _unframed(letters: str, name: str) -> tuple[int, bytes]:
     frame = Reader(_bytes(letters))
     try:
         rules, content = frame.number(), frame.take(frame.number(BYTES_MAX))
-        framed = frame.data[: frame.at]
+        whole = frame.data[: frame.at]
         checksum = frame.take(_SUM_BYTES)
     except Unfit:
         _refuse_typo(name)
     # The last letter has bits to spare: a typo there would change none of the bytes.
-    if checksum != _sum(framed) or not letters.startswith(_spell(framed + checksum)):
+    if checksum != _sum(whole) or not letters.startswith(_spell(whole + checksum)):
         _refuse_typo(name)
     return rules, content
 

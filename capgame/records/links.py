@@ -3,6 +3,7 @@
     https://example.org/capgame/#cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...     a run
     https://example.org/capgame/#level=two-rooms&seed=KIWI&strategy=pb-sync        a night; `level` alone will do
     https://example.org/capgame/#puzzle=ID                                         a puzzle of The Other Chair
+    https://example.org/capgame/#week=KIWI                                         a week on call, by seed or date
 
 A link is data from anybody. It names levels by their ids, never by a path, and what it does not know is refused.
 """
@@ -19,7 +20,7 @@ from capgame.records.code import TEXT_MAX, is_code
 from capgame.values.seed import canonical
 from capgame.words import say
 
-NAMES = ("level", "puzzle", "seed", "strategy")
+NAMES = ("level", "puzzle", "seed", "strategy", "week")
 
 _NAMING = re.compile(rf"#((?:{'|'.join(NAMES)})=[\w&=%+,-]*)")
 
@@ -32,6 +33,7 @@ class Link(NamedTuple):
     puzzle: str = ""
     seed: str = ""
     strategy: str = ""
+    week: str = ""
 
     def at(self, site: str) -> str:
         """As it is written, to the page at this address."""
@@ -55,7 +57,7 @@ def read_link(fragment: str) -> Link:
         if name not in NAMES:
             raise BadInput(Problem("link", name, say("site.link-part"), nearest(name, NAMES)))
         _check(name, value)
-    if said and ("level" in said) == ("puzzle" in said):
+    if said and sum(name in said for name in ("level", "puzzle", "week")) != 1:
         raise BadInput(Problem("link", fragment, say("site.link-one"), say("site.link-example")))
     return Link(**said)
 
@@ -63,7 +65,7 @@ def read_link(fragment: str) -> Link:
 def _check(name: str, value: str) -> None:
     if name == "seed":
         canonical(value)
-    elif name != "strategy":  # the level knows which there are
+    elif name not in ("strategy", "week"):  # the level knows which there are, and so does the calendar
         try:
             read_slug(value)
         except BadInput:

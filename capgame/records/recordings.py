@@ -24,6 +24,8 @@ class Recording:
     name: str  # the file, or the line of a text: how messages call it
     found: Replay | CapgameError
     said: str = ""  # whose it is, by the text before it
+    code: str = ""  # with all that stands behind it, where it is one: a week is read from that
+    before: str = ""
 
     @property
     def who(self) -> str:
@@ -49,7 +51,7 @@ def recordings(text: str, name: str) -> list[Recording]:
         line += before.count("\n")
         called = name if len(codes) == 1 else f"{name}:{line}"
         one = _recording(called, lambda: with_what_was_said(decode(code, called), before))  # noqa: B023 (called at once)
-        found.append(replace(one, said=whose(before, author)))
+        found.append(replace(one, said=whose(before, author), code=code, before=before))
         end = begin
     return found
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
@@ -146,10 +147,12 @@ def at_first(text: str) -> CodeView:
         return verdict(error.exit_code, None, str(error))
 
 
-async def judge(text: str, platform: Platform, limit_s: float = LIMIT_S) -> CodeView:
+async def judge(
+    text: str, platform: Platform, limit_s: float = LIMIT_S, by: Callable[[str], CodeView] = judged
+) -> CodeView:
     try:
         with platform.worker() as worker:
-            return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(judged, text))), limit_s)
+            return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(by, text))), limit_s)
     except TimeoutError:
         why = f"It is not played in {limit_s:g} s. capgame replay CODE takes its time."
     except Exception as error:  # also a bug that the code has found: it ends that process, and not the game

@@ -312,10 +312,11 @@ class CapgameApp(App[int], inherit_bindings=False):
     async def on_code_pasted(self, message: CodePasted) -> None:
         """Play it again; a later code takes the place of the one before."""
         from capgame.tui.code_screen import PASTED, verdict_screen
+        from capgame.tui.week_screen import pasted
 
         if self.screen.name == PASTED:
             await self.pop_screen()
-        await self.push_screen(verdict_screen(message.text))
+        await self.push_screen(pasted(message.text) or verdict_screen(message.text))
 
     async def on_follow(self, message: Follow) -> None:
         await self._navigation.follow(message.link)

@@ -48,7 +48,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         Binding("down,j", "turn(1)", "next level", id="home.down"),
         Binding("b", "build", "playground", id="home.build"),
         Binding("o", "other_chair", "the other chair", id="home.other_chair"),
-        Binding("t", "tonight", "tonight's shift", id="home.tonight"),
+        Binding("t", "tonight", "a week on call", id="home.tonight"),
         Binding("m", "own", "your levels", id="home.own"),
         Binding("d", "deeds", "deeds", id="home.deeds"),
         Binding("y", "share", "share your best run", id="home.share"),
@@ -100,9 +100,9 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self.app.switch_screen(OwnScreen(self.game.progress))
 
     def action_tonight(self) -> None:
-        from capgame.tui.tonight_screen import TonightScreen
+        from capgame.tui.week_screen import WeeksScreen
 
-        self.app.switch_screen(TonightScreen(self.game.progress))
+        self.app.switch_screen(WeeksScreen(self.game.progress))
 
     def action_share(self) -> None:
         from capgame.tui.code_screen import share_best

@@ -64,7 +64,7 @@ class Navigation:
     @property
     def may_lose(self) -> bool:
         """Whether a shift of the player's own is under way."""
-        return self.under_way is not None and not self._watching
+        return (shift := self.under_way) is not None and not (self._watching or shift.is_saved)
 
     def _warn(self) -> None:
         if self._progress.warning:
@@ -156,13 +156,17 @@ class Navigation:
             return None
 
     def _screen_of(self, link: Link) -> Screen[None] | None:
-        """The briefing of its night, or its puzzle."""
+        """The briefing of its night, its puzzle, or its week."""
         from capgame.chair.attempt import check_scored
         from capgame.tui.chair_screen import ChairScreen
 
-        if not (link.level or link.puzzle):
+        if not (link.level or link.puzzle or link.week):
             return None
         try:
+            if link.week:
+                from capgame.tui.week_screen import linked
+
+                return linked(link.week, self._progress)
             level = find(link.level or link.puzzle, self._folders)
             offer = choose(level, offer=link.strategy, seed=link.seed).offer.name
             if level.is_puzzle:
@@ -184,8 +188,11 @@ class Navigation:
         from capgame.records.links import Link
         from capgame.tui.chair_screen import ChairScreen
         from capgame.tui.postmortem_screen import PostmortemScreen
+        from capgame.tui.week_screen import DayScreen, NightScreen
 
         screen, campaign = self._app.screen_stack[1], self.campaign
+        if isinstance(screen, DayScreen | NightScreen):
+            return Link(week=screen.go.record.name)
         if isinstance(screen, ChairScreen):
             level = screen.attempt.puzzle.level
             return Link(puzzle=level.id) if self._is_known(level) else Link()

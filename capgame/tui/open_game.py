@@ -31,9 +31,11 @@ def play(
     level: str | Level | None = None, *, offer: str = "", seed: str = "", saves: str | None = None,
     folders: Sequence[Path] = (), ink: str = "", on_over: Callable[[Result], None] | None = None,
     tonight: date | None = None, against: Result | None = None, link: str = "",
+    first: Callable[[Game], Screen[None]] | None = None,
 ) -> int:  # fmt: skip
     """Open the game, at home or on the first shift, or on the level that is named, or on the shift of a date; the exit
-    code is the answer. `against` is somebody else's run of that level; a `link` says itself where to begin."""
+    code is the answer. `against` is somebody else's run of that level; a `link` says itself where to begin,
+    and so does `first`."""
     chosen = level if isinstance(level, Level) else find(level or FIRST, folders)
     choose(chosen, offer=offer, seed=seed)  # what was typed is refused before the screen is taken
     if chosen.is_puzzle:
@@ -55,7 +57,7 @@ def play(
         tonight=tonight,
         link=link,
         platform=Platform(site=site_of()),
-        first=partial(_puzzle, chosen) if chosen.is_puzzle else None,
+        first=partial(_puzzle, chosen) if chosen.is_puzzle else first,
     )
     app.campaign.opponent = None if against is None else Opponent(chosen, against)
     return run(app)

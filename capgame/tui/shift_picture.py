@@ -79,6 +79,7 @@ WATCHING = (("space", "pause"), ("-+", "speed"), ("tab", "focus"), ("i", "inspec
 @dataclass(slots=True)
 class ShiftPicture:
     parts: dict[str, Painting] = field(default_factory=lambda: {name: Painting(name) for name in PARTS})
+    draw_top: Callable[[Canvas, ShiftView, Look], None] = draw_top  # a night of a week has its own
     size: tuple[int, int] = (0, 0)
     real_us: int = 0  # of the player's time that has gone by
     _motion: Motion = field(default_factory=Motion)
@@ -128,7 +129,7 @@ class ShiftPicture:
             rect: Rect | None = getattr(layout, name)
             if rect is not None:
                 canvas = look.canvas(rect.width, rect.height)
-                _DRAW[name](canvas, view, look)
+                (self.draw_top if name == "top" else _DRAW[name])(canvas, view, look)
                 self.parts[name].show(canvas, update)
         if everything:
             footer = look.canvas(width, 1)

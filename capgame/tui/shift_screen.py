@@ -219,6 +219,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("question_mark", "app.help", "help", id="shift.help"),
         Binding("escape", "back", "leave", id="shift.back"),
     ]
+    is_saved = False  # all along, so that nothing is lost when it is left
 
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",

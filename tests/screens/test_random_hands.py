@@ -53,7 +53,10 @@ CODE = "the code of a run"
 SCENES: dict[str, tuple[Any, ...]] = {
     "home": ("HomeScreen",),
     "deeds": ("HomeScreen", "d"),
-    "tonight": ("TonightScreen", "t"),
+    "tonight": ("TonightScreen", "t", "o"),
+    "weeks": ("WeeksScreen", "t"),
+    "day": ("DayScreen", "t", "enter"),
+    "night": ("NightScreen", "t", "enter", "enter", "space", 8),
     "settings": ("SettingsScreen", "ctrl+o"),
     "help": ("LongPageScreen", "question_mark"),
     "palette": ("MovesPalette", Play(), "space", 8, "ctrl+p"),

@@ -15,6 +15,9 @@ from capgame.records.deeds import DEEDS
 from capgame.words import catalogue, say
 
 ROOMS = sorted(path.stem for path in words.FOLDER.glob("*.po"))
+# Asked for by the id of a trouble, an improvement and their like: tests/week holds that each has its own.
+PARTS = ("page", "was", "rumour", "name", "helps", "not", "acts", "called", "outcome", "diff", "dawn", "runbook")
+BY_NAME = tuple(f"week.{part}." for part in PARTS)
 
 
 def asked() -> dict[str, set[str]]:
@@ -51,7 +54,7 @@ def test_what_code_asks_for_is_there_with_its_names() -> None:
 def test_nothing_is_there_that_nobody_asks_for() -> None:
     of_deeds = {f"deeds.{deed.id}.{part}" for deed in DEEDS for part in ("name", "told", "hint")}
     known = {id_ for room in ROOMS for id_ in catalogue(room)}
-    assert known <= {*asked(), *of_deeds}
+    assert {id_ for id_ in known if not id_.startswith(BY_NAME)} <= {*asked(), *of_deeds}
 
 
 def test_a_number_chooses_its_form(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,0 +1,334 @@
+"""A week on call, painted: the list of weeks, the pages between two nights, and the top of a night.
+
+A page is as high as it needs to be; `draw_long_page` shows as much of it as there is room for.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from capgame import week as weeks
+from capgame.draw.canvas import Canvas, Rect, Span, measure
+from capgame.draw.cells import clip, width_of, wrap
+from capgame.draw.look import Look
+from capgame.draw.top import draw_top, health_bar
+from capgame.telling.shift_view import ShiftView
+from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
+from capgame.words import say
+
+LEFT, LABEL = 2, 12  # columns
+WIDEST = 110  # longer lines are hard to read
+ROOMY = 32  # rows of a screen on which paragraphs have air
+ROWS_MOST = 200
+SCORE = 18  # cells in which a shift has its score
+
+
+class Sheet:
+    """A page that is written from the top down."""
+
+    def __init__(self, size: tuple[int, int], look: Look) -> None:
+        self._look, self._roomy = look, size[1] >= ROOMY
+        self.canvas, self.paint = look.canvas(size[0], ROWS_MOST), look.palette
+        self.width, self.y = min(size[0], WIDEST) - 2 * LEFT, int(self._roomy)
+
+    def air(self, *, always: bool = False) -> None:
+        self.y += self._roomy or always
+
+    def head(self, title: str, note: str = "") -> None:
+        self.air()
+        self.canvas.rule(LEFT, self.y, self.width, title, note)
+        self.y += 1
+
+    def text(self, text: str, hue: str = "", *, label: str = "", indent: int = 0, bold: bool = False) -> None:
+        x = LEFT + (LABEL if label else indent)
+        if text:
+            self.canvas.put(LEFT, self.y, label, self.paint.muted)
+        for line in wrap(text, self.width + LEFT - x) if text else ():
+            self.canvas.put(x, self.y, line, hue or self.paint.text, bold=bold)
+            self.y += 1
+
+    def row(self, *spans: Span | str) -> None:
+        self.canvas.spans(LEFT, self.y, *spans)
+        self.y += 1
+
+    def done(self) -> Canvas:
+        page = self._look.canvas(self.canvas.width, min(self.y, ROWS_MOST))
+        page.paste(0, 0, self.canvas)
+        return page
+
+
+def _hue(sheet: Sheet, mark: str) -> str:
+    return {weeks.WON: sheet.paint.ok, weeks.BROKEN: sheet.paint.wrong}.get(mark, sheet.paint.unanswered)
+
+
+def _standing(sheet: Sheet, week: Week, record: WeekRecord) -> None:
+    """The seven nights, the score, and what is left of both budgets."""
+    paint, days = sheet.paint, []
+    for day in range(weeks.NIGHTS):
+        mark = record.marks[day : day + 1]
+        hue = paint.text if mark else paint.you if day == week.day and not week.over else paint.muted
+        marked = Span(f" {mark} ", _hue(sheet, mark), True) if mark else Span(" · ", paint.dim)
+        days += [Span(day_name(day)[:3], hue, day == week.day), marked]
+    score = [Span(say("week.served", score=f"{week.score:,}"), paint.text, True)]
+    coffee = Span(f"  {say('week.coffee-left') if record.coffee is None else say('week.coffee-gone')}", paint.muted)
+    sheet.canvas.right(LEFT + sheet.width - 1, sheet.y, *score, coffee)
+    sheet.row(*days)
+    tally, half = week.session.tally, sheet.width // 2
+    halves = (("UPTIME", tally.uptime, paint.unanswered), ("TRUTH", tally.truth, paint.wrong))
+    for place, (name, budget, sin) in enumerate(halves):
+        x, over = LEFT + place * (half + 1), int(budget.spent) - int(budget.size)
+        told = say("week.over-by", over=over) if over > 0 else say("week.left", left=-over, size=int(budget.size))
+        bar = sheet.canvas.put(x, sheet.y, f"{name} ", paint.text, bold=True)
+        end = x + half - 2 + place
+        health_bar(sheet.canvas, bar, sheet.y, end - bar - width_of(told), budget.left_ppm, sin)
+        sheet.canvas.right(end, sheet.y, Span(told, sin if over > 0 else paint.text))
+    sheet.y += 1
+
+
+# ── Monday
+
+
+def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look) -> Canvas:
+    sheet, tally = Sheet(size, look), week.session.tally
+    _standing(sheet, week, record)
+    sheet.air(always=True)
+    sheet.text(say("week.brief.story"))
+    sheet.air(always=True)
+    budgets = say("week.brief.budgets", uptime=int(tally.uptime.size), truth=int(tally.truth.size))
+    for label, text in (
+        (say("week.label.budgets"), budgets),
+        (say("week.label.never"), say("week.brief.never")),
+        (say("week.label.nights"), say("week.brief.nights")),
+        (say("week.label.mornings"), say("week.brief.mornings")),
+        (say("week.label.debts"), say("week.brief.debts")),
+    ):
+        sheet.text(text, sheet.paint.data, label=label)
+        sheet.air()
+    sheet.text(say("week.brief.practice") if record.practice else "", sheet.paint.you)
+    return sheet.done()
+
+
+def runbook_page(width: int, look: Look) -> Canvas:
+    """What may be behind each page, and what helps; not which it is tonight."""
+    sheet = Sheet((width, 0), look)
+    for page in ("silent", "writes", "some", "old", "last"):
+        title, *causes = say(f"week.runbook.{page}").split("\n")
+        sheet.head(title)
+        for cause in causes:
+            sign, _, moves = cause.partition(" → ")
+            sheet.text(sign, sheet.paint.data)
+            sheet.text(moves, sheet.paint.you, indent=4)
+    return sheet.done()
+
+
+# ── dawn
+
+
+def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look) -> Canvas:
+    """The night that is over."""
+    sheet, night = Sheet(size, look), week.booked[-1]
+    paint, mark = sheet.paint, weeks.mark_of(night)
+    _standing(sheet, week, record)
+    sheet.air(always=True)
+    verdict = "broken" if night.cost.lost else "won" if night.won else "lost"
+    tag = Span(
+        f" {say(f'week.dawn.{verdict}', day=day_name(night.day).upper())} ", paint.background, True, _hue(sheet, mark)
+    )
+    served = say("week.rightly", served=night.served, offered=night.offered)
+    sheet.row(tag, Span(f"  {served}", paint.text))
+    sheet.air(always=True)
+    rows = (
+        (say("week.label.cause"), weeks.causes(night), paint.text),
+        (say("week.label.helped"), " ".join(say(f"week.acts.{name}") for name in night.helped), paint.ok),
+        (say("week.label.called"), weeks.called_told(night), paint.fault),
+        (say("week.label.you"), weeks.moves_told(night.moves), paint.you),
+        (say("week.label.runbook"), "" if night.won else weeks.runbook(night), paint.you),
+        (say("week.label.cost"), _against_par(night), paint.text),
+        (say("week.label.never"), night.loss and say("week.order-gone", sentence=night.loss), paint.wrong),
+        (say("week.label.budgets"), "" if night.holds or week.over else say("week.half"), paint.unanswered),
+        (say("week.label.debts"), "" if week.over else _debts(night.debts) or say("week.no-debts"), paint.data),
+        (say("week.coffee"), say("week.coffee-offer") if record.coffee is None and not night.won else "", paint.you),
+    )
+    for label, text, hue in rows:
+        sheet.text(text, hue, label=label)
+        if text:
+            sheet.air()
+    return sheet.done()
+
+
+def _against_par(night: Booking) -> str:
+    return say("week.par", cost=weeks.cost_told(night.cost), uptime=night.par.uptime, truth=night.par.truth)
+
+
+def _debts(debts: Sequence[Debt]) -> str:
+    return "; ".join(f"{debt.told} ({debt.fix})" for debt in debts)
+
+
+# ── morning
+
+
+def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: int, look: Look) -> tuple[Canvas, int]:
+    """What is on offer; and the row below the one that is marked."""
+    sheet = Sheet(size, look)
+    paint, below = sheet.paint, 0
+    _standing(sheet, week, record)
+    sheet.air()
+    sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
+    sheet.text("; ".join(debt.told for debt in week.debts), paint.fault, label=say("week.label.debts"))
+    heard = say(f"week.rumour.{weeks.rumour(week.seed, week.day).id}")
+    sheet.text(heard, paint.text, label=say("week.label.rumour"))
+    sheet.head(say("week.choose"), say("week.rumour-is") if week.day < weeks.SUNDAY else "")
+    for place, name in enumerate(week.offers):
+        top, marked = sheet.y, place == here
+        cap = Span(f" {place + 1} ", paint.background, True, paint.you if marked else paint.muted)
+        title = Span(f" {weeks.name_of(name)}", paint.you if marked else paint.text, True)
+        sheet.row(Span("▸ " if marked else "  ", paint.you, True), cap, title)
+        sheet.text(say(f"week.helps.{name}"), paint.text if marked else paint.data, indent=6)
+        if name != weeks.PAY:
+            sheet.text(say("week.not", what=say(f"week.not.{name}")), paint.muted, indent=6)
+        sheet.canvas.mark(Rect(LEFT, top, sheet.width, sheet.y - top), ("offer", str(place)))
+        below = sheet.y if marked else below
+        sheet.air()
+    return sheet.done(), below
+
+
+def waiting_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look) -> Canvas:
+    """The next night is not open yet."""
+    sheet = Sheet(size, look)
+    _standing(sheet, week, record)
+    sheet.air(always=True)
+    day = day_name(week.day)
+    sheet.text(say("week.wait.practice", day=day) if record.practice else say("week.wait.day", day=day))
+    sheet.air(always=True)
+    for line in weeks.lines(week, record):
+        sheet.text(line.lstrip("#"), sheet.paint.data)
+    return sheet.done()
+
+
+# ── the end
+
+
+def story_page(
+    size: tuple[int, int], week: Week, record: WeekRecord, savings: Sequence[Saving] | None, look: Look
+) -> Canvas:
+    """`savings` are None while they are being worked out."""
+    sheet = Sheet(size, look)
+    paint, tally, last = sheet.paint, week.session.tally, week.booked[-1]
+    _standing(sheet, week, record)
+    sheet.air(always=True)
+    tag = say("week.end.won") if week.won else say("week.end.lost")
+    sheet.canvas.put(LEFT, sheet.y, f" {tag} ", paint.background, paint.ok if week.won else paint.unanswered, bold=True)
+    gone = next((night.day for night in week.booked if not night.holds), 0)
+    if last.cost.lost:
+        why = say("week.end.broken", day=day_name(last.day))
+    else:
+        why = say("week.end.kept") if tally.holds else say("week.end.spent", day=day_name(gone))
+    won = say("week.end.nights", count=sum(night.won for night in week.booked))
+    sheet.text(f"{why} {won}", indent=width_of(tag) + 4)
+    sheet.head(say("week.end.mornings"))
+    if savings is None:
+        sheet.text(say("week.end.working"), paint.muted)
+    for saving in savings or ():
+        sheet.text(saving.told, paint.muted if saving.night is None else paint.ok)
+    sheet.text(say("week.end.no-mornings") if savings == () else "", paint.muted)
+    sheet.head(say("week.end.the-nights"))
+    for night in week.booked:
+        mark = weeks.mark_of(night)
+        day = Span(f"{day_name(night.day)[:3]} ", paint.text, True)
+        sheet.canvas.spans(LEFT, sheet.y, day, Span(mark, _hue(sheet, mark), True))
+        coffee = say("week.end.coffee") if night.day == record.coffee else ""
+        cost = f"{weeks.cost_told(night.cost)}."
+        sheet.text(" ".join(filter(None, (weeks.causes(night), cost, coffee))), paint.data, indent=7)
+        sheet.text(weeks.called_told(night), paint.fault, indent=7)
+    return sheet.done()
+
+
+# ── the list of weeks
+
+
+class WeekRow(NamedTuple):
+    """`name` is empty for a new one of the player's own."""
+
+    name: str
+    record: WeekRecord | None = None
+    practice: WeekRecord | None = None  # one that is under way
+
+
+def list_page(size: tuple[int, int], rows: Sequence[WeekRow], here: int, look: Look) -> tuple[Canvas, int]:
+    """And the row below the one that is marked. Of very many, those about it."""
+    sheet = Sheet(size, look)
+    paint, below = sheet.paint, 0
+    sheet.air(always=not sheet.y)
+    sheet.text(say("week.list.about"), paint.data)
+    sheet.air(always=True)
+    room = max(1, size[1] - 3 - sheet.y)
+    first = max(0, min(here - room // 2, len(rows) - room))
+    for place, row in list(enumerate(rows))[first : first + room]:
+        marked, marks = place == here, row.record.marks if row.record else ""
+        this = row.name == weeks.this_week()
+        title = say("week.list.this") if this else weeks.title_of(row.name) if row.name else say("week.list.new")
+        nights = [Span(f"{mark} ", _hue(sheet, mark), True) for mark in marks]
+        nights += [Span("· " * (weeks.NIGHTS - len(marks)), paint.dim)]
+        name = Span(f"{title:<20}", paint.you if marked else paint.text, marked)
+        sheet.canvas.mark(Rect(LEFT, sheet.y, sheet.width, 1), ("week", str(place)))
+        told = Span(clip(f" {_row_told(row, this=this)}", sheet.width - 36), paint.muted)
+        sheet.row(Span("▸ " if marked else "  ", paint.you, True), name, *nights, told)
+        below = sheet.y if marked else below
+    return sheet.done(), below
+
+
+def _row_told(row: WeekRow, *, this: bool) -> str:
+    if not row.name:
+        return say("week.list.all-open")
+    if row.record is None:
+        return say("week.list.open", count=weeks.open_nights(WeekRecord(row.name))) if this else ""
+    return weeks.came(replace(row.record, late=False))
+
+
+# ── the top of a night
+
+
+class NightTop(NamedTuple):
+    """What a night has beside the view of a shift."""
+
+    cost: Cost
+    par: Cost
+    debts: tuple[Debt, ...]
+    weather: str
+
+
+def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop) -> None:
+    """The week's budgets; tonight's cost where a shift has its score; the products, and the debts."""
+    paint, y = canvas.palette, canvas.height - 1
+    budgets = look.canvas(canvas.width, y)
+    draw_top(budgets, replace(view, products=()), look)
+    canvas.paste(0, 0, budgets)
+    wide = canvas.width >= WIDEST
+    canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
+    tonight = [Span(f"{say('week.top.tonight')} " if wide else "", paint.muted)]
+    for mark, spent, most, sin in (
+        (say("week.top.unserved"), night.cost.uptime, night.par.uptime, paint.unanswered),
+        (say("week.top.wrong"), night.cost.truth, night.par.truth, paint.wrong),
+    ):
+        tonight += [Span(f" {spent}", sin if spent > most else paint.text, True), Span(f"/{most} {mark}", paint.muted)]
+    canvas.right(canvas.width - 2, 0, Span("  "), *tonight, bg=paint.panel)
+    x = 1
+    for place, product in enumerate(view.products, 1):
+        meta = ("product", product.name)
+        hue = paint.muted if look.targets else paint.text if product.shown else paint.you
+        name = f" [{product.name}]" if product.shown and not canvas.ink.coloured else f" {product.name}"
+        x = canvas.spans(
+            x, y, Span(f" {place} ", paint.background, True, hue, meta),
+            Span(name, paint.text if product.shown else paint.muted, product.shown, meta=meta),
+            Span(" ≠– " if product.hurt and not product.shown else "    ", paint.fault, True),
+        )  # fmt: skip
+    weather = Span(night.weather, paint.unanswered)
+    room = canvas.width - x - measure([weather]) - 4
+    label = f"{say('week.top.debts')} "
+    ways = (_debts(night.debts), ", ".join(debt.fix for debt in night.debts))
+    told = next((way for way in ways if width_of(label + way) <= room), ways[-1])
+    if told:
+        canvas.spans(x, y, Span(label, paint.fault, True), Span(clip(told, max(1, room - width_of(label))), paint.text))
+    canvas.right(canvas.width - 2, y, weather)

@@ -1,0 +1,565 @@
+"""WEEK: the list of weeks, the days between the nights, and a night, which is a shift with no way back.
+
+Rules:
+1. Whatever the player decides is in the save before the next frame: a morning, a move, a page that has rung. So a night
+   goes on where it was left, however the game ended.
+2. A night's screen counts from dusk; the session under it counts from Monday.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass, replace
+from functools import partial
+
+from textual.app import ComposeResult
+from textual.binding import Binding
+from textual.screen import Screen
+
+from capgame import week as weeks
+from capgame.draw.canvas import Canvas, Meta
+from capgame.draw.look import Look
+from capgame.draw.page import code_page, draw_long_page, rows_above
+from capgame.draw.week_page import (
+    NightTop,
+    WeekRow,
+    briefing_page,
+    dawn_page,
+    draw_night_top,
+    list_page,
+    morning_page,
+    runbook_page,
+    story_page,
+    waiting_page,
+)
+from capgame.game.console import Answer
+from capgame.game.session import Session
+from capgame.moves.move import Move
+from capgame.records.code import codes_in
+from capgame.records.links import Link
+from capgame.records.progress import Progress
+from capgame.telling.headline import NOT_TO_BE_WON
+from capgame.telling.scene import later, standing, unprojected
+from capgame.telling.shared_code import CodeState, CodeView
+from capgame.telling.shift_view import Headline, ShiftView, Suggestion
+from capgame.tui.attempt import Attempt
+from capgame.tui.bridge import Bridge
+from capgame.tui.clipboard import send
+from capgame.tui.code_screen import NOT_SENT, PASTED, SENDING, SENT, SHARED, judge
+from capgame.tui.events import Follow, GoHome
+from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size
+from capgame.tui.headlines import LiveView
+from capgame.tui.orders import Orders
+from capgame.tui.picking import Console, Doing
+from capgame.tui.projector import Projector
+from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys, Options
+from capgame.tui.shift_picture import ScreenState, ShiftPicture
+from capgame.tui.shift_screen import Playback, ShiftRenderer, ShiftScreen, is_probed
+from capgame.tui.stops import Stops
+from capgame.values.seed import sayable
+from capgame.values.units import SECOND_US
+from capgame.week import Saving, Week, WeekRecord, day_name
+from capgame.words import say
+
+CALM_US = 3 * SECOND_US  # for so long nothing has gone wrong, rung or been done: the night may hurry
+
+
+@dataclass(slots=True)
+class Go:
+    """One go at a week: as it stands, and as it is kept."""
+
+    progress: Progress
+    week: Week
+    record: WeekRecord
+
+    @classmethod
+    def at(cls, progress: Progress, record: WeekRecord) -> Go:
+        return cls(progress, *weeks.resume(record, watched=True))
+
+    def save(self) -> None:
+        self.record = self.record.of(self.week)
+        weeks.keep(self.progress, self.record)
+
+    @property
+    def screen(self) -> Screen[None]:
+        """Where it goes on."""
+        return NightScreen(self) if self.week.by_night else DayScreen(self)
+
+
+def opening(name: str, game: Game) -> Screen[None]:
+    """The week of a name, where it was left; without a name the list."""
+    return linked(name, game.progress) if name else WeeksScreen(game.progress)
+
+
+def linked(text: str, progress: Progress) -> Screen[None]:
+    """The week of a seed or a date, where it was left. Raises BadInput."""
+    name = weeks.week_named(text, "week")
+    return Go.at(progress, weeks.kept(progress, name) or WeekRecord(name)).screen
+
+
+def pasted(text: str) -> LongPageScreen | None:
+    """What came of somebody's code, if it is of a week; from there one can play the same week."""
+    if not weeks.is_week(codes_in(text)[0][1] if codes_in(text) else ""):
+        return None
+
+    def play(screen: LongPageScreen, name: str) -> None:
+        screen.app.post_message(Follow(f"week={name}"))
+
+    async def judge_it(screen: LongPageScreen) -> None:
+        view = await judge(text, screen.game.platform, by=weeks.judged)
+        if view.standing is CodeState.VERIFIED:
+            screen.offer(say("week.key.same"), partial(play, screen, view.facts[0][1]))
+        screen.show(title, partial(_code_page, view))
+
+    title = say("week.pasted")
+    return LongPageScreen(PASTED, title, partial(_code_page, CodeView(title, CodeState.PLAYING, ())), judge_it)
+
+
+def _framed(
+    screen: WeeksScreen | DayScreen, size: Size, title: str, page: Canvas, keys: Keys, below: int = 0
+) -> Canvas:
+    """A page that may be longer than the screen; the row before `below` is in sight."""
+    screen.top = max(0, min(rows_above(size, page), below - (size[1] - 2) if below else screen.top))
+    return draw_long_page(size, title, page, screen.look(keys), screen.top)
+
+
+def _share(screen: PageScreen, go: Go) -> None:
+    """Its lines and its code, sent to the clipboard at once."""
+    if not go.week.booked:
+        screen.notify(say("week.nothing-to-share"), markup=False)
+        return
+    site, title, line = screen.game.platform.site, say("week.share"), weeks.shared(go.week, go.record)
+    if site:
+        line = "\n".join((*weeks.lines(go.week, go.record), Link(weeks.code_of(go.record)).at(site)))
+
+    def told(sent: str) -> Page:
+        return partial(_code_page, CodeView(title, CodeState.SHARED, (sent, say("week.share-is")), line=line))
+
+    async def send_it(page: LongPageScreen) -> None:
+        page.show(title, told(SENT if await send(page.app, line) else NOT_SENT))
+
+    screen.app.push_screen(LongPageScreen(SHARED, title, told(SENDING), send_it))
+
+
+def _code_page(view: CodeView, width: int, look: Look) -> Canvas:
+    return code_page(width, view, look)
+
+
+# ── the list
+
+
+class WeeksScreen(PageScreen, inherit_bindings=False):
+    """The week of the date, a new one, the player's own, and those of earlier dates."""
+
+    BINDINGS = [
+        Binding("enter,p", "play", "play", id="weeks.play"),
+        Binding("up,k", "turn(-1)", "the week above", id="weeks.up"),
+        Binding("down,j", "turn(1)", "the week below", id="weeks.down"),
+        Binding("pageup", "turn(-10)", "page up", id="weeks.page_up"),
+        Binding("pagedown", "turn(10)", "page down", id="weeks.page_down"),
+        Binding("a", "practise", "again, as practice", id="weeks.practise"),
+        Binding("y", "share", "share", id="weeks.share"),
+        Binding("o", "old", "single shifts of earlier days", id="weeks.old"),
+        Binding("question_mark", "app.help", "help", id="weeks.help"),
+        Binding("escape,t,q", "back", "home", id="weeks.back"),
+    ]
+
+    def __init__(self, progress: Progress, name: str = "") -> None:
+        super().__init__()
+        self._progress, self.top = progress, 0
+        records = {record.name: record for record in weeks.all_kept(progress)}
+        this, *earlier = weeks.dated_weeks()
+        own = [one for one in reversed(records) if not weeks.is_dated(one)]
+        self._rows = [WeekRow(one, records.get(one)) for one in (this, "", *own, *earlier)]
+        self._here = next((place for place, row in enumerate(self._rows) if name and row.name == name), 0)
+
+    def paint(self, size: Size) -> Canvas:
+        played = self._rows[self._here].record is not None
+        more = (("a", say("week.key.practice")), SHARE_KEY) if played else ()
+        keys = (("↵", "play"), ("↑↓", say("week.key.week")), *more, ("o", say("week.key.old")), HOME_KEY)
+        page, below = list_page(size, self._rows, self._here, self.look())
+        return _framed(self, size, say("week.name"), page, keys, below)
+
+    def action_turn(self, by: int) -> None:
+        self._here = max(0, min(len(self._rows) - 1, self._here + by))
+        self.repaint()
+
+    def action_play(self) -> None:
+        self.app.switch_screen(opening(self._rows[self._here].name or _new_seed(self._progress), self.game))
+
+    def action_practise(self) -> None:
+        """One that is under way goes on."""
+        row = self._rows[self._here]
+        if row.record is None or not row.record.nights:
+            self.notify(say("week.first-go-first"), markup=False)
+            return
+        record, anew = weeks.kept(self._progress, row.name, practice=True), WeekRecord(row.name, practice=True)
+        under_way = record and record.outcome == weeks.PENDING
+        left = record if record and under_way and len(record.nights) < weeks.open_nights(anew, self._progress) else anew
+        self.app.switch_screen(Go.at(self._progress, left).screen)
+
+    def action_share(self) -> None:
+        row = self._rows[self._here]
+        _share(self, Go.at(self._progress, replace(row.record or WeekRecord("A"), tonight=None)))
+
+    def action_old(self) -> None:
+        from capgame.tui.tonight_screen import TonightScreen
+
+        self.app.switch_screen(TonightScreen(self._progress))
+
+    def action_back(self) -> None:
+        self.post_message(GoHome())
+
+    def on_hit(self, hit: Meta, clicks: int) -> None:
+        """A week is marked; the one that is marked already, or clicked twice, is played."""
+        if hit[0] == "week":
+            again, self._here = self._here == int(hit[1]), int(hit[1])
+            self.repaint()
+            if again or clicks > 1:
+                self.action_play()
+
+    def on_mouse_scroll_up(self) -> None:
+        self.action_turn(-1)
+
+    def on_mouse_scroll_down(self) -> None:
+        self.action_turn(1)
+
+
+def _new_seed(progress: Progress) -> str:
+    while True:
+        seed = sayable(progress.count("weeks-drawn", time.time_ns() // 1000))
+        if weeks.kept(progress, seed) is None:
+            return seed
+
+
+# ── the day
+
+
+class DayScreen(PageScreen, inherit_bindings=False):
+    """Monday's briefing; then after each night its dawn, and the morning, the wait for the next day, or the story."""
+
+    BINDINGS = [
+        Binding("enter", "go_on", "go on", id="day.go_on"),
+        Binding("up,k", "turn(-1)", "up", id="day.up"),
+        Binding("down,j", "turn(1)", "down", id="day.down"),
+        *(Binding(str(n), f"mark({n - 1})", f"choice {n}", id=f"day.choice{n}") for n in range(1, 5)),
+        Binding("left,backspace", "dawn", "last night", id="day.dawn"),
+        Binding("c", "coffee", "coffee: last night again", id="day.coffee"),
+        Binding("h", "runbook", "runbook", id="day.runbook"),
+        Binding("y", "share", "share", id="day.share"),
+        Binding("question_mark", "app.help", "help", id="day.help"),
+        Binding("escape", "back", "the list of weeks", id="day.back"),
+    ]
+
+    def __init__(self, go: Go, *, fresh: bool = False) -> None:
+        """`fresh`: the night has just ended."""
+        super().__init__()
+        self.go = go
+        self._dawn = bool(go.week.booked) and (fresh or not go.week.over)
+        self._here = self.top = 0  # the offer that is marked; the first row that is shown
+        self._savings: tuple[Saving, ...] | None = None
+
+    @property
+    def _is_open(self) -> bool:
+        """Whether there is a night to play now."""
+        return not self.go.week.over and self.go.week.day < weeks.open_nights(self.go.record, self.go.progress)
+
+    @property
+    def _chooses(self) -> bool:
+        return not self._dawn and self._is_open and bool(self.go.week.offers)
+
+    def on_mount(self) -> None:
+        if self.go.progress.warning:
+            self.notify(self.go.progress.warning, severity="warning", markup=False)
+        if self.go.week.over:
+            self.run_worker(self._find_savings())
+
+    async def _find_savings(self) -> None:
+        week = self.go.week
+        key = week.seed, tuple(week.booked)
+        self._savings = await self.game.postmortems.ask(key, weeks.savings, *key) or ()
+        self.repaint()
+
+    def paint(self, size: Size) -> Canvas:
+        week, record, look = self.go.week, self.go.record, self.look()
+        title = " · ".join((say("week.name"), weeks.title_of(record.name), *record.notes))
+        if weeks.is_dated(record.name) and record.name != weeks.this_week() and not record.late:
+            title += f" · {say('week.note.late')}"
+        leave, runbook = ("esc", say("week.key.leave")), ("h", say("week.key.runbook"))
+        back = ("←", say("week.key.last-night"))
+        if self._dawn:
+            coffee = (("c", say("week.key.coffee")),) * (record.coffee is None)
+            keys: Keys = (("↵", "go on"), *coffee, runbook, leave)
+            return _framed(self, size, title, dawn_page(size, week, record, look), keys)
+        if week.over:
+            keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", "scroll"), back, leave)
+            return _framed(self, size, title, story_page(size, week, record, self._savings, look), keys)
+        if not self._is_open:
+            keys = (("↵", say("week.key.another")), SHARE_KEY, back, leave)
+            return _framed(self, size, title, waiting_page(size, week, record, look), keys)
+        if not week.day:
+            keys = (("↵", say("week.key.begin")), runbook, leave, HELP_KEY)
+            return _framed(self, size, title, briefing_page(size, week, record, look), keys)
+        page, below = morning_page(size, week, record, self._here, look)
+        keys = (("↵", say("week.key.take", day=day_name(week.day))), ("↑↓", say("week.key.choose")), back, leave)
+        return _framed(self, size, title, page, keys, below)
+
+    def action_go_on(self) -> None:
+        week = self.go.week
+        if self._dawn:
+            self._dawn, self.top = False, 0
+            self.repaint()
+        elif self._is_open:
+            week.begin(week.offers[self._here] if week.offers else "")
+            self.go.save()
+            self.app.switch_screen(NightScreen(self.go))
+        else:
+            self.app.switch_screen(WeeksScreen(self.go.progress))
+
+    def action_turn(self, by: int) -> None:
+        if self._chooses:
+            self._here = (self._here + by) % len(self.go.week.offers)
+        self.top += by
+        self.repaint()
+
+    def action_mark(self, place: int) -> None:
+        if self._chooses and place < len(self.go.week.offers):
+            self._here = place
+            self.repaint()
+
+    def action_dawn(self) -> None:
+        self._dawn, self.top = bool(self.go.week.booked), 0
+        self.repaint()
+
+    def action_coffee(self) -> None:
+        if self._dawn and self.go.record.coffee is not None:
+            self.notify(say("week.coffee-drunk", day=day_name(self.go.record.coffee)), markup=False)
+        elif self._dawn:
+            go = Go.at(self.go.progress, self.go.record.after_coffee())
+            go.save()
+            self.app.switch_screen(NightScreen(go))
+
+    def action_runbook(self) -> None:
+        self.app.push_screen(_runbook())
+
+    def action_share(self) -> None:
+        _share(self, self.go)
+
+    def action_back(self) -> None:
+        self.app.switch_screen(WeeksScreen(self.go.progress, self.go.record.name))
+
+    def on_hit(self, hit: Meta, clicks: int) -> None:
+        """An offer is marked; clicked twice it is taken."""
+        if hit[0] == "offer":
+            self.action_mark(int(hit[1]))
+            if clicks > 1:
+                self.action_go_on()
+
+    def on_mouse_scroll_up(self) -> None:
+        self.action_turn(-1)
+
+    def on_mouse_scroll_down(self) -> None:
+        self.action_turn(1)
+
+
+def _runbook() -> LongPageScreen:
+    return LongPageScreen("runbook", say("week.runbook"), runbook_page)
+
+
+# ── the night
+
+
+class NightAttempt(Attempt):
+    """Nothing is made ready to go back to; where the clock stands the week is saved."""
+
+    def __init__(self, bridge: Bridge, options: Options, go: Go) -> None:
+        self._bridge, self._go, self._aside, self.watched = bridge, go, None, False
+        stops, session = Stops(options), go.week.session
+        if session.pages_between(session.now - 1, session.now):  # it was left at a page
+            stops.stop_for_page(session)
+        self.live = self._begin(session, stops)
+        self._turn_to_the_page()
+
+    def _on_stop(self) -> None:
+        self._turn_to_the_page()
+        self._go.save()
+
+    def _turn_to_the_page(self) -> None:
+        """The product that it is about."""
+        week = self._go.week
+        if self.live.stop is not None and (alert := week.tonight.alerts.get(week.tonight.now)):
+            week.session.shown = weeks.PROFILES if alert in ("old", "last") else weeks.ORDERS
+
+    def get_ready(self, deadline: float) -> bool:  # noqa: ARG002 (there is nothing to use it for)
+        return False
+
+    async def submit(self, move: Move) -> Answer:
+        await self.live.idle()
+        answer = self._go.week.submit(move.text)
+        if answer.accepted:
+            self._go.save()
+        return answer
+
+
+class NightView(LiveView):
+    """Of tonight alone, with its instants counted from dusk. No process looks ahead: the morning's audit does that."""
+
+    def __init__(self, projector: Projector, week: Week) -> None:
+        projector.stop()
+        self._week, self._dusk = week, weeks.dusk_of(week.day)
+        super().__init__(projector, week.session, watched=False)
+
+    def renew(self, session: Session, *, everything: bool) -> None:
+        self.view = self._whole(session) if everything else self._moving(later(self.view, session))
+
+    def _moving(self, seen: ShiftView) -> ShiftView:
+        dusk = self._dusk
+        flights = tuple(one._replace(sent=one.sent - dusk, arrives=one.arrives - dusk) for one in seen.flights)
+        return replace(seen, now=seen.now - dusk, flights=flights)
+
+    def _whole(self, session: Session) -> ShiftView:
+        seen, week, dusk = self._moving(super()._whole(session)), self._week, self._dusk
+        as_of = None if seen.uptime.as_of is None else max(0, seen.uptime.as_of - dusk)
+        faults = (one for one in seen.faults if one.begins >= dusk)
+        cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
+        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), week.debts, " · ".join(_weather(week)))
+        return replace(
+            seen, title=day_name(week.day), place=say("week.night-of", night=week.day + 1), strategy="",
+            duration=weeks.NIGHT_US, stars=1,  # a week goes on, whatever is gone
+            uptime=replace(seen.uptime, as_of=as_of), truth=replace(seen.truth, as_of=as_of),
+            headline=self._headline(seen), seconds=seen.seconds[dusk // SECOND_US :], seed=week.seed,
+            log=tuple(line._replace(at=line.at - dusk) for line in seen.log if line.at >= dusk),
+            faults=tuple(one._replace(begins=one.begins - dusk, ends=one.ends and one.ends - dusk) for one in faults),
+            moves=tuple(one._replace(at=one.at - dusk) for one in seen.moves),
+        )  # fmt: skip
+
+    def _headline(self, seen: ShiftView) -> Headline:
+        week = self._week
+        if not seen.now:
+            told = (
+                say("week.dusk.primary", primary=week.tonight.aim.primary),
+                *(say("week.dusk.fog"),) * week.tonight.fog,
+                *(say("week.dusk.lag", there=week.tonight.aim.there),) * week.night.lag,
+                *(say("week.dusk.sunday"),) * week.night.is_last,
+            )
+            return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
+        if seen.headline.tag == NOT_TO_BE_WON:
+            return Headline(say("week.spent"), "calm", say("week.half"))
+        return seen.headline
+
+
+def _weather(week: Week) -> tuple[str, ...]:
+    lag = say("week.top.lag", there=week.tonight.aim.there)
+    return (*(say("week.top.fog"),) * week.tonight.fog, *(lag,) * week.night.lag)
+
+
+class NightPlayback(Playback):
+    """Between two pages a night hurries, once all is well again."""
+
+    def start(self) -> None:
+        if not self._seen.view.now and self._attempt.live.paused:
+            self.pause()
+
+    def hurry(self) -> None:
+        session = self._attempt.live.session
+        judges = [service.judge for service in session.services]
+        turns = [page.at for page in session.pages_between(-1, session.now)] or [session.now]
+        turns += [record.at + record.move.row.takes_us for record in session.operator.records if record.accepted]
+        turns += [at for judge in judges for at in judge.meters.missed_at.values()]
+        turns += [charge.anomaly.at for judge in judges for charge in judge.charges[-1:]]
+        calm = session.now > max(turns) + CALM_US and not is_probed(session)
+        self._awake = self._awake and calm
+        self._state.quiet = calm and not self._awake
+        self._set_speed()
+
+
+class NightPicture(ShiftPicture):
+    def _keys(self, view: ShiftView, console: Console, state: ScreenState, *, running: bool) -> Keys:
+        if console.doing is not Doing.NOTHING:
+            return super()._keys(view, console, state, running=running)
+        return (
+            ("space", "pause" if running else "go on"), ("h", say("week.key.runbook")), ("l", say("week.key.loan")),
+            ("i", "inspect"), *((("g", "pager"),) if self.folded else (("tab", "focus"), (":", "command"))),
+            ("esc", "leave" if self.folded else say("week.key.leave")), ("-+", "speed"), HELP_KEY,
+        )  # fmt: skip
+
+
+class NightScreen(ShiftScreen):
+    """One night of a week. Leaving it loses nothing."""
+
+    BINDINGS = [Binding("l", "loan", "borrow attention", id="night.loan")]
+    is_saved = True
+
+    def __init__(self, go: Go) -> None:
+        super().__init__(go.week.session.level, seed=go.week.seed)
+        self.go, self._tonight = go, go.week.tonight
+        self._offered: Headline | None = None  # the loan, while it is on the screen
+
+    def compose(self) -> ComposeResult:
+        game, options = self.game, self.game.options
+        self.attempt = NightAttempt(game.bridge, options, self.go)
+        self._seen = seen = NightView(Projector(game.keeper), self.go.week)
+        self.orders = Orders(self.attempt, seen, waits=lambda: options.stop_while_typing, changed=self.look_anew)
+        self.playback = NightPlayback(self.attempt, seen, self._state, game.progress, anew=True)
+        self.renderer = ShiftRenderer(self.attempt, seen, self.orders, self._state, options, lambda: game.appearance)
+        self.renderer.picture = NightPicture(draw_top=lambda to, view, look: draw_night_top(to, view, look, seen.top))
+        yield from self.renderer.picture.parts.values()
+        yield self.orders.line
+
+    async def frame(self, real_us: int) -> None:
+        await super().frame(real_us)
+        if self._state.settling and self.go.week.by_night:
+            self.game.clock.stop(self)
+            self.playback.keep_speed()
+            self.go.week.end()
+            self.go.save()
+            self.app.switch_screen(DayScreen(self.go, fresh=True))
+
+    def on_unmount(self) -> None:
+        if self.go.week.by_night and self.go.week.tonight is self._tonight:
+            self.go.save()
+
+    async def action_clock(self, key: str) -> None:
+        if key == "take_back":
+            await self.action_look("past")
+        else:
+            await super().action_clock(key)
+
+    async def action_look(self, at: str, begin: object = None) -> None:  # noqa: ARG002 (no past is looked at)
+        if at != "past":
+            await super().action_look(at)
+            return
+        self.orders.say(
+            say("week.no-way-back") if self.go.record.coffee is None else say("week.no-coffee"), refused=True
+        )
+        self.look_anew()
+
+    def action_again(self) -> None:
+        self.run_worker(self.action_look("past"))
+
+    def action_hint(self) -> None:
+        self.app.push_screen(_runbook())
+
+    def action_loan(self) -> None:
+        """Asked for once, it says what it costs; twice, it is taken."""
+        week = self.go.week
+        if why := week.no_loan:
+            self.orders.say(why, refused=True)
+        elif self._offered is not None and self._state.told is self._offered:
+            week.submit(weeks.BORROW)
+            self.go.save()
+            self._state.told = None
+            self.orders.say(say("week.loan-taken"))
+        else:
+            self.attempt.go(False)
+            caps = (Suggestion("l", say("week.loan-yes")), Suggestion("esc", say("week.loan-no")))
+            self._state.told = self._offered = Headline(say("week.loan"), "you", say("week.loan-is"), caps)
+        self.look_anew()
+
+    async def action_back(self) -> None:
+        if self._state.told is not None:
+            self._state.told = None
+        elif not (self.orders.console.back() or self._state.rest()):
+            self.go.save()
+            self.app.switch_screen(WeeksScreen(self.go.progress, self.go.record.name))
+        self.orders.hold()

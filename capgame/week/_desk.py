@@ -1,0 +1,194 @@
+"""A week that a program plays: what it sees and may do (`Desk`), and how it is read from a file.
+
+A policy is a module with `page(desk)`, which is called whenever the pager rings, and perhaps `morning(desk)`, which
+returns one of `desk.offers`. Three come with capgame, in `policies/`.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+import runpy
+import traceback
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple, TypeVar
+
+from capgame import garbage
+from capgame.errors import BadInput, CapgameError, Problem, nearest
+from capgame.moves.move import parse_now
+from capgame.telling.scene import view
+from capgame.telling.shift_view import ShiftView
+from capgame.values.units import SECOND_US
+from capgame.week._debts import Debt
+from capgame.week._mornings import IMPROVEMENTS, rumour
+from capgame.week._troubles import NIGHT_US, Aim
+from capgame.week._week import BORROW, Cost, Week
+
+T = TypeVar("T")
+
+FOLDER = Path(__file__).parent / "policies"
+SHIPPED = ("serve", "spare", "search")
+
+
+class Desk:
+    """What whoever is on call sees and does. Only `trial` tells more than the screen."""
+
+    def __init__(self, week: Week) -> None:
+        self._week = week
+        self.alert = ""  # of the page: silent, writes, some, old, absorbed, debt or last
+        self.page = ""  # what it reads
+
+    @property
+    def day(self) -> int:
+        """Monday is 0."""
+        return self._week.day
+
+    @property
+    def now(self) -> float:
+        """Seconds since dusk."""
+        return self._week.tonight.now / SECOND_US if self._week.by_night else 0
+
+    @property
+    def aim(self) -> Aim:
+        """`primary`, the machine `beside` it, `far` and `other` across the sea, and the regions `here` and `there`."""
+        return Aim.at(self._week.session.primary)
+
+    @property
+    def attention(self) -> int:
+        session = self._week.session
+        return session.operator.attention.at(session.now).have
+
+    @property
+    def debts(self) -> tuple[Debt, ...]:
+        return self._week.debts
+
+    @property
+    def owned(self) -> tuple[str, ...]:
+        return tuple(self._week.owned)
+
+    @property
+    def offers(self) -> tuple[str, ...]:
+        return self._week.offers
+
+    @property
+    def rumoured(self) -> tuple[str, ...]:
+        """Those of the offers that help against this morning's rumour."""
+        heard = rumour(self._week.seed, self.day).id
+        return tuple(name for name in self.offers if name in IMPROVEMENTS and heard in IMPROVEMENTS[name].helps)
+
+    def look(self, product: str = "orders") -> ShiftView:
+        """All that the screen shows of a product, fog included."""
+        session = self._week.session
+        names = [service.name for service in session.services]
+        if product not in names:
+            raise BadInput(Problem("product", str(product), "one of the week", nearest(str(product), names)))
+        session.shown = names.index(product)
+        return view(session)
+
+    def move(self, *moves: str) -> bool:
+        """Whether the console has taken them all. Raises BadInput for what is no move."""
+        for text in moves:
+            if text != BORROW:
+                parse_now(text)
+        taken = [self._week.submit(text).accepted for text in moves if self._week.by_night]
+        return len(taken) == len(moves) and all(taken)
+
+    def wait(self, seconds: float) -> None:
+        """Let the night go on, at most until dawn. Pages that ring meanwhile are heard afterwards."""
+        if self._week.by_night:
+            self._week.advance(self._week.tonight.now + max(0, round(seconds * SECOND_US)))
+
+    def trial(self, moves: Sequence[str], seconds: float = 8) -> Cost:
+        """What the night would have cost so many seconds after these moves. Nothing of it happens."""
+
+        def tried(week: Week) -> Cost:
+            desk = Desk(week)
+            desk.move(*moves)
+            desk.wait(seconds)
+            return week.cost(audited=True)
+
+        return aside(self._week, tried)
+
+
+def aside(week: Week, job: Callable[[Week], T]) -> T:
+    """What a job says of a copy of the week: a forked process where there are such, else the week played again."""
+    if not hasattr(os, "fork"):
+        return job(week.copy())
+    reader, writer = os.pipe()
+    child = os.fork()
+    if not child:
+        try:
+            with os.fdopen(writer, "wb") as pipe:
+                pipe.write(pickle.dumps(job(week)))
+        finally:
+            os._exit(0)
+    os.close(writer)
+    with os.fdopen(reader, "rb") as pipe:
+        said = pipe.read()
+    os.waitpid(child, 0)
+    # Where it has failed it fails here once more, and says why.
+    answer: T = pickle.loads(said) if said else job(week.copy())
+    return answer
+
+
+# ── policies
+
+
+class Policy(NamedTuple):
+    name: str
+    page: Callable[[Desk], object]
+    morning: Callable[[Desk], object] | None
+
+
+def load_policy(name: str) -> Policy:
+    """A shipped one, or that of a file. Raises BadInput."""
+    path = FOLDER / f"{name}.py" if name in SHIPPED else Path(name)
+    if path.suffix != ".py" or not os.path.isfile(path):  # noqa: PTH113 (this one takes any name)
+        advice = f"name a file that ends in .py, or one of {', '.join(SHIPPED)}"
+        raise BadInput(Problem("--policy", name, "a policy", advice))
+    defined = _guarded(name, "a file that runs", partial(runpy.run_path, str(path)))
+    if not callable(defined.get("page")):
+        raise BadInput(Problem("--policy", name, "a policy", "define page(desk); capgame docs week has an example"))
+    return Policy(name, defined["page"], defined.get("morning"))
+
+
+def _guarded(name: str, expected: str, call: Callable[[], T]) -> T:
+    """The user's own code: whatever it raises is said with its line, not traced."""
+    try:
+        return call()
+    except (Exception, SystemExit) as error:
+        lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == name]
+        what = str(error) if isinstance(error, CapgameError) else f"{type(error).__name__}: {error}"
+        raise BadInput(Problem("--policy", name, expected, f"line {lines[-1]}: {what}" if lines else what)) from error
+
+
+@garbage.ignored()
+def play_week(
+    week: Week, policy: Policy, *, improves: bool = True, paged: Callable[[Week], None] | None = None
+) -> Week:
+    """To its end. Unless it `improves`, mornings go unused; `paged` hears of each night's first page before the policy.
+    Raises BadInput where the policy fails."""
+    while not week.over:
+        desk = Desk(week)
+        ask = partial(_guarded, policy.name, "a policy that runs")
+        chosen = ask(partial(policy.morning, desk)) if policy.morning and improves and week.offers else ""
+        week.begin(str(chosen or ""))
+        heard = -1
+        while (at := _next_page(week, heard)) is not None:
+            if heard < 0 and paged is not None:
+                paged(week)
+            desk.alert, desk.page, heard = week.tonight.alerts[at], week.tonight.read(at), at
+            ask(partial(policy.page, desk))
+        week.end()
+    return week
+
+
+def _next_page(week: Week, heard: int) -> int | None:
+    """Go on until the pager has rung again; when that was. A debt's page is not known long before."""
+    while True:
+        coming = min((at for at in week.tonight.alerts if at > heard), default=None)
+        if coming is None or coming <= week.tonight.now or week.tonight.now >= NIGHT_US:
+            return coming
+        week.advance(min(coming, week.tonight.now + SECOND_US))

@@ -1,0 +1,311 @@
+"""A week as it is kept and shown: in the save, as a code, as lines for a chat; and which week a date has.
+
+Rules:
+1. A week has a name: the date of its Monday (UTC), or its seed. The seeds of dates stand in `dates.txt`, each checked
+   (`_measure.py`); a line there never changes. Beyond the last one a date draws its own.
+2. Of the week of the date, a night opens on its day. The first go at a week is the one that counts and is kept; any
+   later one is practice, and reaches no further than the first has come.
+3. A record claims what it came to. Nothing of that is believed: whoever reads a code plays it again.
+4. What is shown tells how each night went, never what happened in it.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import zlib
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from functools import cache
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from capgame import garbage
+from capgame.errors import BadInput, NotVerified, Problem, Undecided
+from capgame.game.result import RULES
+from capgame.records import calendar
+from capgame.records.code import WEEK, framed, unframed
+from capgame.records.progress import Progress
+from capgame.values.seed import canonical, seed_of_name
+from capgame.week._troubles import NIGHT_US, NIGHTS
+from capgame.week._week import MOVES_MOST, Booking, Moves, Week
+from capgame.words import say
+
+EDITION = 1  # of how nights are composed, and what mornings and debts do
+FIRST = date(2026, 11, 30)
+KEPT, PRACTISED = "weeks", "weeks-practised"  # in the save
+WON, LOST, BROKEN = "✓", "✗", "†"  # a night
+PENDING = "pending"
+
+_CODE = re.compile(rf"(?i)c[>\s]*a[>\s]*p[>\s]*{WEEK}[>\s]*:")
+_TEXT_MOST = 40_000
+_DIGEST = 8  # of its letters are claimed
+# What most records say: a code need not spell it. It is part of the form.
+_USUAL = (
+    b'"tune orders.replication semi-sync"],"reconcile all lww"],"borrow"],"probe n"],"clock n"],"drain n"],"route eu n'
+    b'"route us n"],"promote n"],[36000000,"repair n"]]],["pay",[["pending","lost","won",false,null,00000,"2027-0'
+)
+
+
+# ── names
+
+
+def monday_of(day: date) -> date:
+    return day - timedelta(days=day.weekday())
+
+
+def this_week() -> str:
+    return str(monday_of(calendar.today()))
+
+
+def dated_weeks() -> list[str]:
+    """All that have begun, the newest first."""
+    last = monday_of(calendar.today())
+    return [str(last - timedelta(weeks=back)) for back in range((last - FIRST).days // 7 + 1)]
+
+
+def week_named(text: str, thing: str = "--seed") -> str:
+    """The name of the week of a seed, or of any date in it. Raises BadInput."""
+    if "-" not in text and thing != "--date":
+        canonical(text, thing)
+        return text.strip().upper()
+    today = calendar.today()
+    with suppress(ValueError):
+        if FIRST <= (day := date.fromisoformat(text.strip())) <= today:
+            return str(monday_of(day))
+    raise BadInput(Problem(thing, text, f"a date from {FIRST} to {today} (UTC)", f"write for example {today}"))
+
+
+def is_dated(name: str) -> bool:
+    return "-" in name
+
+
+def seed_of(name: str) -> str:
+    if not is_dated(name):
+        return name
+    place = (date.fromisoformat(name) - FIRST).days // 7
+    return _checked()[place] if place < len(_checked()) else seed_of_name(name)
+
+
+@cache
+def _checked() -> list[str]:
+    return (Path(__file__).parent / "dates.txt").read_text(encoding="ascii").split()
+
+
+def title_of(name: str) -> str:
+    return say("week.title.dated", name=name) if is_dated(name) else say("week.title.seed", name=name)
+
+
+def day_name(day: int) -> str:
+    return say("week.days").split()[day]
+
+
+# ── records
+
+
+class Played(NamedTuple):
+    """A night, and the morning before it."""
+
+    pick: str
+    moves: Moves
+
+
+@dataclass(frozen=True, slots=True)
+class WeekRecord:
+    """`tonight` is the night that was left at the instant `until`. From `outcome` on it claims."""
+
+    name: str
+    nights: tuple[Played, ...] = ()
+    tonight: Played | None = None
+    until: int = 0
+    coffee: int | None = None  # the night that was played twice
+    practice: bool = False
+    late: bool = False  # some of it was played after the week of its date
+    outcome: str = PENDING
+    score: int = 0
+    marks: str = ""  # one a night
+    digest: str = ""
+
+    def of(self, week: Week) -> WeekRecord:
+        """As far as that week has come."""
+        late = self.late or (is_dated(self.name) and self.name != this_week())
+        nights = tuple(Played(night.pick, night.moves) for night in week.booked)
+        if week.by_night:
+            return replace(
+                self, nights=nights, tonight=Played(week.pick, week.moves), until=week.tonight.now, late=late
+            )
+        return replace(self, nights=nights, tonight=None, until=0, late=late, **_claims(week))
+
+    def after_coffee(self) -> WeekRecord:
+        """At the dusk of its last night again; what it claims is to be made anew."""
+        *before, last = self.nights
+        return replace(self, nights=tuple(before), tonight=Played(last.pick, ()), until=0, coffee=len(before))
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """Why it does not stand beside a first go on the day."""
+        return (*(say("week.note.practice"),) * self.practice, *(say("week.note.late"),) * self.late)
+
+
+def _claims(week: Week) -> dict[str, Any]:
+    marks = "".join(map(mark_of, week.booked))
+    return {"outcome": outcome_of(week), "score": week.score, "marks": marks, "digest": week.digest[:_DIGEST]}
+
+
+def mark_of(night: Booking) -> str:
+    return BROKEN if night.cost.lost else WON if night.won else LOST
+
+
+def outcome_of(week: Week) -> str:
+    return "won" if week.won else "lost" if week.over else PENDING
+
+
+@garbage.ignored()
+def resume(record: WeekRecord, *, watched: bool = False) -> tuple[Week, WeekRecord]:
+    """The week as it was left, and its record with what that comes to here."""
+    week = Week(seed_of(record.name), watched=watched)
+    for night in record.nights:
+        if not week.over:
+            week.begin(night.pick if night.pick in week.offers else "")
+            week.play(night.moves)
+            week.end()
+    found = replace(record.of(week), late=record.late)
+    if record.tonight is not None and not week.over:
+        week.begin(record.tonight.pick if record.tonight.pick in week.offers else "")
+        week.play(record.tonight.moves, record.until)
+        found = replace(found.of(week), late=record.late)
+    return week, found
+
+
+def open_nights(record: WeekRecord, progress: Progress | None = None) -> int:
+    """How many of its nights may be played by now."""
+    first = kept(progress, record.name) if progress and record.practice else None
+    if first is not None and first.outcome == PENDING:
+        return len(first.nights)
+    return calendar.today().weekday() + 1 if record.name == this_week() else NIGHTS
+
+
+def _text(record: WeekRecord) -> str:
+    fields = [EDITION, *(getattr(record, name) for name in WeekRecord.__slots__)]
+    return json.dumps(fields, separators=(",", ":"), ensure_ascii=False)
+
+
+def _read(text: object) -> WeekRecord | None:
+    """None for whatever is no record of this edition."""
+    with suppress(ValueError, TypeError, RecursionError, BadInput):
+        match json.loads(text) if isinstance(text, str) else None:
+            case [
+                edition, str(name), list(nights), tonight, int(until), int() | None as coffee, bool(practice),
+                bool(late), "won" | "lost" | "pending" as outcome, int(score), str(marks), str(digest),
+            ] if edition == EDITION and len(nights) <= NIGHTS and coffee in (None, *range(NIGHTS)):  # fmt: skip
+                if _is_name(name) and 0 <= until <= NIGHT_US and re.fullmatch(f"[{WON}{LOST}{BROKEN}]{{,7}}", marks):
+                    left = None if tonight is None else _night(tonight)
+                    played = tuple(map(_night, nights))
+                    return WeekRecord(name, played, left, until, coffee, practice, late, outcome, score, marks, digest)
+    return None
+
+
+def _is_name(name: str) -> bool:
+    if is_dated(name):
+        return str(monday_of(day := date.fromisoformat(name))) == name and day >= FIRST
+    return week_named(name) == name
+
+
+def _night(found: Any) -> Played:
+    pick, moves = found
+    if type(pick) is not str or len(moves) > MOVES_MOST or any((type(at), type(m)) != (int, str) for at, m in moves):
+        raise ValueError(found)
+    return Played(pick, tuple((at, move) for at, move in moves))
+
+
+# ── the save
+
+
+def keep(progress: Progress, record: WeekRecord) -> None:
+    """One text a week: two saves that are joined must not make one week of two."""
+    progress.choose(**{PRACTISED if record.practice else KEPT: {record.name: _text(record)}})
+
+
+def kept(progress: Progress, name: str, *, practice: bool = False) -> WeekRecord | None:
+    return next((one for one in all_kept(progress, practice=practice) if seed_name(one.name) == seed_name(name)), None)
+
+
+def all_kept(progress: Progress, *, practice: bool = False) -> list[WeekRecord]:
+    table = progress.chosen(PRACTISED if practice else KEPT)
+    return [record for text in (table.values() if isinstance(table, dict) else ()) if (record := _read(text))]
+
+
+def seed_name(name: str) -> str:
+    """The same for all spellings of one week's name."""
+    return name if is_dated(name) else canonical(name)
+
+
+# ── codes
+
+
+def code_of(record: WeekRecord) -> str:
+    """Of the nights that are over."""
+    packer = zlib.compressobj(9, zlib.DEFLATED, -15, zdict=_USUAL)
+    text = _text(replace(record, tonight=None, until=0))
+    return framed(packer.compress(text.encode()) + packer.flush(), RULES, WEEK)
+
+
+def is_week(code: str) -> bool:
+    """Whether a text that begins with a code begins with that of a week."""
+    return _CODE.match(code) is not None
+
+
+def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, WeekRecord]:
+    """Play a code again; `before` is the text that came with it. Raises BadInput for what is no week, NotVerified where
+    it claims what is not so, and Undecided where other rules have judged it."""
+    rules, content = unframed(code, name, WEEK)
+    text = ""
+    with suppress(zlib.error, UnicodeDecodeError):
+        text = zlib.decompressobj(-15, zdict=_USUAL).decompress(content, _TEXT_MOST).decode()
+    claimed = _read(text)
+    if claimed is None and re.match(r"\[\d+,", text) and not text.startswith(f"[{EDITION},"):
+        raise Undecided(say("week.code.edition", name=name))
+    if claimed is None or claimed.tonight is not None:
+        raise BadInput(Problem(name, "", say("week.code.none"), say("week.code.ours")))
+    week, found = resume(claimed)
+    if found != claimed and rules != RULES:
+        raise Undecided(say("week.code.rules", name=name, theirs=rules, ours=RULES, came=came(claimed)))
+    if found != claimed:
+        raise NotVerified(say("week.code.differs", name=name, claims=came(claimed), came=came(found)))
+    said, true = _squeezed(before).rpartition("#capgame")[2], _squeezed("".join(lines(week, found))[len("#capgame") :])
+    head = _squeezed(title_of(found.name))
+    if said.startswith(head[:4]) and said.endswith("capgamereplay") and said != f"{true}capgamereplay":
+        raise NotVerified(say("week.code.text", name=name, came=came(found)))
+    return week, found
+
+
+def _squeezed(text: str) -> str:
+    """What is left after a chat has wrapped and quoted it, or a table has lost its marks."""
+    return re.sub(r"[^#%0-9A-Za-z]", "", text)
+
+
+def came(record: WeekRecord) -> str:
+    """`won, 3,912 served`."""
+    how = say(f"week.outcome.{record.outcome}", count=len(record.nights))
+    return ", ".join((how, say("week.served", score=f"{record.score:,}"), *record.notes))
+
+
+def lines(week: Week, record: WeekRecord) -> list[str]:
+    """To show: a line for the week, and one for each night. In a shell they are comments."""
+    nights = [
+        f"#{day_name(night.day)[:3]} {mark_of(night)} {_bar(night)} {100 * night.served // night.offered}%"
+        + f" {say('week.coffee')}" * (night.day == record.coffee)
+        for night in week.booked
+    ]
+    return [f"#capgame {title_of(record.name)}: {came(record)}", *nights]
+
+
+def _bar(night: Booking) -> str:
+    """A cell is lost for each twentieth of the night's requests."""
+    gone = min(10, (20 * (night.offered - night.served) + night.offered // 2) // night.offered)
+    return "█" * (10 - gone) + "░" * gone
+
+
+def shared(week: Week, record: WeekRecord) -> str:
+    return "\n".join((*lines(week, record), f"capgame replay {code_of(record)}"))

@@ -1,0 +1,167 @@
+"""A week in words: each night as it is told at dawn, which morning saved which night, and where two weeks parted."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from capgame import garbage
+from capgame.errors import CapgameError
+from capgame.records.code import codes_in
+from capgame.telling.shared_code import PASTED, CodeView, verdict
+from capgame.values.units import SECOND_US, clock
+from capgame.week._mornings import PAY
+from capgame.week._night import cause_of
+from capgame.week._record import WeekRecord, came, code_of, day_name, lines, outcome_of, seed_name, seed_of, verified
+from capgame.week._troubles import TROUBLES
+from capgame.week._week import Booking, Cost, Moves, Week
+from capgame.words import say
+
+FORMAT = "capgame-week-1"
+FELT = 10  # requests: a morning that has saved fewer has saved no night
+UNSEEN = (PAY, "pager", "colleague", "reconcile", "handoff")  # they may help without doing anything that night
+
+
+def causes(night: Booking) -> str:
+    return " ".join(cause_of(trouble, night.aim) for trouble in night.troubles)
+
+
+def runbook(night: Booking) -> str:
+    """The textbook's moves for it."""
+    return ", ".join(night.aim.fill(move) for trouble in night.troubles for move in TROUBLES[trouble].fix)
+
+
+def moves_told(moves: Moves) -> str:
+    return ", ".join(f"{clock(at, tenths=False)} {move}" for at, move in moves) or say("week.no-moves")
+
+
+def cost_told(cost: Cost) -> str:
+    told = say("week.cost", uptime=cost.uptime, truth=cost.truth)
+    return f"{told}, {say('week.lost', count=cost.lost)}" if cost.lost else told
+
+
+def called_told(night: Booking) -> str:
+    return "" if night.called is None else say("week.came-back", debt=night.called.told)
+
+
+def name_of(pick: str) -> str:
+    return say(f"week.name.{pick}") if pick else say("week.unused")
+
+
+# ── which morning saved which night
+
+
+class Saving(NamedTuple):
+    """What a morning was good for: the night that would have been worst off without it, if any."""
+
+    morning: int
+    pick: str
+    night: int | None = None
+    cost: Cost = Cost(0, 0, 0)
+    without: Cost = Cost(0, 0, 0)
+
+    @property
+    def told(self) -> str:
+        morning, name = day_name(self.morning), name_of(self.pick)
+        if self.night is None:
+            return say("week.saved.none", morning=morning, name=name)
+        without, cost = cost_told(self.without), cost_told(self.cost)
+        return say(
+            "week.saved.night", morning=morning, name=name, night=day_name(self.night), without=without, cost=cost
+        )
+
+
+@garbage.ignored()
+def savings(seed: str, booked: tuple[Booking, ...]) -> tuple[Saving, ...]:
+    """Each is found by playing the week again without that morning, with the same moves as long after each page."""
+    return tuple(_saving(seed, booked, night) for night in booked if night.pick)
+
+
+def _saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
+    pick = morning.pick
+    helped = [night for night in booked[morning.day :] if pick in night.helped or pick in UNSEEN]
+    week, found = Week(seed, without=morning.day), []
+    for night in booked[: helped[-1].day + 1] if helped else ():
+        week.begin(night.pick)
+        if week.tonight.aim != night.aim:
+            break  # another machine is primary: the same moves mean something else
+        later = week.tonight.paged - night.paged
+        week.play(tuple((at + later, move) for at, move in night.moves))
+        other = week.end()
+        if night in helped:
+            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost))
+        if week.over:
+            break
+    best = max(found, key=_saved, default=None)
+    return best if best is not None and _saved(best) >= FELT else Saving(morning.day, pick)
+
+
+def _saved(saving: Saving) -> int:
+    uptime, truth, lost = (without - cost for without, cost in zip(saving.without, saving.cost, strict=True))
+    return uptime + 3 * truth + 100 * lost
+
+
+# ── two weeks
+
+
+def parted(one: WeekRecord, other: WeekRecord) -> tuple[int, str] | None:
+    """The first day on which two goes at one week differ, and whether in its "morning" or its "night"."""
+    for day, (mine, theirs) in enumerate(zip(one.nights, other.nights, strict=False)):
+        if mine != theirs:
+            return day, "morning" if mine.pick != theirs.pick else "night"
+    return None
+
+
+def is_same_week(one: WeekRecord, other: WeekRecord) -> bool:
+    return seed_name(seed_of(one.name)) == seed_name(seed_of(other.name))
+
+
+def judged(text: str) -> CodeView:
+    """The page of a text with the code of a week. Its first fact is the week's name."""
+    begin, code = codes_in(text)[0]
+    try:
+        week, record = verified(code, PASTED, text[:begin])
+    except CapgameError as error:
+        return verdict(error.exit_code, None, str(error).removeprefix(f"{PASTED}: "))
+    nights = [(line[1:4], line[5:]) for line in lines(week, record)[1:]]
+    facts = ((say("week.key.week"), record.name), (say("week.came-to"), came(record)), *nights)
+    return replace(verdict(0, None, ""), facts=facts)
+
+
+# ── for scripts
+
+
+def as_json(week: Week, record: WeekRecord) -> dict[str, Any]:
+    tally = week.session.tally
+    return {
+        "format": FORMAT,
+        "week": record.name,
+        "seed": week.seed,
+        "outcome": outcome_of(week),
+        "score": week.score,
+        "uptime": {"spent": int(tally.uptime.spent), "budget": int(tally.uptime.size)},
+        "truth": {"spent": int(tally.truth.spent), "budget": int(tally.truth.size)},
+        "practice": record.practice,
+        "late": record.late,
+        "coffee": record.coffee,
+        "nights": [_night_as_json(night) for night in week.booked],
+        "digest": week.digest,
+        "code": code_of(record),
+    }
+
+
+def _night_as_json(night: Booking) -> dict[str, Any]:
+    return {
+        "day": night.day,
+        "morning": night.pick,
+        "troubles": list(night.troubles),
+        "moves": [{"at_s": at / SECOND_US, "move": move} for at, move in night.moves],
+        "won": night.won,
+        "cost": night.cost._asdict(),
+        "served": night.served,
+        "offered": night.offered,
+        "score": night.score,
+        "helped": list(night.helped),
+        "called_in": night.called and night.called._asdict(),
+        "debts": [debt._asdict() for debt in night.debts],
+    }

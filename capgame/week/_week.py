@@ -1,0 +1,286 @@
+"""A week on call: seven nights in one session, on one pair of budgets.
+
+Rules:
+1. A week is its seed, each morning's choice, and each night's moves with their instants. Nothing else decides anything.
+2. By day nobody asks. The day shift takes back what the operator has set and sees to it that there is a primary; who
+   that is, and clocks, disks and hints, stay as they are. Then the night is booked from the live meters.
+3. The durability checker audits the orders every morning. One that was confirmed and is gone ends the week.
+4. The score is the requests that were answered in time and rightly. Once a budget is gone they count half.
+
+Blemish: profiles are never audited. A lost one costs what the wrong answers cost that it causes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import takewhile
+from typing import NamedTuple
+
+from capgame.checkers.durability import Ending, losses
+from capgame.errors import BadInput, Problem
+from capgame.game.console import Answer
+from capgame.game.refusals import IN_TIME, fate
+from capgame.game.score import Tally
+from capgame.sim.stepped import step
+from capgame.strategies.strategy import Strategy
+from capgame.values.units import SECOND_US
+from capgame.week._debts import CLOCK, Debt, debts_of
+from capgame.week._mornings import IMPROVEMENTS, PAY, offers
+from capgame.week._night import Tonight, WeekSession
+from capgame.week._troubles import DAY_US, NIGHT_US, NIGHTS, SEMI_SYNC, SUNDAY, Aim, Night, dusk_of, nights_of
+from capgame.words import say
+
+PAR_UPTIME, PAR_TRUTH = 75, 15  # what each trouble may cost a night that is won
+BORROW, LOAN = "borrow", 2  # what is written for it among the moves; the attention that it brings
+ADRIFT_US = 150_000  # by how much a clock is off that nobody has looked after
+DECIDED_US = 3 * SECOND_US // 2  # after dawn no request is under way any more; before dusk, debts can be paid
+MOVES_MOST = 60  # a night; some cost nothing
+
+Moves = tuple[tuple[int, str], ...]  # as they are written, with their instants from dusk
+
+
+class Cost(NamedTuple):
+    """Requests that were not answered in time, what wrong answers took of the truth budget, and lost orders."""
+
+    uptime: int
+    truth: int
+    lost: int = 0
+
+    def within(self, par: Cost) -> bool:
+        return all(mine <= most for mine, most in zip(self, par, strict=True))
+
+
+def par_of(troubles: int) -> Cost:
+    """What a night may cost, to be won."""
+    return Cost(PAR_UPTIME * troubles, PAR_TRUTH * troubles)
+
+
+class Booking(NamedTuple):
+    """A night that is over."""
+
+    day: int
+    pick: str  # of the morning before it
+    aim: Aim
+    troubles: tuple[str, ...]
+    paged: int  # when the pager rang first
+    moves: Moves
+    cost: Cost
+    served: int  # in time, and rightly
+    offered: int
+    holds: bool  # both budgets do, after it
+    called: Debt | None
+    helped: tuple[str, ...]  # improvements that did something by themselves
+    debts: tuple[Debt, ...]  # that it leaves
+    loss: str  # what the checker says of the first order that is gone
+
+    @property
+    def par(self) -> Cost:
+        return par_of(len(self.troubles))
+
+    @property
+    def won(self) -> bool:
+        return self.cost.within(self.par)
+
+    @property
+    def score(self) -> int:
+        return 0 if self.cost.lost else self.served if self.holds else self.served // 2
+
+
+class Week:
+    """`begin` a night, `advance` and `submit`, `end` it; until it is `over`. `owned` is had from the start, and
+    nothing comes of the morning of the day `without`: both are for finding out what an improvement is worth."""
+
+    tonight: Tonight  # or last night
+
+    def __init__(self, seed: str, *, watched: bool = False, owned: Sequence[str] = (), without: int = 0) -> None:
+        self.seed = seed
+        self.session = WeekSession(seed, watched=watched)
+        self.owned, self._given, self._without = list(owned), tuple(owned), without
+        self.booked: list[Booking] = []
+        self.by_night = False
+        self.pick = ""  # of this morning
+        self.loan: tuple[int, int] | None = None  # tonight's: after how many moves it was taken, and when
+
+    # ── how it stands
+
+    @property
+    def day(self) -> int:
+        """Of the night that is on, or comes next; Monday is 0."""
+        return len(self.booked)
+
+    @property
+    def night(self) -> Night:
+        return nights_of(self.seed)[self.day]
+
+    @property
+    def over(self) -> bool:
+        return self.day == NIGHTS or any(night.cost.lost for night in self.booked)
+
+    @property
+    def won(self) -> bool:
+        return self.day == NIGHTS and self.booked[-1].holds and not self.booked[-1].cost.lost
+
+    @property
+    def score(self) -> int:
+        return sum(night.score for night in self.booked)
+
+    @property
+    def digest(self) -> str:
+        """Of all that customers have asked and heard."""
+        return self.session.timeline.trace.history_digest
+
+    @property
+    def offers(self) -> tuple[str, ...]:
+        """This morning's choices. Monday has none."""
+        if self.over or self.by_night or not self.day:
+            return ()
+        return (*offers(self.seed, self.day, self.owned), *(PAY,) * bool(self.debts))
+
+    @property
+    def debts(self) -> tuple[Debt, ...]:
+        return self.tonight.debts if self.by_night else self.booked[-1].debts if self.booked else ()
+
+    @property
+    def moves(self) -> Moves:
+        """Tonight's."""
+        dusk = dusk_of(self.day)
+        made = [(record.at - dusk, record.move.text) for record in self.session.operator.records if record.accepted]
+        if self.loan is not None:
+            made.insert(self.loan[0], (self.loan[1], BORROW))
+        return tuple(made)
+
+    def cost(self, tally: Tally | None = None, *, audited: bool = False) -> Cost:
+        """Of tonight so far, by the meters or by an earlier state of theirs. Lost orders are looked for only if it is
+        `audited`: those that the newest primary lacks."""
+        for service in self.session.services:
+            service.judge.meters.look(self.session.now)
+        tally = tally or self.session.tally
+        uptime = int(tally.uptime.spent) - sum(night.cost.uptime for night in self.booked)
+        truth = int(tally.truth.spent) - sum(night.cost.truth for night in self.booked)
+        return Cost(max(0, uptime), max(0, truth), len(losses(self._ending())) if audited else 0)
+
+    # ── dusk, and the night
+
+    def begin(self, pick: str = "") -> None:
+        """The next night, after the morning's choice; one may leave the morning unused. Raises BadInput."""
+        assert not self.by_night, "a night begins after a day"
+        if pick and pick not in self.offers and not self._without:
+            raise BadInput(Problem("morning", pick, "on offer", f"there is {', '.join(self.offers) or 'nothing'}"))
+        if pick in IMPROVEMENTS and self.day != self._without:
+            self.owned.append(pick)
+        for debt in self.debts if pick == PAY and self.day != self._without else ():
+            self.session.do(debt.fix)
+        self._run_to(dusk_of(self.day))
+        self.by_night, self.pick, self.loan = True, pick, None
+        self.tonight = Tonight(self.session, self.night, self.owned)
+
+    def advance(self, until: int) -> None:
+        """To an instant of the night, at most to dawn."""
+        step(self.session.advance(max(self.session.now, dusk_of(self.day) + until)))
+
+    def submit(self, text: str) -> Answer:
+        """A move as it is written, or `borrow`."""
+        if len(self.moves) >= MOVES_MOST:
+            return Answer(False, say("week.refused.many"))
+        return self._borrow() if text.strip() == BORROW else self.session.submit(text)
+
+    def play(self, moves: Moves, until: int = 0) -> None:
+        """Make moves at their instants, and go on to another. Those that are refused are passed over."""
+        for at, text in moves:
+            self.advance(at)
+            self.submit(text)
+        self.advance(until)
+
+    def copy(self) -> Week:
+        """The same week up to here, played again."""
+        other = Week(self.seed, owned=self._given, without=self._without)
+        for night in self.booked:
+            other.begin(night.pick)
+            other.play(night.moves)
+            other.end()
+        if self.by_night:
+            other.begin(self.pick)
+            other.play(self.moves, self.tonight.now)
+        return other
+
+    @property
+    def no_loan(self) -> str:
+        """Why nothing can be borrowed now; nothing, if it can."""
+        if self.day == SUNDAY or self.tonight.now >= NIGHT_US:
+            return say("week.refused.sunday")
+        return say("week.refused.borrowed") if self.loan else self.session.operator.too_soon(self.session.now)
+
+    def _borrow(self) -> Answer:
+        """Attention now, for two clocks that are wrong by tomorrow: their alerts are silenced."""
+        if why := self.no_loan:
+            return Answer(False, why)
+        self.loan, operator = (len(self.moves), self.tonight.now), self.session.operator
+        purse = operator.attention.at(self.session.now)
+        operator.attention = replace(purse, most=purse.most + LOAN, have=purse.have + LOAN)
+        return Answer(True)
+
+    # ── dawn
+
+    def end(self) -> Booking:
+        """Let the rest of the night go by, and the morning come."""
+        self.advance(NIGHT_US)
+        session, tonight, moves, dawn = self.session, self.tonight, self.moves, self.session.now
+        session.lag_us.clear()
+        self._run_to(dawn + DECIDED_US)
+        self._day_shift()
+        self._run_to(dawn + DAY_US - DECIDED_US)
+        ending = self._ending()
+        if gone := losses(ending):
+            session.orders.judge.audit(ending.finals, ending.promotions)
+        rightly = [
+            fate(op) is IN_TIME and not service.judge.meters.is_charged(op)
+            for service in session.services
+            for op in takewhile(lambda op: op.at >= dawn - NIGHT_US, reversed(service.judge.history.operations))
+        ]
+        booking = Booking(
+            day=self.day,
+            pick=self.pick,
+            aim=tonight.aim,
+            troubles=tuple(trouble.id for _, trouble in tonight.night.troubles),
+            paged=tonight.paged,
+            moves=moves,
+            cost=self.cost()._replace(lost=len(gone)),
+            served=sum(rightly),
+            offered=len(rightly),
+            holds=session.tally.holds,
+            called=tonight.called,
+            helped=tuple(tonight.helped),
+            debts=debts_of(session.profiles),
+            loss=gone[0].sentence if gone else "",
+        )
+        self.by_night = False
+        self.booked.append(booking)
+        return booking
+
+    def _day_shift(self) -> None:
+        session, aim = self.session, self.tonight.aim
+        machines, seen = session.orders.cluster.machines, session.orders.snapshots()
+        for move in (SEMI_SYNC, "route us home", "route eu home", *(f"undrain {name}" for name in machines)):
+            session.do(move)
+        if not any(view.leads for view in seen.values()):
+            session.do(f"promote {max(seen, key=lambda name: (seen[name].epoch, seen[name].newest))}")
+        for name in (aim.far, aim.beside) if self.loan else ():
+            machines[name].clock.jump(ADRIFT_US)
+        for debt in debts_of(session.profiles):
+            helper = "time" if debt.kind == CLOCK else "handoff"
+            if helper in self.owned and session.do(debt.fix):
+                self.tonight.tell(helper)
+
+    def _run_to(self, at: int) -> None:
+        self.session.duration = at
+        step(self.session.advance(at))
+
+    def _ending(self) -> Ending:
+        """The orders, and what the newest primary has of each; nothing, while that cannot be told."""
+        orders = self.session.orders
+        node, operations = orders.cluster.machines[self.session.primary].node, orders.judge.history.operations
+        promotions = [(reign.at, reign.node) for reign in orders.cluster.reigns]
+        if not isinstance(node, Strategy) or not node.view().leads:
+            return Ending(operations, {})
+        return Ending(operations, {op.key: {node.name: node.copy_of(op.key)} for op in operations}, promotions)
