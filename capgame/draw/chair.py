@@ -63,7 +63,7 @@ def _puzzle(canvas: Canvas, view: ChairView) -> None:
     y = _words(canvas, y, view) + air
     lanes = len(view.course.lanes)
     apart = 2 if canvas.height - y - SAYS - 2 * lanes > ROOMY else 1
-    room = canvas.height - 1 - y - SAYS - 3 - lanes * apart - 2 * air
+    room = canvas.height - 1 - y - SAYS - 4 - lanes * apart - 2 * air
     y = _tracks(canvas, y, view, max(1, room)) + air
     y = _night(canvas, y, view, apart) + air
     y = _outcome(canvas, y, view.outcome, waiting=view.waiting)
@@ -109,7 +109,7 @@ def coins(price: int) -> str:
 
 
 def _tracks(canvas: Canvas, y: int, view: ChairView, room: int) -> int:
-    """A row for each fault, or as many as there is room for about the chosen one; gives the row below."""
+    """A row for each fault, or as many as fit about the chosen one, and what that one does; gives the row below."""
     spent = say("chair.purse", spent=view.spent, purse=view.purse)
     canvas.rule(1, y, canvas.width - 2, say("chair.faults"), spent)
     if not view.tracks:
@@ -120,7 +120,8 @@ def _tracks(canvas: Canvas, y: int, view: ChairView, room: int) -> int:
     for place, track in enumerate(view.tracks[first : first + room], start=first):
         y += 1
         _track(canvas, y, view.duration, track, place)
-    return y + 1
+    canvas.put(LEFT, y + 1, clip(view.tracks[here].means, canvas.width - LEFT - 1), canvas.palette.muted)
+    return y + 2
 
 
 def _track(canvas: Canvas, y: int, duration: int, track: TrackView, place: int) -> None:

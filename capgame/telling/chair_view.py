@@ -14,7 +14,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from capgame import garbage
-from capgame.chair.attempt import Attempt, purse
+from capgame.chair.attempt import NIGHTS, Attempt, purse
 from capgame.chair.claim import Violation
 from capgame.chair.defence import defence
 from capgame.chair.puzzle import ANY, Attack, Puzzle, Script, as_level, attack, puzzle_of
@@ -27,6 +27,8 @@ from capgame.history.operation import OK
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.nemesis.cuts import HOLDER
+from capgame.nemesis.sentences import plainly, spell_option
+from capgame.nemesis.words import Fault
 from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
@@ -150,6 +152,7 @@ class TrackView(NamedTuple):
     begins: int
     ends: int
     chosen: bool
+    means: str = ""  # what it does
 
 
 class Outcome(NamedTuple):
@@ -216,7 +219,27 @@ def _track(attempt: Attempt, place: int) -> TrackView:
     name, word = attempt.puzzle.words[one.word]
     whom = one.fault.target.replace("*", say("chair.all-others")).replace(HOLDER, say("chair.holder"))
     said = f"{name} {CUSTOMERS.sub(lambda found: say('chair.customers', group=found[1]), whom).replace('-/>', '→')}"
-    return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen)
+    return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen, _means(one.fault))
+
+
+def _means(fault: Fault) -> str:
+    """For a player who has never met it; the words that the shipped puzzles have not are told as the manual does."""
+    match fault.word, fault.option("disk", "keep"):
+        case "cut", _:
+            return say("chair.means-one-way") if "-/>" in fault.target else say("chair.means-cut")
+        case "pause", _:
+            return say("chair.means-pause")
+        case "crash", "keep":
+            return say("chair.means-crash")
+        case "crash", "lose":
+            return say("chair.means-power-cut")
+        case "crash", _:
+            return say("chair.means-wipe")
+        case "lose-sync", _:
+            return say("chair.means-lying-disk")
+        case word, _:
+            options = ", ".join(f"{name} {spell_option(word, name, value)}" for name, value in fault.options)
+            return f"{plainly(fault).rstrip('.')}: {options}." if options else plainly(fault)
 
 
 def runs(level: Level) -> tuple[str, ...]:
@@ -264,7 +287,7 @@ def _instead(attempt: Attempt, known: Known) -> Iterator[str]:
         if look > began and now == "leads" and before == "runs"
     )
     leaders = [lane.name for lane in seen.lanes if "leads" in lane.stood]
-    if crowned:
+    if crowned and len(leaders) > 1:
         yield say("chair.took-over", node=crowned[0][1], at=clock((crowned[0][0] + 1) * STEP_US))
     elif len(leaders) == 1:
         monitor = attempt.puzzle.level.cluster.monitor
@@ -282,7 +305,8 @@ def _worth(attempt: Attempt, known: Known) -> tuple[str, ...]:
     if price > chair.par:
         return (say("chair.cheaper", price=price), chair.afterwards)
     broken = 1 + sum(known.nights)
-    nights = say("chair.nights", broken=broken, nights=1 + len(known.nights)) if known.nights else say("chair.dawn")
+    counted = len(known.nights) == len(NIGHTS)
+    nights = say("chair.nights", broken=broken, nights=1 + len(NIGHTS)) if counted else say("chair.dawn")
     at_par = say("chair.below-par", price=price, par=chair.par) if price < chair.par else say("chair.par", price=price)
     return (f"{at_par} {nights}", chair.afterwards)
 

@@ -26,10 +26,9 @@ chair:
   claim: Every answer is up to date.
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
-    crash: {price: 2, is: {crash: X}}
     cut: {price: 2, is: {cut: X | *}}
     slow-clock: {price: 3, is: {clock: X, drift: -80%}}
-  holds: 4
+  holds: 5
   obvious:
     the slow watch:
       - {at: 3s, clock: n1, drift: -80%}

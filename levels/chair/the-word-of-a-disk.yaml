@@ -27,7 +27,7 @@ chair:
   breaks: [no-lost-writes]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
-    short-cut: {price: 1, is: {cut: X | *, for: 3s}}
+    brief-cut: {price: 1, is: {cut: X | *, for: 3s}}
     power-cut: {price: 1, is: {crash: X, disk: lose, for: 1s}}
     lying-disk: {price: 1, is: {lose-sync: n2}}
   par: 3

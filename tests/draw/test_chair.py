@@ -36,7 +36,10 @@ VIEW = ChairView(
     story="The primary confirms a write and sends it on.",
     runs=("It runs Primary-backup, with primary=n1.",),
     words=(WordView("pause", 1, True), WordView("cut", 2, False), WordView("wipe", 7, False)),
-    tracks=(TrackView("cut n1 | all others", 2, 3 * S, 14 * S, False), TrackView("pause n1", 1, 4 * S, 5 * S, True)),
+    tracks=(
+        TrackView("cut n1 | all others", 2, 3 * S, 14 * S, False),
+        TrackView("pause n1", 1, 4 * S, 5 * S, True, "It freezes."),
+    ),
     spent=3,
     purse=5,
     stars=2,
