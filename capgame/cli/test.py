@@ -289,18 +289,11 @@ def _has_screen(options: argparse.Namespace) -> bool:
 
 def _test(options: argparse.Namespace, plan: Plan, script: Script | None, *, live: bool) -> int:
     path = _new_recording(options, plan)
+    if not options.json:  # also before the screen, which takes a moment to load
+        lasts = f"{nodes.duration(plan):g}"
+        complain(say("nodes.begins", workload=plan.workload, count=len(plan.nodes), seconds=lasts, path=path))
     if live:
         return _conclude(options, _watched(options, plan, path, script), ran=True)
-    if not options.json:
-        complain(
-            say(
-                "nodes.begins",
-                workload=plan.workload,
-                count=len(plan.nodes),
-                seconds=f"{nodes.duration(plan):g}",
-                path=path,
-            )
-        )
     try:
         nodes.run(plan, path, script, _hooks(options))
     except KeyboardInterrupt:

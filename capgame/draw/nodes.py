@@ -12,6 +12,7 @@ Space-time and sequence diagrams are the game's own painters; here they are only
 from __future__ import annotations
 
 import math
+import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -32,7 +33,7 @@ from capgame.words import say
 
 PAGES = ("map", "space-time", "messages", "stderr", "why", "verdict")
 RING_MAX = 9  # more nodes stand in a grid
-CHIP = 14  # cells
+CHIP, COLUMN = 14, 9  # cells, the latter at least
 BARS = "▁▂▃▄▅▆▇█"
 DRAWN_MAX = 1_500  # messages in a space-time diagram
 BACK_US = 5_000_000  # how far the list of messages reaches
@@ -136,6 +137,8 @@ def _headline(canvas: Canvas, scene: Scene, moment: Moment) -> int:
         said, tone = say("nodes.judging"), ""
     elif moment.storm:
         said, tone = moment.storm, "note"
+    elif moment.phase == "load" and moment.events[-1].kind == "phase":
+        said, tone = say("nodes.hint"), "muted"
     else:
         _, tone, said = moment.events[-1] if moment.events else (0, "phase", say("nodes.event-start"))
     rows = 3 if canvas.width < 100 and finding is not None else 2
@@ -211,7 +214,7 @@ def _places(canvas: Canvas, names: Sequence[str], services: Sequence[str]) -> tu
 def _links(canvas: Canvas, places: dict[str, Point], moment: Moment, *, few: bool) -> None:
     paint, away = canvas.palette, moment.damage.unreachable
     flights = [it for it in moment.flights if it.src in places and it.dest in places and it.src != it.dest]
-    dots = {name: (2 * x, 4 * y + 4) for name, (x, y) in places.items()}
+    dots = {name: (2 * x, 4 * y + 3) for name, (x, y) in places.items()}
     if few:
         cut = {(one, other) for one, others in away.items() for other in others if one < other}
         for one, other in {(min(it.src, it.dest), max(it.src, it.dest)) for it in flights} - cut:
@@ -288,28 +291,38 @@ def _text(canvas: Canvas, rect: Rect, lines: Iterable[Line], scroll: int = 0, *,
 # ── 2 space-time
 
 
-def _space_time_page(canvas: Canvas, scene: Scene, moment: Moment, look: Look) -> None:
-    recording, step_us, finding = scene.playback.recording, STEPS_US[scene.zoom], scene.finding
-    since, names = scene.at - canvas.height * step_us, recording.plan.nodes
-    lit_ops = finding.ops[:4] if finding else ()
-    roomy = 20 * len(names) <= canvas.width
-    asked = names if roomy else {scene.focus or names[0], *(op.node for op in lit_ops[:1])}
-    groups = {node: say("nodes.clients-of", node=node) for node in names if node in asked}
-    columns = [name for node in names for name in (groups.get(node), node) if name]
+def _space_time_page(canvas: Canvas, scene: Scene, _: Moment, look: Look) -> None:
+    recording, step_us = scene.playback.recording, STEPS_US[scene.zoom]
+    since, late_us = scene.at - canvas.height * step_us, int(recording.plan.latency_ms * 2000)
+    lit_ops = scene.finding.ops[:4] if scene.finding else ()
     lit = [step.message for step in scene.trail.steps if step.message and since <= step.message.arrived]
-    late_us = int(recording.plan.latency_ms * 2000)
-    seen = islice(recording.messages(since, scene.at + late_us), DRAWN_MAX)
-    messages = [
-        causal_past.Message(it.src, it.dest, it.sent, it.arrived, bool(it.lost), it in lit)
-        for it in (*seen, *lit)
-        if it.sent <= scene.at
+    seen = [
+        it for it in (*islice(recording.messages(since, scene.at + late_us), DRAWN_MAX), *lit) if it.sent <= scene.at
     ]
+    servers = _columns(scene, seen, lit, canvas.width // COLUMN - 2)
+    asked = servers if 2 * len(servers) < canvas.width // COLUMN else [scene.focus]
+    groups = {node: say("nodes.clients-of", node=node) for node in asked if node in recording.plan.nodes}
+    columns = tuple(name for server in servers for name in (groups.get(server), server) if name)
+    messages = [causal_past.Message(it.src, it.dest, it.sent, it.arrived, bool(it.lost), it in lit) for it in seen]
     ops = [op for op in recording.invoked(since - BACK_US, scene.at) if op.node in groups and not 0 < op.ended < since]
-    calls = [_call(op, groups[op.node], scene.at, lit_ops) for op in (*ops, *(it for it in lit_ops if it in ops))]
+    calls = [_call(op, groups[op.node], scene.at, lit_ops) for op in sorted(ops, key=lambda op: op in lit_ops)]
     view = causal_past.SpaceTime(
-        scene.at, tuple(groups.values()), (*columns, *moment.services), tuple(messages), tuple(calls), (), "", 0, ()
+        scene.at, tuple(groups.values()), columns, tuple(messages), tuple(calls), (), "", 0, ()
     )
     draw_space_time(canvas, Rect(0, 0, canvas.width, canvas.height), view, look, step_us)
+
+
+def _columns(scene: Scene, seen: Sequence[nodes.Message], lit: Sequence[nodes.Message], most: int) -> list[str]:
+    """As many servers as there is room for: the chosen node, those of the trail, those that it talks to, any others.
+    Services stand in the middle."""
+    names = scene.playback.recording.plan.nodes
+    talked = [*lit, *(it for it in seen if scene.focus in (it.src, it.dest))]
+    used = [name for name in nodes.SERVICES if any(it.dest == name for it in seen)]
+    partners = {name for it in talked for name in (it.src, it.dest)}
+    first = {scene.focus, *used, *(name for it in lit for name in (it.src, it.dest))}
+    order = [*names[: len(names) // 2], *used, *names[len(names) // 2 :]]
+    chosen = sorted(order, key=lambda name: (name not in first, name not in partners))[:most]
+    return [name for name in order if name in chosen]
 
 
 def _call(op: Op, group: str, at: int, lit: Sequence[Op]) -> causal_past.Call:
@@ -368,21 +381,26 @@ def _why_page(canvas: Canvas, scene: Scene, _: Moment, __: Look) -> None:
     if not steps:
         canvas.put(0, 0, say("nodes.no-trail") if scene.report else say("nodes.not-judged"), canvas.palette.muted)
         return
-    view = _sequence(scene)
+    roomy = 12 * len(steps) + 11 <= canvas.width
+    view = _sequence(scene, labels=roomy)
     spacing = 2 if sequence_rows(view, 2) + len(steps) < canvas.height else 1
     if sequence_rows(view, spacing) + 4 < canvas.height and 5 * len(steps) + 9 <= canvas.width:
         draw_sequence(canvas, Rect(0, 0, canvas.width, sequence_rows(view, spacing)), view, spacing)
         top = sequence_rows(view, spacing) + 1
+        if not roomy:  # the instants would be cut, and the list has them
+            canvas.put(0, 0, re.sub(r"\d*\.\d*…?|\d*…", lambda cut: " " * len(cut[0]), canvas.text().split("\n")[0]))
     told = [Line(f"{number:>2} {seconds(it.at, 3):>7} s  ", it.sentence, it.kind) for number, it in enumerate(steps, 1)]
     scene.scroll = _text(canvas, Rect(0, top, canvas.width, canvas.height - top), told, scene.scroll)
 
 
-def _sequence(scene: Scene) -> diagram.SequenceView:
+def _sequence(scene: Scene, *, labels: bool) -> diagram.SequenceView:
     steps, hops, trail = [], [], scene.trail.steps
     for place, step in enumerate(trail):
         if step.op is not None:
             kind = {"unanswered": "missed"}.get(step.kind, step.kind)
-            steps.append(diagram.Step(step.at, kind, "", (_client(step.op), step.op.node), nodes.label(step.op)))
+            steps.append(
+                diagram.Step(step.at, kind, "", (_client(step.op), step.op.node), nodes.label(step.op) * labels)
+            )
         elif step.message is not None:
             steps.append(diagram.Step(step.at, "ok", "", (step.message.src,)))
             hops.append(diagram.Hop(place, step.message.src, step.message.dest, bool(step.message.lost)))

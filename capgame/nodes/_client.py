@@ -45,13 +45,15 @@ class Failed(Exception):
 
 
 class Client:
-    def __init__(self, name: str, node: str, network: Network, recorder: Recorder) -> None:
-        self.name, self.node, self._network, self._recorder = name, node, network, recorder
+    def __init__(self, node: str, network: Network, recorder: Recorder) -> None:
+        self.node, self._network, self._recorder = node, network, recorder
+        self.name = f"c{network.clients_made}"
+        network.clients_made += 1
         self.answered_by = ""  # of the last request: its node may have passed it on
         self.offsets: dict[str, int] = {}  # from which it polls, as a consumer of logs
         self._msg_id = 0
         self._reply: asyncio.Future[Body | None] | None = None
-        network.clients[name] = self._hear
+        network.clients[self.name] = self._hear
 
     async def ask(self, rpc: Rpc, fields: Body | None = None, timeout_s: float = TIMEOUT_S) -> Body:
         """The reply, if it is one of the expected shape. Raises Failed."""

@@ -25,7 +25,7 @@ from capgame.history.formats.steps import SEEK
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.nodes._faults import names
 from capgame.nodes._recording import Op, Recording
-from capgame.nodes._trail import Finding, seconds, shown
+from capgame.nodes._trail import Finding, in_minority, seconds, shown
 from capgame.nodes._workloads import WORKLOADS
 from capgame.words import say
 
@@ -98,8 +98,8 @@ def _ids(recording: Recording) -> Judged:
     for place, finding in enumerate(found.findings):
         second, first = finding.ops
         said = say(
-            "nodes.id-twice", node=second.node, id=shown(second.result), at=seconds(second.ended), other=first.node,
-            before=seconds(first.ended),
+            "nodes.id-twice", node=second.node, id=shown(second.result), at=seconds(second.ended, 3), other=first.node,
+            before=seconds(first.ended, 3),
         )  # fmt: skip
         found.findings[place] = replace(finding, sentence=said)
     return found
@@ -113,7 +113,8 @@ def _logs(recording: Recording) -> Judged:
             ((_, key, (offset, value)),) = second.result
             said = say(
                 "nodes.offset-twice", node=second.node, offset=offset, key=plain(key), value=value,
-                at=seconds(second.ended), other=first.node, first=first.ask.value[0][2], before=seconds(first.ended),
+                at=seconds(second.ended, 3), other=first.node, first=first.ask.value[0][2],
+                before=seconds(first.ended, 3),
             )  # fmt: skip
             found.findings[place] = replace(finding, sentence=said)
     return found
@@ -121,6 +122,9 @@ def _logs(recording: Recording) -> Judged:
 
 def _registers(recording: Recording) -> Judged:
     recorded, result = _check(recording, recording.ops)
+    # The checker charges the answer that came last, and that may be a right one which a stale one has made impossible.
+    culprits = sorted(result.anomalies, key=lambda it: not in_minority(recording, recording.ops[it.operations[0] - 1]))
+    result = replace(result, anomalies=tuple(culprits))
     findings = [_finding(recording, anomaly) for anomaly in result.anomalies]
     if explained := explain(MODELS["cas-register"], recorded, result):
         witness = dict.fromkeys([*explained.anomaly.operations, *(op.id for op in explained.witness.operations[::-1])])

@@ -22,14 +22,14 @@ CLEARLY = 1.5  # times the messages of any other node
 
 async def nemesis(
     name: str, plan: Plan, inflict: Callable[[str, Sequence[str]], None], writes: Callable[[], int],
-    busy: Mapping[str, int],
+    busy: Callable[[], Mapping[str, int]],
 ) -> None:  # fmt: skip
     """Until it is cancelled. `writes` tells how many have been asked for, `busy` how many messages each node had."""
     draw, interval = Streams(plan.seed).draw(f"nemesis/{name}"), plan.nemesis_interval
     await asyncio.sleep(min(plan.time_limit, 4 * interval) * (0.15 + 0.1 * draw()))
     for turn in count():
         kind, nodes = _choose(name, sorted(plan.nodes, key=lambda _: draw()), draw, first=not turn)
-        if not turn and (leader := _busiest(plan.nodes, busy)):
+        if not turn and (leader := _busiest(plan.nodes, busy())):
             nodes = [leader]
         before, lasts = writes(), interval * (0.5 + draw())
         inflict(kind, nodes)

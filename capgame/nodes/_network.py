@@ -69,11 +69,12 @@ class Network:
         self._in_flight_bytes = 0
         self._timer: asyncio.TimerHandle | None = None
         self._lately: Counter[tuple[str, str]] = Counter()  # between servers, in this second
+        self._before: Counter[tuple[str, str]] = Counter()  # in the second before
         self._requests = 0  # messages of clients before this second
         self.programs: dict[str, Program] = {}
         self.clients: dict[str, Callable[[str, Body], None]] = {}
         self.starting: set[str] = set()  # nodes that hear only clients, until they have been set up again
-        self.busy: Counter[str] = Counter()  # messages that each node has exchanged with other nodes
+        self.clients_made = 0
         self.delays = False  # not while the cluster starts
         self.servers = self.with_clients = self.lost = 0
 
@@ -109,9 +110,9 @@ class Network:
     def _undeliverable(self, node: str, dest: str, text: str) -> None:
         if CLIENT.fullmatch(dest):
             self.with_clients += 1
-            self._recorder.note(
-                "gone", "", lambda: say("nodes.client-gone", node=node, client=dest, body=shorten(text))
-            )
+            if int(dest[1:]) >= self.clients_made:  # a late reply to one that gave up is nobody's mistake
+                shown = shorten(text)
+                self._recorder.note("name", "", lambda: say("nodes.client-unknown", node=node, client=dest, body=shown))
             return
         self.servers += 1
         known = [*self._plan.nodes[:9], *self._services]
@@ -211,15 +212,21 @@ class Network:
         if self._trace is not None and not lost:
             self._trace("recv", _line(message))
 
-    # ── once a second
+    # ── who talks how much
+
+    def busy(self) -> Counter[str]:
+        """How many messages each node has exchanged with other nodes lately."""
+        found: Counter[str] = Counter()
+        for pair, messages in (self._before + self._lately).items():
+            if pair[0] in self.programs and pair[1] in self.programs:
+                found.update(dict.fromkeys(pair, messages))
+        return found
 
     def storm(self, seconds: float) -> tuple[str, str, int] | None:
-        """The two that talk most, and their messages a second, if the load is far from explaining it."""
+        """Asked once a second: the two that talk most and how much, if the load is far from explaining it."""
         lately, self._lately = self._lately, Counter()
         requests, self._requests = (self.with_clients - self._requests) / 2, self.with_clients
-        for pair, messages in lately.items():
-            if pair[0] in self.programs and pair[1] in self.programs:
-                self.busy.update(dict.fromkeys(pair, messages))
+        self._before = lately
         if lately.total() < max(STORM * seconds, STORM_EACH * requests):
             return None
         (((one, other), most),) = lately.most_common(1)

@@ -66,13 +66,16 @@ class Playback:
         self._ok: list[int] = []  # when each such operation ended
         self._failed: list[int] = []
         self._added: list[tuple[int, int]] = [(0, 0)]  # when, and how much had been acknowledged by then
+        self._taken = 0  # completed operations
         self._services: set[str] = set()
         self._sample = lru_cache(32)(self._read_sample)
 
     def moment(self, at: int) -> Moment:
         recording = self.recording
-        for op in recording.completed[len(self._ok) + len(self._failed) :]:
-            self._take(op)
+        for op in recording.completed[self._taken :]:
+            if op.ask.f != "crash":  # a client's own, as planned
+                self._take(op)
+        self._taken = len(recording.completed)
         tick, before = recording.tick(at), recording.tick(at - SECOND_US)
         asked = bisect_right(recording.ops, at, key=lambda op: op.at)
         phases = [name for name, since in recording.phases.items() if since <= at]
@@ -112,9 +115,7 @@ class Playback:
 
     def _holding(self, op: Op) -> Holding | None:
         if not op.ok:
-            return (
-                None if op.ask.f == "crash" or op.error == "precondition-failed" else Holding(op.ended, op.error, False)
-            )
+            return None if op.error == "precondition-failed" else Holding(op.ended, op.error, False)
         if self._model in ("set-full", "pn-counter"):
             if op.ask.f != "read":
                 return None

@@ -17,7 +17,6 @@ from collections.abc import Callable, Coroutine, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from itertools import count
 from pathlib import Path
 from typing import Any, cast
 
@@ -263,7 +262,6 @@ class Cluster:
         self.network = Network(plan, recorder, self.damage, hooks.trace)
         self.tasks = asyncio.TaskGroup()
         self._launcher = Launcher(plan.command)
-        self._numbers = count()
         self._greeters: dict[str, Client] = {}  # that wait for a node to be set up
         self._restarts: dict[str, asyncio.Task[None]] = {}
         self._crashed: set[str] = set()
@@ -274,7 +272,7 @@ class Cluster:
         return len(self._crashed) < len(self.plan.nodes)
 
     def client(self, node: str) -> Client:
-        return Client(f"c{next(self._numbers)}", node, self.network, self.recorder)
+        return Client(node, self.network, self.recorder)
 
     # ── start
 

@@ -56,7 +56,7 @@ def trail(recording: Recording, finding: Finding) -> Trail:
     ops, wrong = finding.ops[:OPS_MAX], finding.ops[0]
     if finding.element is None:
         messages = [message for op in ops for message in _around(recording, op)]
-        because = finding.because or _state_of(recording, ops)
+        because = finding.because or _state_of(recording, finding.ops)
     else:
         carriers = list(islice(_carriers(recording, finding, "[^,]*", re.escape(json.dumps(wrong.node))), LOOKED_AT))
         first_hop = islice(_carriers(recording, finding, re.escape(json.dumps(ops[1].node)), "[^,]*"), 1)
@@ -82,6 +82,8 @@ def shown(value: Any, most: int = 60) -> str:
 def label(op: Op) -> str:
     """What was asked: "broadcast 7", "cas k0 [3,4]", "send 4 to key 9"."""
     f, value, key, _ = op.ask
+    if f == "txn":  # by the name that the checker's sentences have for it
+        return f"T{op.id} {shown(value)}"
     if f == "send":
         return say("nodes.op-send", value=value[0][2], key=plain(value[0][1]))
     return " ".join(
@@ -218,13 +220,20 @@ def _fate(recording: Recording, finding: Finding, carriers: Sequence[Message]) -
     return say("nodes.because-lost", count=len(carriers), element=element, node=node, at=seconds(last.sent), how=how)
 
 
+def in_minority(recording: Recording, op: Op) -> list[str]:
+    """Whom its node could not reach when it answered, if that was half of all or more."""
+    nodes, away = recording.plan.nodes, recording.damage(op.ended).unreachable.get(op.node, frozenset())
+    return [node for node in nodes if node in away] if op.ok and 2 * len(away) >= len(nodes) else []
+
+
 def _state_of(recording: Recording, ops: Sequence[Op]) -> str:
-    """What had been done to the node that gave the wrong answer."""
+    """What had been done to the node that is the likeliest culprit."""
+    for op in ops:
+        if (away := in_minority(recording, op)) and (cut := recording.damage(op.ended).cut):
+            said = say("nodes.because-cut-off", node=op.node, others=names(away), at=seconds(cut.at))
+            alone = say("nodes.because-alone", process=op.process, at=seconds(op.ended))
+            return f"{said} {alone}" if _answered_alone(recording, op) else said
     node, at, since = ops[0].node, ops[0].ended or ops[0].at, min(op.at for op in ops)
-    damage = recording.damage(at)
-    if damage.cut is not None and (away := [it for it in recording.plan.nodes if it in damage.unreachable[node]]):
-        said = say("nodes.because-cut-off", node=node, others=names(away), at=seconds(damage.cut.at))
-        return f"{said} {say('nodes.because-alone')}" if _answered_alone(recording, ops[0]) else said
     for span in reversed(recording.spans()):
         if node in span.fault.nodes and span.fault.at < at and span.until > since:
             if span.fault.kind in ("kill", "died"):
@@ -237,4 +246,4 @@ def _state_of(recording: Recording, ops: Sequence[Op]) -> str:
 def _answered_alone(recording: Recording, op: Op) -> bool:
     servers = {*recording.plan.nodes, *SERVICES}
     heard = any(it.dest == op.node and it.src in servers and not it.lost for it in recording.messages(op.at, op.ended))
-    return op.ok and not heard and not recording.ticks[-1].unrecorded
+    return not heard and not recording.ticks[-1].unrecorded

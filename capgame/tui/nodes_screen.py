@@ -10,6 +10,7 @@ import asyncio
 import json
 import os
 import select
+from bisect import bisect
 from contextlib import suppress
 from pathlib import Path
 
@@ -106,12 +107,13 @@ class NodesScreen(PageScreen, inherit_bindings=False):
         Binding("H", f"inflict('{nodes.MEND}')", "heal everything", id="nodes.heal"),
         Binding("E", f"inflict('{nodes.FINISH}')", "end the load now", id="nodes.finish"),
         Binding("question_mark", "help", "help", id="nodes.help"),
-        Binding("escape,q", "leave", "leave", id="nodes.leave"),
+        Binding("escape,q,ctrl+c", "leave", "leave", id="nodes.leave"),
     ]
 
     def __init__(self, recording: Recording, runner: Runner | None = None, report: Report | None = None) -> None:
         super().__init__()
         self.scene = Scene(Playback(recording), at=recording.now, focus=recording.plan.nodes[0])
+        self.scene.zoom = min(len(STEPS_US) - 1, bisect(STEPS_US, max(2_000, 200 * recording.plan.latency_ms)))
         self._recording, self._runner = recording, runner  # no runner: the run is over
         self._touched = False  # somebody has pressed a key, and will want to stay
         if report is not None:

@@ -106,7 +106,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         plan = nodes.Plan(nodes=nodes.numbered(3), time_limit=20, seed=seed)
         acts = nemesis(
             "partition", plan, lambda *fault: done.append((now(), *fault)), lambda: int(max(0, now() - first_write_at)),
-            {"n0": 10, "n1": 20, "n2": 10},
+            lambda: {"n0": 10, "n1": 20, "n2": 10},
         )  # fmt: skip
         await asyncio.wait([asyncio.create_task(acts)], timeout=20)
         return done

@@ -33,7 +33,7 @@ TWINS = {
         "as if it counted them twice",
     ),
     "same-ids": ("counter.c", "-w unique-ids --rate 100 --time-limit 0.5", "had already handed it out"),
-    "stale-leader": ("raft.py", f"-w lin-kv {RAFT}", "It answered without hearing from any other node."),
+    "stale-leader": ("raft.py", f"-w lin-kv {RAFT}", "without hearing from any other node."),
     "offset-twice": ("log.py", LOG, "had already given it to message"),
 }
 SLOW = ("from-memory", "stale-leader")

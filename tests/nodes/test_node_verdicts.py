@@ -23,7 +23,7 @@ def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: P
     because, steps = nodes.trail(report.recording, finding)
     assert because.startswith("The only message to n1 that contained 7 was sent at 0.6 s and lost in the cut.")
     assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
-    assert "n1 is cut off from n0 and n2: 1 write meanwhile, 1 acknowledged" in text(report)
+    assert "n1 is cut off from n0 and n2: meanwhile 1 write (1 acknowledged)" in text(report)
 
 
 @pytest.mark.parametrize(("finals", "differs"), [(([], [1], [1]), True), (([1], [1], []), False)])

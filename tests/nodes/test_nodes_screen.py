@@ -85,3 +85,16 @@ def test_every_page_is_drawn_for_any_cluster(count: int, size: tuple[int, int], 
         picture = draw_nodes(size, scene, Look(ink=Ink.ASCII)).text()
         assert picture.isascii()
         assert size[0] < 80 or "handed out the id" in picture
+
+
+def test_ctrl_c_leaves(tmp_path: Path) -> None:
+    """The game keeps that key from a screen that it was opened on, where an author copies with it."""
+    screen = NodesScreen(Story(tmp_path, "echo").end().recording, Orders())
+    app = CapgameApp(find("first-cut"), Progress(tmp_path), clock=HandClock(), desk=screen)
+
+    async def pressed() -> int | None:
+        async with app.run_test() as pilot:
+            await pilot.press("ctrl+c")
+            return app.return_code
+
+    assert asyncio.run(pressed()) == 0
