@@ -36,6 +36,7 @@ RING_MAX = 9  # more nodes stand in a grid
 CHIP, COLUMN = 14, 9  # cells, the latter at least
 BARS = "▁▂▃▄▅▆▇█"
 DRAWN_MAX = 1_500  # messages in a space-time diagram
+CROWDED = 2  # messages a row, beyond which it shows only those of the chosen node
 BACK_US = 5_000_000  # how far the list of messages reaches
 
 Point = tuple[int, int]
@@ -300,6 +301,9 @@ def _space_time_page(canvas: Canvas, scene: Scene, _: Moment, look: Look) -> Non
         it for it in (*islice(recording.messages(since, scene.at + late_us), DRAWN_MAX), *lit) if it.sent <= scene.at
     ]
     servers = _columns(scene, seen, lit, canvas.width // COLUMN - 2)
+    seen = [it for it in seen if it.src in servers and it.dest in servers]
+    if len(seen) > CROWDED * canvas.height:
+        seen = [it for it in seen if scene.focus in (it.src, it.dest) or it in lit]
     asked = servers if 2 * len(servers) < canvas.width // COLUMN else [scene.focus]
     groups = {node: say("nodes.clients-of", node=node) for node in asked if node in recording.plan.nodes}
     columns = tuple(name for server in servers for name in (groups.get(server), server) if name)
