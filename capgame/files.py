@@ -24,6 +24,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TypeAlias, TypeVar
 
+from capgame.errors import BadInput, Problem
+
 if sys.platform == "win32":
     import msvcrt
 else:
@@ -165,3 +167,28 @@ def _try_lock(handle: int) -> bool:
     except OSError as error:
         return error.errno not in TAKEN
     return True
+
+
+# ── Where saves are: every command asks, for the language that the player has set.
+
+SAVES = "CAPGAME_SAVES"
+
+
+def saves_folder(chosen: str | None = None) -> Path:
+    """Where saves are: what `--saves` says, else $CAPGAME_SAVES, else beside the checkout, else the user's data folder.
+
+    Raises BadInput where a folder was named that is something else.
+    """
+    for thing, named in (("--saves", chosen), (f"${SAVES}", os.environ.get(SAVES))):
+        if named:
+            folder = Path(named).expanduser()
+            if "\0" in named or (folder.exists() and not folder.is_dir()):
+                raise BadInput(Problem(thing, named, "a folder", "name a folder; it is made when it is needed"))
+            return folder
+    top = Path(__file__).parents[1]
+    # In site-packages a folder of that name would be a stranger's; only a checkout has our pyproject.toml as well.
+    if (top / "saves").is_dir() and (top / "pyproject.toml").is_file():
+        return top / "saves"
+    from platformdirs import user_data_path  # here: most commands never ask
+
+    return user_data_path("capgame", appauthor=False)

@@ -86,7 +86,11 @@ EXIT = {
     "3": "undecided: the budget ran out, or older rules",
     "130": "interrupted; what was done so far is kept",
 }
-VARIABLES = {"CAPGAME_SAVES": "the folder of saves", "NO_COLOR": "no colour, where it is set and not empty"}
+VARIABLES = {
+    "CAPGAME_SAVES": "the folder of saves",
+    "CAPGAME_LANG": "the language, as --lang names it; it wins over the setting and the locale",
+    "NO_COLOR": "no colour, where it is set and not empty",
+}
 
 
 def manual_page() -> str:

@@ -182,6 +182,7 @@ class Canvas:
         *, bold: bool = False, underline: bool = False, meta: Meta | None = None,
     ) -> int:  # fmt: skip
         """Write `text` from (x, y) on; gives the column after it, also when some or all of it was clipped."""
+        text = str(text)
         written = text if text.isascii() and text.isprintable() else cells(text)
         end = x + len(written)
         left, right = max(x, 0), min(end, self.width)

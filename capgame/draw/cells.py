@@ -9,6 +9,7 @@ Rules:
 4. What a terminal would obey, and what nobody can draw, is a `?`.
 5. Lines break at blanks, and also between letters of scripts that have none; but no line begins with a mark that closes
    something, or ends with one that opens it. Korean has blanks: its words break only where they are longer than a line.
+6. A sentence for later (`words.later`) is said before it is measured: that is what `str(text)` is for.
 """
 
 from __future__ import annotations
@@ -37,6 +38,7 @@ _WORD = re.compile("( *)([^ ]+)")
 
 def width_of(text: str) -> int:
     """How many cells a text fills."""
+    text = str(text)
     return len(text) if text.isascii() else len(cells(text))
 
 
@@ -78,6 +80,7 @@ def _drawn(character: str) -> tuple[str, int]:
 
 def drawn(text: str) -> str:
     """The text as it is drawn, with nothing in it that a terminal would obey."""
+    text = str(text)
     return text if text.isascii() and text.isprintable() else "".join(cells(text))
 
 
@@ -86,6 +89,7 @@ def drawn(text: str) -> str:
 
 def clip(text: str, width: int) -> str:
     """The text, cut to `width` cells."""
+    text = str(text)
     return text if width_of(text) <= width else first_cells(text, width - 1) + "…"[: max(0, width)]
 
 
@@ -114,6 +118,7 @@ def last_cells(text: str, width: int) -> str:
 
 def pad(text: str, width: int, at: Callable[[str, int], str] = str.ljust) -> str:
     """The text with blanks around it, `width` cells in all: `str.rjust` and `str.center` put them elsewhere."""
+    text = str(text)
     return at(text, width + len(text) - width_of(text))
 
 
@@ -122,7 +127,7 @@ def pad(text: str, width: int, at: Callable[[str, int], str] = str.ljust) -> str
 
 def wrap(text: str, width: int, most: int = 99) -> list[str]:
     """The text in lines of at most `width` cells; the last of `most` ends in `…` when there was more."""
-    lines = [clip(line, width) for line in _folded(" ".join(text.split()), width, False)]
+    lines = [clip(line, width) for line in _folded(" ".join(str(text).split()), width, False)]
     if len(lines) > most:
         lines = [*lines[: most - 1], clip(_more(lines[most - 1]), width)] if most > 0 else []
     return lines
@@ -131,7 +136,7 @@ def wrap(text: str, width: int, most: int = 99) -> list[str]:
 def fold(text: str, width: int, most: int | None = None, *, chopped: bool = True) -> list[str]:
     """The same for a page, where no word is cut: its blanks stay, the last of `most` lines ends in a whole word and
     ` …`, and a word that is longer than a line goes on in the next; if not `chopped` it stands out."""
-    lines = list(_folded(text, width, chopped))
+    lines = list(_folded(str(text), width, chopped))
     if most is None or len(lines) <= most:
         return lines
     words = [blank + word for blank, word in _words(lines[most - 1])]

@@ -33,6 +33,7 @@ from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.values.seed import canonical
 from capgame.values.units import exact_seconds
+from capgame.words import prose
 
 
 class Session:
@@ -197,7 +198,7 @@ class Session:
         for active in begun[self._turned_out_of :]:
             self._turned_out[sentence(active.fault)] = sentence(active.fault, active.target)
         self._turned_out_of = len(begun)
-        return tuple(self._turned_out.get(says, says) for says in page.says)
+        return tuple(prose(self._turned_out.get(says, says)) for says in page.says)
 
     # ── what is known about the cluster
 

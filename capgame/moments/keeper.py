@@ -25,6 +25,7 @@ from capgame.pool.pool import CAN_FORK, wait
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
+from capgame.words import spoken
 
 EVERY_US = 4_000_000
 MOST_MB = 90
@@ -203,11 +204,12 @@ class _Kept:
     def __init__(self) -> None:
         self.setting: Setting | None = None
         self.keeper: Keeper | None = None
+        self.language = ""  # in which its copies tell of it
 
     def of(self, setting: Setting) -> Keeper:
-        if self.keeper is None or self.setting != setting:
+        if self.keeper is None or self.setting != setting or self.language != spoken():
             self.let_go()
-            self.setting, self.keeper = setting, keeper_of(setting)
+            self.setting, self.language, self.keeper = setting, spoken(), keeper_of(setting)
         return self.keeper
 
     def let_go(self) -> None:

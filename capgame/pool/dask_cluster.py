@@ -5,7 +5,6 @@ here, since Dask runs tasks in threads.
 from __future__ import annotations
 
 import logging
-import pickle
 import socket
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
@@ -17,7 +16,7 @@ from urllib.parse import urlsplit
 
 from capgame.edition import edition
 from capgame.errors import BadInput, Problem
-from capgame.pool.pool import Children, Gone, Lost, Pool, read
+from capgame.pool.pool import Children, Gone, Lost, Pool, packed, read
 
 T = TypeVar("T")
 PATIENCE_S = 5
@@ -90,9 +89,9 @@ class DaskCluster(Pool):
 
     def submit(self, task: Callable[[], T]) -> Future[T]:
         ours: Future[T] = Future()
-        packed = pickle.dumps(task)
+        pickled = packed(task)
         try:
-            theirs = self._executor.submit(_do_there, edition(), packed)
+            theirs = self._executor.submit(_do_there, edition(), pickled)
         except Exception:
             ours.set_exception(Gone(GONE))
         else:

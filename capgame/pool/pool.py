@@ -33,6 +33,7 @@ from typing import Any, TypeVar, cast
 
 from capgame import garbage
 from capgame.errors import CapgameError, Undecided
+from capgame.words import speak, spoken
 
 T = TypeVar("T")
 AHEAD = 4  # tasks that wait for each worker, so that none is idle
@@ -98,6 +99,16 @@ def in_order(pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[Future[T
 
 
 # ── What travels: a task one way, and what came of it the other.
+
+
+def packed(task: Callable[[], object]) -> bytes:
+    """With the language in which it is asked."""
+    return pickle.dumps(partial(_in_language, spoken(), task))
+
+
+def _in_language(language: str, task: Callable[[], T]) -> T:
+    speak(language)
+    return task()
 
 
 def answer(task: bytes) -> bytes:
@@ -362,7 +373,7 @@ class Processes(Pool):
         self._threads = ThreadPoolExecutor(jobs)
 
     def submit(self, task: Callable[[], T]) -> Future[T]:
-        return self._threads.submit(self._do, pickle.dumps(task))
+        return self._threads.submit(self._do, packed(task))
 
     def _do(self, task: bytes) -> Any:
         return read(self._children.do(task))

@@ -10,16 +10,15 @@ Rules:
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Callable, Iterable
 from copy import deepcopy
 from dataclasses import dataclass
-from importlib import resources
 from pathlib import Path
 from typing import Any, TypeAlias
 
-from capgame.errors import BadInput, Problem, plain
+from capgame.errors import plain
 from capgame.files import free, locked, patiently, target
+from capgame.files import saves_folder as saves_folder
 from capgame.game.result import Result
 from capgame.levels.level import Level
 
@@ -299,7 +298,6 @@ def _filled(ours: Any, theirs: Any) -> Any:
 
 # ── save
 
-VARIABLE = "CAPGAME_SAVES"
 DEEDS, PLAYER, CHALLENGES = "deeds", "player", "challenges"
 
 
@@ -522,23 +520,3 @@ def _run(result: Result) -> Document:
         "truth": result.truth.points,
         "night": result.seed,
     }
-
-
-def saves_folder(chosen: str | None = None) -> Path:
-    """Where saves are: what `--saves` says, else $CAPGAME_SAVES, else beside the checkout, else the user's data folder.
-
-    Raises BadInput where a folder was named that is something else.
-    """
-    for thing, named in (("--saves", chosen), (f"${VARIABLE}", os.environ.get(VARIABLE))):
-        if named:
-            folder = Path(named).expanduser()
-            if "\0" in named or (folder.exists() and not folder.is_dir()):
-                raise BadInput(Problem(thing, named, "a folder", "name a folder; it is made when it is needed"))
-            return folder
-    top = Path(str(resources.files("capgame"))).parent
-    # In site-packages a folder of that name would be a stranger's; only a checkout has our pyproject.toml as well.
-    if (top / "saves").is_dir() and (top / "pyproject.toml").is_file():
-        return top / "saves"
-    from platformdirs import user_data_path  # here: most commands never ask
-
-    return user_data_path("capgame", appauthor=False)

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import pickle
 from collections import deque
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future
@@ -31,7 +30,7 @@ from capgame.levels.catalogue import SUFFIX, find
 from capgame.levels.load import load_bytes
 from capgame.playground.archive import archive_of, take_in, told
 from capgame.playground.drafts import remember
-from capgame.pool.pool import TRIES, Lost, Pool, answer, read
+from capgame.pool.pool import TRIES, Lost, Pool, answer, packed, read
 from capgame.records.capreplay import is_replay
 from capgame.records.code import is_code
 from capgame.records.progress import Progress
@@ -42,7 +41,7 @@ from capgame.tui.game import CapgameApp
 from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.terminal import crash_report
-from capgame.words import say
+from capgame.words import language_of_locale, say, speak
 
 T = TypeVar("T")
 Post = Callable[..., None]
@@ -93,8 +92,9 @@ class Tab:
     def _tell(self, text: str, *, bad: bool = False) -> None:
         self.app.notify(plain(text), severity="warning" if bad else "information", timeout=10, markup=False)
 
-    def _begin(self, site: str, link: str, still: bool) -> None:
-        """`still`: the visitor's system asks for less motion."""
+    def _begin(self, site: str, link: str, still: bool, wishes: str = "") -> None:
+        """`still`: the visitor's system asks for less motion; `wishes`: their languages, as $LANGUAGE has them."""
+        speak(language_of_locale({"LANGUAGE": wishes}))
         os.chdir(self._disk.folder)  # files that the player names are here
         self._app = CapgameApp(
             find(FIRST), Progress(self._disk.folder), folders=self._folders, link=link,
@@ -271,7 +271,7 @@ class Worker(Pool):
         if self._closed:
             raise RuntimeError("the pool is closed")
         future: Future[T] = Future()
-        self._tasks.append((future, pickle.dumps(task)))
+        self._tasks.append((future, packed(task)))
         if len(self._tasks) == 1:
             self._begin_next()
         return future

@@ -45,7 +45,7 @@ from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, crashed
 from capgame.tui.theme import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
-from capgame.words import say
+from capgame.words import ENGLISH, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys
 # of the screen do, found by a few letters.
@@ -179,6 +179,16 @@ class CapgameApp(App[int], inherit_bindings=False):
             self.register_theme(theme)
         chosen = progress.chosen("theme")
         self.theme = chosen if isinstance(chosen, str) and chosen in self.available_themes else NIGHT
+        self.mind_language()
+
+    def mind_language(self) -> None:
+        """Speak the player's, where the ink can show it."""
+        language = ENGLISH if self.appearance.ink is Ink.ASCII else self.options.language
+        if language != spoken():
+            speak(language)
+            for screen in self.screen_stack:
+                if isinstance(screen, GameScreen):
+                    screen.retell()
 
     @property
     def campaign(self) -> Campaign:

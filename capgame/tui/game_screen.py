@@ -49,6 +49,8 @@ class Game(Protocol):
     @property
     def appearance(self) -> Appearance: ...
 
+    def mind_language(self) -> None: ...
+
 
 class GameScreen(Screen[None], inherit_bindings=False):
     """A screen of the game. `on_hit` hears of clicks on whatever is marked, but keys are pressed at once."""
@@ -99,6 +101,9 @@ class GameScreen(Screen[None], inherit_bindings=False):
     def on_hit(self, hit: Meta, clicks: int) -> None:
         """Something that is no key was clicked."""
 
+    def retell(self) -> None:
+        """The language has changed: whoever keeps sentences asks for them again."""
+
 
 # ── Screens that are one painted page: home, briefing, postmortem, help, a code.
 #
@@ -122,6 +127,9 @@ class PageScreen(GameScreen, inherit_bindings=False):
 
     def repaint(self) -> None:
         self._fill(self.size)
+
+    def retell(self) -> None:
+        self.repaint()
 
     def _fill(self, room: geometry.Size) -> None:
         size = (room.width, room.height)

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 from capgame.errors import CapgameError
 from capgame.levels.level import Level
 from capgame.pool.pool import Pool, Processes
+from capgame.words import spoken
 
 if TYPE_CHECKING:
     from capgame.game.headless import Frontier
@@ -86,6 +87,7 @@ class PostmortemWorker:
         return await self._answer((job, key), job, *given)
 
     async def _answer(self, key: Hashable, job: Callable[..., T], *given: object) -> T | None:
+        key = spoken(), key
         if key not in self._known:
             try:
                 self._known[key] = await asyncio.wrap_future(self._process.submit(partial(job, *given)))

@@ -18,6 +18,7 @@ from textual.keys import _character_to_key, format_key
 
 from capgame.draw.canvas import Ink
 from capgame.records.progress import Progress
+from capgame.words import languages, later, own_name, spoken
 
 KEPT, KEYS = "settings", "keys"  # in the save
 YES_OR_NO = ((True, "yes"), (False, "no"))
@@ -33,6 +34,8 @@ class Setting(NamedTuple):
 
 
 LOOK = (
+    Setting("language", later("settings.language"), tuple((one, own_name(one)) for one in languages()),
+            later("settings.language-help")),
     Setting("ink", "ink", ((None, "what suits"), ("full", "colour"), ("line", "lines"), ("ascii", "ascii")),
             "Colour needs 256 of them; lines and ascii do without."),
     Setting("reduced_motion", "reduced motion", YES_OR_NO, "No dots on the map: a link is as bright as it is busy."),
@@ -54,6 +57,9 @@ class Settings:
         self._progress, self.options, self.outside = progress, options, outside
         self._suits = replace(options)
         kept = self._kept
+        if options.language:  # the command has chosen, and knew of the player's
+            kept = {name: value for name, value in kept.items() if name != "language"}
+        options.language = self._suits.language = options.language or spoken()
         for setting in (*LOOK, *CLOCK):
             if setting.name in kept and setting.name not in outside:
                 self._put(setting, kept[setting.name])
@@ -79,13 +85,13 @@ class Settings:
         """What it is now, in a word or two."""
         value = getattr(self.options, setting.name)
         value = value.value if isinstance(value, Ink) else value
-        return next((said for choice, said in setting.choices if choice == value), str(value))
+        return next((str(said) for choice, said in setting.choices if choice == value), str(value))
 
     def turn(self, setting: Setting, by: int) -> str:
         """The next choice, from now on and in later games; why not, where it is decided elsewhere."""
         if setting.name in self.outside:
             return f"{self.outside[setting.name]} decides that for this run."
-        said = [said for _, said in setting.choices]
+        said = [str(said) for _, said in setting.choices]
         here = said.index(self.said(setting)) if self.said(setting) in said else 0
         value = setting.choices[(here + by) % len(said)][0]
         self._put(setting, value)
@@ -217,6 +223,7 @@ class Options:
     prepares: bool = True  # what the player may come back to, while the clock runs; else only while it stands
     kernel: str = "live"  # what carries a run's tasks; "stepped" plays the same one, and costs less
     ink: Ink | None = None
+    language: str = ""  # none: the player's, else that of this process
     keyboard: Keyboard = field(default_factory=Keyboard)
 
     @property
@@ -229,7 +236,7 @@ def options_of(environment: Mapping[str, str] = os.environ, ink: Ink | None = No
     """The options that suit where we run: fewer frames over ssh, no motion where none is wanted."""
     far = "SSH_CONNECTION" in environment
     still = environment.get("TEXTUAL_ANIMATIONS", "").lower() == "none"
-    return Options(map_fps=SSH_FPS if far else MAP_FPS, reduced_motion=still, ink=ink)
+    return Options(map_fps=SSH_FPS if far else MAP_FPS, reduced_motion=still, ink=ink, language=spoken())
 
 
 def set_outside(environment: Mapping[str, str] = os.environ, ink: Ink | None = None) -> dict[str, str]:

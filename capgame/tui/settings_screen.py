@@ -115,6 +115,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
         if turn is not None:
             self._said = turn(by)
             self.game.clock.fps = self._settings.options.map_fps
+            self.game.mind_language()
             self.repaint()
 
     def action_take(self) -> None:

@@ -12,7 +12,6 @@ from capgame import files
 from capgame.errors import BadInput
 from capgame.game.result import Result
 from capgame.levels.catalogue import find
-from capgame.records import progress as save
 from capgame.records.progress import BYTES_MAX, COUNTS, FILE, Best, BestRun, Progress, saves_folder
 
 
@@ -326,7 +325,7 @@ def test_where_saves_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Non
     assert saves_folder() == tmp_path / "named"
     monkeypatch.setenv("CAPGAME_SAVES", "")
     assert saves_folder() == Path(__file__).parents[2] / "saves"
-    monkeypatch.setattr(save.resources, "files", lambda _: tmp_path / "site-packages" / "capgame")
+    monkeypatch.setattr("capgame.files.__file__", str(tmp_path / "site-packages" / "capgame" / "files.py"))
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
     assert saves_folder().name == "capgame"
     assert not saves_folder().is_relative_to(tmp_path / "site-packages")

@@ -41,7 +41,7 @@ def test_a_flag_or_a_variable_wins_for_one_run_and_says_so(tmp_path):
 def test_a_setting_that_is_not_understood_is_as_good_as_none_and_stays_in_the_save(tmp_path, kept):
     Progress(tmp_path).choose(settings=kept)
     found = settings(tmp_path).options
-    assert found == Options(keyboard=found.keyboard)
+    assert found == Options(keyboard=found.keyboard, language="en")
     assert found.keyboard.moved == {}
     assert Progress(tmp_path).chosen("settings") == kept
 

@@ -89,7 +89,8 @@ async function begin() {
   wake(game, "game");
   tell("resized", terminal.cols, terminal.rows);
   restore();
-  tell("begin", location.origin + location.pathname, location.hash, matchMedia("(prefers-reduced-motion)").matches);
+  tell("begin", location.origin + location.pathname, location.hash, matchMedia("(prefers-reduced-motion)").matches,
+    navigator.languages.join(":"));
   addEventListener("hashchange", () => location.hash && tell("follow", location.hash));
 }
 

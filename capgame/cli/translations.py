@@ -1,0 +1,190 @@
+"""`capgame words`: how far each translation is, and the files of a new one.
+
+The English of a room is its catalogue; that of levels is in their files, and is gathered here for translators.
+"""
+
+from __future__ import annotations
+
+import argparse
+import re
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+import polib
+
+from capgame import files, words
+from capgame.cli import arguments
+from capgame.cli.arguments import Argument, Command
+from capgame.cli.output import print_json, print_table
+from capgame.draw.cells import clip
+from capgame.errors import BadInput, Problem
+from capgame.levels.catalogue import every, puzzles
+from capgame.levels.level import Level
+from capgame.words import ENGLISH, PROSE, language_named, languages, later, names_in, own_name, say, translation
+
+FORMAT = "capgame-words-1"
+DONE, MISSING, OLDER, FAULTY = STATES = ("done", "missing", "older", "faulty")
+TWO_FORMS = "nplurals=2; plural=(n != 1);"  # until the translator says otherwise
+ARGUMENTS = (
+    Argument("LANGUAGE", later("words.help-language"), optional=True),
+    Argument("--write", later("words.help-write")),
+    arguments.JSON,
+)
+EXAMPLES = ("capgame words zh_CN", "capgame words pt_BR --write")
+
+
+def act(options: argparse.Namespace) -> int:
+    """The answer is no where a sentence is faulty: one that is missing or out of date is only English."""
+    if options.language is None and not options.write:
+        return _tell(languages()[1:], each=False, as_json=options.json)
+    language = _language(options.language or "", new=options.write)
+    if options.write:
+        written = write(language)
+        if not options.json:
+            print(say("words.written", count=written, folder=words.FOLDER / language))
+    return _tell((language,), each=not options.write, as_json=options.json)
+
+
+def _language(name: str, *, new: bool) -> str:
+    known = name if new else language_named(name)
+    if known in languages()[1:]:
+        return known
+    if new and re.fullmatch("[a-z]{2,3}(_[A-Z]{2})?", name) and name not in {ENGLISH, words.MADE_UP}:
+        return name
+    if new:
+        raise BadInput(Problem("LANGUAGE", name, say("words.a-code"), say("words.code-advice")))
+    advice = say("words.begin-advice", languages=words.listed(languages()[1:]))
+    raise BadInput(Problem("LANGUAGE", name, say("words.a-translation"), advice))
+
+
+def _tell(wanted: tuple[str, ...], *, each: bool, as_json: bool) -> int:
+    english = originals()
+    found = {language: list(states(language, english)) for language in wanted}
+    counts = {language: Counter(state for state, _, _ in all_) for language, all_ in found.items()}
+    if as_json:
+        ids = {
+            language: {DONE: counts[language][DONE]}
+            | {state: [entry.msgctxt for its, _, entry in all_ if its == state] for state in STATES[1:]}
+            for language, all_ in found.items()
+        }
+        print_json({"format": FORMAT, "languages": ids})
+    else:
+        for state, room, entry in found[wanted[0]] if each else ():
+            if state != DONE:
+                print(say(f"words.{state}", file=f"{room}.po", id=entry.msgctxt, english=clip(entry.msgid, 60)))
+        head = [say(f"words.head-{name}") for name in ("language", *STATES, "name")]
+        print_table(head, [(one, *(f"{counts[one][state]:,}" for state in STATES), own_name(one)) for one in wanted])
+    return int(any(count[FAULTY] for count in counts.values()))
+
+
+def originals() -> dict[str, list[polib.POEntry]]:
+    """Every sentence in English, by its room."""
+    rooms = {path.stem: list(polib.pofile(str(path))) for path in sorted(words.FOLDER.glob("*.po"))}
+    told: dict[str, polib.POEntry] = {}
+    for level in (*every(), *puzzles()):
+        for place, text in prose_of(level):
+            if line := " ".join(text.split()):
+                told.setdefault(line, polib.POEntry(msgctxt=f"{level.id}.{place}", msgid=line))
+    return rooms | {PROSE: list(told.values())}
+
+
+def prose_of(level: Level) -> Iterator[tuple[str, str]]:
+    """What a level says, each with its place. Its sources are titles of papers, and stay."""
+    whole = level.written or level
+    yield from (("title", level.title), ("teaches", level.teaches), ("story", level.story))
+    if level.chair is not None:
+        yield from (("claim", level.chair.claim), ("afterwards", level.chair.afterwards))
+    calls = [*(fault.say for fault in whole.faults if fault.say), *(page.say for page in whole.pages)]
+    yield from ((f"page-{number}", text) for number, text in enumerate(calls, 1))
+    yield from ((f"was-{cause.name}", cause.was) for cause in level.causes)
+    yield from ((f"hint-{number}", text) for number, text in enumerate(level.hints, 1))
+    yield from (("aha", level.debrief.aha), ("ask", level.debrief.ask))
+
+
+def states(language: str, english: dict[str, list[polib.POEntry]]) -> Iterator[tuple[str, str, polib.POEntry]]:
+    """How it stands with each sentence: its state, its room, its English."""
+    for room, entries in english.items():
+        said = translation(language, room)
+        begun = {entry.msgctxt for entry in _file(language, room) if _forms(entry)}
+        for entry in entries:
+            own = said.get(entry.msgid if room == PROSE else entry.msgctxt)
+            if own is None:
+                yield OLDER if entry.msgctxt in begun else MISSING, room, entry
+            else:
+                yield DONE if room == PROSE or _fits(own, entry) else FAULTY, room, entry
+
+
+def _fits(own: tuple[str, ...], english: polib.POEntry) -> bool:
+    """Whether it tells of the same things; a number may go unsaid where it has chosen the form."""
+    free = {"count"} if english.msgid_plural else set()
+    wanted = names_in(english.msgid) | names_in(english.msgid_plural) | free
+    try:
+        return all(names_in(form) | free == wanted for form in own)
+    except ValueError:
+        return False
+
+
+def _forms(entry: polib.POEntry) -> list[str]:
+    return [form for form in (entry.msgstr, *entry.msgstr_plural.values()) if form]
+
+
+def _file(language: str, room: str) -> polib.POFile:
+    path = words.FOLDER / language / f"{room}.po"
+    try:
+        return polib.pofile(str(path), wrapwidth=0) if path.is_file() else polib.POFile(wrapwidth=0)
+    except (OSError, UnicodeError) as error:
+        raise BadInput(Problem("file", str(path), say("words.a-catalogue"), str(error))) from None
+
+
+def write(language: str) -> int:
+    """Every room with today's English. What was translated is kept: marked as unsure where its English has changed, and
+    at the end of its file where nobody says it any more."""
+    english = originals()
+    known = {room: _file(language, room) for room in english}  # all are read before one is written
+    plural = known["words"].metadata.get("Plural-Forms", TWO_FORMS)
+    count = int(match[1]) if (match := re.search(r"nplurals=(\d)", plural)) else 2
+    head = {"Language": language, "Content-Type": "text/plain; charset=UTF-8", "Plural-Forms": plural}
+    for room, entries in english.items():
+        old, new = known[room], polib.POFile(wrapwidth=0)
+        new.header, new.metadata = old.header, old.metadata | head
+        by_id, by_text = {one.msgctxt: one for one in old}, {one.msgid: one for one in old if room == PROSE}
+        before = [by_text.get(entry.msgid) or by_id.get(entry.msgctxt) for entry in entries]
+        new.extend(_merged(entry, was, count) for entry, was in zip(entries, before, strict=True))
+        used = set(map(id, before))
+        for entry in old:
+            if id(entry) not in used and _forms(entry):
+                entry.obsolete = True
+                new.append(entry)
+        _save(words.FOLDER / language / f"{room}.po", str(new))
+    translation.cache_clear()
+    languages.cache_clear()
+    return len(english)
+
+
+def _merged(english: polib.POEntry, old: polib.POEntry | None, count: int) -> polib.POEntry:
+    entry = polib.POEntry(
+        msgctxt=english.msgctxt, msgid=english.msgid, msgid_plural=english.msgid_plural, comment=english.comment
+    )
+    forms = _forms(old) if old is not None else []
+    if english.msgid_plural:
+        entry.msgstr_plural = dict(enumerate([*forms, *[""] * count][:count]))
+    else:
+        entry.msgstr = "".join(forms[:1])
+    if old is not None and forms:
+        entry.tcomment, entry.flags, entry.previous_msgid = old.tcomment, list(old.flags), old.previous_msgid
+        if (old.msgid, old.msgid_plural) != (english.msgid, english.msgid_plural) and not entry.fuzzy:
+            entry.flags.append("fuzzy")
+            entry.previous_msgid = old.msgid
+    return entry
+
+
+def _save(path: Path, text: str) -> None:
+    try:
+        path.parent.mkdir(exist_ok=True)
+        files.replace(path, text)
+    except OSError as error:
+        raise BadInput(Problem("folder", str(path.parent), say("words.a-folder"), error.strerror or "")) from None
+
+
+WORDS_COMMAND = Command(ARGUMENTS, EXAMPLES, act)

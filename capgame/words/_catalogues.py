@@ -1,0 +1,94 @@
+"""The files of sentences, read: `room.po` in English, and `LANGUAGE/room.po` for each other language.
+
+The first picture of the game cannot wait for a library that knows all of PO; a test holds that this reads the same.
+"""
+
+from __future__ import annotations
+
+import gettext
+import json
+import re
+from collections.abc import Callable, Iterator
+from functools import cache
+from pathlib import Path
+from string import Formatter
+
+FOLDER = Path(__file__).parent
+ENGLISH = "en"
+MADE_UP = "xx"  # English with accents, a third longer: it shows what is cut, and what no catalogue has
+PROSE = "prose"  # the room of what levels say; its English is in their files
+
+Forms = tuple[str, ...]  # one sentence, or one for each form of the plural
+
+_TEXT = r'(?:".*"[ \t]*\n)+'
+_ENTRY = re.compile(
+    rf'^(#,.*fuzzy.*\n(?:#.*\n)*)?msgctxt "(.*)"[ \t]*\nmsgid ({_TEXT})(?:msgid_plural ({_TEXT}))?'
+    rf"((?:msgstr(?:\[\d\])? {_TEXT})*)",
+    re.MULTILINE,
+)
+_FORM = re.compile(rf"msgstr(?:\[\d\])? ({_TEXT})")
+
+
+@cache
+def languages() -> tuple[str, ...]:
+    """English, and every language that has a folder here."""
+    return (ENGLISH, *sorted(path.parent.name for path in FOLDER.glob("*/words.po")))
+
+
+@cache
+def catalogue(room: str) -> dict[str, Forms]:
+    """All sentences of a room in English, by id."""
+    return {id_: english for id_, english, _ in _entries(FOLDER / f"{room}.po")}
+
+
+@cache
+def translation(language: str, room: str) -> dict[str, Forms]:
+    """The sentences of a room that a language has, by id; those of levels by their English. One that was translated
+    from another English than today's may say what is no longer true, and is left out."""
+    if language == MADE_UP:
+        return {id_: tuple(map(made_up, forms)) for id_, forms in catalogue(room).items()}
+    path = FOLDER / language / f"{room}.po"
+    entries = [entry for entry in _entries(path) if entry[2]] if path.is_file() else []
+    read = [(id_, english, tuple(map(_text, _FORM.findall(own)))) for id_, english, own in entries]
+    if room == PROSE:
+        return {english[0]: own for _, english, own in read if all(own)}
+    today = catalogue(room)
+    return {id_: own for id_, english, own in read if all(own) and today.get(id_) == english}
+
+
+@cache
+def plural(language: str) -> Callable[[int], int]:
+    """Which form a number takes."""
+    path = FOLDER / language / "words.po"
+    rule = re.search(r"\bplural=([^;\\]+)", path.read_text(encoding="utf-8")) if path.is_file() else None
+    return gettext.c2py(rule[1] if rule else "n != 1")
+
+
+def names_in(text: str) -> set[str]:
+    """What a sentence tells of. Raises ValueError where a brace is not closed."""
+    return {name for _, name, _, _ in Formatter().parse(text) if name is not None}
+
+
+def _entries(path: Path) -> Iterator[tuple[str, Forms, str]]:
+    """Each id with its English, and its translation as it is written, unless a translator has marked it as unsure."""
+    for unsure, id_, one, many, own in _ENTRY.findall(path.read_text(encoding="utf-8") + "\n"):
+        yield id_, (_text(one), _text(many)) if many else (_text(one),), "" if unsure else own
+
+
+def _text(quoted: str) -> str:
+    lines = quoted.rstrip().split("\n")
+    return "".join([json.loads(line, strict=False) if "\\" in line else line.strip()[1:-1] for line in lines])
+
+
+_ACCENTS = str.maketrans("aeiouyAEIOUY", "áéîõüýÁÉÎÕÜÝ")
+_KEPT = re.compile(r"(\{[^{}]*\}|`[^`]*`)")  # names, and what is typed
+
+
+def made_up(text: str) -> str:
+    """The text with an accent on every vowel, and some of them twice."""
+    parts = _KEPT.split(text)
+    for place in range(0, len(parts), 2):
+        letters = parts[place].translate(_ACCENTS)
+        more = (len(letters) + 1) // 3
+        parts[place] = re.sub("[áéîõüýÁÉÎÕÜÝ]", r"\g<0>\g<0>", letters, count=more) if more else letters
+    return "".join(parts)

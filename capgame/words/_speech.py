@@ -1,0 +1,147 @@
+"""Sentences as they are said, in the one language that this process speaks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from functools import cache, reduce
+from string import Formatter
+from typing import Any
+
+from capgame.words._catalogues import ENGLISH, MADE_UP, PROSE, catalogue, made_up, plural, translation
+
+_language = ENGLISH
+
+
+def spoken() -> str:
+    """The language of this process."""
+    return _language
+
+
+def speak(language: str) -> None:
+    """From now on."""
+    global _language
+    _language = language
+
+
+@contextmanager
+def speaking(language: str) -> Iterator[None]:
+    """For a while; then as before, whatever was spoken meanwhile."""
+    before = _language
+    speak(language)
+    try:
+        yield
+    finally:
+        speak(before)
+
+
+def say(id_: str, /, **named: Any) -> str:
+    """A sentence with what it tells of; in English where the language lacks it."""
+    room = id_.partition(".")[0]
+    if _language != ENGLISH and (own := translation(_language, room).get(id_)):
+        try:
+            return _filled(own[plural(_language)(named["count"]) if len(own) > 1 else 0], named)
+        except (LookupError, ValueError):
+            pass  # a translator's slip ends no game: `capgame words` tells of it
+    return _english(id_, named)
+
+
+def _english(id_: str, named: dict[str, Any]) -> str:
+    forms = catalogue(id_.partition(".")[0])[id_]
+    return forms[len(forms) > 1 and named["count"] != 1].format_map(named)
+
+
+class _Later(str):
+    """Its English, but for `str()` and formatting."""
+
+    _id: str
+    _named: dict[str, Any]
+
+    def __str__(self) -> str:
+        return say(self._id, **self._named)
+
+    def __format__(self, spec: str) -> str:
+        return format(str(self), spec)
+
+
+def later(id_: str, /, **named: Any) -> str:
+    """A sentence for a table that is made at import. It is said when `str()` or a format asks, also that of another
+    sentence; to all else (`==`, `+`, `join`, JSON) it is its English."""
+    with speaking(ENGLISH):  # what it tells of may be one of these as well
+        text = _Later(_english(id_, named))
+    text._id, text._named = id_, named
+    return text
+
+
+def prose(text: str) -> str:
+    """What a level says, for a reader. It is looked up by its English, so a level stays what its file has: its hash,
+    its recordings and what is saved of it know of no language."""
+    if _language == ENGLISH:
+        return text
+    if _language == MADE_UP:
+        return made_up(text)
+    return translation(_language, PROSE).get(" ".join(text.split()), (text,))[0]
+
+
+def joined(*sentences: str) -> str:
+    """Sentences one after the other; empty ones are left out."""
+    found = [str(sentence) for sentence in sentences if sentence]
+    if _language == ENGLISH:
+        return " ".join(found)
+    return reduce(lambda told, more: _seam(f"{told} ", more), found) if found else ""
+
+
+def listed(names: Sequence[str], last: str = "and") -> str:
+    """Names as a sentence lists them: "n1, n2 and n3". `last` is "and" or "or"; without one there are only commas."""
+    if len(names) < 2:
+        return "".join(map(str, names))
+    others = say("words.comma").join(map(str, names[:-1]))
+    if last == "or":
+        return say("words.or", others=others, last=names[-1])
+    return say("words.and", others=others, last=names[-1]) if last else f"{others}{say('words.comma')}{names[-1]}"
+
+
+def each(names: Sequence[str]) -> str:
+    """The same without commas, where they would be taken for those around it: "n1 and n2 and n3"."""
+    return reduce(lambda others, last: listed((others, last)), map(str, names)) if names else ""
+
+
+# ── Blanks in Chinese: one between its letters and Latin ones or digits, none between two of its own or beside its
+# punctuation. A translator cannot know which a name will be, so it is settled where the name is put in.
+
+_HAN = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
+_MARK = re.compile(r"[\u3001-\u3011\uff01-\uff1f“”]")
+
+
+def _filled(text: str, named: dict[str, Any]) -> str:
+    parts = _parts(text)
+    if parts is None:
+        return text.format_map(named)
+    told = ""
+    for before, name, spec in parts:
+        told = _seam(told, before)
+        if name is not None:
+            told = _seam(told, format(named[name], spec or ""))
+    return told
+
+
+@cache
+def _parts(text: str) -> list[tuple[str, str | None, str | None]] | None:
+    """None where no blank is in question."""
+    if "{" not in text or not (_HAN.search(text) or _MARK.search(text)):
+        return None
+    return [(before, name, spec) for before, name, spec, _ in Formatter().parse(text)]
+
+
+def _seam(left: str, right: str) -> str:
+    before, after = left.rstrip(" "), right.lstrip(" ")
+    if not before or not after or len(left) + len(right) - len(before) - len(after) > 1:  # several set columns apart
+        return left + right
+    ends = before[-1] + after[0]
+    han = len(_HAN.findall(ends))
+    if han == 2 or _MARK.search(ends):
+        return before + after
+    if han and any(end.isascii() and (end.isalnum() or end in "%`") for end in ends):
+        return f"{before} {after}"
+    return left + right
