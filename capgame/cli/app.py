@@ -16,9 +16,10 @@ from collections.abc import Sequence
 from importlib import import_module
 
 from capgame import __version__, garbage
-from capgame.cli import arguments
+from capgame.cli import arguments, language
 from capgame.cli.output import complain
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, nearest
+from capgame.words import speak
 
 INTERRUPTED = 130
 COMPLETING = "_ARGCOMPLETE"  # a shell asks what may come next on its command line
@@ -49,6 +50,7 @@ COMMANDS = {
     "new": "A level to begin with, which can be won; or a first node.",
     "docs": "The manual: how levels are written, how histories are judged.",
     "schema": "The JSON Schema of levels, for editors.",
+    "words": "How far each translation is; the files of a new one.",
     "completion": "What makes your shell complete commands, options and levels.",
     "levels": "The levels there are.",
     "strategies": "The strategies there are, and their knobs.",
@@ -61,6 +63,7 @@ MODULES = {
     **dict.fromkeys(("rank", "try", "diff"), "replay"),
     **dict.fromkeys(("new", "schema"), "edit"),
     "docs": "manual",
+    "words": "translations",
     **dict.fromkeys(("levels", "strategies", "faults", "moves"), "registries"),
 }
 # Commands that share a line of the overview.
@@ -72,11 +75,11 @@ TOGETHER = {
     ("rank", "try", "diff"): "many runs in order; a run's night for you; two runs compared.",
     ("sweep", "soak", "break"): "many nights and knobs; which promises break, and how.",
     ("save", "serve", "site"): "progress as a file; browsers, served or static.",
-    ("edit", "new", "schema"): "write levels on a screen; one to begin with; for editors.",
-    ("docs", "completion"): "the manual; commands and levels completed by your shell.",
+    ("edit", "new", "lint", "schema"): "write levels; begin one; test one; for editors.",
+    ("docs", "words", "completion"): "the manual; translations; tab in your shell.",
     ("levels", "strategies", "faults", "moves"): "what there is of each.",
 }
-GAME = (arguments.SAVES, arguments.LEVELS, arguments.INK)
+GAME = (arguments.SAVES, arguments.LEVELS, arguments.INK, arguments.LANG)
 EXAMPLES = ("capgame", 'capgame run first-cut --move "16s route eu n1"')
 
 
@@ -86,6 +89,8 @@ def run(words: Sequence[str]) -> int:
     if COMPLETING in os.environ:
         return _complete()
     try:
+        spoken, words = language.chosen(words)
+        speak(spoken)
         code = _dispatch(words)
         sys.stdout.flush()
     except CapgameError as error:

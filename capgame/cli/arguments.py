@@ -10,6 +10,7 @@ from typing import NoReturn, TypeVar
 
 from capgame.errors import BadInput, CapgameError, Problem, nearest
 from capgame.values.units import whole_number
+from capgame.words import later
 
 T = TypeVar("T")
 
@@ -83,6 +84,7 @@ JSON = Argument("--json", "one JSON document on standard output, nothing else")
 SAVES = Argument("--saves", "the folder of saves ($CAPGAME_SAVES)", "DIR")
 LEVELS = Argument("--levels", "a folder of more levels", "DIR")
 INK = Argument("--ink", "full, line or ascii (what suits the terminal)", "INK")
+LANG = Argument("--lang", later("words.help-lang"), "LANG")  # every command takes it: `language.py`
 VERSION = Argument("--version", "print the version")
 HELP = Argument("--help", "print this")
 EVERYWHERE = (VERSION, HELP)
