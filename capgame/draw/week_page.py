@@ -13,6 +13,7 @@ from capgame import week as weeks
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, width_of, wrap
 from capgame.draw.look import Look
+from capgame.draw.time_axis import draw_timeline
 from capgame.draw.top import draw_top, health_bar
 from capgame.telling.shift_view import ShiftView
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
@@ -126,8 +127,8 @@ def runbook_page(width: int, look: Look) -> Canvas:
 # ── dawn
 
 
-def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look) -> Canvas:
-    """The night that is over."""
+def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: ShiftView, look: Look) -> Canvas:
+    """The night that is over, with its `course` as it really was."""
     sheet, night = Sheet(size, look), week.booked[-1]
     paint, mark = sheet.paint, weeks.mark_of(night)
     _standing(sheet, week, record)
@@ -138,6 +139,11 @@ def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look)
     )
     served = say("week.rightly", served=night.served, offered=night.offered)
     sheet.row(tag, Span(f"  {served}", paint.text))
+    sheet.air()
+    timeline = look.canvas(sheet.width + 2, 5 if size[1] >= ROOMY else 3)
+    draw_timeline(timeline, course, look)
+    sheet.canvas.paste(LEFT - 1, sheet.y, timeline)
+    sheet.y += timeline.height
     sheet.air(always=True)
     rows = (
         (say("week.label.cause"), weeks.causes(night), paint.text),
@@ -177,7 +183,7 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     sheet.air()
     sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
     sheet.text("; ".join(debt.told for debt in week.debts), paint.fault, label=say("week.label.debts"))
-    heard = say(f"week.rumour.{weeks.rumour(week.seed, week.day).id}")
+    heard = say(f"week.rumour.{weeks.rumour(week.seed, week.day, week.offers).id}")
     sheet.text(heard, paint.text, label=say("week.label.rumour"))
     sheet.head(say("week.choose"), say("week.rumour-is") if week.day < weeks.SUNDAY else "")
     for place, name in enumerate(week.offers):
@@ -187,7 +193,7 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
         sheet.row(Span("▸ " if marked else "  ", paint.you, True), cap, title)
         sheet.text(say(f"week.helps.{name}"), paint.text if marked else paint.data, indent=6)
         if name != weeks.PAY:
-            sheet.text(say("week.not", what=say(f"week.not.{name}")), paint.muted, indent=6)
+            sheet.text(say(f"week.not.{name}"), paint.muted, indent=6)
         sheet.canvas.mark(Rect(LEFT, top, sheet.width, sheet.y - top), ("offer", str(place)))
         below = sheet.y if marked else below
         sheet.air()

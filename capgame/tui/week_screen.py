@@ -257,6 +257,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.go = go
         self._dawn = bool(go.week.booked) and (fresh or not go.week.over)
         self._here = self.top = 0  # the offer that is marked; the first row that is shown
+        self._course = weeks.course_of(go.week) if go.week.booked else None
         self._savings: tuple[Saving, ...] | None = None
 
     @property
@@ -287,10 +288,10 @@ class DayScreen(PageScreen, inherit_bindings=False):
             title += f" · {say('week.note.late')}"
         leave, runbook = ("esc", say("week.key.leave")), ("h", say("week.key.runbook"))
         back = ("←", say("week.key.last-night"))
-        if self._dawn:
+        if self._dawn and self._course is not None:
             coffee = (("c", say("week.key.coffee")),) * (record.coffee is None)
             keys: Keys = (("↵", "go on"), *coffee, runbook, leave)
-            return _framed(self, size, title, dawn_page(size, week, record, look), keys)
+            return _framed(self, size, title, dawn_page(size, week, record, self._course, look), keys)
         if week.over:
             keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", "scroll"), back, leave)
             return _framed(self, size, title, story_page(size, week, record, self._savings, look), keys)
@@ -406,32 +407,21 @@ class NightView(LiveView):
 
     def __init__(self, projector: Projector, week: Week) -> None:
         projector.stop()
-        self._week, self._dusk = week, weeks.dusk_of(week.day)
+        self._week = week
         super().__init__(projector, week.session, watched=False)
 
     def renew(self, session: Session, *, everything: bool) -> None:
-        self.view = self._whole(session) if everything else self._moving(later(self.view, session))
-
-    def _moving(self, seen: ShiftView) -> ShiftView:
-        dusk = self._dusk
-        flights = tuple(one._replace(sent=one.sent - dusk, arrives=one.arrives - dusk) for one in seen.flights)
-        return replace(seen, now=seen.now - dusk, flights=flights)
+        if everything:
+            self.view = self._whole(session)
+        else:
+            self.view = weeks.from_dusk(later(self.view, session), self._week.day, whole=False)
 
     def _whole(self, session: Session) -> ShiftView:
-        seen, week, dusk = self._moving(super()._whole(session)), self._week, self._dusk
-        as_of = None if seen.uptime.as_of is None else max(0, seen.uptime.as_of - dusk)
-        faults = (one for one in seen.faults if one.begins >= dusk)
+        week = self._week
+        seen = weeks.from_dusk(super()._whole(session), week.day)
         cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
         self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), week.debts, " · ".join(_weather(week)))
-        return replace(
-            seen, title=day_name(week.day), place=say("week.night-of", night=week.day + 1), strategy="",
-            duration=weeks.NIGHT_US, stars=1,  # a week goes on, whatever is gone
-            uptime=replace(seen.uptime, as_of=as_of), truth=replace(seen.truth, as_of=as_of),
-            headline=self._headline(seen), seconds=seen.seconds[dusk // SECOND_US :], seed=week.seed,
-            log=tuple(line._replace(at=line.at - dusk) for line in seen.log if line.at >= dusk),
-            faults=tuple(one._replace(begins=one.begins - dusk, ends=one.ends and one.ends - dusk) for one in faults),
-            moves=tuple(one._replace(at=one.at - dusk) for one in seen.moves),
-        )  # fmt: skip
+        return replace(seen, headline=self._headline(seen))
 
     def _headline(self, seen: ShiftView) -> Headline:
         week = self._week

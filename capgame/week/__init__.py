@@ -36,6 +36,8 @@ from capgame.week._story import (
     called_told,
     causes,
     cost_told,
+    course_of,
+    from_dusk,
     is_same_week,
     judged,
     moves_told,
@@ -44,7 +46,7 @@ from capgame.week._story import (
     runbook,
     savings,
 )
-from capgame.week._troubles import NIGHT_US, NIGHTS, ORDERS, PROFILES, SUNDAY, Aim, dusk_of
+from capgame.week._troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, Aim
 from capgame.week._week import BORROW, Booking, Cost, Week, par_of
 
 __all__ = [
@@ -52,7 +54,6 @@ __all__ = [
     "BROKEN",
     "EDITION",
     "NIGHTS",
-    "NIGHT_US",
     "ORDERS",
     "PAY",
     "PENDING",
@@ -75,9 +76,10 @@ __all__ = [
     "causes",
     "code_of",
     "cost_told",
+    "course_of",
     "dated_weeks",
     "day_name",
-    "dusk_of",
+    "from_dusk",
     "is_dated",
     "is_same_week",
     "is_week",

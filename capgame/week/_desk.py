@@ -75,7 +75,7 @@ class Desk:
     @property
     def rumoured(self) -> tuple[str, ...]:
         """Those of the offers that help against this morning's rumour."""
-        heard = rumour(self._week.seed, self.day).id
+        heard = rumour(self._week.seed, self.day, self.offers).id
         return tuple(name for name in self.offers if name in IMPROVEMENTS and heard in IMPROVEMENTS[name].helps)
 
     def look(self, product: str = "orders") -> ShiftView:
@@ -165,11 +165,8 @@ def _guarded(name: str, expected: str, call: Callable[[], T]) -> T:
 
 
 @garbage.ignored()
-def play_week(
-    week: Week, policy: Policy, *, improves: bool = True, paged: Callable[[Week], None] | None = None
-) -> Week:
-    """To its end. Unless it `improves`, mornings go unused; `paged` hears of each night's first page before the policy.
-    Raises BadInput where the policy fails."""
+def play_week(week: Week, policy: Policy, *, improves: bool = True) -> Week:
+    """To its end; unless it `improves`, mornings go unused. Raises BadInput where the policy fails."""
     while not week.over:
         desk = Desk(week)
         ask = partial(_guarded, policy.name, "a policy that runs")
@@ -177,8 +174,6 @@ def play_week(
         week.begin(str(chosen or ""))
         heard = -1
         while (at := _next_page(week, heard)) is not None:
-            if heard < 0 and paged is not None:
-                paged(week)
             desk.alert, desk.page, heard = week.tonight.alerts[at], week.tonight.read(at), at
             ask(partial(policy.page, desk))
         week.end()

@@ -1,13 +1,14 @@
 """Whether weeks are problems, and whether mornings matter: each seed is played many times, and the runs are summed up.
 
-A week is `checked` on a cluster without any improvement, along the way of the policy that searches: at each night's
-first page copies of it go on to dawn, left alone, with last night's moves, and with some blind scripts.
+A week is checked on a cluster without any improvement, along the way of somebody who knows every cause and answers it
+by the runbook. At each night's first page copies of it go on to dawn: left alone, with last night's moves, and with one
+of the blind scripts.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 from statistics import mean
 from typing import Any
@@ -16,7 +17,7 @@ from capgame.values.seed import sayable
 from capgame.values.units import SECOND_US
 from capgame.week._desk import SHIPPED, aside, load_policy, play_week
 from capgame.week._mornings import IMPROVEMENTS
-from capgame.week._troubles import NIGHT_US, NIGHTS, TROUBLES, Aim, dice, shuffled
+from capgame.week._troubles import NIGHT_US, NIGHTS, TROUBLES, Aim, dice, pick
 from capgame.week._week import Moves, Week, par_of
 
 Row = dict[str, Any]  # of one seed, as JSON has it
@@ -36,7 +37,6 @@ BLIND = {
 }
 SIMPLE = ("serve", "spare")
 PLAYED, WEIGHED = 100, 4  # weeks
-BLIND_TRIED = 3  # of them, each night
 ALONE, AGAIN = "left alone", "last night"
 
 
@@ -53,16 +53,30 @@ def measure(part: str, seed: str) -> Row:
 
 
 def _checked(seed: str) -> Row:
-    tried: list[dict[str, bool]] = []
-    bare = play_week(Week(seed), load_policy("search"), improves=False, paged=lambda week: tried.append(_check(week)))
-    pairs = zip(bare.booked, tried, strict=True)
-    return {"nights": [{"troubles": one.troubles, "won": one.won, "tried": by} for one, by in pairs], **_told(bare)}
+    week, nights = Week(seed), []
+    while not week.over:
+        week.begin()
+        week.advance(week.tonight.paged)
+        tried = _check(week)
+        _by_the_runbook(week)
+        night = week.end()
+        nights.append({"troubles": night.troubles, "won": night.won, "cost": night.cost, "tried": tried})
+    return {"nights": nights}
+
+
+def _by_the_runbook(week: Week) -> None:
+    """Each trouble at its page; and before dawn the debts, as far as the attention goes."""
+    tonight = week.tonight
+    for (_, trouble), at in zip(tonight.night.troubles, sorted(tonight.alerts), strict=False):
+        week.play(tuple((at, tonight.aim.fill(move)) for move in trouble.fix))
+    week.advance(max(tonight.alerts))
+    for debt in week.debts:
+        week.submit(debt.fix)
 
 
 def _played(seed: str) -> Row:
-    """Without mornings the search has been played by the check."""
     runs = {name: _told(play_week(Week(seed), load_policy(name))) for name in SHIPPED}
-    bare = {name: _told(play_week(Week(seed), load_policy(name), improves=False)) for name in SIMPLE}
+    bare = {name: _told(play_week(Week(seed), load_policy(name), improves=False)) for name in SHIPPED}
     return {"runs": runs, "bare": bare}
 
 
@@ -90,8 +104,8 @@ def _told(week: Week) -> Row:
 
 def _check(week: Week) -> dict[str, bool]:
     """Whether scripts win the night from its first page on."""
-    blind = shuffled(dice(week.seed, f"blind/{week.day}"), list(BLIND))[:BLIND_TRIED]
-    scripts: dict[str, Moves] = {ALONE: (), **{name: tuple((0, move) for move in BLIND[name]) for name in blind}}
+    blind = pick(dice(week.seed, f"blind/{week.day}"), list(BLIND))
+    scripts: dict[str, Moves] = {ALONE: (), blind: tuple((0, move) for move in BLIND[blind])}
     if week.booked and (before := week.booked[-1].moves):
         scripts[AGAIN] = tuple((at - before[0][0], move) for at, move in before)
     return {name: aside(week, partial(_wins, moves)) for name, moves in scripts.items()}
@@ -117,25 +131,23 @@ def summary(rows: Sequence[Row]) -> Row:
     nights = [night for row in checks for night in row["nights"]]
     tried = Counter(name for night in nights for name in night["tried"])
     won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
-    searched = {row["seed"]: row for row in checks}
     return {
         "nights": len(nights),
         "can_be_won": sum(night["won"] or any(night["tried"].values()) for night in nights),
         "won_by": {name: {"won": won[name], "of": tried[name]} for name in (ALONE, AGAIN, *BLIND)},
         "fit": [row["seed"] for row in checks if is_fit(row)],
         "weeks": len(played),
-        "policies": {name: _of_policy(name, played, searched) for name in SHIPPED if played},
+        "policies": {name: _of_policy(name, played) for name in SHIPPED if played},
         "improvements": {name: _of_improvement(name, played, weighed) for name in IMPROVEMENTS if played},
     }
 
 
-def _of_policy(name: str, played: Sequence[Row], searched: Mapping[str, Row]) -> Row:
-    bare = [row["bare"].get(name) or searched[row["seed"]] for row in played]
+def _of_policy(name: str, played: Sequence[Row]) -> Row:
     return {
         "won": sum(row["runs"][name]["won"] for row in played),
         "won_where_search_wins": sum(row["runs"][name]["won"] and row["runs"]["search"]["won"] for row in played),
         "score": round(mean(row["runs"][name]["score"] for row in played)),
-        "score_without_mornings": round(mean(run["score"] for run in bare)),
+        "score_without_mornings": round(mean(row["bare"][name]["score"] for row in played)),
     }
 
 

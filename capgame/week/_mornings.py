@@ -4,7 +4,8 @@ Rules:
 1. An improvement changes what happens or what one can do or know; none turns a number.
 2. Of the three on offer two help against a trouble that is still to come this week, where there are two such. The
    third is any.
-3. A rumour is true: it is about one of the next two nights, and does not say which.
+3. A rumour is true: it is about one of the next two nights, and does not say which. If something on offer helps
+   against either, it is about that one.
 """
 
 from __future__ import annotations
@@ -57,9 +58,10 @@ def offers(seed: str, day: int, owned: Collection[str]) -> tuple[str, ...]:
     return tuple(one.id for one in shuffled(draw, [*asked, *others]))
 
 
-def rumour(seed: str, day: int) -> Trouble:
+def rumour(seed: str, day: int, offered: Collection[str]) -> Trouble:
     coming = [trouble for night in nights_of(seed)[day : day + 2] for _, trouble in night.troubles]
-    return pick(dice(seed, f"rumour/{day}"), coming)
+    helped = [trouble for trouble in coming if any(trouble.id in one.helps for one in _TABLE if one.id in offered)]
+    return pick(dice(seed, f"rumour/{day}"), helped or coming)
 
 
 def absorber(trouble: str, owned: Collection[str]) -> str:

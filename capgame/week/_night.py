@@ -105,6 +105,11 @@ class WeekSession(Session):
                 assert isinstance(crowd, Clients), "nobody works under locks"
                 crowd.spread()  # who has left a dead machine would never come back to it
 
+    def close_night(self) -> None:
+        """Fog lifts, and the copies catch up."""
+        self.level = replace(self.level, cluster=replace(self.level.cluster, fog=False))
+        self.lag_us.clear()
+
     def read(self, page: PageCall) -> tuple[str, ...]:
         return (*page.says, *self.more(page))
 

@@ -8,12 +8,14 @@ from typing import Any, NamedTuple
 from capgame import garbage
 from capgame.errors import CapgameError
 from capgame.records.code import codes_in
+from capgame.telling.scene import view
 from capgame.telling.shared_code import PASTED, CodeView, verdict
+from capgame.telling.shift_view import SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock
 from capgame.week._mornings import PAY
 from capgame.week._night import cause_of
 from capgame.week._record import WeekRecord, came, code_of, day_name, lines, outcome_of, seed_name, seed_of, verified
-from capgame.week._troubles import TROUBLES
+from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, TROUBLES, dusk_of
 from capgame.week._week import Booking, Cost, Moves, Week
 from capgame.words import say
 
@@ -165,3 +167,41 @@ def _night_as_json(night: Booking) -> dict[str, Any]:
         "called_in": night.called and night.called._asdict(),
         "debts": [debt._asdict() for debt in night.debts],
     }
+
+
+# ── views of a night
+
+
+def from_dusk(seen: ShiftView, day: int, *, whole: bool = True) -> ShiftView:
+    """A view of the week's session as one of a night alone; unless `whole`, only what moves from frame to frame."""
+    dusk = dusk_of(day)
+    flights = tuple(one._replace(sent=one.sent - dusk, arrives=one.arrives - dusk) for one in seen.flights)
+    seen = replace(seen, now=min(NIGHT_US, seen.now - dusk), flights=flights)
+    if not whole:
+        return seen
+    as_of = None if seen.uptime.as_of is None else max(0, seen.uptime.as_of - dusk)
+    faults = (one for one in seen.faults if one.begins >= dusk)
+    return replace(
+        seen,
+        title=day_name(day),
+        place=say("week.night-of", night=day + 1),
+        strategy="",
+        duration=NIGHT_US,
+        stars=1,  # a week goes on, whatever is gone
+        uptime=replace(seen.uptime, as_of=as_of),
+        truth=replace(seen.truth, as_of=as_of),
+        seconds=seen.seconds[dusk // SECOND_US :],
+        log=tuple(line._replace(at=line.at - dusk) for line in seen.log if line.at >= dusk),
+        faults=tuple(one._replace(begins=one.begins - dusk, ends=one.ends and one.ends - dusk) for one in faults),
+        moves=tuple(one._replace(at=one.at - dusk) for one in seen.moves),
+    )
+
+
+def course_of(week: Week) -> ShiftView:
+    """Last night without fog, with the seconds of both products together."""
+    views = []
+    for product in (PROFILES, ORDERS):
+        week.session.shown = product
+        views.append(from_dusk(view(week.session), week.day - 1))
+    pairs = zip(*(seen.seconds for seen in views), strict=True)
+    return replace(views[-1], seconds=tuple(SecondView(*map(sum, zip(*pair, strict=True))) for pair in pairs))

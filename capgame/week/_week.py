@@ -226,7 +226,7 @@ class Week:
         """Let the rest of the night go by, and the morning come."""
         self.advance(NIGHT_US)
         session, tonight, moves, dawn = self.session, self.tonight, self.moves, self.session.now
-        session.lag_us.clear()
+        session.close_night()
         self._run_to(dawn + DECIDED_US)
         self._day_shift()
         self._run_to(dawn + DAY_US - DECIDED_US)

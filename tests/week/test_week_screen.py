@@ -1,0 +1,146 @@
+"""A week on the screen: the same as headless, saved all along, with one coffee and one night a day."""
+
+import asyncio
+from datetime import date
+from functools import partial
+
+import pytest
+from players import playing
+
+from capgame import week as weeks
+from capgame.records import calendar
+from capgame.records.progress import Progress
+from capgame.tui.events import CodePasted, Follow
+from capgame.tui.week_screen import DayScreen, NightScreen, WeeksScreen, opening
+from capgame.week import Week, WeekRecord
+from capgame.week._troubles import TROUBLES
+
+FRAME_US = 1_500_000  # few frames: where they cut a night cannot be seen in it
+
+
+async def to_the_next_stop(player):
+    await player.press("space")
+    while isinstance(player.app.screen, NightScreen) and player.app.screen.live.running:
+        await player.app.clock.tick(FRAME_US)
+    await player.pilot.pause()
+
+
+async def to_dawn(player, *, by_the_runbook=True):
+    week = player.app.screen.go.week
+    fixes = [trouble.fix for _, trouble in week.night.troubles if by_the_runbook]
+    while week.by_night:
+        if fixes and week.tonight.now in week.tonight.alerts:
+            for move in fixes.pop(0):
+                await player.app.screen.orders.run(week.tonight.aim.fill(move))
+        player.app.screen.attempt.go(True)
+        while week.by_night and player.app.screen.live.running:
+            await player.app.clock.tick(FRAME_US)
+    await player.until(lambda: isinstance(player.app.screen, DayScreen) and "served rightly" in player.text)
+
+
+def a_week_of(tmp_path, name, nights):
+    """In the save, with so many nights left alone."""
+    week = Week(weeks.seed_of(name))
+    for _ in range(nights):
+        week.begin()
+        week.end()
+    weeks.keep(Progress(tmp_path), WeekRecord(name).of(week))
+
+
+@pytest.mark.parametrize("nights", [2, pytest.param(7, marks=pytest.mark.soak)])
+def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
+    async def play():
+        async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
+            assert "One pair for the whole week" in player.text
+            await player.press("enter")
+            for day in range(nights):
+                assert f"night {day + 1} of 7" in player.text
+                await to_dawn(player)
+                go = player.app.screen.go
+                if day + 1 < nights:
+                    await player.press("enter")
+                    assert "BUILD ONE TODAY" in player.text
+                    await player.press("2", "enter")
+            if go.week.over:
+                await player.press("enter")
+                await player.until(lambda: "That saved" in player.text)
+            return go.week
+
+    played = asyncio.run(play())
+    again, record = weeks.verified(weeks.code_of(weeks.kept(Progress(tmp_path), "KIWI")))
+    assert (again.digest, again.booked, record.marks[0]) == (played.digest, played.booked, weeks.WON)
+
+
+def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp_path):
+    def saved():
+        return weeks.kept(Progress(tmp_path), "KIWI")
+
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            await player.press("enter")
+            await to_the_next_stop(player)
+            paged = player.app.screen.go.week.tonight.paged
+            assert saved().until == paged
+            await player.press("left")
+            assert "one go a night" in player.text
+            await player.press("r", "e", "1", "l", "l")
+            assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
+            await player.press("escape")
+            assert isinstance(player.app.screen, WeeksScreen)
+            await player.press("enter")
+            await player.until(lambda: "PAGE" in player.text)
+            assert "◆◆◆◆◆◇" in player.text
+
+    asyncio.run(play())
+
+
+def test_one_coffee_gives_one_night_again(tmp_path):
+    a_week_of(tmp_path, "KIWI", 1)
+
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            assert "COST TOO MUCH" in player.text
+            assert TROUBLES["far-door"].fix[0].format(there="eu", primary="n1") in player.text
+            await player.press("c")
+            await to_dawn(player)
+            assert "MONDAY IS WON" in player.text
+            await player.press("c")
+            assert isinstance(player.app.screen, DayScreen)
+
+    asyncio.run(play())
+    record = weeks.kept(Progress(tmp_path), "KIWI")
+    assert (record.coffee, record.marks) == (0, weeks.WON)
+
+
+def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_go_alone(tmp_path, monkeypatch):
+    monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 21))
+    a_week_of(tmp_path, "2026-12-21", 1)
+    first = weeks.kept(Progress(tmp_path), "2026-12-21")
+
+    async def play():
+        async with playing(tmp_path, won=True) as player:
+            await player.press("t", "enter", "enter")
+            assert "Tuesday night opens on Tuesday" in player.text
+            await player.press("escape", "a", "enter")
+            await to_dawn(player)
+            assert "practice" in player.text
+
+    asyncio.run(play())
+    assert weeks.kept(Progress(tmp_path), "2026-12-21") == first
+    assert weeks.kept(Progress(tmp_path), "2026-12-21", practice=True).marks == weeks.WON
+
+
+def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
+    a_week_of(tmp_path / "theirs", "MANGO", 1)
+    code = weeks.code_of(weeks.kept(Progress(tmp_path / "theirs"), "MANGO"))
+
+    async def play():
+        async with playing(tmp_path, won=True) as player:
+            player.app.post_message(Follow("week=2026-12-02"))
+            await player.until(lambda: "week of 2026-11-30 · an earlier week" in player.text)
+            player.app.post_message(CodePasted(f"look: {code}"))
+            await player.until(lambda: "VERIFIED" in player.text)
+            await player.press("v")
+            await player.until(lambda: "week MANGO" in player.text)
+
+    asyncio.run(play())
