@@ -196,6 +196,6 @@ def _overview() -> str:
     examples = [f"  {example}" for example in EXAMPLES]
     shared = [f"  {', '.join(names)}: {what}" for names, what in TOGETHER.items()]
     alone = [row for row in COMMANDS.items() if not any(row[0] in names for names in TOGETHER)]
-    commands = [*arguments.columns(alone), *shared]
+    commands = [*(arguments.columns(alone) if alone else ()), *shared]
     parts = (usage, commands, arguments.columns(options), ["examples:", *examples])
     return "\n\n".join("\n".join(part) for part in parts)
