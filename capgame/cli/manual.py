@@ -89,6 +89,7 @@ EXIT = {
 VARIABLES = {
     "CAPGAME_SAVES": "the folder of saves",
     "CAPGAME_LANG": "the language, as --lang names it; it wins over the setting and the locale",
+    "CAPGAME_SITE": "the address of a page that capgame site wrote: what is shared is a link to it",
     "NO_COLOR": "no colour, where it is set and not empty",
 }
 

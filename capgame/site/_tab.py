@@ -341,7 +341,8 @@ class Disk:
 
     def store(self) -> None:
         """Give the page what has changed."""
-        now = {path.name: _stamp(path) for path in self.folder.iterdir() if not path.name.startswith(".")}
+        kept = (path for path in self.folder.iterdir() if path.is_file() and not path.name.startswith("."))
+        now = {path.name: _stamp(path) for path in kept}
         for name, stamp in now.items():
             if self._stored.get(name) != stamp:
                 self._post("store", name, (self.folder / name).read_text("utf-8", "replace"))

@@ -18,6 +18,7 @@ from capgame.levels.level import Level
 from capgame.moments.past import Past
 from capgame.moments.race import Race, course_of, play_again
 from capgame.records.capreplay import Replay
+from capgame.records.chat import came
 from capgame.records.code import decode
 from capgame.records.verification import level_of
 from capgame.telling.shared_code import CodeState, CodeView, claimed, judged, shared, verdict
@@ -33,6 +34,7 @@ from capgame.tui.stops import Stops
 from capgame.words import say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names
+TOLD_S = 10  # for which a verdict stands over the run that it is of
 SENDING = "on its way to the clipboard"
 SENT = "Sent to the clipboard. If it is not there, mark the line below; most terminals want shift held for that."
 NOT_KEPT = "The moves of your best run were not kept: the next one that is as good can be shared."
@@ -115,8 +117,8 @@ def _post(screen: LongPageScreen, message: TryOut) -> None:
     screen.app.post_message(message)
 
 
-def verdict_screen(text: str) -> LongPageScreen:
-    """What came of a pasted code: first what it claims, then what is so."""
+def verdict_screen(text: str, *, plays: bool = False) -> LongPageScreen:
+    """What came of a pasted code: first what it claims, then what is so; and then, if it `plays`, the run."""
     claimed = at_first(text)
 
     async def judge_it(screen: LongPageScreen) -> None:
@@ -127,6 +129,11 @@ def verdict_screen(text: str) -> LongPageScreen:
         elif view.standing is CodeState.VERIFIED:
             screen.offer("look at it", partial(look_at, screen, decode(text), view.result))
         screen.show(view.title, partial(_page, view))
+        if plays and view.result is not None and not view.is_attack and screen.is_active:
+            look_at(screen, decode(text), view.result)
+            ended = came(view.result.outcome, view.result.stars, view.result.score)
+            told = say("site.link-plays", ended=ended)
+            screen.notify(told, title=view.standing.value, timeout=TOLD_S, markup=False)
 
     return LongPageScreen(PASTED, claimed.title, partial(_page, claimed), None if claimed.settled else judge_it)
 

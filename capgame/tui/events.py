@@ -91,9 +91,11 @@ class Edit(Message):
 
 @dataclass
 class CodePasted(Message):
-    """Somewhere in this text is the code of a run; it is to be judged, over whatever is on."""
+    """Somewhere in this text is the code of a run; it is to be judged, over whatever is on. One that came as a link
+    `plays` as soon as it is verified."""
 
     text: str
+    plays: bool = False
 
 
 @dataclass

@@ -324,9 +324,9 @@ class CapgameApp(App[int], inherit_bindings=False):
         from capgame.tui.code_screen import PASTED, verdict_screen
         from capgame.tui.week_screen import pasted
 
-        if self.screen.name == PASTED:
+        while any(screen.name == PASTED for screen in self.screen_stack):
             await self.pop_screen()
-        await self.push_screen(pasted(message.text) or verdict_screen(message.text))
+        await self.push_screen(pasted(message.text) or verdict_screen(message.text, plays=message.plays))
 
     async def on_follow(self, message: Follow) -> None:
         await self._navigation.follow(message.link)

@@ -95,7 +95,7 @@ class Navigation:
                 app.run_worker(self._come_home(code))  # the game answers keys meanwhile
                 code = ""
         if code:
-            app.post_message(CodePasted(code))
+            app.post_message(CodePasted(code, plays=True))
         self._warn()
         if (opponent := self._own.opponent) is not None and not opponent.level.is_attack:
             app.notify(f"Their run stands beside yours: {opponent.told}.", markup=False)
@@ -106,7 +106,7 @@ class Navigation:
         self.campaign.go_on()
         await self.home()
         if code:
-            self._app.post_message(CodePasted(code))
+            self._app.post_message(CodePasted(code, plays=True))
 
     @property
     def _briefed(self) -> bool:
@@ -140,7 +140,7 @@ class Navigation:
         if link is None:
             return
         if link.code:
-            self._app.post_message(CodePasted(link.code))
+            self._app.post_message(CodePasted(link.code, plays=True))
         elif self.may_lose or self.desk is not None:
             self._app.notify(STILL_ON if self.may_lose else say("site.link-at-desk"), markup=False)
         elif screen := self._screen_of(link):

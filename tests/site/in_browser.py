@@ -14,6 +14,8 @@ import pytest
 from browser import CHROMIUM, Visitor, profile, served
 from command import capgame
 
+from capgame.draw.cells import width_of
+
 ROOT = Path(__file__).parents[2]
 FONT = '100px "capgame mono", "capgame braille", serif'
 WIDTHS = f"""glyphs => {{
@@ -36,10 +38,10 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def glyphs() -> str:
-    """All that is beyond ASCII in what paints."""
+    """All that is beyond ASCII in what paints; Chinese is left to the visitor's fonts."""
     painters = [path for part in ("draw", "tui", "telling") for path in (ROOT / "capgame" / part).rglob("*.py")]
     texts = (path.read_text(encoding="utf-8") for path in (*painters, *(ROOT / "capgame" / "words").glob("*.po")))
-    return "".join(sorted({glyph for text in texts for glyph in text if not glyph.isascii()}))
+    return "".join(sorted({glyph for text in texts for glyph in text if not glyph.isascii() and width_of(glyph) == 1}))
 
 
 def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site: Path) -> None:
