@@ -8,6 +8,7 @@ import pytest
 from harness import MS, Asked, Lab, S
 
 from capgame.sim.requests import Ok, Refused
+from capgame.strategies.gossip.gossiper import BATCH
 from capgame.strategies.gossip.log import Delta, Gossip, Pull, Whole
 from capgame.values.crdt import PNCounter
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Tickets
@@ -439,6 +440,19 @@ def test_repair_saves_it() -> None:
     lab.boot("n3")
     lab.advance(25 * S)
     assert shown(lab, "view") == [(1,)] * 3
+
+
+def test_repair_saves_more_than_fits_into_one_message() -> None:
+    lab = Lab("crdt", sequential=Cart(), gossip="20s")
+    for item in range(BATCH + 10):
+        lab.update("n3", "add", item)
+    lab.advance(100 * MS)
+    assert lab.operate("repair", "n3") is None
+    lab.advance(500 * MS)
+    lab.crash("n3", "wipe")
+    lab.boot("n3")
+    lab.advance(45 * S)
+    assert [len(cart) for cart in shown(lab, "view")] == [BATCH + 10] * 3
 
 
 def test_repair_brings_back_what_a_disk_had_acknowledged_and_lost() -> None:

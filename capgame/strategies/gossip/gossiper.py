@@ -60,6 +60,7 @@ class Gossiper(Part):
         self.sent: dict[str, Sent] = {}
         self.ask_again_at = 0
         self.told = len(log)  # how far it may have told its log to anybody
+        self.urgent = 0  # how far its log went at the last repair: none of that waits for the next round
         self.beat = Alarm(node)
 
     # ── telling
@@ -144,7 +145,7 @@ class Gossiper(Part):
         sent = self.sent.pop(source, None)  # forgotten where nothing has moved on: something is missing there
         if sent and moved_on:
             self.sent[source] = Sent(sent.upto, self.node.now, self.patience_us(source))
-        if moved_on and (known is None or len(self.log) - upto >= BATCH):
+        if moved_on and (known is None or len(self.log) - upto >= BATCH or upto < self.urgent):
             self.tell(source)
 
     def begin_anew(self, witness: str) -> None:
@@ -154,6 +155,7 @@ class Gossiper(Part):
         self.log.begin_anew(self.told, self.node.peers if self.states.joins else (witness,))
         self.told, self.acknowledged = 0, dict.fromkeys(self.node.peers, Known("", 0))
         self.sent.clear()
+        self.urgent = 0
         self.node.broadcast(Pull())  # whoever answers learns the new name, and that nothing is acknowledged under it
 
     @property
@@ -233,7 +235,7 @@ class Gossiper(Part):
             self.log.disk["lacks"] = self.node.peers  # it asks until each has told it, and there was room for it
             self.log.disk.sync()
         self.sent.clear()
-        self.ask_again_at = 0
+        self.ask_again_at, self.urgent = 0, len(self.log)
         self.go_round()
 
     def help_up(self, peer: str) -> None:
