@@ -8,7 +8,7 @@ teaches: >
   A majority waits for its fastest members, a chain for its slowest. Nobody votes out a machine that says it is fine.
 story: >
   Four machines in a line hand every write along, and each of them answers readers. It is fast and never lies. At 0:38 the
-  match ends, and everybody looks at their phone. Until then it should be a quiet evening. Is everybody well?
+  match ends, and everybody looks at their phone. Until then it should be a quiet evening. Is every link holding?
 
 cluster:
   regions:
@@ -27,9 +27,18 @@ deadline: {read: 250ms, write: 600ms}
 duration: 60s
 seed: CHAIN
 
+causes:
+  tired: {was: "n3 took 40 times as long over its work, yet answered every heartbeat. n2 was only busy."}
+  busy: {was: "n2 was not only busy: it took 40 times as long over its work."}
+  full: {was: "The disk of n4, the tail, was full. n2 was only busy."}
+  cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
+
 faults:
-  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, say: "Somebody has been saving a form for a while now. Reading it is no trouble, they say."}
+  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, if: tired, say: "A customer has been saving a form for a while now. Reading it works, they say."}
   - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s}
+  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, if: busy, say: "A customer has been saving a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, disk-full: n4, if: full, say: "A customer has been saving a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, if: cable, say: "A customer has been saving a form for a while now. Reading it works, they say."}
 pages:
   - {at: 37s..38s, say: The match is over.}
 
@@ -48,9 +57,15 @@ plays:
   - {name: one leader for everything, strategy: raft, expect: [outcome is lost]}
   - {name: "tempting, turned off and on again", strategy: craq, moves: [page 1 + 4s restart n3], expect: [outcome is lost]}
   - {name: no customers for the tired one, strategy: craq, moves: [page 1 + 4s drain n3], expect: [outcome is lost]}
+  - {name: the one that looks busy, strategy: craq, moves: [page 1 + 4s reconfigure n1 n3 n4], expect: [outcome is lost]}
+  - {name: last night's culprit, strategy: craq, cause: full, moves: [page 1 + 4s reconfigure n1 n2 n4], expect: [outcome is lost]}
   - name: reference
     strategy: craq
-    moves: [page 1 + 4s reconfigure n1 n2 n4]
+    moves:
+      - page 1 + 4s reconfigure n1 n2 n4 if tired
+      - page 1 + 4s reconfigure n1 n3 n4 if busy
+      - page 1 + 4s reconfigure n1 n2 n3 if full
+      - page 1 + 4s reconfigure n2 n3 n4 if cable
     expect: [stars is 3]
   - name: out of the chain, and away from the counter
     strategy: craq
@@ -59,14 +74,19 @@ plays:
 lesson: {without: [reconfigure]}
 
 hints:
-  - Reads are answered and writes are not. What does a write need that a read does not?
-  - The machines take out whoever is silent. n3 is not silent; it answers every "are you there" at once.
-  - "`reconfigure n1 n2 n4`: the others agree on a chain without it."
+  - "Reads are answered and writes are not. A write passes through every machine: where does it get stuck?"
+  - >
+    The chain drops only a silent machine, and this one answers every heartbeat. Look for a queue, a full disk or a slow
+    link. Busy is not the same as stuck.
+  - >
+    Name the three that stay. n3 slow: `reconfigure n1 n2 n4`. n2 slow: n1 n3 n4. Disk of n4 full: n1 n2 n3. Slow cable
+    from n1 to n2: n2 n3 n4.
 
 debrief:
   aha: >
-    The protocol replaces the dead by itself and cannot see the tired: heartbeats are cheap, work is not. Someone had to
-    look at the work, and then ask the others for a chain without n3, since one alone may not decide that.
+    The protocol replaces a dead machine by itself, but cannot see one that is slow, full or hard to reach: heartbeats
+    are cheap, work is not. You had to look at the work, and then ask the others for a chain without the weak link,
+    since no machine may decide that alone.
   ask: Which of your health checks asks for the work itself, and not only whether anybody is there?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"
