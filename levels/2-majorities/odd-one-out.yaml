@@ -28,18 +28,44 @@ deadline: {read: 80ms, write: 120ms}
 duration: 90s
 seed: PEACH
 
+causes:
+  machine: {was: n1 was cut off from the other machines. Its customers were not.}
+  street:
+    was: n1 was cut off, and zone a had lost its road to c as well. Only n2 was within reach.
+    clients: {a: 24/s, b: 12/s, c: 10/s}
+  zone: {was: "Zone a was off the map, customers and all. Only later, with n1 alone cut off, was there anybody to rescue."}
+  across:
+    was: The digger was in zone c, where most customers were. n3 was cut off, and n1 went on leading.
+    clients: {a: 12/s, b: 12/s, c: 26/s}
+
 faults:
   - at: 17s..23s
     for: 20s
     cut: n1 | *
-    say: Zone a calls. There is a digger at the door, and a man who looks into a hole.
+    if: machine or street
+    say: Customers are calling. There is a digger outside, and a man looking into a hole.
   - at: fault 1 + 20s  # just when its links are back
     for: 5s
     crash: n1
+    if: machine or street
   - at: 58s..63s
     for: 9s..11.5s
     cut: b | a c or c | a b
+    if: machine or street
     say: A whole zone is off the map, customers and all.
+  - {at: fault 1 + 0s, for: 25s, cut: a | c, if: street, page: 10m}  # no page of its own: the map shows it
+  - at: fault 1 + 0s
+    for: 6s
+    cut: a | b c
+    if: zone
+    say: Customers are calling. There is a digger outside, and a man looking into a hole.
+  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, if: zone, say: The digger is back from lunch.}
+  - at: fault 1 + 0s
+    for: 25s
+    cut: n3 | *
+    if: across
+    say: Customers are calling. There is a digger outside, and a man looking into a hole.
+  - {at: fault 3 + 0s, for: 9s, cut: b | a c, if: across, say: "A whole zone is off the map, customers and all."}
 
 moves: {budget: 5, allow: [route, transfer, tune], knobs: [election-timeout, replication], from: page}
 
@@ -65,25 +91,31 @@ plays:
     moves: [page 3 + 2s route b n3]
     expect: [outcome is lost, "page 3 + 7s served(b, 2s) is 0%"]
   - {name: no leader to wait for, strategy: majority, moves: [page 1 + 2.5s route a n3], expect: [stars is 3]}
+  - {name: last night's road, strategy: raft, cause: street, moves: [page 1 + 2.5s route a n3], expect: [outcome is lost]}
   - name: reference
     strategy: raft
-    moves: [page 1 + 2.5s route a n3, page 2 + 5s route a home]
+    moves:
+      - page 1 + 2.5s route a n3 if machine
+      - page 1 + 2.5s route a n2 if street
+      - page 2 + 5s route a home if machine or street
+      - page 2 + 2.5s route a n3 if zone
+      - page 1 + 2.5s route c n1 if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
 lesson: {without: [route]}
 
 hints:
-  - n1 is alone. Are the customers of its zone?
-  - Two of three go on by themselves; whoever asks one of those two is served.
+  - "Find the machine that is cut off. Are the customers of its zone cut off too, or is one of their roads still open?"
+  - "Two of three carry on by themselves, and serve any customer who can reach one of them."
   - >
-    Type `route a n3`, and `route a home` once n1 is back: nobody knows whose turn is next. Then look at what was not
-    served above the majority line: no move and no protocol would have.
+    n1 alone: `route a n3` (n2 if the road to c is cut), and `route a home` once n1 is back. n3 alone: `route c n1`. No
+    move helps a whole zone that is cut off.
 
 debrief:
   aha: >
-    Uptime lost to a wrong route is yours; what nobody could have served is not. Zone a could be rescued: only its machine
-    was alone. The zone that was off the map with its customers could not: ask who was within reach before you blame the
-    protocol.
-  ask: When one of your zones goes quiet, who moves its customers, and how does that one know where the majority is?
+    Uptime lost to a wrong route is your doing; what nobody could have served is not. Where only the machine was cut
+    off, its customers could be rescued. Where they were cut off with it, they could not: ask who was within reach
+    before you blame the protocol.
+  ask: When one of your zones goes quiet, who moves its customers, and how do they know where the majority is?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm"
     - "Attiya, Bar-Noy and Dolev 1995: Sharing memory robustly in message-passing systems"

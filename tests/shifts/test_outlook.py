@@ -13,6 +13,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import Completion
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level, ScoreRules
+from capgame.levels.night import decided
 from capgame.nemesis.words import Fault
 from capgame.strategies.knob import Sin
 from capgame.telling.plan import Fates, cut_off, down, outlooks
@@ -36,7 +37,7 @@ CASES = {
 def broken(level: Level, knobs: dict[str, str], fault: Fault) -> Level:
     """The level with this fault alone, few keys that everybody uses, and reads judged strictly."""
     return replace(
-        level, faults=(fault,), pages=(), duration_us=30 * S, plan_knobs=tuple(knobs),
+        decided(level), faults=(fault,), pages=(), duration_us=30 * S, plan_knobs=tuple(knobs),
         workload=replace(level.workload, keys=4), score=ScoreRules("linearizable", 900_000, 900_000),
     )  # fmt: skip
 
