@@ -6,14 +6,14 @@ act: 2
 number: 2
 teaches: Without any fault, agreement still costs a journey.
 story: >
-  Three continents share one ledger. The sun goes round, and the customers go with it; a reader waits 70 ms and no
-  longer. Nothing breaks today: there is no fault in the script, we have looked. So what could be late?
+  Three continents share one ledger. The customers follow the sun, says the forecast, and it is sometimes right. A
+  reader waits 70 ms and no longer. Nothing breaks today: we have checked. So what could be late?
 
 cluster:
   regions:
-    us: {nodes: n1 n2, clients: {0s: 18/s, 25s: 0.5/s}}
-    eu: {nodes: n3 n4, clients: {0s: 0.5/s, 25s: 18/s, 50s: 0.5/s}}
-    ap: {nodes: n5, clients: {0s: 0.5/s, 50s: 18/s}}
+    us: {nodes: n1 n2, clients: {0s: 18/s, 18s: 15/s, 25s: 0.5/s}}
+    eu: {nodes: n3 n4, clients: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}}
+    ap: {nodes: n5, clients: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
   lag: {n3: 400ms, n4: 400ms, n5: 600ms}  # of copies that nobody waits for
 
@@ -28,21 +28,40 @@ deadline: {read: 70ms, write: 220ms}
 duration: 75s
 seed: SKY
 
-pages:  # the sun is the one thing on this schedule that keeps its time
-  - {at: 19s..21s, say: It is getting light in Europe. America yawns.}
-  - {at: 44s..46s, say: It is getting light in Asia. Europe goes home.}
+causes:
+  sun: {was: "An ordinary day: the customers went from America to Europe, and on to Asia."}
+  launch:
+    was: A game came out in Tokyo. The customers were in Asia first, and in Europe after that.
+    clients:
+      ap: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}
+      eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
+  holiday:
+    was: Asia had a holiday. From Europe the customers went back to America.
+    clients:
+      us: {0s: 18/s, 18s: 15/s, 25s: 0.5/s, 43s: 3/s, 50s: 18/s}
+      ap: 0.5/s
+  overtime:
+    was: The final went into overtime, and America stayed up. Europe's turn came only at the second page.
+    clients:
+      us: {0s: 18/s, 43s: 15/s, 50s: 0.5/s}
+      eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
+      ap: 0.5/s
+
+pages:
+  - {at: 19s..21s, say: "It is getting late in America. Who is still up, and who is getting up?"}
+  - {at: 44s..46s, say: The earth has turned again. So has the crowd.}
 
 moves: {budget: 4, allow: [transfer, tune], knobs: [reads], from: page}
 
 score:
-  uptime: 82%
+  uptime: 78%
   truth: 99%
   prices: {stale-read: 3, lost-write: 8}
   stars: [700, 820]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "page 1 + 1s served(us, 2s) >= 95%", "page 2 + 1s served(eu, 2s) < 40%"]}
-  - {name: who asks before he answers, strategy: raft-asks, expect: [outcome is lost, "page 1 + 1s served(us, 2s) < 40%"]}
+  - {name: asking before every answer, strategy: raft-asks, expect: [outcome is lost, "page 1 + 1s served(us, 2s) < 40%"]}
   - {name: nobody in charge, strategy: majority, expect: [outcome is lost, truth is 100%]}
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, uptime >= 99%, counts.stale-read >= 100]}
   - name: the right place and too many questions
@@ -53,16 +72,31 @@ plays:
     strategy: raft
     moves: [page 1 + 4s transfer n3]
     expect: [outcome is lost, "page 2 + 20s served(ap, 2s) < 40%"]
+  - name: by the forecast
+    strategy: raft
+    cause: launch
+    moves: [page 1 + 4s transfer n3, page 2 + 4s transfer n5]
+    expect: [outcome is lost]
   - name: reference
     strategy: raft
-    moves: [page 1 + 4s transfer n3, page 2 + 4s transfer n5]
+    moves:
+      - page 1 + 4s transfer n3 if sun or holiday
+      - page 1 + 4s transfer n5 if launch
+      - page 2 + 4s transfer n5 if sun
+      - page 2 + 4s transfer n3 if launch or overtime
+      - page 2 + 4s transfer n1 if holiday
     expect: [stars is 3, "page 2 + 1s served(eu, 2s) >= 95%", "page 2 + 20s served(ap, 2s) >= 95%"]
 lesson: {without: [transfer]}
 
 hints:
-  - Look at who is late, and how far they are from whom they have to ask.
-  - A majority always has somebody on another continent. Who can answer a reader without asking there first?
-  - "`transfer n3` when Europe gets up, `transfer n5` when Asia does. With a lease a leader answers alone."
+  - >
+    Look at who is late, and how far they are from the leader. The number beside each house says where the crowd is
+    growing.
+  - >
+    A majority always includes another continent. With a lease, the leader can answer a reader without asking there first.
+  - >
+    Keep the leader with the crowd: `transfer n3` when Europe grows, `transfer n5` for Asia, `transfer n1` for America. If
+    nobody is growing, stay.
 
 debrief:
   aha: >
