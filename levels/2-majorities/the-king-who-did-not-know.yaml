@@ -27,15 +27,33 @@ deadline: {read: 20ms, write: 150ms}
 duration: 60s
 seed: KING
 
+causes:
+  deposed: {was: "n1 was cut off and replaced, and went on answering."}
+  last:
+    was: n2 and n3 could not even reach each other. Nobody could replace n1, so its answers were right.
+    clients: {a: {0s: 36/s, 38s: 12/s}, b: {0s: 1/s, 38s: 10/s}, c: {0s: 1/s, 38s: 10/s}}
+  deaf:
+    was: n1 heard nobody, but its heartbeats got out. It could commit nothing, and nobody ran against it.
+    clients: {a: 3/s, b: 16/s, c: 16/s}
+  spare:
+    was: n1 was replaced, and came back on a slow spare switch. Most customers were in its zone.
+    clients: {a: {0s: 10/s, 28s: 32/s}, b: {0s: 13/s, 28s: 2/s}, c: {0s: 13/s, 28s: 2/s}}
+
 faults:
   - at: 8s..13s
     for: 12s
     cut: leader | *
-    say: The mail service calls. The directory sends it to a server that has just moved.
+    if: deposed or spare
+    say: A switch has died. The wall says that n1 is still leading.
   - at: fault 1 + 21s..23s
     for: 12s
     cut: leader | *
+    if: deposed
     say: Another switch has gone. Somebody is out buying fans.
+  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, if: last, say: A switch has died. The wall says that n1 is still leading.}
+  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", if: deaf, say: A switch has died. The wall says that n1 is still leading.}
+  - {at: fault 1 + 31s, for: 11s, cut: leader | *, if: last or deaf, say: Another switch has gone. Somebody is out buying fans.}
+  - {at: 28s..29s, link: n1 <-> *, delay: 15ms, if: spare, say: Zone a is back on a spare switch. Its customers find everything slow.}
 
 moves: {budget: 3, allow: [tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
 
@@ -59,24 +77,32 @@ plays:
     strategy: raft
     moves: [page 1 + 3s tune check-quorum on]
     expect: [stars is 3]
+  - {name: a lease that nobody can renew, strategy: raft, cause: last, moves: [page 1 + 3s tune reads lease], expect: [outcome is lost]}
+  - {name: a deaf king with a lease, strategy: raft, cause: deaf, moves: [page 1 + 3s tune reads lease], expect: [outcome is lost]}
   - name: reference
     strategy: raft
-    moves: [page 1 + 3s tune reads lease]
+    moves:
+      - page 1 + 3s tune reads lease if deposed or spare
+      - page 1 + 3s tune check-quorum on if deaf
+      - page 2 + 3s tune reads lease if last
+      - page 2 + 2.5s transfer n1 if spare
     expect: [stars is 3, uptime < 92%]
 lesson: {without: [tune]}
 
 hints:
-  - Hardly anybody complains. Whom do the customers of the lone machine ask, and when did it last hear of a change?
+  - "Count the crowns. Has n1 been replaced, and could it be? Which way do messages still get through?"
   - >
-    Two of three have a new leader within a second, and the old one was not told. It could ask a majority before each
-    answer. What does a question cost from zone to zone, and what do 20 ms allow?
-  - "`tune reads lease`: a leader answers alone while its followers have promised to elect nobody else. Leave the uptime."
+    A replaced leader is not told. It could ask a majority before each answer, but 20 ms are too short for that. A leader
+    that nobody can replace is not wrong yet.
+  - >
+    Two crowns: `tune reads lease`. n1 only deaf: `tune check-quorum on`. All three apart: wait for two crowns. Zone a
+    slow afterwards: `transfer n1`.
 
 debrief:
   aha: >
-    The wall was greenest where the answers were worst. Writes were safe all along, since they need a majority; so do reads,
-    either each time, which takes a journey, or by a promise made in advance, which runs out. The right move made the
-    number worse.
+    The wall was greenest where the answers were worst. Writes were safe all along, since they need a majority. So do
+    reads, as soon as the leader can be replaced: either each time, which takes a round trip, or by a promise made in
+    advance, which runs out. Being right cost you uptime.
   ask: Which of your dashboards would turn red if every answer were a day old?
   sources:
     - "Ongaro 2014: Consensus, bridging theory and practice, section 6.4, on reads that bypass the log"
