@@ -25,25 +25,40 @@ deadline: {read: 80ms, write: 120ms}
 duration: 62s
 seed: HALL
 
+causes:
+  n4-wiped: {was: "n4 lost its disk during the cut, so only n5 had all the hints."}
+  n5-wiped: {was: "n5 lost its disk during the cut, so only n4 had all the hints."}
+  alone: {was: "n4 stayed down. That left one machine on the right, too few for a quorum of two."}
+  window:
+    was: The cable held for a few seconds only, and the hall took its machines during the second cut.
+    clients: {left: 10/s, right: 5/s}
+
 faults:
   - at: 8s..11s
     for: 26s
     cut: left | right
+    if: n4-wiped or n5-wiped or alone
     say: The cable between left and right is cut.
   - at: fault 1 + 13s..15s
     for: 3s
     crash: n4
     disk: wipe
+    if: n4-wiped
     say: n4 is down. It comes back with a new disk.
   - at: fault 1 + 40s..42s
     for: 4s
     crash: [n4, n5]
     disk: wipe
     say: Somebody from the hall has swapped n4 and n5 for new machines. They are empty.
+  - {at: fault 2 + 0s, for: 3s, crash: n5, disk: wipe, if: n5-wiped, say: n5 is down. It comes back with a new disk.}
+  - {at: fault 1 + 4s, for: 34s, crash: n4, disk: wipe, if: alone, say: n4 is down. Nobody in the hall is picking up the phone.}
+  - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between left and right is cut.}
+  - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable is cut again.}
 pages:
-  - {at: fault 1 + 27s, say: The cable is whole again. Everybody is served on both sides.}
+  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is whole again. Everybody is served on both sides.}
+  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The hall wants its machines within half a minute."}
 
-moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, w], from: page}
+moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
 
 score:
   uptime: 78%
@@ -67,22 +82,34 @@ plays:
     strategy: strict
     moves: [page 1 + 3s tune sloppy on, page 3 + 3s repair n5]
     expect: [outcome is won, counts.lost-write is 0]
+  - {name: last night's keeper, strategy: sloppy, cause: n5-wiped, moves: [page 3 + 3s repair n5], expect: [outcome is lost]}
+  - {name: saved once and lent again, strategy: sloppy, cause: window, moves: [page 2 + 3s repair n5], expect: [outcome is lost]}
   - name: reference
     strategy: sloppy
-    moves: [page 3 + 3s repair n5]
+    moves:
+      - page 3 + 3s repair n5 if n4-wiped or alone
+      - page 3 + 3s repair n4 if n5-wiped
+      - page 2 + 2s tune r 1 if alone
+      - page 2 + 2.5s tune w 1 if alone
+      - page 2 + 3s repair n5 if window
+      - page 2 + 4s tune sloppy off if window
     expect: [stars is 3, counts.lost-write is 0]
 lesson: {without: [repair]}
 
 hints:
-  - While the cable is cut, who on the right says that a write is safe? None of its three homes can be asked.
-  - Look at the hints that n4 and n5 keep, and for whom. Which of the two has them all, and when can they go home?
-  - "Offer `sloppy`. As soon as the cable is whole, `repair n5`: it brings every hint home."
+  - "While the cable is cut, who on the right says that a write is safe? None of its three homes can be asked."
+  - >
+    Look at the hints that n4 and n5 keep. Which of them has them all, and when can they go home? Are there still two to
+    ask?
+  - >
+    Choose `sloppy`. Once the cable is whole, `repair` the one that kept its disk. If n4 stays down: `tune r 1`, `tune w
+    1`. If the digger is coming back: also `tune sloppy off`.
 
 debrief:
   aha: >
-    Two had acknowledged every write on the right, and neither of the two was a home of it. That is a sloppy quorum: always
-    there, and R + W says nothing while strangers count. The dangerous moment was not the cut but the end of it, when
-    all was green and the only copies still stood in somebody else's hall.
+    Writes on the right were acknowledged by machines that were not their home. That is a sloppy quorum: always there,
+    but R + W promises nothing while strangers count. The dangerous moment was not the cut but its end, when all was
+    green and the only copies still sat in somebody else's hall.
   ask: How long do your hints lie about after an outage, and who is told before such a machine is replaced?
   sources:
     - "DeCandia et al. 2007: Dynamo, sections 4.6 and 4.7, on hints, and on hinted replicas that become unavailable before they are returned"
