@@ -6,8 +6,8 @@ act: 3
 number: 4
 teaches: Choose the data type before the database. One slot a replica, and neither a retry nor a lost message can miscount.
 story: >
-  A cat falls off a piano, and three continents press "like". The cable between America and Europe comes and goes, and
-  whoever gets no answer presses again. Advertisers pay by the like. How does one write down a number?
+  A cat falls off a piano, and three continents press "like". One of the ocean cables keeps dropping out, and anyone who
+  gets no answer presses again. Advertisers pay by the like. How do you write down a number?
 
 cluster:
   regions:
@@ -27,12 +27,25 @@ deadline: {read: 250ms, write: 300ms}
 duration: 75s
 seed: CAT
 
+causes:
+  atlantic: {was: "The cable from eu to us kept dropping out, so eu had to go to ap when n2 died."}
+  suez:
+    was: The cable from eu to ap kept dropping out, so eu had to go to us when n2 died.
+    clients: {us: 5/s, eu: 11/s, ap: 9/s}
+  america:
+    was: It was n1 that died. With the cable to eu dropping out, us had to go to ap.
+    clients: {us: 11/s, eu: 9/s}
+  pacific:
+    was: It was n3 that died. With the cable to us dropping out, ap had to go to eu.
+    clients: {us: 10/s, eu: 5/s, ap: 10/s}
+
 faults:
   - at: 5s..7s
     for: 62s
     cut: us | eu
     flap: {down: 3s, every: 6s}
-    say: The number goes up and down. The cable between us and eu comes and goes.
+    if: atlantic or america
+    say: The number goes up and down. One of the ocean cables keeps dropping out.
   - at: fault 1 + 0s
     for: 62s
     link: n1 <-> n3
@@ -42,11 +55,29 @@ faults:
   - at: fault 1 + 8s..10s
     for: 29s
     crash: n2
+    if: atlantic or suez
     say: n2 is down. It was eu's only machine.
   - at: fault 1 + 41s..42s
     for: 23s
     cut: ap | us eu
+    if: atlantic or america
     say: ap is cut off, with its machine and its customers.
+  - at: fault 1 + 0s
+    for: 62s
+    cut: eu | ap
+    flap: {down: 4s, every: 6s}
+    if: suez
+    say: The number goes up and down. One of the ocean cables keeps dropping out.
+  - at: fault 1 + 0s
+    for: 62s
+    cut: us | ap
+    flap: {down: 4s, every: 6s}
+    if: pacific
+    say: The number goes up and down. One of the ocean cables keeps dropping out.
+  - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. It was the only machine in us.}
+  - {at: fault 3 + 0s, for: 29s, crash: n3, if: pacific, say: n3 is down. It was ap's only machine.}
+  - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "us is cut off, with its machine and its customers."}
+  - {at: fault 4 + 0s, for: 23s, cut: eu | us ap, if: pacific, say: "eu is cut off, with its machine and its customers."}
 
 moves: {budget: 3, allow: [route, repair], from: page}
 
@@ -72,16 +103,31 @@ plays:
     strategy: one-slot-each
     moves: [page 2 + 3s route eu n1, page 3 + 3s route eu home]
     expect: [stars < 3]
+  - name: last night's coast
+    strategy: one-slot-each
+    cause: suez
+    moves: [page 2 + 3s route eu n3, page 3 + 3s route eu home]
+    expect: [outcome is lost]
   - name: reference
     strategy: one-slot-each
-    moves: [page 2 + 3s route eu n3, page 3 + 3s route eu home]
+    moves:
+      - page 2 + 3s route eu n3 if atlantic
+      - page 2 + 3s route eu n1 if suez
+      - page 2 + 3s route us n3 if america
+      - page 2 + 3s route ap n2 if pacific
+      - page 3 + 3s route eu home if atlantic or suez
+      - page 3 + 3s route us home if america
+      - page 3 + 3s route ap home if pacific
     expect: [stars is 3, counts.double-add <= 3]
 lesson: {without: [route]}
 
 hints:
-  - A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
-  - When n2 is down, which other machine can Europe reach all the time? And is n2 still down when that one is cut off?
-  - "Choose `one-slot-each`. While n2 is down, `route eu n3`: that way does not come and go. When ap is cut off, `route eu home`."
+  - >
+    A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
+  - "Watch which cable keeps dropping out. When a machine dies, which other one can its customers reach all the time?"
+  - >
+    Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`, `route
+    ap n2`. Send them `home` when their host is cut off.
 
 debrief:
   aha: >
