@@ -27,15 +27,31 @@ deadline: {read: 700ms, write: 700ms}
 duration: 60s
 seed: FEED
 
+causes:
+  blip: {was: "The spinner was eu-lists collecting garbage. It came back by itself."}
+  lists:
+    was: The spinner was eu-lists, which had hung for good.
+    clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
+  posts:
+    was: The spinner was eu-posts, which had hung for good.
+    clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
+  america:
+    was: The spinner had nothing to do with the move. us-lists had hung for good.
+    clients: {eu: 20/s, us: {0s: 16/s, 38s: 6/s, 50s: 16/s}}
+
 faults:
   - {at: 5s..7s, for: 9s, cut: us | eu, say: The cable between us and eu is cut.}
   - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. It hears eu-lists late.}
   - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: Posts from us arrive in eu later than lists.}
+  - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, if: blip, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: eu-lists, if: lists, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: eu-posts, if: posts, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: us-lists, if: america, page: 1s, say: Customers are staring at a spinner.}
 pages:
   - at: fault 1 + 11s
     say: The cable is whole. Soon eu-door, where customers in eu come in, moves to another building, away from eu-lists.
 
-moves: {budget: 3, allow: [tune], knobs: [get-transactions, dependency-wait, replication], from: page}
+moves: {budget: 3, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
@@ -54,16 +70,29 @@ plays:
     moves: [page 2 + 0s tune replication 50ms]
     expect: [outcome is lost, counts.leak >= 1]
   - {name: let them wait longer, strategy: causal, moves: [page 2 + 3s tune dependency-wait 5s], expect: [outcome is lost, counts.leak >= 1]}
+  - name: last night's machine
+    strategy: causal
+    cause: america
+    moves: [page 2 + 3s tune get-transactions on, page 4 + 3s restart eu-lists]
+    expect: [outcome is lost, counts.leak is 0]
   - name: reference
     strategy: causal
-    moves: [page 2 + 3s tune get-transactions on]
+    moves:
+      - page 2 + 3s tune get-transactions on
+      - page 4 + 3s restart eu-lists if lists
+      - page 4 + 3s restart eu-posts if posts
+      - page 4 + 3s restart us-lists if america
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune]}
 
 hints:
-  - While the cable is cut, one offer refuses, and one forgets in which order things were said. What does the third do?
-  - A reader asks for the post, and a fifth of a second later for the list. What may Alice have done in between?
-  - "Choose `causal`, and before eu-door has moved, `tune get-transactions on`: post and list then come as of one moment."
+  - "While the cable is cut, one offer refuses, and one forgets in which order things were said. What does the third do?"
+  - >
+    A reader asks for the post, and a fifth of a second later for the list. What may Alice have done in between? And a
+    read of both waits for both machines.
+  - >
+    Choose `causal`, and `tune get-transactions on` before eu-door moves. At the spinner, look for a machine that stays
+    paused, and `restart` it.
 
 debrief:
   aha: >
