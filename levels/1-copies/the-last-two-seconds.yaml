@@ -7,11 +7,11 @@ number: 3
 teaches: An acknowledgement is a promise. An asynchronous primary makes promises that only it can keep.
 story: >
   First day of the sale. One machine takes every order. Two copies hear of it later, the first by 0.8 s, the second by two,
-  so that no customer has to wait for them. The machine has begun to grind. What would it take along?
+  so that no customer has to wait for them. The machine has begun to grind. What would it take with it?
 
 cluster:
   regions:
-    shop: {nodes: n1 n2 n3, clients: 16/s}
+    shop: {nodes: n1 n2 n3, clients: {0s: 16/s, 38s: 35/s}}
   rtt: {inside: 25ms}  # three halls across the city: whoever waits for two of them may be late
   client-rtt: {inside: 10ms}
   jitter: 30%
@@ -24,8 +24,14 @@ strategies:
 
 workload: {kind: register, keys: fresh, reads: 30%}  # no order hides behind the next one
 deadline: 64ms
-duration: 75s
+duration: 55s
 seed: SALE
+
+causes:
+  near: {was: "n1's disk was dying, and n2 was the copy closest behind it."}
+  behind:
+    was: n1's disk was dying, and n2 had stopped hearing from it. Only n3 kept up.
+    clients: {shop: {0s: 16/s, 38s: 44/s}}
 
 faults:
   - at: 8s..14s
@@ -33,8 +39,9 @@ faults:
     slow: n1
     factor: 3
     say: n1's disk reports errors, one more every few seconds. Orders still come in.
-  - {at: fault 1 + 14s, for: 26s..30s, crash: n1, say: n1 is down. The shop is full.}
-  - {at: fault 2 + 42s, stale-plan: 5s, say: "A failover robot that had hung since 0:05 wakes up. It wants n1 to be the primary, as it was then."}
+  - {at: fault 1 + 14s, for: 20s..22s, crash: n1, say: n1 is down. The shop is full.}
+  - {at: fault 2 + 23s, stale-plan: 5s, say: "A failover robot that had hung since 0:05 wakes up. It wants n1 to be the primary, as it was then."}
+  - {at: fault 1 + 0s, for: 14s, cut: n1 -/- n2, if: behind, page: 10m}  # no page of its own: the map shows it
 
 moves: {budget: 4, allow: [tune, promote], knobs: [failover, replication], from: page}
 
@@ -64,6 +71,11 @@ plays:
     strategy: pb-async
     moves: [page 1 + 3s tune replication sync, page 2 + 2s promote n2]
     expect: [outcome is lost, truth is 100%]
+  - name: last night's heir
+    strategy: pb-async
+    cause: behind
+    moves: [page 1 + 3s tune replication semi-sync, page 2 + 3s promote n2, page 2 + 4s tune replication async]
+    expect: [outcome is lost, counts.lost-write >= 50]
   - name: insured too late
     strategy: pb-async
     moves: [page 2 + 2s tune replication semi-sync, page 2 + 3s promote n2]
@@ -78,7 +90,11 @@ plays:
     expect: [stars is 3, truth is 100%]
   - name: reference
     strategy: pb-async
-    moves: [page 1 + 3s tune replication semi-sync, page 2 + 3s promote n2, page 2 + 4s tune replication async]
+    moves:
+      - page 1 + 3s tune replication semi-sync
+      - page 2 + 3s promote n2 if near
+      - page 2 + 3s promote n3 if behind
+      - page 2 + 4s tune replication async
     expect: [stars is 3, truth is 100%]
 lesson: {without: [tune]}
 
@@ -88,13 +104,13 @@ hints:
     A copy that n1 waits for is behind by one write at most, and some customers are late for it. Is that worth it now? Is it
     worth it all night?
   - >
-    At the first page `tune replication semi-sync`, then `promote n2`, which was waited for. When the danger is over, back to
-    `async`.
+    At the first page `tune replication semi-sync`. Then `promote n2`, or n3 if n2 was cut off from n1. Once the danger is
+    over, go back to `async`.
 
 debrief:
   aha: >
     Lag is a debt of promises already made, and whoever promotes a copy decides that the customers pay it. While the light
-    was amber it could be paid back, with some late answers. An insurance, too, has to be ended.
+    was amber it could be paid back, with some late answers. And insurance has to be cancelled afterwards.
   ask: How far behind is your backup at noon on the busiest day, and who has agreed to lose that much?
   sources:
     - "Patroni documentation: maximum_lag_on_failover, the bytes one is prepared to lose"
