@@ -96,7 +96,9 @@ def _charge(op: Operation, story: Sequence[Operation], context: Context) -> Anom
         did = f"{who(op)} got {f'{op.key}=' if op.key else ''}{_shown(op.value)}"
     said = explained(f"{did} {from_node(op)}, although {reason}", op, context)
     nodes = dict.fromkeys(it.node for it in (op, *proof) if it.node)
-    return Anomaly(kind, op.ended, op.key, (op.id, *(it.id for it in proof)), tuple(nodes), said)
+    return Anomaly(
+        kind, op.ended, op.key, (op.id, *(it.id for it in proof)), tuple(nodes), said.sentence, because=said.because
+    )
 
 
 def _reason(op: Operation, before: list[Operation]) -> tuple[Kind, list[Operation], str]:

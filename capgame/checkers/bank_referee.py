@@ -292,8 +292,9 @@ class BankReferee:
         at: int | None = None,
         amount: Any = 0,
     ) -> Anomaly:
-        said = phrases.explained(said, charged, self._context)
-        return charge(kind, said, charged, *phrases.first(proof), at=at, amount=amount)
+        return charge(
+            kind, phrases.explained(said, charged, self._context), charged, *phrases.first(proof), at=at, amount=amount
+        )
 
 
 def _account(key: str) -> str:
@@ -379,8 +380,7 @@ class Snapshots:
 
     def _charge(self, kind: Kind, op: Operation, why: str, *proof: Operation | None, amount: Any = 0) -> Anomaly:
         said = f"{phrases.who(op)} read the balances {phrases.from_node(op)}, {why}"
-        said = phrases.explained(said, op, self._context)
-        return charge(kind, said, op, *phrases.first(proof), amount=amount)
+        return charge(kind, phrases.explained(said, op, self._context), op, *phrases.first(proof), amount=amount)
 
 
 # ── What became of money at the end of a run: accounts that hold too much or too little, and accounts below zero.
@@ -433,8 +433,8 @@ def _below(
             charged.add(last.id)
             account = phrases.named(key, "the account")
             said = f"{phrases.who(last)}'s {phrases.act(last)}, {phrases.history(last)}, left {account} below zero"
-            said = phrases.explained(f"{said}: {phrases.shown(shown)}", last, ending.context)
-            yield charge(Kind.OVERDRAFT, said, last, at=ending.at, amount=amount)
+            told = phrases.explained(f"{said}: {phrases.shown(shown)}", last, ending.context)
+            yield charge(Kind.OVERDRAFT, told, last, at=ending.at, amount=amount)
 
 
 def _torn(entries: Mapping[str, Sequence[Posting]], ending: Ending, opening: Any) -> Iterator[Anomaly]:

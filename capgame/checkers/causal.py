@@ -28,7 +28,7 @@ from typing import Any
 from capgame.checkers import sentence
 from capgame.checkers.causality import Causality, Conflict, Replay, Seen, Written
 from capgame.checkers.sentence import named
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Said, Spent, Verdict, charge
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE
 
@@ -123,7 +123,7 @@ def charge_for(conflict: Conflict, context: sentence.Context) -> Anomaly:
     return charge(kind, said, read, *(op for op in proof if op is not None), at=end.ended)
 
 
-def _phantom(read: Operation, write: Operation | None, context: sentence.Context) -> str:
+def _phantom(read: Operation, write: Operation | None, context: sentence.Context) -> Said:
     if write is None:
         return sentence.unwritten(read, context)
     if write.completion is Completion.FAIL:
@@ -328,4 +328,12 @@ class EventualReferee:
         said = sentence.unwritten(op, self._context) if write is None else sentence.refused(op, write, self._context)
         proof = (op.id,) if write is None else (op.id, write.id)
         assert op.ended is not None, "it is complete"
-        return Anomaly(Kind.PHANTOM_READ, op.ended, op.key, proof, (op.node,) if op.node else (), said)
+        return Anomaly(
+            Kind.PHANTOM_READ,
+            op.ended,
+            op.key,
+            proof,
+            (op.node,) if op.node else (),
+            said.sentence,
+            because=said.because,
+        )

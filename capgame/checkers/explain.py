@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 from capgame.checkers import append_kv, bank_referee
 from capgame.checkers import register_referee as register_search
 from capgame.checkers.feed_referee import is_feed, register_by_register
-from capgame.checkers.impossible import NO_ORDER, telling
+from capgame.checkers.impossible import telling
 from capgame.checkers.models import Model
 from capgame.checkers.picture import Happening, Lane, Slice, describe, slice_of
 from capgame.checkers.referee import happened, refuted
@@ -269,14 +269,13 @@ def _with_counted(operations: list[Operation], told: Story) -> list[Operation]:
 
 def _sentence(found: Witness, anomaly: Anomaly, charged: Operation | None) -> str:
     """The plainest that was said: of the whole history, of the witness alone, or with the witness named."""
-    for said in (anomaly.sentence, found.anomaly.sentence):
-        if NO_ORDER not in said:
-            return said
+    for it in (anomaly, found.anomaly):
+        if not it.answer:
+            return it.sentence
     others = [op for op in found.operations if op is not charged]
     if not others or len(others) > NAMED_MAX or not found.complete:
         return anomaly.sentence
-    reason = f"no order of it and these explains it: {'; '.join(describe(op) for op in others)}"
-    return anomaly.sentence.replace(NO_ORDER, reason)
+    return f"{anomaly.answer}, although no order of it and these explains it: {'; '.join(map(describe, others))}"
 
 
 # ── what happened beside

@@ -23,9 +23,9 @@ from capgame.checkers.sentence import Context, by_node, did, explained, from_nod
 from capgame.checkers.verdict import Anomaly, Kind, charge
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, WRITE
+from capgame.values.units import told_apart
 
 NO = object()  # no value
-NO_ORDER = "no order of all that was asked and answered so far explains it"
 
 
 def charge_for(op: Operation, story: Sequence[Operation], initial: Any, context: Context = no_context) -> Anomaly:
@@ -132,10 +132,18 @@ def _anomaly(
     proof: Sequence[Operation],
     context: Context,
     because: Callable[[Operation], str],
-    otherwise: str = NO_ORDER,
+    otherwise: str = "",
 ) -> Anomaly:
-    reason = because(proof[0]) if proof else otherwise
-    return charge(kind, explained(f"{did(op)} {from_node(op)}, although {reason}", op, context), op, *proof)
+    answer, reason = f"{did(op)} {from_node(op)}", because(proof[0]) if proof else otherwise
+    if not reason:
+        return without_order(kind, answer, op, context)
+    return charge(kind, explained(f"{answer}, although {reason}", op, context), op, *proof)
+
+
+def without_order(kind: Kind, answer: str, op: Operation, context: Context = no_context) -> Anomaly:
+    """The charge for an answer that no single operation proves wrong; `explain.py` may name several."""
+    said = explained(f"{answer}, although no order of all that was asked and answered so far explains it", op, context)
+    return replace(charge(kind, said, op), answer=told_apart(answer))
 
 
 # ── what operations say

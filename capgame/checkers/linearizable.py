@@ -247,5 +247,6 @@ def searched(
     search.run(budget.steps + 1)
     budget.step(search.steps + 1)
     if search.verdict is None:
+        budget.spent = True
         raise Spent("the budget of steps is spent")
     return search

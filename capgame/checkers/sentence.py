@@ -12,79 +12,81 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from capgame.checkers.verdict import Said
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 from capgame.values.units import exact_seconds, told_apart
+from capgame.words import listed
 
 __all__ = ("Context", "listed", "no_context")  # what others look for here, beside the sentences
 
 
-def stale(read: Operation, write: Operation, context: Context) -> str:
+def stale(read: Operation, write: Operation, context: Context) -> Said:
     return explained(f"{_read(read)}, although {_version(write)} had been acknowledged {by_node(write)}", read, context)
 
 
-def inverted(read: Operation, seen: Operation, context: Context) -> str:
+def inverted(read: Operation, seen: Operation, context: Context) -> Said:
     newer = f"{who(seen)} had read the newer {_version(seen)} {from_node(seen)}"
     return explained(f"{_read(read)}, although {newer}", read, context)
 
 
-def inverted_by_two(read: Operation, write: Operation, seen: Operation, context: Context) -> str:
+def inverted_by_two(read: Operation, write: Operation, seen: Operation, context: Context) -> Said:
     """A write had been acknowledged before the read was asked, and another read shows it to be the newer one."""
     newer = f"{who(seen)}, who read {_version(seen)} {from_node(seen)}, shows it to be newer"
     said = f"{_version(write)} had been acknowledged {by_node(write)} and {newer}"
     return explained(f"{_read(read)}, although {said}", read, context)
 
 
-def unwritten(read: Operation, context: Context) -> str:
+def unwritten(read: Operation, context: Context) -> Said:
     return explained(f"{_read(read)}, although nobody had written {_version(read)} to {named(read.key)}", read, context)
 
 
-def refused(read: Operation, write: Operation, context: Context) -> str:
+def refused(read: Operation, write: Operation, context: Context) -> Said:
     assert read.returned is not None
     assert write.returned is not None
     tense = "had been" if write.returned < read.returned else "was then"
     return explained(f"{_read(read)}, although its write {tense} refused {by_node(write)}", read, context)
 
 
-def lost_own(read: Operation, write: Operation, context: Context) -> str:
+def lost_own(read: Operation, write: Operation, context: Context) -> Said:
     return explained(f"{_read(read)}, although its own write {_version(write)} {_acknowledged(write)}", read, context)
 
 
-def went_back(read: Operation, seen: Operation, context: Context) -> str:
+def went_back(read: Operation, seen: Operation, context: Context) -> Said:
     newer = f"it had read the newer {_version(seen)} {from_node(seen)}"
     return explained(f"{_read(read)}, although {newer}", read, context)
 
 
-def leaked(read: Operation, effect: Operation, cause: Operation, context: Context) -> str:
+def leaked(read: Operation, effect: Operation, cause: Operation, context: Context) -> Said:
     """A session had seen an effect of the newer write: a value that was written by one who knew of it."""
     seen = f"it had read {holding(effect, effect.value)} {from_node(effect)}"
     said = f"{seen}, whose writer knew {holding(cause, cause.value)}"
     return explained(f"{_read(read)}, although {said}", read, context)
 
 
-def foreseen(read: Operation, write: Operation, context: Context) -> str:
+def foreseen(read: Operation, write: Operation, context: Context) -> Said:
     said = f"{_version(write)} was written only at {instant(write, write.at)}, by one who knew of this answer"
     return explained(f"{_read(read)}, although {said}", read, context)
 
 
-def outvoted(read: Operation, rivals: Sequence[Operation], context: Context) -> str:
+def outvoted(read: Operation, rivals: Sequence[Operation], context: Context) -> Said:
     shown = listed([f"{who(it)}'s {holding(it, it.value)} {from_node(it)}" for it in rivals])
     show = "show" if len(rivals) > 1 else "shows"
     return explained(f"{_read(read)}, although it had lost against another write, as {shown} {show}", read, context)
 
 
-def unordered(op: Operation, context: Context) -> str:
+def unordered(op: Operation, context: Context) -> Said:
     said = "although no one order of all sessions' operations explains it"
     return explained(f"{did(op)} {from_node(op)}, {said}", op, context)
 
 
-def lost(write: Operation, finals: Mapping[str, Any], context: Context) -> str:
+def lost(write: Operation, finals: Mapping[str, Any], context: Context) -> Said:
     said = f"{_write(write)}, acknowledged {by_node(write)}, was gone at the end: {_finals(write, finals)}"
     return explained(said, write, context)
 
 
-def diverged(write: Operation, promoted: tuple[int, str], finals: Mapping[str, Any], context: Context) -> str:
+def diverged(write: Operation, promoted: tuple[int, str], finals: Mapping[str, Any], context: Context) -> Said:
     at, node = promoted
     said = f"acknowledged {by_node(write)} although {node} had been promoted at {instant(write, at)}"
     return explained(f"{_write(write)}, {said}, was gone at the end: {_finals(write, finals)}", write, context)
@@ -174,10 +176,10 @@ def by_node(op: Operation) -> str:
     return ended(op) + (f" by {op.node}" if op.node else "")
 
 
-def explained(said: str, answered: Operation, context: Context) -> str:
+def explained(said: str, answered: Operation, context: Context) -> Said:
     """The finished sentence, with what the world knows about the node that answered as its last clause."""
     clause = context(answered.node, answered.ended) if answered.node and answered.ended is not None else ""
-    return told_apart(f"{said}; {clause}" if clause else said)
+    return Said(told_apart(f"{said}; {clause}"), told_apart(clause, said)) if clause else Said(told_apart(said))
 
 
 # ── what
@@ -218,11 +220,6 @@ def spelt(value: Any, most: int = 8) -> str:
 
 def _element(value: Any) -> str:
     return "=".join(map(spelt, value)) if isinstance(value, tuple) and len(value) == 2 else spelt(value)
-
-
-def listed(names: Sequence[str], last: str = "and") -> str:
-    """Names as a sentence lists them: "n1, n2 and n3"."""
-    return f" {last} ".join([", ".join(names[:-1]), names[-1]] if len(names) > 1 else names)
 
 
 def shown(finals: Mapping[str, Any], spell: Callable[[Any], str] = spelt) -> str:

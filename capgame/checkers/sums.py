@@ -218,7 +218,7 @@ def _charge(found: Found, key: str, proof: str, ending: Ending) -> Anomaly:
 
 def _moved(anomaly: Anomaly, key: str) -> Anomaly:
     """The same on another key: the far side of a transfer."""
-    return Anomaly(anomaly.kind, anomaly.at, key, anomaly.operations, anomaly.nodes, anomaly.sentence, anomaly.amount)
+    return replace(anomaly, key=key)
 
 
 def _at_least(low: Any, high: Any) -> str:

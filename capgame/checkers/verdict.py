@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum, StrEnum
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.history.operation import Operation
 from capgame.values.units import told_apart
@@ -102,11 +102,20 @@ class Anomaly:
     nodes: tuple[str, ...]  # who answered them, in that order, each once
     sentence: str
     amount: int = 0  # of money, where it has one
+    because: str = ""  # the last clause of its sentence, where the world knows something: "n3 had been cut off ..."
+    answer: str = ""  # where its sentence only says that no order explains it: the part that says what was answered
+
+
+class Said(NamedTuple):
+    """A sentence and its last clause, as an anomaly has them."""
+
+    sentence: str
+    because: str = ""
 
 
 def charge(
     kind: Kind | Phenomenon | LogAnomaly,
-    said: str,
+    said: str | Said,
     charged: Operation,
     *proof: Operation,
     at: int | None = None,
@@ -119,7 +128,8 @@ def charge(
     involved = dict.fromkeys(op.id for op in (charged, *proof))
     nodes = dict.fromkeys(op.node for op in (charged, *proof) if op.node)
     spelt: Any = kind  # see Anomaly.kind
-    return Anomaly(spelt, ended, charged.key, tuple(involved), tuple(nodes), told_apart(said), amount)
+    sentence, because = Said(told_apart(said)) if isinstance(said, str) else said
+    return Anomaly(spelt, ended, charged.key, tuple(involved), tuple(nodes), sentence, amount, because)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,6 +168,7 @@ class Budget:
 
     steps: int = STEPS
     memory: int = MEMORY
+    spent: bool = False  # a judge had to stop for it
 
     @classmethod
     def of(cls, operations: int, steps: int | None = None) -> Budget:
@@ -169,9 +180,11 @@ class Budget:
         """Pay for steps. Raises Spent."""
         self.steps -= steps
         if self.steps < 0:
+            self.spent = True
             raise Spent("the budget of steps is spent")
 
     def remember(self, remembered: int) -> None:
         """See whether so many configurations may be kept. Raises Spent."""
         if remembered > self.memory:
+            self.spent = True
             raise Spent("the budget of memory is spent")

@@ -167,7 +167,7 @@ def _judged(
     more = f"--steps {MORE_STEPS * budget.steps}"
     recorded, judged = _from_the_beginning(model, recorded, budget, _initial(options.initial)[1])
     judged = model.if_tested(recorded, judged)
-    more = more if judged.verdict is Verdict.UNKNOWN and "spent" in judged.why else ""
+    more = more if judged.verdict is Verdict.UNKNOWN and budget.spent and not model.untested(recorded) else ""
     rates = stats(recorded)
     warned = warnings(rates) if judged.verdict is not Verdict.UNKNOWN else ()
     begun = () if options.initial else _was_not_empty(model, recorded, judged)

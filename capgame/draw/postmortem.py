@@ -24,9 +24,12 @@ from capgame.draw.regions import mix_cells
 from capgame.draw.score_page import draw_offer_row, draw_takeaway, takeaway_rows, thought_rows
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
-from capgame.telling.causes import CauseView
+from capgame.game.ceilings import Ceiling
+from capgame.game.refusals import Fate
+from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, HalfView, PostmortemView
-from capgame.values.units import show_seconds, show_share
+from capgame.values.units import seconds, show_share
+from capgame.words import say
 
 COURSE_ROWS = 9
 GAP = 1
@@ -174,7 +177,7 @@ def _blocks(report: PostmortemView, width: int, selected: int, room: int) -> lis
 
 
 def _blocks_with(report: PostmortemView, width: int, selected: int, others: int) -> list[CauseBlock]:
-    blocks = [CauseBlock(None, title=_title("WRONG ANSWERS", width), note=_charged(report, width))]
+    blocks = [CauseBlock(None, title="WRONG ANSWERS" if width >= ROOMY else "WRONG", note=_charged(report, width))]
     for place, cause in enumerate(report.causes):
         if place == len(report.wrong):
             blocks.append(_unanswered_head(report, width))
@@ -195,11 +198,7 @@ def _sentences(told: str, width: int, most: int) -> tuple[str, ...]:
 def _unanswered_head(report: PostmortemView, width: int) -> CauseBlock:
     count = sum(cause.count for cause in report.unanswered)
     note = f"{count:,} of {report.offered:,}, −{1000 - report.uptime.points} points" if width >= ROOMY else f"{count:,}"
-    return CauseBlock(None, title=_title("NOT SERVED", width), note=note if count else "none")
-
-
-def _title(words: str, width: int) -> str:
-    return words if width >= ROOMY or not words.startswith("WRONG") else "WRONG"
+    return CauseBlock(None, title="NOT SERVED", note=note if count else "none")
 
 
 def _charged(report: PostmortemView, width: int) -> str:
@@ -262,11 +261,11 @@ def cause_hue(canvas: Canvas, cause: CauseView) -> str:
     """Magenta for what was wrong, amber for what a majority could have served; the rest was harder."""
     if cause.charged:
         return canvas.palette.wrong
-    return canvas.palette.unanswered if cause.word == "a majority" else canvas.palette.muted
+    return canvas.palette.unanswered if cause.ceiling is Ceiling.MAJORITY else canvas.palette.muted
 
 
 def _when(cause: CauseView) -> str:
-    first, last = (show_seconds(at).removesuffix(" s") for at in (cause.first_us, cause.last_us))
+    first, last = (seconds(at) for at in (cause.first_us, cause.last_us))
     return first if first == last else f"{first}–{last}"
 
 
@@ -282,10 +281,10 @@ def draw_count(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
     paint = canvas.palette
     canvas.rule(rect.x, rect.y, rect.width, "COUNTED", f"{report.offered:,} asked")
     x = rect.x + 2
-    for word, count in report.counts:
-        hue = paint.ok if word == "in time" else paint.unanswered if count else paint.muted
-        x = canvas.spans(x, rect.y + 1, Span(f"{word} ", paint.muted), Span(f"{count:,}", hue, bold=True)) + 3
-    missed = sum(count for word, count in report.counts if word != "in time")
+    for fate, count in report.counts:
+        hue = paint.ok if fate is Fate.IN_TIME else paint.unanswered if count else paint.muted
+        x = canvas.spans(x, rect.y + 1, Span(f"{fate.value} ", paint.muted), Span(f"{count:,}", hue, bold=True)) + 3
+    missed = sum(count for fate, count in report.counts if fate is not Fate.IN_TIME)
     unserved = "unserved" if missed == report.uptime.spent else "unserved, by what each counts"
     _half(canvas, rect, rect.y + 2, report.uptime, unserved, paint.unanswered)
     _half(canvas, rect, rect.y + 3, report.truth, "spent on wrong answers", paint.wrong)
@@ -318,12 +317,12 @@ def _amount(amount: float) -> str:
 #
 # Nothing that is there gets less than a cell.
 
-PARTS = {  # by word: how it is drawn, and named where there is room; else it has the word alone
-    "served": ("█", "served"),
-    "a majority": ("╱", "a majority could have"),
-    "one side": ("▒", "one side could have"),
-    "any copy": ("░", "any copy could have"),
-    "nobody": ("·", "nobody could have"),
+PARTS = {  # how it is drawn, and named where there is room
+    None: ("█", "postmortem.served"),
+    Ceiling.MAJORITY: ("╱", "postmortem.majority-could"),
+    Ceiling.ONE_HISTORY: ("▒", "postmortem.one-side-could"),
+    Ceiling.ANY_REPLICA: ("░", "postmortem.any-copy-could"),
+    Ceiling.NOBODY: ("·", "postmortem.nobody-could"),
 }
 
 
@@ -334,8 +333,8 @@ def draw_ceilings(
     for row in range(y, y + rows):
         column = x
         for part, count in zip(parts, cells, strict=True):
-            fg, bg = _hues(canvas, part.word)
-            column = canvas.put(column, row, PARTS[part.word][0] * count, fg, bg)
+            fg, bg = _hues(canvas, part.who)
+            column = canvas.put(column, row, PARTS[part.who][0] * count, fg, bg)
     _legend(canvas, x, y + rows, width, parts)
 
 
@@ -344,24 +343,24 @@ def within_reach(ceilings: tuple[tuple[str, int], ...]) -> str:
     return "in reach " + ", ".join(f"of {word} {_decimal(ppm // 1_000)}%" for word, ppm in ceilings) if ceilings else ""
 
 
-def _hues(canvas: Canvas, word: str) -> tuple[str, str | None]:
+def _hues(canvas: Canvas, who: Ceiling | None) -> tuple[str, str | None]:
     paint = canvas.palette
     if not canvas.ink.coloured:
-        return paint.text, paint.unanswered if word == "a majority" else None
+        return paint.text, paint.unanswered if who is Ceiling.MAJORITY else None
     return {
-        "served": (paint.ok_fill, None),
-        "a majority": (paint.unanswered_ink, paint.unanswered),
-        "one side": (paint.muted, paint.dim),
-        "any copy": (paint.dim, paint.faint),
-    }.get(word, (paint.dim, None))
+        None: (paint.ok_fill, None),
+        Ceiling.MAJORITY: (paint.unanswered_ink, paint.unanswered),
+        Ceiling.ONE_HISTORY: (paint.muted, paint.dim),
+        Ceiling.ANY_REPLICA: (paint.dim, paint.faint),
+    }.get(who, (paint.dim, None))
 
 
 def _legend(canvas: Canvas, x: int, y: int, width: int, parts: tuple[CeilingPart, ...]) -> None:
     """In full where it fits, and as far apart as there is room for."""
-    shown = [part for part in parts if part.share_ppm or part.word == "served"]
-    entries = [_entry(canvas, part, PARTS[part.word][1]) for part in shown]
+    shown = [part for part in parts if part.share_ppm or part.who is None]
+    entries = [_entry(canvas, part, say(PARTS[part.who][1])) for part in shown]
     if _gap(entries, width) < 2:
-        entries = [_entry(canvas, part, part.word) for part in shown]
+        entries = [_entry(canvas, part, say(COULD[part.who] if part.who else PARTS[None][1])) for part in shown]
     begin = x
     for entry in entries:
         if x + measure(entry) > begin + width:
@@ -374,11 +373,11 @@ def _gap(entries: list[list[Span]], width: int) -> int:
 
 
 def _entry(canvas: Canvas, part: CeilingPart, name: str) -> list[Span]:
-    paint, worst = canvas.palette, part.word == "a majority"
-    hue = {"served": paint.ok, "a majority": paint.unanswered}.get(part.word, paint.text)
-    mark = paint.ok_fill if part.word == "served" else hue if worst else paint.muted
+    paint, worst = canvas.palette, part.who is Ceiling.MAJORITY
+    hue = {None: paint.ok, Ceiling.MAJORITY: paint.unanswered}.get(part.who, paint.text)
+    mark = paint.ok_fill if part.who is None else hue if worst else paint.muted
     return [
-        Span(f"{PARTS[part.word][0]} ", mark, bold=worst),
+        Span(f"{PARTS[part.who][0]} ", mark, bold=worst),
         Span(f"{name} ", paint.muted),
         Span(_width(part), hue, bold=True),
     ]

@@ -36,6 +36,8 @@ class LogLine(NamedTuple):
     at: int
     kind: str  # "fault", "late", "wrong", "you", "info"
     text: str
+    anomaly: Anomaly | None = None  # of a wrong answer
+    product: str = ""  # whose it is, of several
 
 
 class Log:
@@ -46,14 +48,17 @@ class Log:
         self._said: set[str] = set()  # only asked for membership
 
     def say(self, at: int, kind: str, text: str) -> None:
-        insort(self.lines, LogLine(at, kind, text), key=lambda line: line.at)
+        self.add(LogLine(at, kind, text))
+
+    def add(self, line: LogLine) -> None:
+        insort(self.lines, line, key=lambda line: line.at)
         del self.lines[:-MOST]
 
-    def say_once(self, key: str, at: int, kind: str, text: str) -> None:
+    def say_once(self, key: str, at: int, kind: str, text: str, anomaly: Anomaly | None = None) -> None:
         """Add a line, unless the same key was said before: the first of its kind is news, the hundredth is a number."""
         if key not in self._said:
             self._said.add(key)
-            self.say(at, kind, text)
+            self.add(LogLine(at, kind, text, anomaly))
 
     def of(self, product: str) -> Log:
         """The same log as one of several products writes it: each of its lines says whose it is."""
@@ -67,8 +72,8 @@ class _Column(Log):
         super().__init__()
         self._whole, self._product = whole, product
 
-    def say(self, at: int, kind: str, text: str) -> None:
-        self._whole.say(at, kind, f"{self._product}: {text}")
+    def add(self, line: LogLine) -> None:
+        self._whole.add(line._replace(text=f"{self._product}: {line.text}", product=self._product))
 
 
 # ── judge
@@ -162,7 +167,7 @@ class Judge:
             if anomaly.kind in kinds:
                 self.meters.tally.break_contract(contract)
         self.meters.charged(op, price)
-        self.log.say_once(f"{op.group} {anomaly.kind}", self.timeline.now, "wrong", f"{anomaly.sentence}.")
+        self.log.say_once(f"{op.group} {anomaly.kind}", self.timeline.now, "wrong", f"{anomaly.sentence}.", anomaly)
 
     def _offered(self, number: int) -> Operation:
         """The operation of that number, or the one that it is a step of."""

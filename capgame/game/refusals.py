@@ -15,6 +15,7 @@ from enum import Enum
 
 from capgame.game.ceilings import Ceiling
 from capgame.history.operation import FAIL, OK, Operation
+from capgame.words import listed, say
 
 # ── What became of an offered operation, in the four words that a result counts.
 #
@@ -55,13 +56,17 @@ Key = tuple[str, Fate, str, Ceiling]
 class Cause:
     """One line of NOT ANSWERED in the postmortem. Instants are those of first sends, in microseconds."""
 
-    cause: str  # "refused: no leader", "late", "unanswered"
+    cause: str  # an id, with a reason as histories have it: "refused: no leader", "late", "unanswered"
     group: str
     count: int
     first_us: int
     last_us: int
     ceiling: Ceiling
     sentence: str
+
+    @property
+    def fate(self) -> Fate:
+        return Fate(self.cause.partition(":")[0])
 
 
 def causes(
@@ -96,21 +101,23 @@ def told(became: Fate, why: str, subject: str, ops: Sequence[Operation]) -> str:
     """What became of operations that were not answered, in one sentence about `subject`."""
     match became:
         case Fate.REFUSED | Fate.UNANSWERED if why.startswith("no "):
-            return f"{subject} had {why}."  # "writes had no primary in reach", but "writes were refused: n1 is fenced"
+            return say(
+                "refusals.had", subject=subject, why=why
+            )  # "writes had no primary in reach", but "writes were refused: n1 is fenced"
         case Fate.REFUSED:
-            return f"{subject} were refused: {why}."
+            return say("refusals.refused", subject=subject, why=why)
         case _ if why:
-            return f"{subject} got no answer: {why}."
+            return say("refusals.unanswered-why", subject=subject, why=why)
         case _:
-            return f"{subject} got no answer from {_whom(ops)}."
+            return say("refusals.unanswered", subject=subject, nodes=_whom(ops))
 
 
 def _late(ops: Sequence[Operation], plural: Plural) -> str:
     took, promised, alike = lateness(ops)
     if len(ops) == 1:
-        return f"its answer took {took} ms; {promised} ms were promised."
-    whose = "answers" if len(alike) == len(ops) else _subject(alike, plural)
-    return f"half of the {whose} took {took} ms or more; {promised} ms were promised."
+        return say("refusals.late-once", took=took, promised=promised)
+    whose = say("refusals.answers") if len(alike) == len(ops) else _subject(alike, plural)
+    return say("refusals.late", subject=whose, took=took, promised=promised)
 
 
 def lateness(ops: Sequence[Operation]) -> tuple[int, int, Sequence[Operation]]:
@@ -124,11 +131,10 @@ def lateness(ops: Sequence[Operation]) -> tuple[int, int, Sequence[Operation]]:
 
 def _subject(ops: Sequence[Operation], plural: Plural) -> str:
     """What was asked: "writes", "reads and writes", "balances, deposits and withdrawals"."""
-    *others, last = (plural(f) for f in sorted({op.f for op in ops}))
-    return f"{', '.join(others)} and {last}" if others else last
+    return listed([plural(f) for f in sorted({op.f for op in ops})])
 
 
 def _whom(ops: Sequence[Operation]) -> str:
     """Who was asked last: "n3", "n1 and n2", or the replicas when there are many."""
     asked = sorted({op.asked for op in ops if op.asked is not None})
-    return " and ".join(asked) if 0 < len(asked) < 3 else "any replica"
+    return listed(asked) if 0 < len(asked) < 3 else say("refusals.any-replica")

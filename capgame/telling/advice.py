@@ -14,7 +14,6 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.checkers.durability import usurper
-from capgame.checkers.sentence import listed
 from capgame.errors import BadInput
 from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Hook, Run, run_level
@@ -38,6 +37,7 @@ from capgame.telling.causes import Impact, called
 from capgame.telling.things import spare
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock
+from capgame.words import joined, listed, say
 
 MOST = 8  # of ten: what holds "meanwhile" holds so much of the time
 MANY = 5  # one of so many is no accident
@@ -46,11 +46,10 @@ ROUTE = "route"  # without this move nobody can be sent to others
 LONG_US = 5 * SECOND_US  # after a fault is over, what goes on goes on by itself
 
 COULD = {  # who could have served what was not served, by the result's `ceiling`
-    Ceiling.MAJORITY: "Whom could they have asked? A majority of the copies was within reach.",
-    Ceiling.ONE_HISTORY: "Which side should go on? One could have served them without a wrong answer, while the other "
-    "waited.",
-    Ceiling.ANY_REPLICA: "Is a wrong answer better than none? Only a copy that asks no other could have served them.",
-    Ceiling.NOBODY: "Look after the others: no copy was within reach of these.",
+    Ceiling.MAJORITY: "advice.majority",
+    Ceiling.ONE_HISTORY: "advice.one-side",
+    Ceiling.ANY_REPLICA: "advice.any-copy",
+    Ceiling.NOBODY: "advice.nobody",
 }
 
 
@@ -81,25 +80,25 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
     if short := _ran_out(service, impact):
         yield short
     if 2 * sum(op.why == SHED for op in impact.operations) > impact.count:
-        yield "You had sent most of these away. Until when was that needed?"
+        yield say("advice.shed")
     late = 2 * sum(fate(op) is Fate.LATE for op in impact.operations) > impact.count
     if late:
         yield from _far(run, service, impact)
     setting = service.setting
     risks = _risks(service, (*setting.level.plan_knobs, *setting.level.moves.knobs), Sin.UNANSWERED)
     if not late and ROUTE in setting.level.moves.allow and _others(run, service, impact, span):
-        yield f"{_whom(impact.kind)} Somebody within their reach was answering others all the while."
+        yield say("advice.others-answered", group=impact.kind)
     if _outlived(run, impact, faults):
         if run.result.moves_done:  # whoever has tried something knows that it goes on
             yield from risks
         ended = max(active.ended or 0 for active in faults)
-        yield f"What kept it going? The fault was over at {clock(ended, tenths=False)}, and it went on by itself."
+        yield say("advice.outlived", at=clock(ended, tenths=False))
     well, badly = _still_served(service, impact, span)
     if well and badly:
-        yield f"What do their {badly} need that their {well} do not? Those were answered in time."
+        yield say("advice.some-served", badly=badly, well=well)
     yield from risks
     if could := _could(run, impact):
-        yield COULD[could]
+        yield say(COULD[could])
 
 
 def _ran_out(service: Service, impact: Impact) -> str:
@@ -111,11 +110,7 @@ def _ran_out(service: Service, impact: Impact) -> str:
     short, rich = refused.most_common(1)[0][0], max(left, key=lambda name: left[name])
     if left[short or ""] > 0 or left[rich] <= 0:
         return ""
-    return f"Whose share was too small? {short} had none left for them, and {rich} still had {left[rich]:,} at the end."
-
-
-def _whom(group: str) -> str:
-    return f"Whom could {group}’s customers have asked instead?"
+    return say("advice.ran-out", short=short, rich=rich, left=left[rich])
 
 
 def _far(run: Run, service: Service, impact: Impact) -> Iterator[str]:
@@ -124,13 +119,13 @@ def _far(run: Run, service: Service, impact: Impact) -> Iterator[str]:
     node = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
     away = run.judged.round_trip_us(impact.kind, node) // 1000
     if away >= promised:
-        yield f"Who is nearer to them? Their answers came from {node}, {away} ms there and back."
+        yield say("advice.far", node=node, ms=away)
     strategy, where = service.setting.strategy, service.cluster.geography
     f = "read" if alike[0].f in READS else "write"
     takes = strategy.good_day(where, service.setting.knobs, impact.kind, f).total_us // 1000
     if takes >= promised:
         what = service.workload.plural(alike[0].f)
-        yield f"Look for a quicker plan: with this one their {what} take {takes} ms on the best of days."
+        yield say("advice.slow-plan", what=what, ms=takes)
 
 
 def _outlived(run: Run, impact: Impact, faults: Sequence[Active]) -> bool:
@@ -202,15 +197,14 @@ def _wrong(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
     if impact.kind in LOSSES and (rival := rival_of(service, impact)):
         by = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
         what = called(impact.operations, service.workload.plural)
-        taken = f"Until then only {by} took {what}, and none of them was lost"
-        yield f"What changed at {clock(rival.at, tenths=False)}? {taken}."
+        yield say("advice.what-changed", at=clock(rival.at, tenths=False), node=by, what=what)
     if impact.kind in LOSSES and (node := taken_along(run, impact)):
-        yield f"Who else had heard of them? What {node} alone knew was gone with its disk."
+        yield say("advice.disk-lost", node=node)
     setting = service.setting
     yield from _risks(service, (*setting.level.plan_knobs, *setting.level.moves.knobs), Sin.WRONG)
     yield from _right(run, service, impact, span)
     if setting.offer.name not in winning(setting.level) and setting.strategy.sin is Sin.WRONG:
-        yield f"This is how {setting.strategy.title} fails: {setting.strategy.fails}."
+        yield say("advice.strategy-fails", strategy=setting.strategy.title, how=setting.strategy.fails)
 
 
 def taken_along(run: Run, impact: Impact) -> str:
@@ -226,7 +220,7 @@ def _risks(service: Service, names: Iterable[str], sin: Sin) -> Iterator[str]:
         knob = service.setting.strategy.knobs.get(name)
         risk = None if knob is None else knob.risk(service.cluster.knobs[name])
         if knob is not None and risk is not None and risk.sin is sin:
-            yield f"Try another {name} than {knob.show(service.cluster.knobs[name])}. {risk.text}"
+            yield say("advice.knob", name=name, value=knob.show(service.cluster.knobs[name]), risk=risk.text)
 
 
 def _right(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[str]:
@@ -237,8 +231,7 @@ def _right(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
     group = Counter(op.group for op in impact.operations).most_common(1)[0][0]
     names = [n for n in service.cluster.copies if right[n] >= ENOUGH and _reached(run, group, n, span)]
     if names and ROUTE in service.setting.level.moves.allow:
-        were = "were right all the while" if read else "kept what they acknowledged"
-        yield f"{_whom(group)} Others within their reach {were}."
+        yield say("advice.others-right" if read else "advice.others-kept", group=group)
 
 
 def _alike(judge: Judge, span: Span, *, read: bool) -> Iterator[Operation]:
@@ -265,14 +258,14 @@ def other_strategy(level: Level, result: Result, events: int, *, blamed: bool = 
         return ""
     budget, moves = Reruns(events, result.events), [] if blamed else result.script
     if moves and budget.take() and _wins(level, result, offers[0], moves):
-        return "Try another strategy: with one of them the same moves win this night."
+        return say("advice.same-moves-win")
     winners.sort(key=lambda play: play.name != REFERENCE and bool(level.causes))  # it alone answers every cause
     play = play_on(level, next(play for play in winners if _offer(level, play) == offers[0]), result.seed)
     if budget.take() and _wins(level, result, yours, play.moves):
         return ""
-    there = f"{yours} is there to be seen: no moves are known to win with it."
+    there = say("advice.cannot-win", offer=yours)
     wins = budget.take() and _wins(level, result, offers[0], play.moves)
-    return f"Try another strategy: one of them can win this night. {there}" if wins else there
+    return joined(say("advice.another-wins"), there) if wins else there
 
 
 def cannot_win(level: Level, offer: str) -> bool:

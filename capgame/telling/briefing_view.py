@@ -2,7 +2,7 @@
 
 Rules:
 1. Everything is the level's or a declaration of a strategy's; nothing is simulated, and no fault is told in advance.
-2. What is promised is `briefing_view.py`'s; what is chosen, and what that comes to, `plan.py`'s and `plan.py`'s.
+2. What is promised is told here; what is chosen, and what that comes to, in `plan.py`.
 3. The coming night is not known, unless somebody asked for it; then only its name is shown.
 4. A briefing asks, and gives nothing away: what a level teaches is told once it was won, what is new in it until then,
    and what a plan comes to when something breaks once the level was tried.
@@ -39,6 +39,7 @@ from capgame.telling.plan import (
     plan_knobs,
 )
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 
 # ── What was promised, in numbers one can count: of so many requests so many may go unanswered, and so many be wrong.
@@ -47,8 +48,6 @@ from capgame.workloads import WORKLOADS
 # 1. How many requests there will be is known from the rates alone, about: what a seed offers differs by a few percent.
 # 2. A truth budget is told as what fits into it, kind by kind, so that nobody has to divide by a price.
 # 3. Two digits of each count, cut off: nobody is promised more than there is.
-
-BROKEN = {"money-conserved": "money made or lost"}  # what breaks a contract that is no `no-...`
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +71,7 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
     requests = _requests(level) * share_ppm / WHOLE_PPM
     value = requests * _value(level)
     fits = _fits(rules, _budget(value, rules.truth_ppm))
-    hard = [BROKEN.get(name, name.removeprefix("no-").replace("-", " ")) for name in rules.contracts]
+    hard = [say(f"briefing.never.{name}") for name in rules.contracts]
     one = len(set(deadlines.values())) == 1
     return ContractView(
         requests=about(requests),
@@ -82,7 +81,9 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         heavier=rules.weights,
         truth_ppm=rules.truth_ppm,
         spares=tuple(
-            f"{f'{about(Decimal(count)):,}' if count < requests else 'any number of'} {plural(kind, count)}"
+            f"{about(Decimal(count)):,} {plural(kind, count)}"
+            if count < requests
+            else say("briefing.any-number", kind=plural(kind, count))
             for kind, count in fits.items()
             if count
         ),
@@ -266,10 +267,10 @@ def _monitor(level: Level) -> str:
     monitor = level.cluster.monitor
     if monitor is None:
         return ""
-    seats = ", ".join(monitor.sites) or "on the copies themselves"
-    needs = quorum_of(geography(level))
-    acts = f"; it promotes on its own when {needs} of them agree{'s' if needs == 1 else ''}" if monitor.auto else ""
-    return f"monitor: {seats}{acts}"
+    seats = ", ".join(monitor.sites) or say("briefing.monitor-on-copies")
+    if not monitor.auto:
+        return say("briefing.monitor", seats=seats)
+    return say("briefing.monitor-acts", seats=seats, count=quorum_of(geography(level)))
 
 
 def _distances(level: Level) -> tuple[DistanceView, ...]:
@@ -283,6 +284,6 @@ def _distances(level: Level) -> tuple[DistanceView, ...]:
 
 def _most_asked(level: Level) -> tuple[str, int]:
     if level.products:
-        return f"for {len(level.products)} products", 0
+        return say("briefing.for-products", count=len(level.products)), 0
     f, ppm = max(level.workload.shares, key=lambda share: share[1])  # of equals the first that is declared
     return WORKLOADS[level.workload.kind].plural(f), ppm

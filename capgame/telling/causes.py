@@ -12,12 +12,11 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
-from capgame.checkers.sentence import listed
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Run
@@ -29,6 +28,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
 from capgame.values.units import show_seconds
+from capgame.words import joined, listed, say
 
 # ── What customers suffered in a run that is over, the costliest first: "28 acknowledged writes are gone".
 #
@@ -37,14 +37,12 @@ from capgame.values.units import show_seconds
 # Harms are compared by what they spent of their half's budget: points say nothing any more where a half has none left.
 
 # Of copies: a disagreement at the end, which no single operation is charged with.
-STAY_APART = "{has} more than one value now"
-PROMISED = (Kind.LOST_WRITE, Kind.DIVERGED_WRITE, Kind.LOST_ADD, Kind.LOST_SEAT, Kind.RESURRECTED_ITEM)
+STAY_APART = "harm.apart.became"
 FATES = {
-    Fate.REFUSED: "{was} refused",
-    Fate.UNANSWERED: "got no answer",
-    Fate.LATE: "{was} answered too late",
+    Fate.REFUSED: "causes.refused",
+    Fate.UNANSWERED: "causes.unanswered",
+    Fate.LATE: "causes.late",
 }
-VERBS = {"is": ("is", "are"), "was": ("was", "were"), "has": ("has", "have")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,26 +100,23 @@ def _impact_wrong(service: Service) -> list[Impact]:
 
 
 def _family(anomaly: Anomaly) -> str:
-    """What a customer would say: kinds with the same words are one."""
+    """The id of what a customer would say: kinds that have the same are one."""
     apart = anomaly.kind is Kind.DIVERGED_WRITE and len(anomaly.nodes) > 1
     return STAY_APART if apart else TOLD[anomaly.kind].became
 
 
 def _of_kind(service: Service, family: str, charges: Sequence[Charge]) -> Impact:
-    anomalies, count = tuple(charge.anomaly for charge in charges), len(charges)
+    anomalies, count, workload = tuple(charge.anomaly for charge in charges), len(charges), service.workload
     kind = Counter(anomaly.kind for anomaly in anomalies).most_common(1)[0][0]
-    own = service.workload.words.harms.get(kind)
     asked = sorted((charged(service.judge, it) for it in anomalies if it.operations), key=lambda op: op.called)
-    if family == STAY_APART:
-        what = "key" if count == 1 else "keys"
+    if own := workload.words.harms.get(kind):
+        said = f"{count:,} {own[count != 1]}"
     else:
-        promised = "acknowledged " if kind in PROMISED else ""
-        what = promised + called(asked, service.workload.plural, count, most=2)
-    said = own[count != 1] if own else f"{what} {_agree(family, count)}"
+        said = say(family, count=count, what=called(asked, workload.noun if count == 1 else workload.plural, most=2))
     spent = sum((charge.price for charge in charges), Decimal(0))
     share = _share(spent, service.judge.meters.tally.truth)
     instants = tuple(sorted(_done(service.judge, it) for it in anomalies))
-    return Impact(True, str(kind), tuple(asked), anomalies, spent, share, f"{count:,} {said}", instants)
+    return Impact(True, str(kind), tuple(asked), anomalies, spent, share, said, instants)
 
 
 def _share(spent: Decimal, budget: Budget) -> Decimal:
@@ -162,47 +157,35 @@ def _impact_unserved(service: Service) -> list[Impact]:
 def _said_of(group: str, ops: Sequence[Operation], plural: Callable[[str], str]) -> str:
     """By their fate where nine of ten had the same; else they were not served in time."""
     count, (most, times) = len(ops), Counter(map(fate, ops)).most_common(1)[0]
-    became = FATES[most] if 10 * times >= 9 * count else "{was} not served in time"
-    return f"{count:,} of {group}’s {called(ops, plural)} {_agree(became, count)}"
+    became = FATES[most] if 10 * times >= 9 * count else "causes.unserved"
+    return say(became, count=count, group=group, what=called(ops, plural))
 
 
 # ── words
 
 
-def called(ops: Iterable[Operation], plural: Callable[[str], str], count: int = 2, most: int = 1) -> str:
+def called(ops: Iterable[Operation], noun: Callable[[str], str], most: int = 1) -> str:
     """What these operations are called together: "writes", and "requests" where they have more names than `most`."""
     names = sorted({op.f for op in ops})
-    if len(names) == 1:
-        many = plural(names[0])
-        return many if count != 1 else _single(names[0], many)
-    return listed([plural(name) for name in names]) if 0 < len(names) <= most else "requests"
-
-
-def _single(f: str, many: str) -> str:
-    """One of many: "withdrawal", "list change"; an operation that its plural begins with is called as it is."""
-    return f if many == f"{f}s" else many.removesuffix("s")
-
-
-def _agree(words: str, count: int) -> str:
-    return words.format_map({name: forms[count != 1] for name, forms in VERBS.items()})
+    return listed([noun(name) for name in names]) if 0 < len(names) <= most else say("causes.requests")
 
 
 # ── causes
 
 # Who could have served what was not served, by the result's `ceiling`: a word, and a sentence.
 COULD = {
-    Ceiling.MAJORITY: "a majority",
-    Ceiling.ONE_HISTORY: "one side",
-    Ceiling.ANY_REPLICA: "any copy",
-    Ceiling.NOBODY: "nobody",
+    Ceiling.MAJORITY: "causes.could-majority",
+    Ceiling.ONE_HISTORY: "causes.could-one-side",
+    Ceiling.ANY_REPLICA: "causes.could-any-copy",
+    Ceiling.NOBODY: "causes.could-nobody",
 }
 SAID = {
-    Ceiling.MAJORITY: "A majority of the copies was within reach.",
-    Ceiling.ONE_HISTORY: "One side could have served them without a wrong answer, while the other waited.",
-    Ceiling.ANY_REPLICA: "Only a copy that asks no other could have, right or wrong.",
-    Ceiling.NOBODY: "No copy was within reach.",
+    Ceiling.MAJORITY: "causes.majority-in-reach",
+    Ceiling.ONE_HISTORY: "causes.one-side-in-reach",
+    Ceiling.ANY_REPLICA: "causes.any-copy-in-reach",
+    Ceiling.NOBODY: "causes.none-in-reach",
 }
-MARKS = {"refused": "–", "late": "~", "unanswered": "?"}
+MARKS = {Fate.REFUSED: "–", Fate.LATE: "~", Fate.UNANSWERED: "?"}
 WRONG_MARK = "≠"
 NAME = re.compile(r"\b[a-z][\w-]*\d\b")  # of a machine, a worker or a lock: "n3", "dc-w5"
 
@@ -222,6 +205,7 @@ class CauseView:
     sentence: str
     kind: str = ""  # of a wrong answer: "stale-read"; else the group
     place: int = 0  # of what was not served: of its largest part in the result's list
+    ceiling: Ceiling | None = None  # who could have served it
 
 
 def wrong_answers(result: Result) -> tuple[CauseView, ...]:
@@ -263,9 +247,8 @@ def shared(whole: int, parts: Sequence[float]) -> list[int]:
 
 
 def plural(kind: str, count: int) -> str:
-    """A kind of wrong answer in words: "3 lost writes", "1 new-old inversion", "2 oversold"."""
-    words = " ".join(kind.rsplit("-", 1))
-    return words if count == 1 or words.endswith(("lost", "made", "sold")) else f"{words}s"
+    """What so many wrong answers of a kind are called: "lost writes", "new-old inversion", "oversold"."""
+    return say(f"harm.{kind}.name", count=count)
 
 
 def _wrong(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
@@ -279,7 +262,7 @@ def _wrong(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
         last_us=max(anomaly.at_us for anomaly in anomalies),
         points=points,
         word=_whom(node for anomaly in anomalies for node in anomaly.nodes[:1]),
-        sentence=first if len(anomalies) == 1 else f"The first: {first}",
+        sentence=first if len(anomalies) == 1 else say("causes.the-first", sentence=first),
         kind=kind,
     )
 
@@ -287,21 +270,21 @@ def _wrong(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
 def _not_answered(parts: Sequence[tuple[int, Cause]], points: int) -> CauseView:
     """Of causes that are alike, in the words of the largest; the names that the others have follow."""
     place, cause = parts[0]
-    fate, told = cause.cause.split(":")[0], set(NAME.findall(cause.cause))
-    others = sorted({name for _, other in parts for name in NAME.findall(other.cause)} - told)
-    same = f" The same with {listed(others)}." if others else ""
+    others = sorted({name for _, other in parts for name in NAME.findall(other.cause)} - {*NAME.findall(cause.cause)})
+    same = say("causes.the-same-with", nodes=listed(others)) if others else ""
     return CauseView(
         charged=False,
-        mark=MARKS.get(fate, MARKS["unanswered"]),
+        mark=MARKS[cause.fate],
         count=_count(parts),
-        what=f"{fate}, {cause.group}",
+        what=f"{cause.fate.value}, {cause.group}",
         first_us=min(each.first_us for _, each in parts),
         last_us=max(each.last_us for _, each in parts),
         points=points,
-        word=COULD[cause.ceiling],
-        sentence=f"{cause.sentence}{same} {SAID[cause.ceiling]}",
+        word=say(COULD[cause.ceiling]),
+        sentence=joined(cause.sentence, same, say(SAID[cause.ceiling])),
         kind=cause.group,
         place=place,
+        ceiling=cause.ceiling,
     )
 
 
@@ -312,7 +295,13 @@ def _price(anomalies: Iterable[WrongAnswer]) -> float:
 def _whom(nodes: Iterable[str]) -> str:
     """Who gave the answers that were charged: "by n3", or how many did."""
     names = list(dict.fromkeys(nodes))
-    return "" if not names else f"by {names[0]}" if len(names) == 1 else f"by {len(names)} nodes"
+    return (
+        ""
+        if not names
+        else say("causes.by", node=names[0])
+        if len(names) == 1
+        else say("causes.by-many", count=len(names))
+    )
 
 
 # ── How a run ended, in one plain sentence: what was promised, what was counted, and which half decided.
@@ -334,93 +323,79 @@ class Ending(NamedTuple):
 
 def ending(result: Result) -> Ending:
     """The ending of that result; of several products it is the worst one's, and says so."""
-    end, products = _ending(result), result.products
+    (alone, of_product), sentence = _ending(result)
+    at, products = show_seconds(round(result.virtual_s * 1_000_000)), result.products
     if not products:
-        return end
-    worst = products[worst_of(products)].name
-    return end._replace(lead=f"{worst}, the worst of {len(products)}: {end.lead[0].lower()}{end.lead[1:]}")
+        return Ending(say(alone, at=at), sentence)
+    return Ending(say(of_product, at=at, product=products[worst_of(products)].name, count=len(products)), sentence)
 
 
-def _ending(result: Result) -> Ending:
+def _ending(result: Result) -> tuple[tuple[str, str], str]:
+    """The ids of its lead, alone and of one of several products; and its sentence."""
+    uptime, truth = result.uptime.overspent, result.truth.overspent
     if result.outcome is Outcome.PENDING:
-        return Ending(
-            f"Stopped at {show_seconds(round(result.virtual_s * 1_000_000))}.",
-            "The shift was not over: this is what it had come to.",
-        )
-    return _won(result) if result.won else _lost(result)
+        return ("causes.stopped", "causes.product-stopped"), say("causes.not-over")
+    if result.won:
+        return ("causes.kept", "causes.product-kept"), _weaker(result)
+    if uptime and truth:
+        return ("causes.lost-both", "causes.product-lost-both"), f"{_unserved(result)} {_cost(result)}."
+    if uptime:
+        right = "" if result.truth.charged else say("causes.none-wrong")
+        return ("causes.lost-uptime", "causes.product-lost-uptime"), joined(_unserved(result), _whose(result), right)
+    if truth:
+        return ("causes.lost-truth", "causes.product-lost-truth"), _most_wrong(result)
+    return ("causes.lost-contract", "causes.product-lost-contract"), _contracts(result)
 
 
-def _won(result: Result) -> Ending:
+def _weaker(result: Result) -> str:
     uptime, truth = result.uptime.points, result.truth.points
     if min(uptime, truth) >= FULL:
-        return Ending("Both promises kept.", "Next to nothing was lost on either side.")
+        return say("causes.nothing-lost")
     if abs(uptime - truth) <= ALIKE:
-        return Ending("Both promises kept.", "Both halves count about the same for the score.")
-    weaker = "uptime" if uptime < truth else "truth"
-    return Ending("Both promises kept.", f"The weaker half counts most for the score, and that was {weaker}.")
-
-
-def _lost(result: Result) -> Ending:
-    uptime, truth = result.uptime.overspent, result.truth.overspent
-    if uptime and truth:
-        return Ending("Lost on both.", f"{_unserved(result)}. {_ending_wrong(result)}.")
-    if uptime:
-        return Ending("Lost on uptime.", f"{_unserved(result)}{_whose(result)}.")
-    if truth:
-        return Ending("Lost on truth.", f"{_ending_wrong(result)}{_most_wrong(result)}.")
-    return Ending("Lost on a contract.", f"{_contracts(result)}.")
+        return say("causes.halves-alike")
+    return say("causes.uptime-weaker") if uptime < truth else say("causes.truth-weaker")
 
 
 def _unserved(result: Result) -> str:
     uptime = result.uptime
-    missing = uptime.offered - uptime.in_time
-    spared, spent = _amount(uptime.budget), uptime.spent
-    weighed = "" if spent == missing else f", which counts {_amount(spent)}"
-    return f"{missing:,} of {uptime.offered:,} were not served in time{weighed}, and {spared} could be spared"
+    missing, offered, budget = uptime.offered - uptime.in_time, uptime.offered, _amount(uptime.budget)
+    if uptime.spent == missing:
+        return say("causes.missed", missing=missing, offered=offered, budget=budget)
+    return say("causes.missed-weighed", missing=missing, offered=offered, spent=_amount(uptime.spent), budget=budget)
 
 
 def _whose(result: Result) -> str:
-    """Whom it hit most, and whether anything else was wrong."""
-    groups: dict[str, int] = {}
+    """Whom it hit most."""
+    groups = Counter[str]()
     for cause in result.refusals:
-        groups[cause.group] = groups.get(cause.group, 0) + cause.count
-    truth = " No answer was wrong" if not result.truth.charged else ""
+        groups[cause.group] += cause.count
     if not groups:
-        return f".{truth}" if truth else ""
-    group = max(groups, key=lambda name: groups[name])
-    whose = _part(groups[group], sum(groups.values()))
-    return f". {whose[0].upper()}{whose[1:]} were {group}’s{f'.{truth}' if truth else ''}"
+        return ""
+    ((group, count),) = groups.most_common(1)
+    return (
+        say("causes.all-theirs", group=group)
+        if count == groups.total()
+        else say("causes.some-theirs", count=count, group=group)
+    )
 
 
-def _ending_wrong(result: Result) -> str:
-    truth = result.truth
-    count = len(result.anomalies)
-    answers = "answer was wrong and costs" if count == 1 else "answers were wrong and cost"
-    return f"{count:,} {answers} {_amount(truth.spent)} of a truth budget of {_amount(truth.budget)}"
+def _cost(result: Result) -> str:
+    spent, budget = _amount(result.truth.spent), _amount(result.truth.budget)
+    return say("causes.cost", count=len(result.anomalies), spent=spent, budget=budget)
 
 
 def _most_wrong(result: Result) -> str:
-    counts: Mapping[str, int] = result.counts
+    cost, counts = _cost(result), result.counts
     if not counts:
-        return ""
+        return f"{cost}."
     kind = max(counts, key=lambda name: counts[name])
-    if len(counts) == 1:
-        return f": a {plural(kind, 1)}" if counts[kind] == 1 else f". All were {plural(kind, counts[kind])}"
-    return f". {counts[kind]:,} of them were {plural(kind, counts[kind])}"
-
-
-def _part(count: int, whole: int) -> str:
-    return "all of them" if count == whole else f"{count:,} of them"
+    id_ = "causes.one-kind" if len(counts) == 1 else "causes.main-kind"
+    return say(id_, cost=cost, count=counts[kind], kind=plural(kind, counts[kind]))
 
 
 def _contracts(result: Result) -> str:
     broken = [name for name, how in result.contracts.items() if how == "broken"]
-    if not broken:
-        return "A hard contract was broken"
-    name = broken[0]
-    if name.startswith("no-"):
-        return f"Both budgets held, but this level allows no {name[3:].replace('-', ' ')} at all"
-    return f"Both budgets held, but {name.replace('-', ' ')} was promised without exception"
+    return say(f"causes.broke.{broken[0]}") if broken else say("causes.broke-one")
 
 
 def _amount(amount: float) -> str:

@@ -13,6 +13,7 @@ from capgame.levels.load import load_text
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.seed import canonical
 from capgame.values.units import SECOND_US, clock
+from capgame.words import say
 
 
 class BothView(NamedTuple):
@@ -36,16 +37,20 @@ def both_view(old: Result, new: Result, level: Level, name: str) -> BothView:
 
 def _changed(old: Result, new: Result, parted: int, name: str) -> tuple[str, ...]:
     served, wrong = new.uptime.in_time - old.uptime.in_time, len(new.anomalies) - len(old.anomalies)
-    then = f"{_moves(old, parted)} in {name}, {_moves(new, parted)} in this one"
+    moves = say("comparison.moves", old=_moves(old, parted), name=name, new=_moves(new, parted))
     if _is_alike(old, new):
-        begins = f"Alike until {clock(parted, tenths=False)}. Then: {then}."
+        begins = say("comparison.alike-until", at=clock(parted, tenths=False), moves=moves)
     else:
-        begins = f"{_plan(old, new)} in {name}, {_plan(new, old)} in this one. Moves: {then}."
+        begins = say("comparison.other-plan", old=_plan(old, new), name=name, new=_plan(new, old), moves=moves)
     return (
         begins,
-        f"{_more(served, 'request', 'served in time')}, {_more(wrong, 'answer', 'wrong')}.",
-        f"{new.score - old.score:+} points: {old.score} became {new.score}.",
+        f"{_more(served, *SERVED)}, {_more(wrong, *WRONG)}.",
+        say("comparison.points", gain=new.score - old.score, old=old.score, new=new.score),
     )
+
+
+SERVED = "comparison.more-served", "comparison.as-many-served", "comparison.fewer-served"
+WRONG = "comparison.more-wrong", "comparison.as-many-wrong", "comparison.fewer-wrong"
 
 
 def _is_alike(old: Result, new: Result) -> bool:
@@ -61,16 +66,13 @@ def _plan(run: Result, other: Result) -> str:
 
 def _moves(result: Result, since: int) -> str:
     def told(move: MoveMade) -> str:
-        return f"{move.text} at {clock(move.at_us, tenths=False)}"
+        return say("common.move-at", move=move.text, at=clock(move.at_us, tenths=False))
 
-    return ", ".join(told(move) for move in result.moves_done if move.at_us >= since) or "no move"
+    return ", ".join(told(move) for move in result.moves_done if move.at_us >= since) or say("comparison.no-move")
 
 
-def _more(count: int, what: str, how: str) -> str:
-    """`278 requests more served in time`, `as many answers wrong`."""
-    if not count:
-        return f"as many {what}s {how}"
-    return f"{abs(count):,} {what}{'' if abs(count) == 1 else 's'} {'more' if count > 0 else 'fewer'} {how}"
+def _more(count: int, more: str, as_many: str, fewer: str) -> str:
+    return say(more if count > 0 else fewer if count else as_many, count=abs(count))
 
 
 def in_process(

@@ -129,7 +129,7 @@ def speaks_of(body: Any, key: str) -> bool:
     return isinstance(body, tuple) and any(speaks_of(part, key) for part in body)
 
 
-# ── A cause's story as a sequence diagram: steps, lifelines, and the messages between them (`teller.py` tells it).
+# ── A cause's story as a sequence diagram: steps, lifelines, and the messages between them (`story.py` tells it).
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,6 +141,7 @@ class Step:
     sentence: str
     touched: tuple[str, ...] = ()
     label: str = ""  # a few cells: "w v163"
+    move: str = ""  # of the player's, that it tells of
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,23 +5,20 @@ Rules:
    or it is refused or unanswered, or late, whichever takes most of its budget. Then a fault that nobody feels, and
    nothing at all.
 2. Of two groups, or troubles, that are about as bad the first is told, so the headline does not swing between them.
-3. It is derived from the present alone, so it stays until it ends or worse comes. `trouble.py` know why.
+3. It is derived from the present alone, so it stays until it ends or worse comes. `trouble.py` knows why.
 """
 
 from __future__ import annotations
 
-import re
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from capgame.checkers.sentence import listed
 from capgame.game.refusals import Fate, fate
-from capgame.nemesis.cuts import tell_cut
+from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
 from capgame.telling.plan import detour, show_ms, too_late
-from capgame.telling.preview import they
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,
@@ -34,6 +31,7 @@ from capgame.telling.trouble import (
     why_wrong,
     wrongly,
 )
+from capgame.words import each, joined, listed, say
 
 if TYPE_CHECKING:
     from capgame.game.score import Tally
@@ -45,7 +43,6 @@ FEW_S = 8  # where few ask, a primary may have nothing to do for so long
 ALIKE = 5  # times: the first group in the level's order is told, unless another fares so much worse
 WHOLLY = 2  # times: so much worse is it to have no right answer at all
 RARE = 6  # times: wrong answers are told before missing ones, and those before late ones, unless they are so much rarer
-NOT_TO_BE_WON = "NOT TO BE WON"
 PAST_US = 10_000_000  # what has lasted for so long, and nobody feels, is no news
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
 
@@ -99,15 +96,19 @@ class _Scene:
             late = [node.name for node in leading if node is not elected]
             if any(self.present.hear_each_other(name, elected.name) for name in late):
                 return None  # it is being told
-            still = they(late, "does not know it, and answers too", "do not know it, and answer too")
-            return Headline("TWO LEADERS", "trouble", f"{elected.name} was elected. {still}.", urgent=True)
+            sentence = say("headline.deposed", count=len(late), elected=elected.name, deposed=listed(late))
+            return Headline(say("headline.tag-two-leaders"), "trouble", sentence, urgent=True)
         names, apart = listed([node.name for node in leading]), max(node.lag for node in forked)
         if self.present.strategy.by_majority:  # only by force: each has a majority of its own
-            fate = f"Each leads a cluster of its own, and they stay apart: {apart} entries so far"
+            fate = say("headline.stay-apart", count=apart)
         else:
-            fate = f"When the cut heals, one side’s are thrown away: {apart} so far"
-        tag = {"primary": "TWO PRIMARIES"}.get(leading[0].role, f"TWO {leading[0].role.upper()}S")
-        sentence = f"{names} both take {self.present.updates}. {fate}."
+            fate = say("headline.thrown-away", count=apart)
+        tag = (
+            say("headline.tag-two-primaries")
+            if leading[0].role == "primary"
+            else say("headline.tag-two", role=leading[0].role.upper())
+        )
+        sentence = say("headline.both-take", nodes=names, updates=self.present.updates, fate=fate)
         return Headline(tag, "trouble", sentence, urgent=True)
 
     def harm(self) -> Headline | None:
@@ -147,31 +148,34 @@ class _Scene:
         why = why_wrong(self.present, group)
         past, what = what_is_wrong(self.present, group)
         # Old answers are known by why they are old; of others, what they are comes first.
-        told = [why or what] if past else [what, why]
-        wrong = share(group.wrong, "answers", group, "is wrong", "are wrong")
-        sentence = ". ".join([f"{wrong}: {told[0]}", *filter(None, told[1:])])
-        tag = self.session.service.workload.words.past if past else "IS TOLD WRONG"
-        return Headline(f"{group.name.upper()} {tag}", "trouble", f"{sentence}.")
+        first, then = (why or what, "") if past else (what, why)
+        wrong = say("headline.wrong", count=a_second(group.wrong), total=a_second(decided(group)), why=first)
+        name = group.name.upper()
+        tag = f"{name} {self.session.service.workload.words.past}" if past else say("headline.tag-wrong", group=name)
+        return Headline(tag, "trouble", joined(wrong, then and f"{then}."))
 
     def _not_answered(self, group: GroupView) -> Headline:
         """Refused is whoever is told no; who hears nothing is unanswered."""
-        word = "UNANSWERED" if group.silence else "REFUSED"
+        tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=group.name.upper())
         why = "" if group.why == SHED else self.present.why_refused(group)
-        sentence = f"{why}: {unserved(group)}." if why else self._told(group)
-        return Headline(f"{group.name.upper()} IS {word}", "trouble", sentence)
+        return Headline(tag, "trouble", f"{why}: {unserved(group)}." if why else self._told(group))
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us
         alike = len({*deadlines.values()}) == 1
-        promised = list(dict.fromkeys(show_ms(us) + ("" if alike else f" a {f}") for f, us in deadlines.items()))
-        late = f"{share(group.late, 'answers', group, 'comes', 'come')} too late"
+        promised = [
+            *dict.fromkeys(
+                show_ms(us) if alike else say("plan.time-each", time=show_ms(us), operation=f)
+                for f, us in deadlines.items()
+            )
+        ]
+        late = say("headline.late", count=a_second(group.late), total=a_second(decided(group)))
         slow, fast = self._by_kind(group)
         if slow and fast:
-            late += f": {listed(slow)} are slow, {listed(fast)} are not"
-        if why := self._far(group):
-            return Headline(f"{group.name.upper()} IS LATE", "trouble", f"{why}. {late}.")
-        sentence = f"{late}; {listed(promised)} are promised."
-        return Headline(f"{group.name.upper()} IS LATE", "trouble", sentence)
+            late = say("headline.late-by-kind", late=late, slow=listed(slow), fast=listed(fast))
+        why = self._far(group)
+        sentence = f"{why}. {late}." if why else say("headline.promised", late=late, promised=listed(promised))
+        return Headline(say("headline.tag-late", group=group.name.upper()), "trouble", sentence)
 
     def _by_kind(self, group: GroupView) -> tuple[list[str], list[str]]:
         """The kinds of operations that mostly come too late, and the others, of the last seconds."""
@@ -193,7 +197,11 @@ class _Scene:
         leader = self.present.leader_of(asked) or asked
         region = self.present.nodes[leader].region
         far = self.present.nodes[leader].leads and region != group.region
-        return f"{leader}, the {self.present.word}, is in {region}: {late}" if late and far else late
+        return (
+            say("headline.far", leader=leader, role=self.present.word, region=region, why=late)
+            if late and far
+            else late
+        )
 
     # ── no trouble that anybody feels
 
@@ -203,93 +211,92 @@ class _Scene:
         routed = next((group for group in away if self._is_served(group)), None)
         if routed is None:
             return None
-        where = self.present.nodes[routed.asks].region
+        where = say("headline.served-by", node=routed.asks, region=self.present.nodes[routed.asks].region)
         slower = detour(self.session, routed.name, routed.asks)
-        sentence = f"by {routed.asks} in {where}{f': {slower}' if slower else ''}. {self._lost(routed)}."
-        return Headline(f"{routed.name.upper()} IS SERVED", "you", sentence)
+        sentence = joined(f"{where}: {slower}." if slower else f"{where}.", self._lost(routed))
+        return Headline(say("headline.tag-served", group=routed.name.upper()), "you", sentence)
 
     def fault(self) -> Headline | None:
         stopped = [node.name for node in self.nodes if node.state in ("down", "paused")]
         if stopped:
-            out = f"{listed(stopped)} {'is' if len(stopped) == 1 else 'are'} out"
-            sentence = f"{out}. {self._felt('Everybody is served.')}"
-            return Headline(f"{stopped[0].upper()} IS OUT", "trouble", sentence)
+            out = say("headline.out", count=len(stopped), nodes=listed(stopped))
+            return Headline(
+                say("headline.tag-out", node=stopped[0].upper()),
+                "trouble",
+                joined(out, self._felt() or say("headline.all-served")),
+            )
         if self.cuts:
             sentence = f"{cut_in_words(self.cuts[0])}. {self._felt_since(self.session.now - self.cuts[0].age_us)}"
-            return Headline("CUT", "trouble", sentence)
+            return Headline(say("headline.tag-cut"), "trouble", sentence)
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
         if slow:
-            behind = f"{listed(slow)} {'is' if len(slow) == 1 else 'are'} slow"
-            sentence = f"{behind}. {self._felt('Everybody is served.')}"
-            return Headline(f"{slow[0].upper()} IS SLOW", "trouble", sentence)
+            behind = say("headline.slow", count=len(slow), nodes=listed(slow))
+            return Headline(
+                say("headline.tag-slow", node=slow[0].upper()),
+                "trouble",
+                joined(behind, self._felt() or say("headline.all-served")),
+            )
         lasting = (one for one in reversed(self.session.nemesis.active) if not is_right_again(self.present, one))
         active = None if self.present.fog else next(lasting, None)
         if active is None or not FAULTS[active.fault.word].lasts:
             return None
-        if active.began < self.session.now - PAST_US and not self._felt(""):
+        if active.began < self.session.now - PAST_US and not self._felt():
             return None
         tag = active.fault.word.replace("-", " ").upper()
-        sentence = f"{plainly(active.fault, active.target)} {self._felt_since(active.began)}"
-        return Headline(tag, "trouble", sentence)
+        return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
 
     def calm(self, tally: Tally, charged: Tally) -> Headline:
-        rate = sum(group.per_second for group in self.groups)
         if not tally.holds:
-            gone = "uptime" if not tally.uptime.kept else "truth" if not tally.truth.kept else ""
-            if charged.holds:
-                lost = f"the {gone} budget would be overspent" if gone else "a contract would be broken"
-                return Headline("LOST AS IT STANDS", "trouble", f"If it ended now, {lost}.")
-            lost = f"The {gone} budget is overspent" if gone else "A contract is broken"
-            return Headline(NOT_TO_BE_WON, "trouble", f"{lost}: this shift can teach, and not be won any more.")
+            return _beyond_budget(tally, charged)
+        rate = sum(group.per_second for group in self.groups)
         if self.session.now == 0 and not self.session.judge.history.operations:
-            return Headline("READY", "calm", f"Nobody has asked yet. {rate:g} requests a second are about to come.")
+            return Headline(say("headline.tag-ready"), "calm", say("headline.ready", rate=rate))
         leading = next((node for node in self.nodes if node.leads and not node.seen_us_ago), None)
-        leads = f"{leading.name} is {leading.role}. " if leading is not None else ""
+        leads = say("headline.leads", node=leading.name, role=leading.role) if leading is not None else ""
         shown = self.session.service
-        others = [service.name for service in self.session.services if service.hurt and service is not shown]
-        if others:
-            return Headline(f"{shown.name.upper()} IS WELL", "calm", f"{leads}There is trouble in {listed(others)}.")
-        felt = self._felt("")
-        if felt:
-            return Headline("MOST IS WELL", "calm", f"{leads}{felt}")
+        if others := [service.name for service in self.session.services if service.hurt and service is not shown]:
+            tag = say("headline.tag-product-well", product=shown.name.upper())
+            return Headline(tag, "calm", joined(leads, say("headline.trouble-in", products=listed(others))))
+        if felt := self._felt():
+            return Headline(say("headline.tag-most-well"), "calm", joined(leads, felt))
         if self.present.fog:
-            rightly = "whether rightly, is told later"
-            return Headline("ALL IS ANSWERED", "calm", f"{leads}{rate:g} requests a second; {rightly}.")
-        old = sum(group.old for group in self.groups)
-        one = "is" if old <= WINDOW_S else "are"
-        told = f" {a_second(old, sum(map(decided, self.groups)), 'answers')} {one} old." if old else ""
-        well = "MOST IS WELL" if old else "ALL IS WELL"
-        return Headline(well, "calm", f"{leads}{rate:g} requests a second, all served.{told}")
+            return Headline(say("headline.tag-answered"), "calm", joined(leads, say("headline.answered", rate=rate)))
+        served = joined(leads, say("headline.served", rate=rate))
+        if old := sum(group.old for group in self.groups):
+            told = say("headline.old", count=a_second(old), total=a_second(sum(map(decided, self.groups))))
+            return Headline(say("headline.tag-most-well"), "calm", joined(served, told))
+        return Headline(say("headline.tag-well"), "calm", served)
 
     # ── words
 
-    def _felt(self, nobody: str) -> str:
-        """How many are not served, though it is no headline of its own; these words, if there are none."""
+    def _felt(self) -> str:
+        """How many are not served, though it is no headline of its own; nothing, if there are none."""
         felt = sum(group.late + group.not_answered for group in self.groups)
-        total = sum(map(decided, self.groups))
-        return f"Not served in time: {a_second(felt, total, 'requests')}." if felt else nobody
+        return say("headline.felt", requests=requests(felt, sum(map(decided, self.groups)))) if felt else ""
 
     def _felt_since(self, began: int) -> str:
         """The same, of a fault that began at an instant: what it did before is not forgotten."""
         judge = self.session.judge
         wrong_at = judge.charges[-1].anomaly.at if judge.charges and not self.present.fog else -1
         harmed_at = max(wrong_at, *judge.meters.missed_at.values(), -1)
-        return self._felt("Nobody feels it yet." if harmed_at < began else "Everybody is answered.")
+        return self._felt() or (say("headline.unfelt") if harmed_at < began else say("headline.all-answered"))
 
     def _told(self, group: GroupView) -> str:
         """What customers were told, where no cause is to be seen; or that they stand in a queue, or heard nothing."""
         count = unserved(group)
         if group.shed and group.why == SHED:
-            return f"You shed {group.shed}% of them: {count}."
+            return say("headline.shed", percent=group.shed, requests=count)
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
         if crowded.waiting >= CROWD:
-            return f"{crowded.name} {STOPPED['slow']}, and {crowded.waiting} wait: {count}."
+            return say(
+                "headline.crowded", slow=say(STOPPED["slow"], who=crowded.name), waiting=crowded.waiting, requests=count
+            )
         if group.why:
-            return f"{count} were told: {group.why}."
+            return say("headline.were-told", requests=count, why=group.why)
         if group.silence:
-            return f"{listed(group.asks.split())} did not answer in time: {count}."
-        return f"{listed(self._refusing(group))} said no: {count}."
+            return say("headline.silent", nodes=listed(group.asks.split()), requests=count)
+        return say("headline.said-no", nodes=listed(self._refusing(group)), requests=count)
 
     def _refusing(self, group: GroupView) -> list[str]:
         since, operations = self.session.now - WINDOW_US, reversed(self.session.judge.history.operations)
@@ -319,12 +326,26 @@ class _Scene:
         return answered and self._is_over(group) and not self.present.why_refused(group)
 
     def _lost(self, group: GroupView) -> str:
-        """What is wrong with a group's own nodes: "n3 is still alone", or nothing."""
-        home = self.session.clients[group.name].home
-        down = [name for name in home if self.present.nodes[name].state in ("down", "paused")]
-        alone = [name for name in home if name not in down and self.present.is_alone(name)]
-        lost, how = (down, "down") if down else (alone, self.present.alone(*alone))
-        return f"{listed(lost)} {'is' if len(lost) == 1 else 'are'} still {how}" if lost else ""
+        """What is wrong with a group's own nodes: "n3 is still alone.", or nothing."""
+        home, nodes = self.session.clients[group.name].home, self.present.nodes
+        if down := [name for name in home if nodes[name].state in ("down", "paused")]:
+            return say("headline.still-down", count=len(down), nodes=listed(down))
+        alone = [name for name in home if self.present.is_alone(name)]
+        id_ = "headline.still-few" if any(nodes[name].hears for name in alone) else "headline.still-alone"
+        return say(id_, count=len(alone), nodes=listed(alone)) if alone else ""
+
+
+def _beyond_budget(tally: Tally, charged: Tally) -> Headline:
+    """It is lost if it ends now; for good, where that is charged already."""
+    if not tally.uptime.kept:
+        would, it_is = "headline.would-lose-uptime", "headline.lost-uptime"
+    elif not tally.truth.kept:
+        would, it_is = "headline.would-lose-truth", "headline.lost-truth"
+    else:
+        would, it_is = "headline.would-break", "headline.broken"
+    if charged.holds:
+        return Headline(say("headline.tag-lost-now"), "trouble", say(would))
+    return Headline(say("headline.tag-lost"), "trouble", say(it_is), hopeless=True)
 
 
 # ── What a window of a group has counted, and what a cut separates, in words.
@@ -334,29 +355,37 @@ WINDOW_S = 2  # what GroupView counts
 
 def cut_in_words(cut: CutView) -> str:
     """`n1 is cut off from all others`; who hears whom, where that is not the same both ways."""
-    sides = [re.findall(r"\S+’s customers|\S+", side) for side in tell_cut(cut.text).split(" | ")]
-    if len(sides) == 1:
+    parsed = parse_cut(cut.text)
+    if not isinstance(parsed, Sides):
         return tell_cut(cut.text)
-    if len(sides) > 2:
-        return f"{listed([' and '.join(side) for side in sides])} are cut off from each other"
-    few, many = sorted(sides, key=lambda side: (side == ["*"], len(side)))
-    return f"{they(few, 'is', 'are')} cut off from {'all others' if many == ['*'] else listed(many)}"
+    if len(parsed.sides) > 2:
+        return say("headline.cut-apart", sides=listed([each(_names(side)) for side in parsed.sides]))
+    few, many = sorted(map(_names, parsed.sides), key=lambda side: (side == [ALL], len(side)))
+    others = say("headline.all-others") if many == [ALL] else listed(many)
+    return say("headline.cut-off", count=len(few), nodes=listed(few), others=others)
+
+
+def _names(side: Side) -> list[str]:
+    names = (name.text for name in side)
+    return [
+        say("headline.customers", group=name.removeprefix(CLIENTS)) if name.startswith(CLIENTS) else name
+        for name in names
+    ]
 
 
 def unserved(group: GroupView) -> str:
     """How many are refused, or unanswered, whichever most of them are."""
-    return a_second(group.unanswered if group.silence else group.refused, decided(group), "requests")
+    return requests(group.unanswered if group.silence else group.refused, decided(group))
 
 
-def share(count: int, what: str, group: GroupView, one: str, many: str) -> str:
-    """`1 of 14 answers a second is wrong`."""
-    return f"{a_second(count, decided(group), what)} {one if count <= WINDOW_S else many}"
+def requests(count: int, total: int) -> str:
+    return say("headline.requests", count=a_second(count), total=a_second(total))
 
 
 def decided(group: GroupView) -> int:
     return group.ok + group.late + group.not_answered + group.wrong
 
 
-def a_second(count: int, total: int, what: str) -> str:
-    """How many of a second's operations: the window's counts, halved."""
-    return f"{-(-count // WINDOW_S)} of {-(-total // WINDOW_S)} {what} a second"
+def a_second(count: int) -> int:
+    """What a window has counted, of one second."""
+    return -(-count // WINDOW_S)

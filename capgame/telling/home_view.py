@@ -10,13 +10,12 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
-from capgame.checkers.sentence import listed
 from capgame.levels.acts import Career, NoveltyKind, introduced, left_off, opened_by, par
 from capgame.levels.level import Level
 from capgame.records.calendar import Tonight, kept, last_days, level_of, tonight
 from capgame.records.deeds import DEEDS
 from capgame.records.progress import Progress
-from capgame.words import say
+from capgame.words import listed, say
 
 # ── The shifts of the last dates, and what the player made of them.
 
@@ -199,7 +198,7 @@ class DeedView:
 def deed_views(done: Mapping[str, str]) -> tuple[DeedView, ...]:
     """All of them, those that were done first; `done` has the title of a level for each that was."""
     views = [
-        DeedView(deed.name, f"You {deed.told}.", done=True, where=done[deed.id])
+        DeedView(deed.name, say("home.deed-done", told=deed.told), done=True, where=done[deed.id])
         if deed.id in done
         else DeedView(deed.name, f"{deed.hint} …", done=False)
         if deed.hint

@@ -14,7 +14,6 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from capgame.checkers.sentence import listed
 from capgame.game.setting import Setting, geography, there_is
 from capgame.levels.level import Offer
 from capgame.levels.strategies_key import DIRECTORY
@@ -23,6 +22,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, NodeName, Risk, Sin, Value
 from capgame.strategies.strategy import GoodDay
 from capgame.values.units import MILLISECOND_US
+from capgame.words import listed, say
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -165,7 +165,7 @@ def _costs(setting: Setting, knob: Knob) -> str:
     for f in OPERATIONS:
         extra = max((_extra_us(setting, where, knob.name, values, group, f) for group in where.groups), default=0)
         if extra >= MILLISECOND_US // 2:
-            found.append(f"+{show_ms(extra)} a {f}")
+            found.append("+" + say("plan.time-each", time=show_ms(extra), operation=f))
     return ", ".join(found)
 
 
@@ -196,7 +196,11 @@ def good_day(setting: Setting) -> tuple[GoodDayView, ...]:
 
 def show_ms(us: int) -> str:
     """Whole milliseconds: `82 ms`."""
-    return f"{(us + MILLISECOND_US // 2) // MILLISECOND_US:,} ms"
+    return f"{_ms(us)} ms"
+
+
+def _ms(us: int) -> str:
+    return f"{(us + MILLISECOND_US // 2) // MILLISECOND_US:,}"
 
 
 # ── What it costs a group to be served elsewhere: how long an answer takes there, and how long it took at home.
@@ -214,7 +218,7 @@ def detour(session: Session, group: str, node: str) -> str:
     there, home = there_us(session, group, node, f), setting.strategy.good_day(where, setting.knobs, group, f).total_us
     if there < home + MILLISECOND_US:
         return ""
-    return f"{show_ms(there)} a {f} instead of {show_ms(home).removesuffix(' ms')}"
+    return say("plan.detour", time=show_ms(there), operation=f, usual=_ms(home))
 
 
 def too_late(session: Session, group: str, node: str) -> str:
@@ -222,7 +226,7 @@ def too_late(session: Session, group: str, node: str) -> str:
     for f, deadline_us in session.service.level.deadline_us.items():
         takes_us = there_us(session, group, node, f)
         if takes_us > deadline_us:
-            return f"a {f} takes {show_ms(takes_us)}, and {show_ms(deadline_us).removesuffix(' ms')} are promised"
+            return say("plan.too-late", operation=f, time=show_ms(takes_us), promised=_ms(deadline_us))
     return ""
 
 
@@ -240,9 +244,6 @@ def there_us(session: Session, group: str, node: str, f: str) -> int:
 # anything. 2. A region that is cut off takes its customers along; everybody asks at home. It has lasted for a while:
 # elections are over, leases have run out. 3. Every strategy says for itself what one side of a cut can do (`when_cut`);
 # a test holds that against runs.
-
-EVERYBODY = Risk("everybody is answered")
-NOBODY = Risk("nobody is answered", Sin.UNANSWERED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -275,11 +276,13 @@ def outlooks(setting: Setting) -> tuple[Outlook, ...]:
 def _events(setting: Setting) -> dict[str, Fates]:
     regions = [region.name for region in setting.level.cluster.regions if region.nodes]
     if len(regions) == 2:  # either is the other's cut
-        events = {f"{regions[0]}–{regions[1]} cut": cut_off(setting, regions[0])}
+        events = {say("plan.cut-between", one=regions[0], other=regions[1]): cut_off(setting, regions[0])}
     else:
-        events = {f"{region} cut off": cut_off(setting, region) for region in regions if len(regions) > 1}
+        events = {
+            say("plan.cut-off", region=region): cut_off(setting, region) for region in regions if len(regions) > 1
+        }
     if leader := setting.first_leader:
-        events[f"{leader} down"] = down(setting, leader)
+        events[say("plan.down", node=leader)] = down(setting, leader)
     return events
 
 
@@ -311,17 +314,17 @@ def _said(fates: Fates) -> Iterator[Risk]:
     reads, writes = ({group: fate[place] for group, fate in fates.items()} for place in (0, 1))
     waiting = [group for group in fates if reads[group] is writes[group] is Sin.UNANSWERED]
     if len(waiting) == len(fates):
-        yield NOBODY
+        yield Risk(say("plan.nobody"), Sin.UNANSWERED)
         return
     old = [group for group in fates if reads[group] is Sin.WRONG]
     unread = [group for group in fates if reads[group] is Sin.UNANSWERED and group not in waiting]
     unwritten = [group for group in fates if writes[group] is Sin.UNANSWERED and group not in waiting]
     if old:
-        yield Risk(f"{listed(old)} {'get' if len(old) > 1 else 'gets'} stale reads", Sin.WRONG)
+        yield Risk(say("plan.stale", count=len(old), groups=listed(old)), Sin.WRONG)
     if waiting:
-        yield Risk(f"{listed(waiting)} {'get' if len(waiting) > 1 else 'gets'} no answer", Sin.UNANSWERED)
-    for groups, what in ((unread, "read"), (unwritten, "write")):
+        yield Risk(say("plan.unanswered", count=len(waiting), groups=listed(waiting)), Sin.UNANSWERED)
+    for groups, what in ((unread, "plan.no-reads"), (unwritten, "plan.no-writes")):
         if groups:
-            yield Risk(f"{listed(groups)} cannot {what}", Sin.UNANSWERED)
+            yield Risk(say(what, groups=listed(groups)), Sin.UNANSWERED)
     if not old + waiting + unread + unwritten:
-        yield EVERYBODY
+        yield Risk(say("plan.everybody"))

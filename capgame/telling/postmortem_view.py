@@ -12,7 +12,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from enum import Enum
 
+from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Frontier
+from capgame.game.refusals import Fate
 from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.game.score import Outcome
 from capgame.levels.level import Level
@@ -22,7 +24,8 @@ from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_answers
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
-from capgame.values.units import WHOLE_PPM, show_count
+from capgame.values.units import WHOLE_PPM
+from capgame.words import say
 
 # ── The first three lines of a postmortem (`telling/summary.py` finds them out).
 
@@ -48,8 +51,8 @@ def told_alone(result: Result) -> Summary:
 def worth(result: Result) -> str:
     """`733 points, ★★`. Stars are for a shift that is over."""
     if result.outcome is Outcome.PENDING:
-        return f"{show_count(result.score, 'point')} so far, and they are not counted"
-    return f"{show_count(result.score, 'point')}, {'★' * result.stars or 'no star'}"
+        return say("postmortem.points-so-far", points=say("common.points", count=result.score))
+    return ", ".join((say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star")))
 
 
 # ── The strategies a player may take again, as the postmortem offers them: `1`, `2`, ...
@@ -76,7 +79,6 @@ def offer_views(
 
 # ── postmortem
 
-FATES = ("in_time", "late", "refused", "unanswered")
 LEFT_PPM_LEAST = -999_000_000  # what a bar's label can say
 
 
@@ -96,7 +98,7 @@ class HalfView:
 class CeilingPart:
     """One piece of the bar of all that was offered: what was served, and who could have served the rest."""
 
-    word: str  # "served", or who could have: "a majority", "one side", "any copy", "nobody"
+    who: Ceiling | None  # could have served it; None: it was served
     share_ppm: int
     reach_ppm: int  # where it ends
 
@@ -135,7 +137,7 @@ class PostmortemView:
     uptime: HalfView
     truth: HalfView
     offered: int
-    counts: tuple[tuple[str, int], ...]  # ("in time", 1535), ("late", 8), ...: they add up to what was offered
+    counts: tuple[tuple[Fate, int], ...]  # they add up to what was offered
     contracts: tuple[tuple[str, bool], ...]  # ("no lost writes", kept)
     bar: tuple[CeilingPart, ...]
     ceilings: tuple[tuple[str, int], ...]  # ("a majority", 982_000): what was within its reach, ppm
@@ -212,16 +214,18 @@ def postmortem_view(
         left_at=result.stopped_us if left else None,
         lead=end.lead,
         sentence=end.sentence,
-        uptime=_half("UPTIME", result.uptime),
-        truth=_half("TRUTH", result.truth),
+        uptime=_half(say("common.uptime"), result.uptime),
+        truth=_half(say("common.truth"), result.truth),
         offered=result.uptime.offered,
-        counts=tuple((fate.replace("_", " "), getattr(result.uptime, fate)) for fate in FATES),
+        counts=tuple((fate, getattr(result.uptime, fate.name.lower())) for fate in Fate),
         contracts=tuple((name.replace("-", " "), how == "kept") for name, how in result.contracts.items()),
         bar=reach_of(result),
         ceilings=_ceilings(result.uptime),
         wrong=wrong_answers(result),
         unanswered=unanswered(result),
-        frontier=_points(result, frontier, [offer.name for offer in offers], "watched" if watched else "you"),
+        frontier=_points(
+            result, frontier, [offer.name for offer in offers], say("postmortem.watched") if watched else "you"
+        ),
         frontier_note=_frontier_note(result, frontier),
         aha=level.debrief.aha.strip(),
         ask=level.debrief.ask.strip(),
@@ -260,19 +264,23 @@ def reach_of(result: Result) -> tuple[CeilingPart, ...]:
     """The causes' own attribution, added up: whoever adds up the list of causes gets the same."""
     uptime = result.uptime
     offered, reached = uptime.offered or 1, uptime.in_time if uptime.offered else 1
-    parts = [CeilingPart("served", _ppm(reached / offered), _ppm(reached / offered))]
-    for could, word in COULD.items():
+    parts = [CeilingPart(None, _ppm(reached / offered), _ppm(reached / offered))]
+    for could in COULD:
         reached += sum(cause.count for cause in result.refusals if cause.ceiling == could)
         reach = _ppm(reached / offered)
-        parts.append(CeilingPart(word, reach - parts[-1].reach_ppm, reach))
+        parts.append(CeilingPart(could, reach - parts[-1].reach_ppm, reach))
     return tuple(parts)
 
 
 def _ceilings(uptime: Uptime) -> tuple[tuple[str, int], ...]:
     """Those that exist and are above what was served: the best of one side at a time is no bound on other ways."""
     limits, served = uptime.ceilings, uptime.in_time / (uptime.offered or 1)
-    found = {"a majority": limits.majority, "one side": limits.one_history, "any copy": limits.any_replica}
-    return tuple((word, _ppm(share)) for word, share in found.items() if share is not None and share > served)
+    found = {
+        Ceiling.MAJORITY: limits.majority,
+        Ceiling.ONE_HISTORY: limits.one_history,
+        Ceiling.ANY_REPLICA: limits.any_replica,
+    }
+    return tuple((say(COULD[who]), _ppm(share)) for who, share in found.items() if share is not None and share > served)
 
 
 def _points(result: Result, frontier: Frontier | None, shown: Collection[str], who: str) -> tuple[FrontierPoint, ...]:
@@ -287,9 +295,9 @@ def _points(result: Result, frontier: Frontier | None, shown: Collection[str], w
 
 def _frontier_note(result: Result, frontier: Frontier | None) -> str:
     if frontier is None:
-        return "only you so far"
+        return say("postmortem.only-you")
     same = frontier.seed == result.seed
-    return "left alone, this night" if same else f"left alone, night {frontier.seed}"
+    return say("postmortem.alone-tonight") if same else say("postmortem.alone-on", night=frontier.seed)
 
 
 def _second(row: OneSecond) -> SecondView:

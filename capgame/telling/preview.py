@@ -3,8 +3,7 @@
 Rules:
 1. Facts of the present, and what the protocol makes of them; never a forecast of chance, and never advice.
 2. In fog only what the console knows: what its operator has set, what its monitor saw last, and distances.
-3. A verb has a function here, in `preview.py` or, if it decides who takes writes, in `preview.py`; without one it
-   says what it does.
+3. A verb has a function here; without one it says what it does.
 """
 
 from __future__ import annotations
@@ -12,7 +11,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from capgame.checkers.sentence import listed
 from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
 from capgame.moves.move import Move
@@ -24,6 +22,7 @@ from capgame.telling.shift_view import NodeView
 from capgame.telling.things import spare
 from capgame.telling.trouble import RUNS, Present
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
+from capgame.words import joined, listed, say
 
 # ── What follows of the verbs that decide who takes writes, and who answers at all: one function for each.
 #
@@ -31,43 +30,39 @@ from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
 # old primary still takes writes is not known then, unless the operator has fenced it.
 
 Args = tuple[str, ...]
-AS_SEEN = "as last seen"
 
 
 # ── a new leader
 
 
 def promote(seen: Present, args: Args) -> Fact:
-    node = seen.nodes[args[0]]
+    node, updates = seen.nodes[args[0]], seen.updates
     if seen.fog:
         return _promote_in_fog(seen, node)
     newer = [other.name for other in seen.nodes.values() if other.leads and other.epoch > node.epoch]
     if node.leads and newer:
-        stays = (
-            f"{node.name} has the newest epoch then: its {seen.updates} stay, those of {listed(newer)} are thrown away."
-        )
-        return Fact("its own stay", True, stays)
+        says = say("preview.outranks", node=node.name, updates=updates, newer=listed(newer))
+        return Fact(say("preview.tag-own-stay"), True, says)
     if node.leads:
-        return Fact("leads already", False, f"{node.name} is the primary already.")
+        return Fact(say("preview.tag-leads"), False, say("preview.primary-already", node=node.name))
     leading = [other.name for other in seen.nodes.values() if other.leads and not seen.is_silenced(other.name)]
     rivals = [name for name in leading if not seen.will_hear(name, node.name)]
-    lasting = [name for name in rivals if seen.takes_updates(name)]
-    if lasting:
-        says = f"{they(lasting, 'still takes', 'still take')} {seen.updates}: two primaries from now on."
-        return Fact("two primaries", False, f"{says} When the cut heals, one side’s are thrown away.", harmful=True)
+    if lasting := [name for name in rivals if seen.takes_updates(name)]:
+        says = say("preview.two-primaries", count=len(lasting), nodes=listed(lasting), updates=updates)
+        return Fact(say("preview.tag-two-primaries"), False, says, harmful=True)
     if not seen.takes_updates(node.name):
-        says = f"{node.name} would wait for copies that it cannot reach: no {seen.updates} are answered."
-        return Fact("has to wait", False, says, harmful=True)
+        says = say("preview.would-wait", node=node.name, updates=updates)
+        return Fact(say("preview.tag-waits"), False, says, harmful=True)
     return _successor(seen, node, leading)
 
 
 def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
-    text = behind(node) or AS_SEEN
+    text = behind(node) or say("preview.tag-as-seen")
     fenced = [name for name, other in seen.nodes.items() if "fenced" in other.flags or seen.ordered("fence", name)]
     if fenced:
-        return Fact(text, node.lag >= 0, f"{they(fenced, 'is', 'are')} fenced: {node.name} is the only primary then.")
-    says = "If the old primary still runs, there are two: from here nobody can tell."
-    return Fact(text, False, says, harmful=True)
+        says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
+        return Fact(text, node.lag >= 0, says)
+    return Fact(text, False, say("preview.perhaps-two"), harmful=True)
 
 
 def _successor(seen: Present, node: NodeView, leading: Sequence[str]) -> Fact:
@@ -75,23 +70,22 @@ def _successor(seen: Present, node: NodeView, leading: Sequence[str]) -> Fact:
     lag_us = seen.session.cluster.geography.lag_us.get(node.name, 0)
     missing = 0 if leading and not lag_us else seen.strategy.debts(seen.session.cluster).get(node.name, 0)
     if missing:
-        says = f"{node.name} lacks {missing} {seen.updates} that were acknowledged: they are lost."
-        return Fact(f"lacks {missing}", False, says)
+        says = say("preview.loses", node=node.name, missing=missing, updates=seen.updates)
+        return Fact(say("preview.tag-lacks", count=missing), False, says)
     if leading:
-        says = f"{listed(leading)} hands over as soon as it hears of it. Nothing is lost."
-        deaf = [group for group in seen.session.clients if not _reached_by(seen, group, node.name)]
-        if deaf:
-            return Fact(f"not for {deaf[0]}", False, f"{says} {they(deaf, 'hears', 'hear')} nothing of it.")
-        return Fact("has all", True, says)
+        says = say("preview.hands-over-soon", old=listed(leading))
+        if deaf := [group for group in seen.session.clients if not _reached_by(seen, group, node.name)]:
+            unheard = say("preview.unheard-of", count=len(deaf), groups=listed(deaf))
+            return Fact(say("preview.tag-not-for", group=deaf[0]), False, joined(says, unheard))
+        return Fact(say("preview.tag-has-all"), True, says)
     if _monitor_acts(seen):
-        when = show_seconds(seen.session.cluster.knobs["detect"])
-        return Fact(
-            "the monitor will", False, f"The monitor does that by itself once it has missed the primary for {when}."
-        )
+        says = say("preview.monitor-will", time=show_seconds(seen.session.cluster.knobs["detect"]))
+        return Fact(say("preview.tag-monitor"), False, says)
     asking = {group for name in seen.nodes if _answers(seen, name) for group in seen.asked_by(name)}
     left = [group for group in seen.session.clients if group not in asking]
-    still = f" {they(left, 'still asks', 'still ask')} a machine that is out." if left else ""
-    return Fact("has all", True, f"{node.name} has everything, and takes all {seen.updates}.{still}")
+    still = say("preview.ask-the-absent", count=len(left), groups=listed(left)) if left else ""
+    says = say("preview.takes-all", node=node.name, updates=seen.updates)
+    return Fact(say("preview.tag-has-all"), True, joined(says, still))
 
 
 def _monitor_acts(seen: Present) -> bool:
@@ -112,19 +106,19 @@ def _reached_by(seen: Present, group: str, name: str) -> bool:
 
 def transfer(seen: Present, args: Args) -> Fact:
     """The old leader sees to it that nothing is lost."""
-    node = seen.nodes[args[0]]
+    node = seen.nodes[name := args[0]]
     if seen.fog:
-        return Fact(behind(node) or AS_SEEN, node.lag >= 0, f"{node.name} leads, if whoever leads now reaches it.")
+        return Fact(behind(node) or say("preview.tag-as-seen"), node.lag >= 0, say("preview.leads-if", node=name))
     if node.leads:
-        return Fact("leads already", False, f"{node.name} leads already.")
+        return Fact(say("preview.tag-leads"), False, say("preview.leads-already", node=name))
     leader = next((other.name for other in seen.nodes.values() if other.leads and _answers(seen, other.name)), "")
     if not leader:
-        return Fact("nobody leads", False, "Nobody leads now, so nobody can hand over.")
-    if not seen.hear_each_other(leader, node.name):
-        return Fact(UNREACHABLE, False, f"{leader} leads and cannot reach {node.name}: nothing would come of it.")
-    first = f", once that has the {-node.lag} entries that it lacks" if node.lag < 0 else ""
-    says = f"{leader} hands over to {node.name}{first}. Nothing is lost."
-    return Fact(behind(node) or "has all", node.lag >= 0, says)
+        return Fact(say("preview.tag-no-leader"), False, say("preview.no-leader"))
+    if not seen.hear_each_other(leader, name):
+        return _unreachable(say("preview.leader-cut-off", leader=leader, node=name))
+    if node.lag < 0:
+        return Fact(behind(node), False, say("preview.hands-over-later", leader=leader, node=name, lag=-node.lag))
+    return Fact(behind(node) or say("preview.tag-has-all"), True, say("preview.hands-over", leader=leader, node=name))
 
 
 # ── other members
@@ -132,39 +126,41 @@ def transfer(seen: Present, args: Args) -> Fact:
 
 def reconfigure(seen: Present, args: Args) -> Fact:
     node, members = seen.nodes[args[-1]], seen.session.cluster.members
-    text, good = "slow" if node.state == "slow" else _holds(node), node.state == "ok" and node.lag >= 0
+    text, good = say("preview.tag-slow") if node.state == "slow" else _holds(node), node.state == "ok" and node.lag >= 0
     if seen.strategy.in_line and node.state == "ok":  # what has not come so far down the line is no loss
         text, good = node.role, True
     if len(args) == 1:
-        says = f"{node.name} alone would stay: there would be no second copy of anything."
-        return Fact(text, good, says, harmful=len(members) > 1)
+        return Fact(text, good, say("preview.one-copy", node=node.name), harmful=len(members) > 1)
     if seen.strategy.by_majority and not seen.fog and all(map(seen.is_alone, members)):
-        return Fact(text, False, "No majority can hear each other, so nobody can agree on it now.")
+        return Fact(text, False, say("preview.no-majority"))
     gone = [name for name in members if name not in args]
-    leave = f"; {they(gone, 'leaves', 'leave')}" if gone else ""
-    slow = [name for name in args if seen.nodes[name].state == "slow"]
-    if not seen.strategy.in_line:
-        return Fact(text, good, f"{listed(args)} stay{leave}. {len(args) // 2 + 1} of {len(args)} have to agree then.")
-    drag = f" It is as fast as {slow[0]}, which is slow." if slow else ""
-    return Fact(text, good, f"The chain is {' > '.join(args)}, head first{leave}.{drag}")
+    if seen.strategy.in_line:
+        slow = [name for name in args if seen.nodes[name].state == "slow"]
+        stay, then = (
+            say("preview.chain", chain=" > ".join(args)),
+            say("preview.as-fast-as", node=slow[0]) if slow else "",
+        )
+    else:
+        stay = say("preview.stay", nodes=listed(args))
+        then = say("preview.quorum", quorum=len(args) // 2 + 1, members=len(args))
+    says = say("preview.and-leave", count=len(gone), stay=stay, gone=listed(gone)) if gone else f"{stay}."
+    return Fact(text, good, joined(says, then))
 
 
 def force(seen: Present, args: Args) -> Fact:
     """Nobody is asked, so whoever else lives goes on as well."""
-    node, alone = seen.nodes[args[-1]], they(args, "goes on", "go on")
+    node, alone = seen.nodes[args[-1]], say("preview.whole-cluster", count=len(args), nodes=listed(args))
     if seen.fog:
-        says = f"{alone} as the whole cluster. Whether others live, and go on too, is not seen from here."
-        return Fact(_holds(node), node.lag >= 0, says)
+        return Fact(_holds(node), node.lag >= 0, say("preview.others-unseen", alone=alone))
     members = seen.session.cluster.members
     others = [name for name in members if name not in args and _answers(seen, name)]
     leads = any(seen.nodes[name].leads and seen.takes_updates(name) for name in others)
     if 2 * len(others) > len(members) if seen.strategy.by_majority else leads:
-        says = f"{they(others, 'goes', 'go')} on as well: two clusters, and one side’s {seen.updates} are lost."
+        says = say("preview.two-clusters", count=len(others), others=listed(others), updates=seen.updates)
         return Fact(_holds(node), False, says, harmful=True)
-    left = f"; {they(others, 'is', 'are')} left out" if others else ""
+    says = say("preview.left-out", count=len(others), alone=alone, others=listed(others)) if others else f"{alone}."
     lag = max(seen.nodes[name].lag for name in args)
-    lost = f" The newest copy has {-lag} entries more: these are lost." if lag < 0 else ""
-    return Fact(_holds(node), node.lag >= 0, f"{alone} as the whole cluster{left}.{lost}")
+    return Fact(_holds(node), node.lag >= 0, joined(says, say("preview.newest-lost", lag=-lag) if lag < 0 else ""))
 
 
 # ── who answers at all
@@ -174,31 +170,36 @@ def fence(seen: Present, args: Args) -> Fact:
     """A fenced node answers nobody; who leads leaves a gap."""
     node = seen.nodes[args[0]]
     if "fenced" in node.flags:
-        return Fact("unfence: free", True, f"{node.name} may answer again.{_returns(seen, node)}")
-    return _stopped(seen, node, f"{node.name} answers nobody")
+        return Fact(
+            say("preview.tag-unfence"), True, joined(say("preview.unfenced", node=node.name), _returns(seen, node))
+        )
+    return _stopped(seen, node, say("preview.fenced", node=node.name))
 
 
 def freeze(seen: Present, args: Args) -> Fact:
     """A frozen node takes no writes, neither of customers nor of other nodes that hand them on."""
     node = seen.nodes[args[0]]
     if "frozen" in node.flags:
-        return Fact("thaw: free", True, f"{node.name} takes {seen.updates} again.{_returns(seen, node)}")
-    return _stopped(seen, node, f"{node.name} takes no {seen.updates}")
+        says = say("preview.thawed", node=node.name, updates=seen.updates)
+        return Fact(say("preview.tag-thaw"), True, joined(says, _returns(seen, node)))
+    return _stopped(seen, node, say("preview.frozen", node=node.name, updates=seen.updates))
 
 
-def _stopped(seen: Present, node: NodeView, what: str) -> Fact:
+def _stopped(seen: Present, node: NodeView, stops: str) -> Fact:
     others = [other.name for other in seen.nodes.values() if other.leads and other is not node]
-    part = _part(seen, node)
+    part, asking = _part(seen, node), seen.asked_by(node.name)
     if node.role == "resource":
-        return Fact(part, False, f"{what}: no work that a lock protects is done any more.", harmful=True)
-    asking = seen.asked_by(node.name)
+        return Fact(part, False, say("preview.no-work", stops=stops), harmful=True)
     if not node.leads or seen.fog:
-        return Fact(part, not node.leads, f"{what}. {they(asking, 'asks', 'ask') if asking else 'Nobody asks'} it now.")
+        asked = say("preview.asked-by", count=len(asking), groups=listed(asking))
+        return Fact(part, not node.leads, joined(f"{stops}.", asked if asking else say("preview.not-asked")))
     if others:
-        still = f" {they(asking, 'still asks', 'still ask')} it." if asking else ""
-        return Fact(part, True, f"{what}: {they(others, 'alone takes', 'alone take')} {seen.updates} then.{still}")
-    then = "is promoted" if seen.strategy.has_primary() else "does"
-    return Fact(part, False, f"{what}, and it leads: no {seen.updates} until another {then}.")
+        says = say("preview.others-alone", count=len(others), stops=stops, others=listed(others), updates=seen.updates)
+        still = say("preview.still-asked-by", count=len(asking), groups=listed(asking)) if asking else ""
+        return Fact(part, True, joined(says, still))
+    if seen.strategy.has_primary():
+        return Fact(part, False, say("preview.until-promoted", stops=stops, updates=seen.updates))
+    return Fact(part, False, say("preview.until-elected", stops=stops, updates=seen.updates))
 
 
 def _returns(seen: Present, node: NodeView) -> str:
@@ -206,15 +207,15 @@ def _returns(seen: Present, node: NodeView) -> str:
     others = [other.name for other in seen.nodes.values() if other.leads and other is not node]
     if seen.fog or node.role != "primary" or not others or seen.will_hear(node.name, others[0]):
         return ""
-    return f" It has not heard of {others[0]}: two primaries from now on."
+    return say("preview.returns-as-primary", primary=others[0])
 
 
 def restart(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
     if node.state in ("down", "paused"):
-        return Fact(node.state, True, f"{node.name} boots, and has what its disk kept.")
-    lead = " Another leader is elected." if node.leads and seen.word == "leader" else ""
-    says = f"{node.name} forgets what it was doing, and boots with what its disk has.{lead}"
+        return Fact(node.state, True, say("preview.boots", node=node.name))
+    elects = node.leads and seen.strategy.leader_word() == "leader"
+    says = joined(say("preview.reboots", node=node.name), say("preview.election") if elects else "")
     return Fact(node.state if node.state != "ok" else node.role, node.state != "ok", says)
 
 
@@ -222,10 +223,9 @@ def replace(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
     leading = [other.name for other in seen.nodes.values() if other.leads]
     if not seen.fog and leaves_no_primary(seen.session.service, "replace", node.name, leading):
-        says = f"{node.name} is the only primary: there is none until one is promoted."
-        return Fact("the only primary", False, says, harmful=True)
-    own = f" {node.lag} entries are on it alone, and are gone." if node.forked else ""
-    return Fact(_holds(node), node.lag >= 0, f"{node.name} begins with nothing, and fetches all from the others.{own}")
+        return Fact(say("preview.tag-only-primary"), False, say("preview.only-primary", node=node.name), harmful=True)
+    own = say("preview.own-gone", count=node.lag) if node.forked else ""
+    return Fact(_holds(node), node.lag >= 0, joined(say("preview.replaced", node=node.name), own))
 
 
 # ── words
@@ -234,19 +234,19 @@ def replace(seen: Present, args: Args) -> Fact:
 def behind(node: NodeView) -> str:
     """What it lacks, or has beside the history that counts."""
     if node.forked:
-        return f"{node.lag} of its own"
-    return f"lacks {-node.lag}" if node.lag < 0 else ""
+        return say("preview.tag-own", count=node.lag)
+    return say("preview.tag-lacks", count=-node.lag) if node.lag < 0 else ""
 
 
 def _holds(node: NodeView) -> str:
     if node.newest is None:
-        return "down" if node.state == "down" else "no data"
-    return behind(node) or has(node)
+        return say("preview.tag-down") if node.state == "down" else say("preview.tag-no-data")
+    return behind(node) or say("preview.tag-has", stock=_stock(node))
 
 
-def has(node: NodeView) -> str:
-    """What it holds: `has 113 left`, `has #66`."""
-    return f"has {node.meter or node.holds or f'#{node.newest}'}"
+def _stock(node: NodeView) -> str:
+    """What it holds: `113 left`, `#66`."""
+    return node.meter or node.holds or f"#{node.newest}"
 
 
 def _part(seen: Present, node: NodeView) -> str:
@@ -255,7 +255,10 @@ def _part(seen: Present, node: NodeView) -> str:
         return node.role
     others = (service for service in seen.session.services if service is not seen.session.service)
     snapshots = ((service.name, service.snapshots().get(node.name)) for service in others)
-    return next((f"leads {name}" for name, one in snapshots if one is not None and one.leads), node.role)
+    return next(
+        (say("preview.tag-leads-product", product=name) for name, one in snapshots if one is not None and one.leads),
+        node.role,
+    )
 
 
 def _answers(seen: Present, name: str) -> bool:
@@ -270,37 +273,38 @@ def route(seen: Present, args: Args) -> Fact:
         return _group(seen, args)
     group, way = args
     if way == HOME:
-        return Fact("own region", True, f"{group} asks {listed(seen.session.clients[group].home)} again.")
+        says = say("preview.home-again", group=group, nodes=listed(seen.session.clients[group].home))
+        return Fact(say("preview.tag-home"), True, says)
     node = seen.nodes[way]
     barred = node.state if node.state in ("down", "paused", "fenced") else "drained" if "drained" in node.flags else ""
     if barred:
-        return Fact(f"{barred} ✕", False, f"{way} is {barred}: {group} gets no answer there.")
+        return Fact(f"{barred} ✕", False, say("preview.barred", node=way, state=barred, group=group), closed=True)
     milliseconds = seen.session.round_trip_us(group, way) // 1000
     if seen.fog:
-        says = f"{milliseconds} ms there and back. Whether {way} serves them is not seen from here."
-        return Fact(f"{milliseconds} ms", True, says)
+        return Fact(f"{milliseconds} ms", True, say("preview.way-unseen", ms=milliseconds, node=way))
     if not seen.session.service.reaches_node(group, way):
-        return Fact(UNREACHABLE, False, f"{group} cannot reach {way} now.")
+        return _unreachable(say("preview.out-of-reach", group=group, node=way))
     return _barrier(seen, node) or _served(seen, group, node, milliseconds)
 
 
 def _barrier(seen: Present, node: NodeView) -> Fact | None:
     """Why whoever asks this node is not served, or not wholly."""
-    name, leader = node.name, seen.leader_of(node.name)
-    if seen.strategy.by_majority and seen.is_alone(name) and _reads_itself(seen, node):
-        return Fact(
-            "only reads ╱",
-            True,
-            f"{name} is {seen.alone(name)}: it answers reads, from its own copy, and no {seen.updates}.",
-        )
+    name, leader, reads = node.name, seen.leader_of(node.name), _reads_itself(seen, node)
     if seen.strategy.by_majority and seen.is_alone(name):
-        return Fact("refused ╱", False, f"{name} is {seen.alone(name)}, and refuses everybody.")
+        if reads:
+            return Fact(
+                say("preview.tag-only-reads"),
+                True,
+                say("preview.only-reads", alone=seen.alone(name), updates=seen.updates),
+            )
+        return Fact(say("preview.tag-refused"), False, say("preview.refuses", alone=seen.alone(name)))
     if leader is None and not node.leads and not seen.strategy.leaderless:
-        return Fact("refused ╱", False, f"{name} knows nobody who leads, and refuses everybody until it does.")
+        return Fact(say("preview.tag-refused"), False, say("preview.knows-no-leader", node=name))
     if leader is None or seen.linked(leader, name):
         return None
-    old = "; reads are answered from its own copy" if _reads_itself(seen, node) else ""
-    return Fact(f"{leader} unheard ╱", False, f"{name} cannot reach {leader}, the {seen.word}: no {seen.updates}{old}.")
+    id_ = "preview.cut-off-reads" if reads else "preview.cut-off"
+    says = say(id_, node=name, leader=leader, role=seen.word, updates=seen.updates)
+    return Fact(say("preview.tag-unheard", leader=leader), False, says)
 
 
 def _served(seen: Present, group: str, node: NodeView, milliseconds: int) -> Fact:
@@ -308,18 +312,19 @@ def _served(seen: Present, group: str, node: NodeView, milliseconds: int) -> Fac
     if asked is not None:  # the way on to whoever leads is part of the answer
         milliseconds = there_us(seen.session, group, node.name, asked) // 1000
     leader = seen.leader_of(node.name) or node.name
-    only = "only reads are answered" if _reads_itself(seen, node) or leader == node.name else "nothing is answered"
-    if seen.nodes[leader].state in ("down", "paused"):
-        says = f"{leader}, the {seen.word}, is {seen.nodes[leader].state}: {only} there until another leads."
-        return Fact(f"{milliseconds} ms ✓", True, says)
+    reads, state = _reads_itself(seen, node) or leader == node.name, seen.nodes[leader].state
+    if state in ("down", "paused"):
+        id_ = "preview.leader-out-reads" if reads else "preview.leader-out"
+        return Fact(f"{milliseconds} ms ✓", True, say(id_, leader=leader, role=seen.word, state=state))
     if seen.strategy.has_primary() and not seen.takes_updates(leader):
-        return Fact("writes wait ╱", False, f"{leader} waits for copies that it cannot reach: {only} there.")
+        id_ = "preview.leader-waits-reads" if reads else "preview.leader-waits"
+        return Fact(say("preview.tag-writes-wait"), False, say(id_, leader=leader))
     if late := too_late(seen.session, group, node.name):
-        return Fact(f"{milliseconds} ms ~", False, f"{group} is answered there, and too late: {late}.")
-    slower = detour(seen.session, group, node.name) or "as fast as at home"
+        return Fact(f"{milliseconds} ms ~", False, say("preview.too-late", group=group, why=late))
+    pace = detour(seen.session, group, node.name) or say("preview.as-at-home")
     if _comes_and_goes(seen, group, node.name):
-        return Fact(f"{milliseconds} ms ~", True, f"{group} is served there while the line holds: {slower}.")
-    return Fact(f"{milliseconds} ms ✓", True, f"{group} is served there: {slower}.")
+        return Fact(f"{milliseconds} ms ~", True, say("preview.served-at-times", group=group, pace=pace))
+    return Fact(f"{milliseconds} ms ✓", True, say("preview.served", group=group, pace=pace))
 
 
 def _comes_and_goes(seen: Present, group: str, name: str) -> bool:
@@ -342,37 +347,32 @@ def shed(seen: Present, args: Args) -> Fact:
         return _group(seen, args)
     group, percent = args
     if not percent.strip("0"):
-        return Fact("", True, f"Nobody of {group} is refused any more.")
+        return Fact("", True, say("preview.shed-none", group=group))
     present = int(percent) == seen.session.clients[group].shed_ppm * 100 // WHOLE_PPM
-    says = f"{int(percent)} in a hundred of {group} are refused at once, and count as not served."
-    return Fact("now" if present else "", True, says)
+    says = say("preview.shed", percent=int(percent), group=group)
+    return Fact(say("preview.tag-now") if present else "", True, says)
 
 
 def _group(seen: Present, args: Args) -> Fact:
     """How it stands with a group."""
     clients = seen.session.clients[args[0]]
-    asks = f"asks {clients.route or ' '.join(clients.home)}"
-    shed = clients.shed_ppm * 100 // WHOLE_PPM
-    return Fact(f"{shed}% shed now" if shed else asks, True, f"{args[0]} {asks} now.")
+    nodes, percent = clients.route or " ".join(clients.home), clients.shed_ppm * 100 // WHOLE_PPM
+    text = say("preview.tag-shed", percent=percent) if percent else say("preview.tag-asks", nodes=nodes)
+    return Fact(text, True, say("preview.asks", group=args[0], nodes=nodes))
 
 
 def drain(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
     if "drained" in node.flags:
-        return Fact("undrain: free", True, f"{node.name} takes customers again.")
-    text, asking = f"{node.per_second}/s, {node.waiting} wait", seen.asked_by(node.name)
-    clients = seen.session.clients
-    stranded = [group for group in asking if not {*clients[group].home} - {node.name}]
-    if stranded:
-        says = f"{they(stranded, 'has', 'have')} no other node at home: all of them are refused."
-        return Fact(text, False, says, harmful=True)
-    where = f"{they(asking, 'asks', 'ask')} the others at home." if asking else "Nobody asks it now."
-    return Fact(text, not node.waiting, f"{node.name} finishes what it has begun. {where}")
+        return Fact(say("preview.tag-undrain"), True, say("preview.undrained", node=node.name))
+    text, asking = say("preview.tag-load", rate=node.per_second, waiting=node.waiting), seen.asked_by(node.name)
+    if stranded := [group for group in asking if not {*seen.session.clients[group].home} - {node.name}]:
+        return Fact(text, False, say("preview.stranded", count=len(stranded), groups=listed(stranded)), harmful=True)
+    where = say("preview.ask-others", count=len(asking), groups=listed(asking)) if asking else say("preview.not-asked")
+    return Fact(text, not node.waiting, joined(say("preview.drained", node=node.name), where))
 
 
 # ── A fact about a target: what follows of a move, as far as that is known before it is paid for.
-
-UNREACHABLE = "unreachable ✕"
 
 
 class Fact(NamedTuple):
@@ -387,11 +387,11 @@ class Fact(NamedTuple):
     says: str = ""
     harmful: bool = False
     moot: bool = False  # it would change nothing, and is refused
+    closed: bool = False  # nothing gets there, or nobody answers there
 
 
-def they(names: Sequence[str], one: str, many: str) -> str:
-    """`n1 takes`, `n1 and n2 take`."""
-    return f"{listed(names)} {one if len(names) == 1 else many}"
+def _unreachable(says: str) -> Fact:
+    return Fact(say("preview.tag-unreachable"), False, says, closed=True)
 
 
 # ── preview
@@ -428,9 +428,9 @@ def _obstacle(seen: Present, verb: str, args: Args) -> Fact | None:
     if node is None or row.argument(len(args) - 1) in (Argument.WAY, Argument.PLACE):
         return None
     if node.state == "down" and not row.boots:
-        return Fact("down", False, f"{node.name} is down: nothing comes of it, unless it is back by then.")
+        return Fact(say("preview.tag-down"), False, say("preview.is-down", node=node.name))
     if node.state == "fenced" and row.appoints:
-        return Fact("fenced", False, f"{node.name} is fenced, and answers nobody.")
+        return Fact(say("preview.tag-fenced"), False, say("preview.is-fenced", node=node.name))
     return None
 
 
@@ -457,10 +457,10 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     if service is seen.session.service and not seen.fog:
         before, after = _unanswered(seen, knobs), _unanswered(seen, {**knobs, name: value})
         if stops := [f for f in after if f not in before]:
-            return Fact("", False, f"As the network is now, no {listed(stops)} is answered then. {says}", harmful=True)
+            return Fact("", False, say("preview.knob-stops", operations=listed(stops), risk=says), harmful=True)
         if begins := [f for f in before if f not in after]:
-            return Fact("", True, f"As the network is now, a {listed(begins)} is answered again. {says}")
-    return Fact("now" if value == knobs[name] else "", value != knobs[name], says)
+            return Fact("", True, say("preview.knob-restores", operations=listed(begins), risk=says))
+    return Fact(say("preview.tag-now") if value == knobs[name] else "", value != knobs[name], says)
 
 
 def _unanswered(seen: Present, knobs: Mapping[str, Any]) -> list[str]:
@@ -474,36 +474,42 @@ def _unanswered(seen: Present, knobs: Mapping[str, Any]) -> list[str]:
 
 def _reads(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
-    text = behind(node) or "up to date"
     if len(args) == 1:
-        was_told = next((f"{flag} reads" for flag in MANNERS if flag in node.flags), "reads as the strategy does")
-        return Fact(text, node.lag >= 0, f"{node.name} answers {was_told} now.")
-    if args[1] == "stale":
-        lacks = f", which {behind(node)}" if node.lag < 0 else ""
-        return Fact(text, node.lag >= 0, f"{node.name} answers reads at once from its own copy{lacks}.")
-    return Fact(text, node.lag >= 0, f"{node.name} asks before it answers reads, and answers none if cut off.")
+        manner = next((flag for flag in MANNERS if flag in node.flags), "")
+        says = (
+            say("preview.reads-now", node=node.name, manner=manner)
+            if manner
+            else say("preview.reads-as-usual", node=node.name)
+        )
+    elif args[1] != "stale":
+        says = say("preview.reads-strong", node=node.name)
+    elif node.lag < 0:
+        says = say("preview.reads-behind", node=node.name, lag=-node.lag)
+    else:
+        says = say("preview.reads-stale", node=node.name)
+    return Fact(behind(node) or say("preview.tag-up-to-date"), node.lag >= 0, says)
 
 
 def _repair(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
-    untold = f"{node.untold} not told yet" if node.untold else ""
-    text = untold or node.meter or behind(node) or "nothing to tell"
+    untold = say("preview.tag-untold", count=node.untold) if node.untold else ""
+    text = untold or node.meter or behind(node) or say("preview.tag-nothing")
     good = bool(untold or node.meter) or node.lag < 0
     if seen.strategy.leaderless:
-        return Fact(text, good, f"{node.name} and the others tell each other at once what each has missed.")
-    lacks = f": {-node.lag} entries" if node.lag < 0 else ""
-    return Fact(text, good, f"{node.name} is sent at once what it lacks{lacks}.")
+        return Fact(text, good, say("preview.exchange", node=node.name))
+    says = (
+        say("preview.is-sent-entries", node=node.name, lag=-node.lag)
+        if node.lag < 0
+        else say("preview.is-sent", node=node.name)
+    )
+    return Fact(text, good, says)
 
 
-MERGED = {
-    "lww": "Of each key the latest version stays, dated now; all others are gone.",
-    "merge": "Whatever any copy has stays; what one side had removed is there again.",
-    "replay": "The primary does again what other copies had done and thrown away.",
-}
+MERGED = {"lww": "preview.merged-lww", "merge": "preview.merged-all", "replay": "preview.replayed"}
 
 
 def _reconcile(_: Present, args: Args) -> Fact | None:
-    return Fact("", True, MERGED[args[1]]) if len(args) > 1 else None
+    return Fact("", True, say(MERGED[args[1]])) if len(args) > 1 else None
 
 
 def _rebalance(seen: Present, args: Args) -> Fact:
@@ -511,52 +517,60 @@ def _rebalance(seen: Present, args: Args) -> Fact:
     if len(args) == 3:
         most = None if seen.fog else spare(seen.session.service, args[0])
         if most is not None and int(args[2]) > most:
-            return Fact(f"has {most:,}", False, f"{args[0]} has {most:,} to give, and keeps nothing then.")
-        each = "" if len(seen.session.cluster.stocks) == 1 else " of every stock, as far as it has them"
-        now = f"; it {has(giver)}" if giver.holds else ""
-        return Fact("", True, f"{args[0]} gives {args[1]} {args[2]}{each}{now}.")
+            return Fact(
+                say("preview.tag-has", stock=f"{most:,}"), False, say("preview.gives-all", giver=args[0], most=most)
+            )
+        id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else "preview.gives-of-each"
+        gives = say(id_, giver=args[0], taker=args[1], amount=args[2])
+        return Fact(
+            "", True, say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else f"{gives}."
+        )
     node = seen.nodes[args[-1]]
     if node is not giver and not seen.fog and not seen.hear_each_other(giver.name, node.name):
-        says = f"{giver.name} and {node.name} cannot hear each other: nothing would come of it."
-        return Fact(UNREACHABLE, False, says)
-    text = node.holds or "nothing to tell"
-    return Fact(text, bool(node.holds), f"{node.name} {has(node)}." if node.holds else "")
+        return _unreachable(say("preview.apart", giver=giver.name, taker=node.name))
+    says = say("preview.has", node=node.name, stock=_stock(node)) if node.holds else ""
+    return Fact(node.holds or say("preview.tag-nothing"), bool(node.holds), says)
 
 
 # ── machines and links
 
 
 def _clock(seen: Present, args: Args) -> Fact:
+    node, off_us = args[0], seen.nodes[args[0]].clock_us
     if seen.fog:
-        return Fact(seen.nodes[args[0]].role, True, f"How far the clock of {args[0]} is off cannot be seen from here.")
-    off_us = seen.nodes[args[0]].clock_us
+        return Fact(seen.nodes[node].role, True, say("preview.clock-unseen", node=node))
     if abs(off_us) < MILLISECOND_US:
-        return Fact("right", False, f"The clock of {args[0]} is right.")
+        return Fact(say("preview.tag-right"), False, say("preview.clock-right", node=node))
     off = show_seconds(abs(off_us))
-    says = f"The clock of {args[0]} goes {'back' if off_us > 0 else 'forward'} by {off}. What it wrote keeps its date."
-    return Fact(f"{off} {'ahead' if off_us > 0 else 'behind'}", True, says)
+    if off_us > 0:
+        return Fact(say("preview.tag-ahead", off=off), True, say("preview.clock-back", node=node, off=off))
+    return Fact(say("preview.tag-behind", off=off), True, say("preview.clock-forward", node=node, off=off))
 
 
 def _probe(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
-    seen_ago = f"seen {node.seen_us_ago // 1_000_000} s ago" if node.seen_us_ago else "seen now"
-    return Fact(seen_ago, bool(node.seen_us_ago), f"For 5 s {node.name} is shown as it is, whatever the monitor sees.")
+    seen_ago = (
+        say("preview.tag-seen-ago", seconds=node.seen_us_ago // 1000000)
+        if node.seen_us_ago
+        else say("preview.tag-seen-now")
+    )
+    return Fact(seen_ago, bool(node.seen_us_ago), say("preview.probed", node=node.name))
 
 
 def _mend(seen: Present, args: Args) -> Fact | None:
     if len(args) < 2:
         return None
     if seen.fog:
-        return Fact("", True, f"Whatever is wrong between {args[0]} and {args[1]} is repaired in 12 s.")
+        return Fact("", True, say("preview.mend-unseen", one=args[0], other=args[1]))
     regions = {region.name: region.nodes for region in seen.session.level.cluster.regions}
     ends = [regions.get(place, (place,)) for place in args]
     links = seen.session.cluster.network.links
     ways = [way for a in ends[0] for b in ends[1] if a != b for way in ((a, b), (b, a)) if way in links]
     down = sum(links[way].down for way in ways)
     if not down:
-        return Fact("open", False, f"The link between {args[0]} and {args[1]} is not cut now.")
-    says = f"The link between {args[0]} and {args[1]} is whole again in 12 s, whatever holds it down."
-    return Fact("cut" if down == len(ways) else "partly cut", True, says)
+        return Fact(say("preview.tag-open"), False, say("preview.not-cut", one=args[0], other=args[1]))
+    says = say("preview.mended", one=args[0], other=args[1])
+    return Fact(say("preview.tag-cut") if down == len(ways) else say("preview.tag-partly-cut"), True, says)
 
 
 FOLLOWS: dict[str, Follows] = {

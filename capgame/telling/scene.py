@@ -7,12 +7,10 @@ Rules:
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
-from capgame.checkers.sentence import listed
 from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
 from capgame.game.console import has_verb
@@ -55,6 +53,7 @@ from capgame.telling.things import held, things, untold
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
+from capgame.words import listed, say
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -63,10 +62,6 @@ from capgame.values.units import WHOLE_PPM
 Projected = Callable[[int], Projection | None]  # how the run stood at an instant, as far as that is known
 
 MANY = 3  # names of nodes in a sentence
-
-# What becomes of promises that cannot all be kept; {count} of {what}, by {whom}.
-_OTHERWISE = "{count} more {answers} {are} wrong"
-_DISAGREE = "the copies of {count} {keys} stay different"
 
 
 def unprojected(_at: int) -> Projection | None:
@@ -100,9 +95,11 @@ def budgets(session: Session, stands: Standing) -> tuple[BudgetView, BudgetView]
     tally, live = stands.tallies[session.shown], stands.live[session.shown]
     meters, now = session.judge.meters, session.now
     kind, price = counted_in(session.judge.prices)
-    in_kind = f"{max(0, int(tally.truth.left))} truth left = {tally.truth.affords(price)} {kind}"
-    uptime = _budget("UPTIME", tally.uptime, live.uptime, f"{max(0, int(tally.uptime.left))} unserved left")
-    truth = _budget("TRUTH", tally.truth, live.truth, in_kind)
+    in_kind = say("scene.truth-left", left=max(0, int(tally.truth.left)), answers=tally.truth.affords(price), kind=kind)
+    uptime = _budget(
+        say("common.uptime"), tally.uptime, live.uptime, say("scene.uptime-left", left=max(0, int(tally.uptime.left)))
+    )
+    truth = _budget(say("common.truth"), tally.truth, live.truth, in_kind)
     if session.level.cluster.fog:  # how fast it drains now nobody knows
         return replace(uptime, as_of=stands.at), replace(truth, as_of=stands.at)
     return (
@@ -141,22 +138,16 @@ def told(service: Service, losses: Sequence[Loss]) -> str:
     first = losses[0]
     alike = [loss for loss in losses if (_fate(loss), loss.f) == (_fate(first), first.f)]
     count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
-    one = count == 1
-    return "As it stands, " + _fate(first).format(
-        count=f"{count:,}",
-        what=first.f if one else service.workload.plural(first.f),
-        whom=listed(sorted(nodes)) if 0 < len(nodes) <= MANY else f"{len(nodes)} nodes" if nodes else "somebody",
-        are="is" if one else "are",
-        items="item" if one else "items",
-        keys="key" if one else "keys",
-        answers="answer" if one else "answers",
-    )
+    whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
+    what = first.f if count == 1 else service.workload.plural(first.f)
+    return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
 
 
 def _fate(loss: Loss) -> str:
+    """The id of what becomes of it."""
     if loss.kind is Kind.DIVERGED_WRITE and len(loss.nodes) > 1:
-        return _DISAGREE
-    return TOLD[loss.kind].will or _OTHERWISE
+        return "harm.apart.will"
+    return TOLD[loss.kind].will or "harm.other.will"
 
 
 # ── scene
@@ -219,7 +210,7 @@ def _broken(session: Session, tallies: Sequence[Tally]) -> str:
         for name in (name for name, kept in tally.contracts.items() if not kept):
             found = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in CONTRACTS[name])
             first = next(found, None)
-            promise = f"{name.replace('-', ' ').capitalize()}: that was promised."
+            promise = say("scene.promised", contract=name.replace("-", " ").capitalize())
             return promise if first is None else f"{promise} {harmed(service, first)}"
     return ""
 
@@ -327,18 +318,15 @@ def _seats(session: Session) -> tuple[SeatView, ...]:
 
 def _pager(session: Session) -> tuple[LogLine, ...]:
     """Its lines, newest first; a wrong answer is told by what it did to somebody."""
-    return tuple(_told(session, line) if line.kind == "wrong" else line for line in reversed(session.log.lines))
+    return tuple(_told(session, line) for line in reversed(session.log.lines))
 
 
 def _told(session: Session, line: LogLine) -> LogLine:
-    """The line of a wrong answer: charges stand in the order of their instants, as lines do."""
-    for service in session.services:
-        charges, whose = service.judge.charges, f"{service.name}: " if service.name else ""
-        first = bisect_left(charges, line.at, key=lambda charge: charge.anomaly.at)
-        for charge in takewhile(lambda charge: charge.anomaly.at == line.at, charges[first:]):
-            if line.text == f"{whose}{charge.anomaly.sentence}.":
-                return line._replace(text=f"{whose}{harmed(service, charge.anomaly)}")
-    return line
+    if line.anomaly is None:
+        return line
+    service = next(service for service in session.services if service.name == line.product)
+    said = harmed(service, line.anomaly)
+    return line._replace(text=f"{line.product}: {said}" if line.product else said)
 
 
 # ── time
@@ -465,7 +453,7 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
         return replace(view, hears=())
     view = replace(view, per_second=load[-2] if session.now >= SECOND_US else load[-1], notes=seen.notes)
     if view.role == "resource":
-        return replace(view, epoch_letter="", meter=f"{seen.newest} jobs", notes=seen.notes)
+        return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
     view = replace(view, holds=held(session.service, name), untold=untold(session.service, name))
     line = session.cluster.members if strategy.in_line else ()
     place = line.index(name) + 1 if name in line else 0
@@ -487,7 +475,7 @@ def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: 
         lag=lag,
         own_count=seen.own_count,
         forked=forked,
-        meter="no data" if witness else "" if view.holds and seen.own_count else seen.meter,
+        meter=say("scene.no-data") if witness else "" if view.holds and seen.own_count else seen.meter,
         tail_from=seen.log_from,
         tail=seen.log_tail,
         committed=seen.committed,
@@ -572,7 +560,7 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) ->
         epoch=told.epoch,
         newest=told.newest if holds else None,
         lag=told.last - newest if node.epoch_letter and holds else 0,
-        meter="" if holds else "no data",
+        meter="" if holds else say("scene.no-data"),
         tail_from=told.last,
         hears=tuple(peer for peer in node.hears if seat.in_sight(peer)),
         seen_us_ago=age_us if age_us > FRESH_US else 0,

@@ -149,6 +149,7 @@ class Headline(NamedTuple):
     sentence: str
     suggestions: tuple[Suggestion, ...] = ()
     urgent: bool = False  # every second makes it worse: worth a stop of the clock
+    hopeless: bool = False  # nothing wins this shift any more
 
 
 class SecondView(NamedTuple):

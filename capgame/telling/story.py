@@ -17,7 +17,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from capgame.checkers.picture import describe, label, short_label
-from capgame.checkers.sentence import listed, who
+from capgame.checkers.sentence import who
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES, Judge
@@ -32,6 +32,7 @@ from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds, told_apart
+from capgame.words import joined, listed, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
@@ -94,9 +95,8 @@ def _told_by(judge: Judge, found: Sequence[Anomaly]) -> list[Operation]:
 
 def _first_of(judge: Judge, cause: Cause) -> Operation | None:
     """The operation that was sent when the cause began, by the same group, and that ended alike."""
-    became = cause.cause.split(":")[0]
     then = (op for op in judge.offered if (op.at, op.group) == (cause.first_us, cause.group))
-    return next((op for op in then if fate(op).value == became), None)
+    return next((op for op in then if fate(op) is cause.fate), None)
 
 
 class Teller:
@@ -129,7 +129,7 @@ class Teller:
         spread = self._spread(op, asked_after(op, ops)) if op.f in TELLS else ""
         at = op.at if op.ended is None else op.ended
         touched = (who(op), op.node or op.asked or "")
-        return Step(at, "wrong" if wrong else "ok", sentence + spread, touched, short_label(op, self._versions))
+        return Step(at, "wrong" if wrong else "ok", joined(sentence, spread), touched, short_label(op, self._versions))
 
     def _spread(self, write: Operation, until: int | None) -> str:
         """Who else had heard of a write when it was acknowledged, or soon after, before anybody asked for it."""
@@ -139,9 +139,9 @@ class Teller:
         soon = write.ended + LOOK_US
         others = [name for name in trail.holders(soon if until is None else min(soon, until)) if name != write.node]
         lost = [hop.target for hop in hops_of(trail, until) if hop.lost and hop.target not in others]
-        have = f" {listed(others)} {'has' if len(others) == 1 else 'have'} it too." if others else ""
-        missed = f" Its message to {listed(lost)} was lost." if lost else ""
-        return have + missed or " No other copy has it yet."
+        have = say("story.have-it", count=len(others), nodes=listed(others)) if others else ""
+        missed = say("story.message-was-lost", nodes=listed(lost)) if lost else ""
+        return joined(have, missed) or say("story.only-copy")
 
     def _lost(self, write: Operation) -> Iterator[Step]:
         """When the last copy gave it up, if it did."""
@@ -149,18 +149,23 @@ class Teller:
         if trail.lost_at is None or len(trail.had) < 2:
             return
         last = trail.had[-2][1]
-        s = "s" if len(last) == 1 else ""
-        became = f"show{s} it again" if write.f in TAKES else f"give{s} it up, and no copy has it any more"
-        yield Step(trail.lost_at, "lost", f"{listed(last)} {became}.", last)
+        became = "story.show-again" if write.f in TAKES else "story.give-up"
+        yield Step(trail.lost_at, "lost", say(became, count=len(last), nodes=listed(last)), last)
 
     # ── what was not served
 
     def of_missed(self, number: int, cause: Cause) -> SequenceView:
         """One operation that was not served, and when such were served again."""
         op = self._operations[number - 1]
-        asked, what = op.asked or "nobody", label(replace(op, completion=None), self._versions)
+        asked, what = op.asked or say("story.nobody"), label(replace(op, completion=None), self._versions)
         steps = [
-            Step(op.at, "ok", f"{who(op)} asks {asked}: {what}.{self._passed_on(op)}", (who(op), asked), what),
+            Step(
+                op.at,
+                "ok",
+                joined(say("story.asks", who=who(op), node=asked, what=what), self._passed_on(op)),
+                (who(op), asked),
+                what,
+            ),
             self._came(op, asked),
             *self._again(op, cause),
         ]
@@ -171,19 +176,21 @@ class Teller:
         hops = hops_of(self._trails[op.id])
         lost = [hop.target for hop in hops if hop.lost]
         if lost:
-            return f" Its message to {listed(lost)} is lost."
-        return f" It asks {listed([hop.target for hop in hops])}." if hops else ""
+            return say("story.message-is-lost", nodes=listed(lost))
+        return say("story.passes-on", nodes=listed([hop.target for hop in hops])) if hops else ""
 
     def _came(self, op: Operation, asked: str) -> Step:
         """What its customer learned, or that he gave up."""
         ended = op.at + SECOND_US if op.ended is None else op.ended
         took, became = _length(ended - op.at), fate(op)
         if became is Fate.LATE:
-            came = f"The answer comes after {took}; {_length(op.deadline_us)} were promised."
+            came = say("story.late", took=took, promised=_length(op.deadline_us))
+        elif became is Fate.REFUSED:
+            came = say("story.refuses", node=asked, why=op.why)
         elif op.why:
-            came = f"{asked} {'refuses' if became is Fate.REFUSED else f'says after {took}'}: {op.why}."
+            came = say("story.says-later", node=asked, took=took, why=op.why)
         else:
-            return Step(ended, "missed", f"After {took} its customer gives up: nobody has answered.", (who(op),))
+            return Step(ended, "missed", say("story.gives-up", took=took), (who(op),))
         return Step(ended, "missed", came, (asked, who(op)))
 
     def _again(self, op: Operation, cause: Cause) -> Iterator[Step]:
@@ -192,9 +199,9 @@ class Teller:
         alike = (other for other in self._service.judge.offered if (other.group, other.f) == (op.group, op.f))
         after = next((other for other in alike if other.at > since and other.in_time), None)
         if after is not None:
-            what = f"{op.group}’s {self._service.workload.plural(op.f)}"
+            what = self._service.workload.plural(op.f)
             touched = (who(op), after.node or "")
-            yield Step(after.at, "ok", f"From now on {what} are served again, by {after.node}.", touched)
+            yield Step(after.at, "ok", say("story.served-again", group=op.group, what=what, node=after.node), touched)
 
 
 def _length(us: int) -> str:
@@ -350,16 +357,16 @@ class Context:
         orders = [move.text for move in self._moves if 0 <= at - move.at_us <= A_TAKEOVER_US]
         yours = next((text for text in reversed(orders) if node in text.split()), "")
         if yours:
-            return Step(at, "move", f"Your “{yours}” takes effect: {node} takes over.", (node,))
-        return Step(at, "takes over", f"{node} takes over.", (node,))
+            return Step(at, "move", say("story.ordered-takeover", move=yours, node=node), (node,), move=yours)
+        return Step(at, "takes over", say("story.takeover", node=node), (node,))
 
     def moves(self, names: Collection[str], since: int, last: int, told: Sequence[Step]) -> Iterator[Step]:
         """The last move about any of these names that no takeover tells of."""
-        said = " ".join(step.sentence for step in told)
+        said = {step.move for step in told}  # only asked for membership
         found = [
             move
             for move in self._moves
             if since <= move.at_us <= last and any(word in names for word in move.text.split())
         ]
-        for move in [move for move in found if f"“{move.text}”" not in said][-1:]:
-            yield Step(move.at_us, "move", f"You give “{move.text}”.")
+        for move in [move for move in found if move.text not in said][-1:]:
+            yield Step(move.at_us, "move", say("story.move", move=move.text))

@@ -2,7 +2,7 @@
 
 Rules:
 1. They are for somebody who has lost ten seconds ago: whole sentences, few numbers, no word that needs the manual.
-2. What happened is the costliest impact, and what led to it: a move of the player's, or a fault (`summary.py`).
+2. What happened is the costliest impact, and what led to it: a move of the player's, or a fault.
 3. What to try is true and gives no solution away: another strategy, where this one cannot win (`advice.py`);
    what the night had come to without that move, if that is much better; else what to look for (`advice.py`). After a
    win it is what the next star is short of, and how far the best run known is.
@@ -16,7 +16,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
-from capgame.checkers.sentence import listed
 from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES
@@ -44,8 +43,8 @@ from capgame.telling.advice import (
 from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts
 from capgame.telling.other_nights import short_of_the_best
 from capgame.telling.postmortem_view import Summary, worth
-from capgame.values.units import SECOND_US, clock, show_count, show_duration
-from capgame.words import say
+from capgame.values.units import SECOND_US, clock, show_duration
+from capgame.words import joined, listed, say
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -272,50 +271,58 @@ def ready() -> None:
 
 def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) -> str:
     if run.result.won:
-        return f"You kept both promises.{_saved(cause)}"
+        return joined(say("summary.kept"), _saved(cause))
     if worst is None:
-        return "Nothing had gone wrong."
+        return say("summary.nothing-wrong")
+    how = _how(run, worst)
     if cause.leads:
-        return f"{_yours(cause)} led to this. {_how(run, worst)}"
+        return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
     what = [] if _outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
     if what:
-        return f"At {_at(cause.faults[0].began)} {', and '.join(what[:2])}. {_how(run, worst)}"
+        at = _at(cause.faults[0].began)
+        return joined(
+            say("summary.two-faults", at=at, fault=what[0], other=what[1])
+            if what[1:]
+            else say("summary.fault", at=at, fault=what[0]),
+            how,
+        )
     if not run.judged.nemesis.begun:
-        return f"Nothing was broken. {_how(run, worst)}"
-    right = listed([f"“{move.text}” at {_at(move.at_us)}" for move in right_moves(level, run)])
-    return f"After your {right}: {_how(run, worst)}" if right else _how(run, worst)
+        return joined(say("summary.no-fault"), how)
+    right = listed([_move(move) for move in right_moves(level, run)])
+    return say("summary.after-moves", moves=right, how=how) if right else how
 
 
 def _saved(cause: RootCause) -> str:
     """Which moves the night would have been lost without."""
     if cause.together:
-        return " Your moves saved the night together: without them, it is lost."
+        return say("summary.saved-together")
     if not cause.needed:
         return ""
-    moves = listed([f"“{move.text}” at {_at(move.at_us)}" for move in cause.needed])
-    without = "it" if len(cause.needed) == 1 else "either" if len(cause.needed) == 2 else "any of them"
-    return f" Your {moves} saved the night: without {without}, it is lost."
+    moves = listed([_move(move) for move in cause.needed])
+    if len(cause.needed) == 2:
+        return say("summary.saved-by-two", moves=moves)
+    return say("summary.saved", count=len(cause.needed), moves=moves)
 
 
 def _prevented(cause: RootCause) -> str:
     """The same night without the move that saved it: who plays well would never see it."""
     if cause.without is None:
         return ""
-    other, what = cause.without, "them" if cause.move is None else f"“{cause.move.text}”"
-    comes = f"That night comes to {worth(other.result)}."
-    suffered = impacts(other)
-    if not suffered:  # nobody felt anything, and a contract was broken all the same
-        return f"Without {what}: {ending(other.result).sentence} {comes}"
-    worst = suffered[0]
-    told = f"{_how(other, worst)} " if worst.charged else ""
-    return f"Without {what}: {told}{worst.said}. {comes}"
+    other, suffered = cause.without, impacts(cause.without)
+    if suffered:
+        story = joined(_how(other, suffered[0]) if suffered[0].charged else "", f"{suffered[0].said}.")
+    else:  # nobody felt anything, and a contract was broken all the same
+        story = ending(other.result).sentence
+    without = (
+        say("summary.without-moves", story=story)
+        if cause.move is None
+        else say("summary.without-move", move=cause.move.text, story=story)
+    )
+    return joined(without, say("summary.that-night", worth=worth(other.result)))
 
 
-def _yours(cause: RootCause) -> str:
-    """The player's part in it, as the beginning of a sentence."""
-    if cause.move is None:
-        return "Your moves together"
-    return f"Your “{cause.move.text}” at {_at(cause.move.at_us)}"
+def _move(move: MoveMade) -> str:
+    return say("summary.move-at", move=move.text, at=_at(move.at_us))
 
 
 def _at(instant: int) -> str:
@@ -323,20 +330,20 @@ def _at(instant: int) -> str:
 
 
 HOW = {  # what the nodes did that gave wrong answers; {by} is who
-    Kind.STALE_READ: "{by} answered from an old copy.",
-    Kind.NEW_OLD_INVERSION: "{by} answered with something older than others had seen already.",
-    Kind.PHANTOM_READ: "{by} answered with what nobody had written.",
-    Kind.DOUBLE_ADD: "{by} counted some of them twice.",
-    Kind.RESURRECTED_ITEM: "{by} took things out, and another copy brought them back.",
-    Kind.OVERSOLD: "{by} gave away more than was left.",
-    Kind.OVERDRAFT: "{by} paid out more than there was.",
-    Kind.MONEY_MADE: "The copies agreed in the end, and on too much.",
-    Kind.MONEY_LOST: "The copies agreed in the end, and on too little.",
-    Kind.DOUBLE_CHARGE: "{by} booked what had been booked already.",
-    Kind.DOUBLE_EXECUTION: "A worker did its job after somebody else had been given its lock.",
-    Kind.LEAK: "{by} showed an effect without its cause.",
-    Kind.LOST_OWN_WRITE: "{by} did not have what the same customers had written.",
-    Kind.WENT_BACK: "{by} answered with something older than the same customers had seen.",
+    Kind.STALE_READ: "harm.stale-read.how",
+    Kind.NEW_OLD_INVERSION: "harm.new-old-inversion.how",
+    Kind.PHANTOM_READ: "harm.phantom-read.how",
+    Kind.DOUBLE_ADD: "harm.double-add.how",
+    Kind.RESURRECTED_ITEM: "harm.resurrected-item.how",
+    Kind.OVERSOLD: "harm.oversold.how",
+    Kind.OVERDRAFT: "harm.overdraft.how",
+    Kind.MONEY_MADE: "harm.money-made.how",
+    Kind.MONEY_LOST: "harm.money-lost.how",
+    Kind.DOUBLE_CHARGE: "harm.double-charge.how",
+    Kind.DOUBLE_EXECUTION: "harm.double-execution.how",
+    Kind.LEAK: "harm.leak.how",
+    Kind.LOST_OWN_WRITE: "harm.lost-own-write.how",
+    Kind.WENT_BACK: "harm.went-back.how",
 }
 
 
@@ -347,9 +354,9 @@ def _how(run: Run, impact: Impact) -> str:
         return _unserved(service, impact)
     by = _mostly([op.node for op in impact.operations if op.node])
     if impact.kind in HOW:
-        return HOW[Kind(impact.kind)].format(by=by)
+        return say(HOW[Kind(impact.kind)], by=by)
     if len(impact.anomalies[0].nodes) > 1:  # nobody's write: copies that differ
-        return "The copies did not agree in the end."
+        return say("summary.copies-differ")
     return _gone(run, service, impact, by)
 
 
@@ -363,15 +370,14 @@ def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
     """Why what was acknowledged is gone: somebody else took over, before or after."""
     what = called(impact.operations, service.workload.plural)
     if _outdated(run, impact):
-        return "Two sides had changed the same thing. Only the version with the later timestamp was kept."
+        return say("summary.last-writer-won")
     if rival := rival_of(service, impact):
-        took = f"{rival.node} took over at {_at(rival.at)}, and {by} went on taking {what}"
-        return f"{took}. When they met again, only those of {rival.node} were kept."
+        return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=by, what=what)
     last = max(op.ended or op.at for op in impact.operations)
     heir = next((reign.node for reign in service.cluster.reigns if reign.at >= last and reign.node != by), None)
     if heir is not None:
-        return f"{heir} took over without the last {what} that {by} had acknowledged."
-    return f"{by} had acknowledged {what} that no copy has any more."
+        return say("summary.heir-lacked", heir=heir, what=what, by=by)
+    return say("summary.no-copy-left", by=by, what=what)
 
 
 def _unserved(service: Service, impact: Impact) -> str:
@@ -382,17 +388,19 @@ def _unserved(service: Service, impact: Impact) -> str:
         reasons.setdefault((became, "" if became is Fate.LATE else op.why), []).append(op)
     (became, why), ops = max(reasons.items(), key=lambda reason: len(reason[1]))
     if became is not Fate.LATE:
-        return told(became, why, f"{impact.kind}’s {called(ops, service.workload.plural)}", ops)
+        return told(
+            became, why, say("summary.theirs", group=impact.kind, what=called(ops, service.workload.plural)), ops
+        )
     took, promised, alike = lateness(ops)
-    whose = f"{impact.kind}’s {called(alike, service.workload.plural)}"
-    return f"Half of {whose} took {took:,} ms or more; {promised:,} ms were promised."
+    what = called(alike, service.workload.plural)
+    return say("summary.late", group=impact.kind, what=what, took=took, promised=promised)
 
 
 def _mostly(nodes: Sequence[str]) -> str:
     """Who did most of it: one or two names, or how many they were."""
     counts = Counter(nodes)
     main = [node for node, count in counts.most_common() if 5 * count >= len(nodes)]
-    return listed(sorted(main)) if 0 < len(main) < 3 else f"{len(counts)} nodes"
+    return listed(sorted(main)) if 0 < len(main) < 3 else say("common.nodes", count=len(counts))
 
 
 # ── what it cost
@@ -406,23 +414,27 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     unserved = [impact for impact in told if not impact.charged]
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
-    return f"{listed(things) or 'Next to nothing'}.{_weighed(run, unserved)} That makes {worth(run.result)}."
+    return joined(
+        f"{listed(things)}." if things else say("summary.no-cost"),
+        _weighed(run, unserved),
+        say("summary.makes", worth=worth(run.result)),
+    )
 
 
 def _weighed(run: Run, unserved: Sequence[Impact]) -> str:
     """What some of them counted, where that was not 1 each."""
     service = run.service
     missed = {op.f for impact in unserved for op in impact.operations}
-    heavier = [(f, weight) for f, weight in service.level.score.weights if f in missed]
-    return "".join(f" Each of the {service.workload.plural(f)} counts {weight}." for f, weight in heavier)
+    heavier = [(service.workload.plural(f), weight) for f, weight in service.level.score.weights if f in missed]
+    return joined(*(say("summary.weight", what=what, weight=weight) for what, weight in heavier))
 
 
 def _together(unserved: Sequence[Impact]) -> str:
     """Several groups in one clause: "626 of a’s and 129 of b’s requests were not served in time"."""
     if len(unserved) == 1:
         return unserved[0].said
-    whose = listed([f"{impact.count:,} of {impact.kind}’s" for impact in unserved])
-    return f"{whose} requests were not served in time"
+    whose = listed([say("summary.of-group", count=impact.count, group=impact.kind) for impact in unserved])
+    return say("summary.groups-unserved", whose=whose)
 
 
 # ── what to try
@@ -434,7 +446,7 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
     if worst is None:
         return ""
     if cause.sooner:
-        return "Your moves were right, and late: within 8 s of their pages they win this night."
+        return say("summary.too-late")
     if strategy := other_strategy(level, run.result, events, blamed=cause.without is not None):
         return strategy
     if cause.without is not None and (cause.leads or cause.much or cause.together):
@@ -444,40 +456,41 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
 
 def _missing(right: Sequence[str]) -> str:
     """Where there is nothing else to say: what need not be looked for any more."""
-    if not right:
-        return ""
-    were, them = ("was", "it") if len(right) == 1 else ("were", "them")
-    return f"Your {listed([f'“{text}”' for text in right])} {were} right. What is missing beside {them}?"
+    moves = listed([f"“{text}”" for text in right])
+    return say("summary.right-so-far", count=len(right), moves=moves) if right else ""
 
 
 def _without(run: Run, cause: RootCause, other: Run) -> str:
     """What the night comes to without a move, and what is left to be done then."""
-    what = "it" if cause.leads and cause.move else "them" if cause.leads else f"y{_yours(cause)[1:]}"
-    points, outcome = show_count(other.result.score, "point"), other.result.outcome
-    if outcome == "won":
-        return f"Without {what} this night is won, with {points}."
-    if outcome == "pending":
-        return f"Without {what} you stood at {points} then."
+    if cause.leads:  # it has been named
+        without = say("summary.but-for-it") if cause.move else say("summary.but-for-them")
+    else:
+        without = say("summary.but-for-move", move=_move(cause.move)) if cause.move else say("summary.but-for-moves")
+    points = say("common.points", count=other.result.score)
+    if other.result.outcome is Outcome.WON:
+        return say("summary.then-won", without=without, points=points)
+    if other.result.outcome is Outcome.PENDING:
+        return say("summary.then-stood", without=without, points=points)
+    then = (
+        say("summary.then-lost", without=without)
+        if other.result.score == run.result.score
+        else say("summary.then-comes-to", without=without, points=points)
+    )
     rest = impacts(other)
-    left = f", and this is left to solve: {rest[0].said}, from {_at(rest[0].began)} on" if rest else ""
-    comes = "is lost too" if other.result.score == run.result.score else f"comes to {points}"
-    return f"Without {what} this night {comes}{left}."
+    return say("summary.left-to-solve", then=then, harm=rest[0].said, at=_at(rest[0].began)) if rest else f"{then}."
 
 
 def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     """How much less of the costliest impact the next star asks for."""
-    result, stars = run.result, run.result.stars
-    if stars >= 3 or worst is None:
-        return short_of_the_best(level, run) or say("verdict.all-stars")
-    wanted = run.service.level.score.stars[stars - 1]
-    goal = f"{'★' * (stars + 1)} takes {wanted} points"
+    result, best = run.result, short_of_the_best(level, run)
+    if result.stars >= 3 or worst is None:
+        return best or say("verdict.all-stars")
+    wanted, stars = run.service.level.score.stars[result.stars - 1], "★" * (result.stars + 1)
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
-        return f"{goal}: {wanted - result.score} more. {short_of_the_best(level, run)}".strip()
-    became = "right" if worst.charged else "served in time"
-    return (
-        f"{goal}: {fewer:,} of those {worst.count:,} would have to be {became}. {short_of_the_best(level, run)}".strip()
-    )
+        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
+    id_ = "summary.star-right" if worst.charged else "summary.star-served"
+    return joined(say(id_, stars=stars, wanted=wanted, fewer=fewer, total=worst.count), best)
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

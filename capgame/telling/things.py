@@ -12,6 +12,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.telling.shift_view import Thing, Things
 from capgame.values.sequential import Held
 from capgame.values.units import WHOLE_PPM, show_seconds
+from capgame.words import say
 from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
@@ -27,14 +28,14 @@ def held(service: Service, name: str) -> str:
         return ""
     if _divides(node) and words.free:
         free = sum(node.holdings.of_all())
-        return words.free.format(f"{free:,}") if free >= 0 else f"{-free:,} over its share"
+        return words.free.format(f"{free:,}") if free >= 0 else say("things.over-share", amount=-free)
     return words.held.format(f"{sum(map(_size, _copies(service, node))):,}")
 
 
 def things(service: Service) -> Things | None:
     """The same side by side, where the copies do not all hold the same: stocks that are divided, and locks."""
     if isinstance(service.workload, LockWorkload):
-        return Things("LOCKS", "who holds them", tuple(_locks(service)), of_machines=False)
+        return Things(say("things.locks"), say("things.locks-hint"), tuple(_locks(service)), of_machines=False)
     nodes = [(name, service.cluster.machines[name].node) for name in service.cluster.copies]
     beside = [
         Thing(name, f"{len(node.store.beside):,}")
@@ -42,14 +43,16 @@ def things(service: Service) -> Things | None:
         if _keeps_siblings(node) and node.store.beside
     ]
     if beside:
-        return Things("SIBLINGS", f"{service.workload.id}s in several versions", tuple(beside))
+        return Things(say("things.siblings"), say("things.siblings-hint", thing=service.workload.id), tuple(beside))
     shares = {name: sum(node.holdings.of_all()) for name, node in nodes if _divides(node)}
     title, remark = service.workload.words.shares
     if not (shares and title):
         return None
     most = max(*shares.values(), 1)
     rows = tuple(
-        Thing(name, f"{share:,}" if share >= 0 else f"{-share:,} over", max(0, share) * WHOLE_PPM // most)
+        Thing(
+            name, f"{share:,}" if share >= 0 else say("things.over", amount=-share), max(0, share) * WHOLE_PPM // most
+        )
         for name, share in shares.items()
     )
     # Not what a copy has heard of: while they cannot hear each other, none of them knows of all sales.
@@ -109,20 +112,20 @@ def _locks(service: Service) -> Iterable[Thing]:
         key = f"{service.workload.letter}{place}"
         lock = node.copy_of(key) if isinstance(node, Strategy) else None
         if not isinstance(lock, Held) or node is None:
-            yield Thing(key, "not known")
+            yield Thing(key, say("things.unknown"))
             continue
         believe = [worker for worker in workers if worker.token and worker.work is not None and worker.work.key == key]
         late = [worker for worker in believe if worker.token < lock.token]  # somebody has been given it since
         left_us = lock.since + lock.ttl + lock.delay - node.now
         holder = next((worker for worker in believe if worker not in late), None)
-        said = _holder(holder, left_us) if lock.worker else "free"
-        others = "".join(f"; {_holder(worker, 0)} too" for worker in late)
-        yield Thing(key, said + others, wrong=bool(late))
+        said = _holder(holder, left_us) if lock.worker else say("things.free")
+        others = (say("things.holds-too", holder=_holder(worker, 0)) for worker in late)
+        yield Thing(key, "; ".join((said, *others)), wrong=bool(late))
 
 
 def _holder(worker: Worker | None, left_us: int) -> str:
     """Its name and, if it does nothing, for how long the lock waits for it."""
     if worker is not None and not worker.owner.paused:
         return worker.name
-    who = "nobody alive" if worker is None else f"{worker.name}, asleep"
-    return f"{who}: {show_seconds(left_us)} more" if left_us > 0 else who
+    who = say("things.dead") if worker is None else say("things.asleep", worker=worker.name)
+    return say("things.held-for", who=who, time=show_seconds(left_us)) if left_us > 0 else who

@@ -1,7 +1,7 @@
-"""What is wrong with the answers that a group gets now, and why, in words.
+"""What is wrong with the answers that a group gets now, or why it gets none, in words.
 
 Rules:
-1. What they are comes from the judge: the kind of most of the latest. Why comes from the present, as in `trouble.py`.
+1. What they are comes from the judge: the kind of most of the latest. Why comes from the present.
 2. Who leads has everything that counts. Where nobody does, a node lacks what those have taken whom it does not hear.
 """
 
@@ -12,7 +12,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from capgame.checkers.sentence import listed
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.judge import Charge
 from capgame.game.meters import GROUP_SPAN_US
@@ -22,6 +21,7 @@ from capgame.nemesis.script import Active
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values.sequential import WRITE
+from capgame.words import each, listed, say
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -39,17 +39,17 @@ def why_wrong(present: Present, group: GroupView) -> str:
     answering = [name for name in wrongly(present, group) if present.nodes[name].state not in ("down", "paused")]
     full = [name for name in answering if present.nodes[name].disk == "full"]
     if full:
-        return f"the disk of {full[0]} is full"
+        return say("trouble.disk-full", node=full[0])
     for name in answering:
         leader = present.leader_of(name)
         if leader is not None and present.nodes[leader].leads and not present.hear_each_other(name, leader):
-            return f"{name} cannot hear {leader}, the {present.word}"
+            return say("trouble.leader-unheard", node=name, leader=leader, role=present.word)
     asked = present.answering(group)
     region = asked if {*answering} <= {*asked} else answering  # whoever of them answered wrongly just now
     unheard = _unheard_by(present, region)
     if unheard:
         deaf = [name for name in region if present.misses(name, unheard)]
-        return f"{listed(deaf)} cannot hear {listed(unheard)}"
+        return say("trouble.unheard", nodes=listed(deaf), others=listed(unheard))
     return _dated(present)
 
 
@@ -59,15 +59,15 @@ def what_is_wrong(present: Present, group: GroupView) -> tuple[bool, str]:
     kinds = Counter(wrong.kind for wrong in latest)
     kind = max(kinds, key=lambda kind: (kinds[kind], kind), default=Kind.STALE_READ)
     if TOLD[kind].means:
-        return False, TOLD[kind].means
+        return False, say(TOLD[kind].means)
     if present.strategy.leaderless:
-        return True, "the copy that answered had not heard of the last update"
-    answered, one = wrongly(present, group), len(wrongly(present, group)) == 1
+        return True, say("trouble.not-heard")
+    answered = wrongly(present, group)
     knew = Counter(name for wrong in latest for name in wrong.nodes[1:] if name not in answered)
     if knew:
-        knower = max(sorted(knew), key=knew.__getitem__)
-        return True, f"{listed(answered)} {'lacks' if one else 'lack'} what {knower} had acknowledged"
-    return True, f"{listed(answered)} left out what {'it' if one else 'they'} had acknowledged"
+        other = max(sorted(knew), key=knew.__getitem__)
+        return True, say("trouble.lack", count=len(answered), nodes=listed(answered), other=other)
+    return True, say("trouble.left-out", count=len(answered), nodes=listed(answered))
 
 
 def wrongly(present: Present, group: GroupView) -> list[str]:
@@ -121,7 +121,7 @@ def _dated(present: Present) -> str:
     was_wrong = any(
         abs(int(fault.option(how, 0))) >= A_WRONG_CLOCK_US for fault in clocks for how in ("jump", "skew")
     ) or any(abs(node.clock_us) >= A_WRONG_CLOCK_US for node in present.nodes.values())  # by drift
-    return "what was saved last gives way to something with a later date" if was_wrong else ""
+    return say("trouble.later-date") if was_wrong else ""
 
 
 # ── What a wrong answer did to somebody, in the words of what the level is about: the pager's line of it.
@@ -132,23 +132,23 @@ def _dated(present: Present) -> str:
 def harmed(service: Service, anomaly: Anomaly) -> str:
     """`A customer in eu opened cart 9, and it was as it had been before (n4).`"""
     operation = service.judge.history.operations[anomaly.operations[0] - 1]
-    pattern = TOLD[anomaly.kind].did or _old(service, operation)
-    said = pattern.format(
-        who=f"a customer in {operation.group}",
-        where=_where(service, operation),
-        value=f"{operation.value:,}" if isinstance(operation.value, int) else "",
-        amount=anomaly.amount,
-    )
-    why = anomaly.sentence.partition("; ")[2]
-    by = f" ({operation.node})" if operation.node else ""
-    return f"{said[:1].upper()}{said[1:]}{f': {why}' if why else by}."
+    named = {
+        "group": operation.group,
+        "where": _where(service, operation),
+        "value": f"{operation.value:,}" if isinstance(operation.value, int) else "",
+        "amount": anomaly.amount,
+    }
+    did, own = TOLD[anomaly.kind].did, service.workload.words.old.get(operation.f)
+    said = own.format_map(named) if own and not did else say(did or _old(service), **named)
+    if anomaly.because:
+        return f"{said}: {anomaly.because}."
+    return f"{said} ({operation.node})." if operation.node else f"{said}."
 
 
-def _old(service: Service, operation: Operation) -> str:
+def _old(service: Service) -> str:
     """An old answer; where every write has a key of its own, what is old is that nothing is there."""
     fresh = service.workload.demand.parameters[service.workload.words.keys] is None
-    usual = "{who} did not find {where}, which had been saved" if fresh else "{who} was shown an old {where}"
-    return service.workload.words.old.get(operation.f, usual)
+    return "trouble.did-not-find" if fresh else "trouble.did-old"
 
 
 def _where(service: Service, operation: Operation) -> str:
@@ -157,11 +157,11 @@ def _where(service: Service, operation: Operation) -> str:
     if not words.key:
         return operation.key
     if service.workload.demand.parameters[words.keys] == 1:
-        return f"the {words.key}"
+        return say("trouble.the-only", thing=words.key)
     return f"{words.key} {operation.key.removeprefix(service.workload.letter)}"
 
 
-# ── Why a group is not served at this instant, in words; `trouble.py` is about wrong answers.
+# ── Why a group is not served at this instant, in words.
 #
 # Rules:
 # 1. It is derived from the present alone: who is up, who hears whom, whom a node believes to lead, and what waits.
@@ -170,11 +170,11 @@ def _where(service: Service, operation: Operation) -> str:
 
 RUNS = ("ok", "slow")  # states of a machine that does what it is told
 STOPPED = {
-    "down": "is down",
-    "paused": "stands still",
-    "fenced": "is fenced",
-    "frozen": "is frozen",
-    "slow": "has more to do than it can",
+    "down": "trouble.is-down",
+    "paused": "trouble.is-paused",
+    "fenced": "trouble.is-fenced",
+    "frozen": "trouble.is-frozen",
+    "slow": "trouble.is-slow",
 }
 AGAIN_US = 10_000_000  # so many new leaders in so long are a trouble of their own
 OFTEN = 3
@@ -189,7 +189,7 @@ class Present:
         self.nodes = {node.name: node for node in nodes}
         self.fog = session.level.cluster.fog
         self._seen = {} if self.fog else session.service.snapshots()
-        self.updates = "writes" if WRITE in session.service.workload.operations else "updates"
+        self.updates = say("trouble.writes") if WRITE in session.service.workload.operations else say("trouble.updates")
 
     # ── why
 
@@ -203,9 +203,9 @@ class Present:
         since = self.session.now - AGAIN_US
         changes = sum(reign.at > since for reign in self.session.cluster.reigns[1:])
         if self.strategy.by_majority and changes >= OFTEN:
-            return f"leaders come and go, {changes} in {AGAIN_US // 1_000_000} s"
+            return say("trouble.leaders-change", count=changes, seconds=AGAIN_US // 1000000)
         if not leads and not all(causes):
-            return "nobody leads"  # whatever ails some of those who are asked
+            return say("trouble.no-leader")  # whatever ails some of those who are asked
         found = Counter(filter(None, causes)).most_common(1)
         return found[0][0] if found else self._lock_at_fault(group)
 
@@ -213,25 +213,28 @@ class Present:
         """What keeps a node from answering. Who waits for a leader that drowns is slow because of that."""
         leader = self.leader_of(name)
         if self.nodes[name].state == "slow" and leader is not None and self.nodes[leader].waiting >= CROWD:
-            return f"{leader}, the {self.word}, {STOPPED['slow']}"
+            return self._is(leader, self.word, "slow")
         return self._at_fault(name) or self._leader_at_fault(name) or self._road(group, name)
+
+    def _is(self, name: str, role: str, state: str) -> str:
+        return say(STOPPED[state], who=say("trouble.with-role", node=name, role=role))
 
     def _road(self, group: GroupView, name: str) -> str:
         brings = self.session.service.network_brings(group.name, name)
-        return "" if brings else f"{group.name} cannot reach {name}"
+        return "" if brings else say("trouble.out-of-reach", group=group.name, node=name)
 
     def _at_fault(self, name: str) -> str:
         node = self.nodes[name]
         if node.state in ("down", "paused"):
-            return f"{name} does not answer"
+            return say("trouble.silent", node=name)
         if node.state != "ok":
-            return f"{name} {STOPPED[node.state]}"
+            return say(STOPPED[node.state], who=name)
         if self.strategy.by_majority and self.is_alone(name):
-            return f"{name} is {self.alone(name)} and may not answer"
+            return say("trouble.may-not-answer", alone=self.alone(name))
         missing = self._waits_for(name)
         if missing:
-            return f"{self.updates} at {name} wait for {' and '.join(missing)}"
-        return f"the disk of {name} is full" if node.disk == "full" else ""
+            return say("trouble.wait-for", updates=self.updates, node=name, nodes=each(missing))
+        return say("trouble.disk-full", node=name) if node.disk == "full" else ""
 
     def _lock_at_fault(self, group: GroupView) -> str:
         """Workers wait for what their lock guards, and for whoever has it."""
@@ -239,7 +242,7 @@ class Present:
             return ""
         stopped = [node for node in self.nodes.values() if node.role == "resource" and node.state != "ok"]
         if stopped:
-            return f"{stopped[0].name}, the resource, {STOPPED[stopped[0].state]}"
+            return self._is(stopped[0].name, stopped[0].role, stopped[0].state)
         workers = (worker for crew in self.session.service.crews for worker in crew.everybody.values())
         absent = {worker.name: worker for worker in workers if worker.owner.paused or not worker.owner.alive}
         if not absent:
@@ -253,7 +256,7 @@ class Present:
         if name is None:
             return ""
         gone = absent[name]  # whoever went last
-        return f"{gone.name}, which had a lock, {STOPPED['paused' if gone.owner.alive else 'down']}"
+        return say(STOPPED["paused" if gone.owner.alive else "down"], who=say("trouble.with-lock", worker=gone.name))
 
     def _leader_at_fault(self, name: str) -> str:
         leader = self.leader_of(name)
@@ -262,9 +265,9 @@ class Present:
         if not self.nodes[leader].leads and self.nodes[leader].state == "ok":
             return ""  # a belief that will not last: it is being told
         if self.nodes[leader].state != "ok":
-            return f"{leader}, the {self.word}, {STOPPED[self.nodes[leader].state]}"
+            return self._is(leader, self.word, self.nodes[leader].state)
         if not self.hear_each_other(name, leader):
-            return f"{name} cannot reach {leader}, the {self.word}"
+            return say("trouble.leader-out-of-reach", node=name, leader=leader, role=self.word)
         return self._at_fault(leader)
 
     def answering(self, group: GroupView) -> list[str]:
@@ -327,9 +330,9 @@ class Present:
         heard, members = len(self.nodes[name].hears), len(self.session.cluster.members)
         return 2 * (heard + 1) <= members if self.strategy.by_majority else not heard
 
-    def alone(self, *names: str) -> str:
-        """How alone they are, in a word."""
-        return "in a minority" if any(self.nodes[name].hears for name in names) else "alone"
+    def alone(self, name: str) -> str:
+        """How alone it is, as a clause."""
+        return say("trouble.in-a-minority", node=name) if self.nodes[name].hears else say("trouble.alone", node=name)
 
     def hear_each_other(self, one: str, other: str) -> bool:
         return one in self.nodes[other].hears and other in self.nodes[one].hears
@@ -364,94 +367,48 @@ class Present:
 
 
 class Told(NamedTuple):
-    """One kind, in four tenses; nothing, where others speak for it."""
+    """One kind, in four tenses, by the ids of its sentences; nothing, where others speak for it."""
 
-    did: str  # to one customer: {who} got the answer, {where} is its key, {amount} of money
+    did: str  # to one customer: of a {group}; {where} is its key, {amount} of money
     means: str  # of answers that come now; nothing where they are only old
-    became: str  # of many, after their number and name; {is}, {was} and {has} agree with it
-    will: str  # if the run ended now; {are} agrees with the count
+    became: str  # of a {count} of {what} they asked; kinds that have the same are one to a customer
+    will: str  # if the run ended now
 
-
-_SAVED = "What {who} had saved in {where} is gone"
-_GONE, _IS_GONE = "what was acknowledged is gone", "{is} gone"
-_LOST = "{count} {what} that {whom} acknowledged {are} lost"
 
 TOLD: dict[Kind, Told] = {
-    Kind.STALE_READ: Told("", "", "showed the past", ""),
-    Kind.NEW_OLD_INVERSION: Told("", "", "showed something older than others had seen already", ""),
-    Kind.PHANTOM_READ: Told(
-        "{who} was shown in {where} what nobody had ever saved",
-        "nobody had written what was read",
-        "showed what nobody had written",
-        "",
+    Kind.STALE_READ: Told("", "", "harm.stale-read.became", ""),
+    Kind.NEW_OLD_INVERSION: Told("", "", "harm.new-old-inversion.became", ""),
+    Kind.PHANTOM_READ: Told("harm.phantom-read.did", "harm.phantom-read.means", "harm.phantom-read.became", ""),
+    Kind.LOST_WRITE: Told(
+        "harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"
     ),
-    Kind.LOST_WRITE: Told(_SAVED, _GONE, _IS_GONE, _LOST),
-    Kind.DIVERGED_WRITE: Told(_SAVED, _GONE, _IS_GONE, _LOST),
-    Kind.LOST_ADD: Told("What {who} had added to {where} is missing", _GONE, _IS_GONE, _LOST),
+    Kind.DIVERGED_WRITE: Told(
+        "harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"
+    ),
+    Kind.LOST_ADD: Told("harm.lost-add.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"),
     Kind.LOST_SEAT: Told(
-        "Nobody knows any more of the seat that {who} had in {where}", "a reservation is gone", _IS_GONE, _LOST
+        "harm.lost-seat.did", "harm.lost-seat.means", "harm.lost-write.became", "harm.lost-write.will"
     ),
     Kind.DOUBLE_ADD: Told(
-        "What {who} had added to {where} is there twice",
-        "one add counts twice",
-        "counted twice",
-        "{count} {what} {are} counted twice",
+        "harm.double-add.did", "harm.double-add.means", "harm.double-add.became", "harm.double-add.will"
     ),
     Kind.RESURRECTED_ITEM: Told(
-        "{who} found in {where} what had been taken out",
-        "what was removed is there again",
-        "{was} undone",
-        "{count} removed {items} {are} back",
+        "harm.resurrected-item.did",
+        "harm.resurrected-item.means",
+        "harm.resurrected-item.became",
+        "harm.resurrected-item.will",
     ),
-    Kind.OVERSOLD: Told(
-        "{who} got a seat of {where} that somebody else has",
-        "more is reserved than there is",
-        "sold what was not there",
-        "{count} {what} too many {are} promised",
-    ),
-    Kind.OVERDRAFT: Told(
-        "{who} was paid {amount} more than {where} held",
-        "more was paid out than there was",
-        "paid out money that was not there",
-        "",
-    ),
-    Kind.MONEY_MADE: Told(
-        "{who} found more money in {where} than was ever paid in",
-        "there is more money than was paid in",
-        "left more money than was paid in",
-        "",
-    ),
-    Kind.MONEY_LOST: Told(
-        "{who} misses money in {where}", "money is missing", "left less money than there must be", ""
-    ),
+    Kind.OVERSOLD: Told("harm.oversold.did", "harm.oversold.means", "harm.oversold.became", "harm.oversold.will"),
+    Kind.OVERDRAFT: Told("harm.overdraft.did", "harm.overdraft.means", "harm.overdraft.became", ""),
+    Kind.MONEY_MADE: Told("harm.money-made.did", "harm.money-made.means", "harm.money-made.became", ""),
+    Kind.MONEY_LOST: Told("harm.money-lost.did", "harm.money-lost.means", "harm.money-lost.became", ""),
     Kind.DOUBLE_CHARGE: Told(
-        "What {who} took from {where} was booked twice",
-        "one withdrawal was booked twice",
-        "{was} booked twice",
-        "{count} {what} {are} booked twice",
+        "harm.double-charge.did", "harm.double-charge.means", "harm.double-charge.became", "harm.double-charge.will"
     ),
     Kind.DOUBLE_EXECUTION: Told(
-        "The job under {where} was done twice",
-        "two holders of one lock did its job",
-        "{was} done by somebody who had lost the lock",
-        "",
+        "harm.double-execution.did", "harm.double-execution.means", "harm.double-execution.became", ""
     ),
-    Kind.LEAK: Told(
-        "{who} saw what was not meant for them",
-        "an effect is seen without its cause",
-        "showed an effect without its cause",
-        "",
-    ),
-    Kind.LOST_OWN_WRITE: Told(
-        "{who} did not find what they had just saved in {where}",
-        "customers do not see what they wrote",
-        "lacked what the same customer had written",
-        "",
-    ),
-    Kind.WENT_BACK: Told(
-        "{who} was shown something older in {where} than a moment before",
-        "customers read older things than before",
-        "showed something older than the same customer had seen",
-        "",
-    ),
+    Kind.LEAK: Told("harm.leak.did", "harm.leak.means", "harm.leak.became", ""),
+    Kind.LOST_OWN_WRITE: Told("harm.lost-own-write.did", "harm.lost-own-write.means", "harm.lost-own-write.became", ""),
+    Kind.WENT_BACK: Told("harm.went-back.did", "harm.went-back.means", "harm.went-back.became", ""),
 }

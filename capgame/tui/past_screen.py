@@ -21,7 +21,6 @@ from capgame.game.conclusion import Projection
 from capgame.levels.night import pages
 from capgame.moments.past import Moment, Past, Sort, marks
 from capgame.moments.race import Race
-from capgame.telling.headline import NOT_TO_BE_WON
 from capgame.telling.shift_view import Headline, ShiftView
 from capgame.tui.attempt import Attempt, Rewind
 from capgame.tui.frames import spend_rest
@@ -152,7 +151,7 @@ class PastScreen(PageScreen, inherit_bindings=False):
         look = replace(
             self.look(tuple(key for key in keys if key[0] != "↵" or self._goes_on)),
             paused=True, stopped=stopped, whole=self._whole, playhead=self.moment.at,
-            headline=LOST if self.view.headline.tag == NOT_TO_BE_WON else None,
+            headline=LOST if self.view.headline.hopeless else None,
         )  # fmt: skip
         return draw_shift(size, self.view, look)
 

@@ -274,7 +274,7 @@ class Console:
         places = {name: fact for name, fact in self._facts.items() if name != HOME and fact and not fact.moot}
         for wanted in (
             {name for name, fact in places.items() if fact.good},
-            {name for name, fact in places.items() if not fact.text.endswith("✕")},  # may serve later
+            {name for name, fact in places.items() if not fact.closed},  # may serve later
         ):
             if wanted and self.picking is not None:
                 self.picking = self.picking.mark(wanted.__contains__)

@@ -121,8 +121,13 @@ def show_tenths(us: int) -> str:
 
 def show_seconds(us: int) -> str:
     """An instant in a sentence: `14.2 s`."""
+    return f"{seconds(us)} s"
+
+
+def seconds(us: int) -> str:
+    """The same under a heading that has the unit: `14.2`."""
     tenths = us // TENTH_US
-    return f"{tenths // 10}.{tenths % 10} s"
+    return f"{tenths // 10}.{tenths % 10}"
 
 
 def exact_seconds(us: int) -> str:
@@ -130,10 +135,10 @@ def exact_seconds(us: int) -> str:
     return f"{_MARK}{us // SECOND_US}.{us % SECOND_US:06d} s"
 
 
-def told_apart(said: str) -> str:
+def told_apart(said: str, beside: str = "") -> str:
     """The sentence with one decimal to each exact instant, and more where two would read alike: `at 1.93 s`, after
-    `at 1.92 s`."""
-    exact = _EXACT.findall(said)
+    `at 1.92 s`. `beside` is the rest of the sentence, where this is a part of one."""
+    exact = _EXACT.findall(f"{said} {beside}")
 
     def fewest(found: re.Match[str]) -> str:
         instant = found[1]

@@ -27,7 +27,7 @@ class BankWorkload(Workload):
         TRANSFER: "move money to another account, if this one covers it",
         BALANCE: "what the account holds",
     }
-    plurals = {WITHDRAW: "withdrawals"}
+    nouns = {WITHDRAW: ("withdrawal", "withdrawals")}
     parameters = (
         Parameter("accounts", "count", "how many accounts"),
         Parameter("opening", "money", "what each holds at first", "100", high=1_000_000),
@@ -39,7 +39,7 @@ class BankWorkload(Workload):
     words = Words(
         "account",
         "SEES OLD BALANCES",
-        {BALANCE: "{who} was told {value} in {where}: an old balance"},
+        {BALANCE: "A customer in {group} was told {value} in {where}: an old balance"},
         {
             Kind.MONEY_LOST: ("payment is gone from the books", "payments are gone from the books"),
             Kind.MONEY_MADE: ("payment made money out of nothing", "payments made money out of nothing"),

@@ -26,14 +26,14 @@ class CartWorkload(Workload):
     title = "Cart"
     wrong = "a lost add, a resurrected item"
     operations = {CART_ADD: "one more element", REMOVE: "one element less", VIEW: "all elements"}
-    plurals = {REMOVE: "removals"}
+    nouns = {REMOVE: ("removal", "removals")}
     parameters = (Parameter("carts", "count", "how many carts"),)
     final = VIEW
     anomalies = frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD, Kind.RESURRECTED_ITEM))
     words = Words(
         "cart",
         "SEES OLD CARTS",
-        {VIEW: "{who} opened {where}, and it was as it had been before"},
+        {VIEW: "A customer in {group} opened {where}, and it was as it had been before"},
         {
             Kind.LOST_ADD: (
                 "thing that was put into a cart is gone",

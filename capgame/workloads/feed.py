@@ -30,7 +30,7 @@ class FeedWorkload(Workload):
         POST: "a new post of a user",
         SET_ACL: "a new list of who may see a user's posts",
     }
-    plurals = {SET_ACL: "list changes"}
+    nouns = {SET_ACL: ("list change", "list changes")}
     parameters = (
         Parameter("users", "count", "how many users"),
         Parameter("own", "switch", "customers write for one user only, their own", "off"),

@@ -27,7 +27,7 @@ class LockWorkload(Workload):
     title = "Lock"
     wrong = "two holders of one lock both did their job"
     operations = {WORK: "a job at the resource, under a lock: acquire, do it, release"}
-    plurals = {WORK: "jobs"}
+    nouns = {WORK: ("job", "jobs")}
     habits = ()  # a worker asks until it has the lock, each time anew, and stays where it is
     parameters = (
         Parameter("locks", "count", "how many locks"),

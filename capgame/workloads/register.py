@@ -38,7 +38,7 @@ class RegisterWorkload(Workload):
         WRITE: "a new value for a key",
         CAS: "a new value, if it is what was seen",
     }
-    plurals = {CAS: "conditional writes"}
+    nouns = {CAS: ("conditional write", "conditional writes")}
     parameters = (Parameter("keys", "fresh", "how many keys; fresh: one for every write, where lost writes matter"),)
     models = ("linearizable", "sequential", "causal", "sessions", "eventual")
     anomalies = frozenset((Kind.LEAK, Kind.LOST_OWN_WRITE, Kind.WENT_BACK, Kind.LOST_WRITE, Kind.NEW_OLD_INVERSION))

@@ -27,7 +27,11 @@ class TicketsWorkload(Workload):
     title = "Tickets"
     wrong = "oversold, an acknowledged seat lost; a truthful “sold out” is an answer like any other"
     operations = {RESERVE: "a seat, if there is one", CANCEL: "give one back", LIST: "who has one"}
-    plurals = {RESERVE: "reservations", CANCEL: "cancellations", LIST: "listings"}
+    nouns = {
+        RESERVE: ("reservation", "reservations"),
+        CANCEL: ("cancellation", "cancellations"),
+        LIST: ("listing", "listings"),
+    }
     parameters = (
         Parameter("seats", "count", "how many seats an event has"),
         Parameter("events", "count", "how many events", "1"),
@@ -38,7 +42,7 @@ class TicketsWorkload(Workload):
     words = Words(
         "event",
         "SEES OLD LISTS",
-        {LIST: "{who} was shown an old list of {where}"},
+        {LIST: "A customer in {group} was shown an old list of {where}"},
         {
             Kind.OVERSOLD: ("customer has a ticket and no seat", "customers have a ticket and no seat"),
             Kind.LOST_SEAT: ("customer had a seat and has none now", "customers had a seat and have none now"),

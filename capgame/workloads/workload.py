@@ -57,7 +57,7 @@ class Words:
 
     key: str = ""  # what a key is, if more than a key: "account"
     past: str = "READS THE PAST"  # what a group does that is told something old
-    old: Mapping[str, str] = field(default_factory=dict)  # an old answer, by operation: {who}, {where}, {value}
+    old: Mapping[str, str] = field(default_factory=dict)  # an old answer, by operation: {group}, {where}, {value}
     harms: Mapping[Kind, tuple[str, str]] = field(default_factory=dict)  # what was wrong with one, and with many
     keys: str = "keys"  # the parameter that says how many there are
     held: str = ""  # what a copy has of all together, where that can be summed up
@@ -74,7 +74,7 @@ class Workload:
     title: ClassVar[str]
     wrong: ClassVar[str]  # what a wrong answer is, in one line
     operations: ClassVar[Mapping[str, str]]  # by name: what it does; those of `values.sequential.READS` change nothing
-    plurals: ClassVar[Mapping[str, str]] = {}  # what many of one operation are called: "withdrawals"; else with an s
+    nouns: ClassVar[Mapping[str, tuple[str, str]]] = {}  # one and many of an operation, where its name is no noun
     habits: ClassVar[tuple[str, ...]] = ("retry", "identity", "roaming")  # of its customers, that a level may set
     parameters: ClassVar[tuple[Parameter, ...]] = ()
     models: ClassVar[tuple[str, ...]] = ("invariant",)  # that a level may judge it by, the default first
@@ -95,9 +95,14 @@ class Workload:
         self._hot = None if hot is None else hot * DRAWS // WHOLE_PPM  # draws below are the first key's
 
     @classmethod
+    def noun(cls, f: str) -> str:
+        """What one operation is called in sentences: "withdrawal"."""
+        return cls.nouns[f][0] if f in cls.nouns else f
+
+    @classmethod
     def plural(cls, f: str) -> str:
-        """What many of one operation are called in sentences."""
-        return cls.plurals.get(f, f"{f}s")
+        """And many of them."""
+        return cls.nouns[f][1] if f in cls.nouns else f"{f}s"
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         """The key and the argument (None for a question) of an arrival of a group, asked by a session."""

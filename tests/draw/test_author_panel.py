@@ -25,7 +25,7 @@ VIEW = AuthorView(
     offer="raft",
     scene=first_cut(),
     whole=first_cut(),
-    alone=Alone("raft", "lost: uptime 71% of 89% promised", False, (CeilingPart("served", 710_000, 710_000),)),
+    alone=Alone("raft", "lost: uptime 71% of 89% promised", False, (CeilingPart(None, 710_000, 710_000),)),
     lint=LintView((Finding("robust", "x.yaml:7:3", "the reference", "it wins on 4 of 10 nights"),), "1 finding"),
 )
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 from shift_views import first_cut, look
 
 from capgame.draw.shift import draw_moves
-from capgame.telling.headline import a_second
+from capgame.telling.headline import requests
 from capgame.telling.shift_view import AttentionView
 
 
 def test_a_few_in_two_seconds_are_not_none_in_one() -> None:
-    assert a_second(1, 28, "answers") == "1 of 14 answers a second"
+    assert requests(1, 28) == "1 of 14 requests a second"
 
 
 def test_who_only_watches_is_shown_no_purse() -> None:

@@ -36,7 +36,9 @@ from capgame.draw.page import rows_above
 from capgame.draw.palette import NIGHT
 from capgame.draw.postmortem import draw_ceilings, draw_postmortem, within_reach
 from capgame.game.result import CeilingShares, MoveMade
+from capgame.telling.causes import COULD
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, OfferView, PointKind, postmortem_view
+from capgame.words import say
 
 HALF = st.integers(0, 1000)  # points
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
@@ -157,11 +159,14 @@ def test_help_says_that_uptime_is_goodput() -> None:
 # -- parts
 
 
+WHO = {"served": None} | {say(id_): who for who, id_ in COULD.items()}
+
+
 def parts(*shares: tuple[str, int]) -> tuple[CeilingPart, ...]:
     reach, found = 0, []
     for word, share in shares:
         reach += share
-        found.append(CeilingPart(word, share, reach))
+        found.append(CeilingPart(WHO[word], share, reach))
     return tuple(found)
 
 

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from capgame.checkers import linearizable
-from capgame.checkers.impossible import NO_ORDER
+from capgame.checkers.impossible import without_order
 from capgame.checkers.model import (
     Model,
 )
@@ -18,7 +18,7 @@ from capgame.checkers.search import ILLEGAL, NEVER, Call, Search
 from capgame.checkers.sentence import from_node, who
 from capgame.checkers.stats import telling
 from capgame.checkers.transactions.steps import READS, REGISTERS, shown
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
 
@@ -46,8 +46,8 @@ def check(recorded: Recorded, budget: Budget) -> Result:
 
 
 def _charged(op: Operation, _story: Sequence[Operation], _initial: Any) -> Anomaly:
-    said = f"{who(op)}'s transaction ({shown(op)}) was answered {from_node(op)}, although {NO_ORDER}"
-    return charge(Kind.STALE_READ, said, op)
+    said = f"{who(op)}'s transaction ({shown(op)}) was answered {from_node(op)}"
+    return without_order(Kind.STALE_READ, said, op)
 
 
 # ── as `capgame check` offers it

@@ -23,7 +23,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from capgame.checkers import linearizable
-from capgame.checkers.impossible import NO_ORDER, by_key
+from capgame.checkers.impossible import by_key, without_order
 from capgame.checkers.model import (
     ANYTHING,
     WHOLE,
@@ -34,7 +34,7 @@ from capgame.checkers.model import (
 from capgame.checkers.picture import describe
 from capgame.checkers.referee import happened
 from capgame.checkers.search import ILLEGAL, Call, Search, Step
-from capgame.checkers.sentence import by_node, explained, from_node, named, no_context, who
+from capgame.checkers.sentence import by_node, from_node, named, who
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.history.operation import Operation, Recorded
@@ -92,10 +92,12 @@ def _judge(
 
     def told(op: Operation, story: Sequence[Operation], _initial: Any) -> Anomaly:
         if op.no:
-            said = f"{who(op)} was told {op.no} by {named(op.key, 'the lock')} {from_node(op)}, although {NO_ORDER}"
-            return charge(Kind.STALE_READ, explained(said, op, no_context), known[op.id])
+            said = f"{who(op)} was told {op.no} by {named(op.key, 'the lock')} {from_node(op)}"
+            return without_order(Kind.STALE_READ, said, known[op.id])
         other = _holder(known[op.id], [known[it.id] for it in story])
-        why = NO_ORDER if op.f != RELEASE else f"{who(op)} cannot have held it then"
+        if other is None and op.f != RELEASE:
+            return without_order(Kind.DOUBLE_EXECUTION, describe(known[op.id]), known[op.id])
+        why = f"{who(op)} cannot have held it then"
         if other is not None:
             why = f"{who(other)} had acquired it {by_node(other)} and not released it"
         proof = () if other is None else (other,)
