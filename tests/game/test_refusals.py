@@ -132,4 +132,4 @@ def test_every_workload_has_a_word_for_many_of_what_is_asked(
     refused = [op(number, 0, Completion.FAIL, f=f, why="n1 is fenced") for number, f in enumerate(asked, 1)]
     (cause,) = causes(refused, [Ceiling.MAJORITY] * len(refused), WORKLOADS[workload].plural)
     assert cause.sentence == f"{subject} were refused: n1 is fenced."
-    assert set(WORKLOADS[workload].plurals) <= set(WORKLOADS[workload].operations)
+    assert set(WORKLOADS[workload].nouns) <= set(WORKLOADS[workload].operations)
