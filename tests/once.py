@@ -36,12 +36,12 @@ def played_once(level: Level, **choices: Any) -> Run:
 @pytest.fixture(scope="module")
 def replayed_once(request: pytest.FixtureRequest) -> Iterator[None]:
     """The module's own runs, and those that the game plays for it."""
-    import capgame.cli.run  # noqa: F401 - it is imported only when the command is given
-
-    # Not where it is defined: whoever imports it from there meanwhile would keep this one.
-    ours = [it for name, it in sys.modules.items() if name.startswith("capgame.") and name != run_level.__module__]
+    ours = [it for name, it in sys.modules.items() if name.startswith("capgame.")]
     with pytest.MonkeyPatch.context() as patch:
         for module in (request.module, *ours):
             if vars(module).get("run_level") is run_level:
                 patch.setattr(module, "run_level", played_once)
         yield
+    for name, module in sys.modules.items():  # what was imported meanwhile
+        if name.startswith("capgame.") and vars(module).get("run_level") is played_once:
+            module.run_level = run_level

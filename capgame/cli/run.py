@@ -15,7 +15,7 @@ from capgame.cli.progress_bar import Runs, Waiting
 from capgame.cli.run_options import LOAD, Wanted, wanted
 from capgame.errors import BadInput, Problem
 from capgame.game.claims import Claims
-from capgame.game.headless import Run, rerun_of, run_level
+from capgame.game.headless import Run, rerun_of
 from capgame.game.result import as_json
 from capgame.game.service import Service
 from capgame.history.operation import About
@@ -49,7 +49,7 @@ HISTORIES = {".edn": edn_lines, ".jsonl": json_lines}
 
 def act(options: argparse.Namespace) -> int:
     asked = wanted(options)
-    claims = Claims((*asked.expect, *options.expect), rings(night(asked.level, asked.seed)))
+    claims = Claims((*asked.expect, *options.expect), rings(night(asked.level, asked.choices.seed)))
     until = None if options.until is None else parse_instant(options.until, "--until")
     _check_suffix(options.history)
     began = time.perf_counter()
@@ -77,12 +77,8 @@ def _check_suffix(path: str | None) -> None:
 def _run(asked: Wanted, claims: Claims, until: int | None, *, keep_trace: bool) -> Run:
     runs = Runs(1 if until is None else 2)
     with Waiting(asked.level.id, runs.share):
-        return run_level(
+        return asked.choices.run(
             asked.level,
-            strategy=asked.strategy,
-            knobs=asked.knobs,
-            seed=asked.seed,
-            moves=asked.moves,
             until_us=until,
             keep_trace=keep_trace,
             hooks=list(claims.hooks()),

@@ -15,6 +15,7 @@ from pathlib import Path
 from capgame.cli.arguments import Argument
 from capgame.cli.output import complain, read_text
 from capgame.errors import BadInput, Problem, nearest
+from capgame.game.headless import Choices
 from capgame.levels.catalogue import STDIN, find
 from capgame.levels.level import Level, Play
 from capgame.levels.night import night, play_on, rings
@@ -25,13 +26,10 @@ from capgame.values.units import on_night
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """All that decides a run, and what is claimed of it. Empty texts leave it to the level."""
+    """All that decides a run, and what is claimed of it."""
 
     level: Level
-    strategy: str
-    knobs: dict[str, str]
-    seed: str
-    moves: tuple[str, ...]
+    choices: Choices
     expect: tuple[str, ...] = ()
 
 
@@ -50,15 +48,12 @@ def wanted(options: argparse.Namespace) -> Wanted:
     own = loaded(options)
     level = offering(level_of(options), own)
     if options.play is not None:
-        return _of_play(level, _play(options, level))
+        play = _play(options, level)
+        return Wanted(level, Choices.of_play(play), play.expect)
     seed = seed_of(options)
-    return Wanted(
-        level=level,
-        strategy=options.strategy or "",
-        knobs=knobs(options.knob),
-        seed=seed,
-        moves=_moves(options.move, options.moves, rings(night(level, seed))),
-    )
+    turned = tuple(knobs(options.knob).items())
+    moves = _moves(options.move, options.moves, rings(night(level, seed)))
+    return Wanted(level, Choices(options.strategy or "", seed, turned, moves))
 
 
 LOAD = Argument("--load", "strategies of your own; this runs the file", "FILE.py", many=True)
@@ -105,17 +100,6 @@ def knobs(pairs: Sequence[str]) -> dict[str, str]:
             )
         found[name] = value
     return found
-
-
-def _of_play(level: Level, play: Play) -> Wanted:
-    return Wanted(
-        level=level,
-        strategy=play.strategy,
-        knobs=dict(play.knobs),
-        seed=play.seed,
-        moves=play.moves,
-        expect=play.expect,
-    )
 
 
 def _play(options: argparse.Namespace, level: Level) -> Play:

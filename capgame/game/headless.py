@@ -6,6 +6,7 @@ import shlex
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from typing import Self, TypedDict, Unpack
 
 from capgame import garbage
 from capgame.errors import BadInput, Problem
@@ -16,7 +17,7 @@ from capgame.game.score import Outcome
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import Setting, choose
-from capgame.levels.level import Level
+from capgame.levels.level import Level, Play
 from capgame.levels.load import load_text
 from capgame.levels.night import rings
 from capgame.moves.move import Move, parse_timed
@@ -89,6 +90,43 @@ def run_level(
     begun(settled)
     _play(settled, script, until_us, settle=True)
     return Run(setting, tuple(move for _, move in script), session, conclude(session, settled), settled)
+
+
+class How(TypedDict, total=False):
+    """How far a run goes, and who looks at it: as `run_level` takes it."""
+
+    until_us: int | None
+    keep_trace: bool
+    traced: bool
+    hooks: Sequence[tuple[int, Hook]]
+    begun: Hook
+
+
+@dataclass(frozen=True, slots=True)
+class Choices:
+    """All that decides a run of a level. Empty texts leave it to the level; moves are in the order of their asking."""
+
+    offer: str = ""
+    seed: str = ""
+    knobs: tuple[tuple[str, str], ...] = ()
+    moves: tuple[str, ...] = ()
+
+    @classmethod
+    def of_result(cls, result: Result, level: Level) -> Self:
+        return cls(result.offer, result.seed, tuple(knobs_of(result, level).items()), tuple(result.script))
+
+    @classmethod
+    def of_play(cls, play: Play) -> Self:
+        return cls(play.strategy, play.seed, play.knobs, play.moves)
+
+    def run(self, level: Level, **how: Unpack[How]) -> Run:
+        """Raises BadInput for choices that the level does not have."""
+        return run_level(level, strategy=self.offer, knobs=dict(self.knobs), seed=self.seed, moves=self.moves, **how)
+
+
+def knobs_of(result: Result, level: Level) -> dict[str, str]:
+    """The knobs that a plan of the level sets; all others are the offer's."""
+    return {name: result.knobs[name] for name in level.plan_knobs if name in result.knobs}
 
 
 def _play(
@@ -207,9 +245,8 @@ def rerun(result: Result, level: Level) -> str:
         words += ["--strategy", result.offer]
     if result.seed != level.seed:
         words += ["--seed", result.seed]
-    for knob in level.plan_knobs:  # others cannot be set
-        if knob in result.knobs:
-            words += ["--knob", f"{knob}={result.knobs[knob]}"]
+    for knob, value in knobs_of(result, level).items():
+        words += ["--knob", f"{knob}={value}"]
     for move in result.moves:
         words += ["--move", move.line]
     if result.stopped_us is not None:

@@ -15,7 +15,7 @@ from typing import TypeAlias
 from capgame.errors import BadInput, plain
 from capgame.game.claims import Claims
 from capgame.game.console import has_verb, offered
-from capgame.game.headless import Run, rerun, run_level
+from capgame.game.headless import Choices, Run, rerun
 from capgame.game.result import Half, Result
 from capgame.game.setting import Setting, choose, find_offer
 from capgame.levels.acts import REFERENCE
@@ -204,14 +204,7 @@ def uses_lesson(level: Level, one: Trial) -> bool:
 # ── A run that the lint wants, by all that decides it, and what came of it.
 
 
-@dataclass(frozen=True, slots=True)
-class Trial:
-    """A run to be made. `moves` are in the order in which they are asked for."""
-
-    offer: str
-    seed: str
-    knobs: tuple[tuple[str, str], ...] = ()
-    moves: tuple[str, ...] = ()
+Trial: TypeAlias = Choices  # a run to be made, with nothing left to the level: equal runs are equal trials
 
 
 @dataclass(frozen=True, slots=True)
@@ -290,14 +283,7 @@ class Tryout:
 def try_play(level: Level, play: Play) -> Tryout:
     """Run a play whole. Raises BadInput for one that the level cannot have."""
     claims = Claims(play.expect, rings(night(level, play.seed)))
-    run = run_level(
-        level,
-        strategy=play.strategy,
-        knobs=dict(play.knobs),
-        seed=play.seed,
-        moves=play.moves,
-        hooks=list(claims.hooks()),
-    )
+    run = Choices.of_play(play).run(level, hooks=list(claims.hooks()))
     return Tryout(run, tuple(claims.failed(run.result)))
 
 

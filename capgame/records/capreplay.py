@@ -29,6 +29,7 @@ from operator import attrgetter
 from typing import NamedTuple, NoReturn
 
 from capgame.errors import BadInput, Problem, Undecided
+from capgame.game.headless import knobs_of as knobs_of
 from capgame.game.result import RULES, Result
 from capgame.levels.level import Level
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
@@ -128,11 +129,6 @@ def claims_of(result: Result) -> dict[str, str]:
     return claims | {
         f"{table}.{name}": str(value) for table in TABLES for name, value in getattr(result, table).items()
     }
-
-
-def knobs_of(result: Result, level: Level) -> dict[str, str]:
-    """The knobs that a plan of the level sets; all others are the offer's."""
-    return {name: result.knobs[name] for name in level.plan_knobs if name in result.knobs}
 
 
 # ── reading

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from capgame.checkers.durability import usurper
 from capgame.errors import BadInput
 from capgame.game.ceilings import Ceiling
-from capgame.game.headless import Hook, Run, run_level
+from capgame.game.headless import Choices, Hook, Run
 from capgame.game.judge import LOSSES, Judge
 from capgame.game.refusals import Fate, fate, lateness
 from capgame.game.result import Result
@@ -29,7 +29,6 @@ from capgame.levels.level import Level, Play
 from capgame.levels.night import cause_on, decided, night, play_on
 from capgame.moves.move import parse_script
 from capgame.nemesis.script import Active
-from capgame.records.capreplay import knobs_of
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
 from capgame.strategies.knob import Sin
@@ -309,7 +308,7 @@ def _offer(level: Level, play: Play) -> str:
 
 def _wins(level: Level, result: Result, offer: str, moves: Sequence[str]) -> bool:
     try:
-        run = run_level(level, strategy=offer, knobs=knobs_of(result, level), seed=result.seed, moves=moves)
+        run = replace(Choices.of_result(result, level), offer=offer, moves=tuple(moves)).run(level)
     except BadInput:  # a move, or a knob, that this strategy does not have
         return False
     return run.result.won
@@ -327,15 +326,10 @@ def play_again(
 ) -> Run:  # fmt: skip
     """The run of a result once more, with other moves if they are given, and without the faults at these places of the
     night's script."""
-    return run_level(
-        _without(night(level, result.seed), quiet) if quiet else level,
-        strategy=result.offer,
-        knobs=knobs_of(result, level),
-        seed=result.seed,
-        moves=result.script if moves is None else moves,
-        until_us=result.stopped_us,
-        hooks=hooks,
-    )
+    choices = Choices.of_result(result, level)
+    choices = choices if moves is None else replace(choices, moves=tuple(moves))
+    level = _without(night(level, result.seed), quiet) if quiet else level
+    return choices.run(level, until_us=result.stopped_us, hooks=hooks)
 
 
 class Reruns:

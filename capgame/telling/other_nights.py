@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.checkers.sentence import listed
 from capgame.errors import BadInput
-from capgame.game.headless import Run, run_level
+from capgame.game.headless import Choices, Run
 from capgame.game.result import Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.levels.night import as_if, cause_on, play_on, rings
-from capgame.records.capreplay import knobs_of
 from capgame.telling.causes import impacts
 from capgame.values.units import SECOND_US
 from capgame.words import say
@@ -36,12 +36,9 @@ def with_each_cause(source: str, name: str, result: Result) -> tuple[WithCause, 
     """For a worker process, which is handed the level as text. The moves come at the same seconds: whoever made them
     could not tell the causes apart."""
     level = load_text(source, name)
-    tonight, knobs, found = cause_on(level, result.seed), knobs_of(result, level), []
+    tonight, choices, found = cause_on(level, result.seed), Choices.of_result(result, level), []
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
-        run = run_level(
-            as_if(level, cause.name), strategy=result.offer, knobs=knobs, seed=result.seed, moves=result.script,
-            traced=False,
-        )  # fmt: skip
+        run = choices.run(as_if(level, cause.name), traced=False)
         came, worst = run.result, next(iter(impacts(run)), None)
         cost = f"{worst.said}." if worst else ""
         found.append(WithCause(cause.was, cause == tonight, came.won, came.stars, came.score, cost))
@@ -71,9 +68,7 @@ def _best(level: Level, seed: str) -> Run | None:
     if play is None:
         return None
     try:
-        return run_level(
-            level, strategy=play.strategy, knobs=dict(play.knobs), seed=seed, moves=play.moves, traced=False
-        )
+        return replace(Choices.of_play(play), seed=seed).run(level, traced=False)
     except BadInput:  # it answers a page that does not ring on this night
         return None
 
