@@ -137,7 +137,7 @@ def _phantom(read: Operation, write: Operation | None, context: sentence.Context
 # a causal order and one total order of all operations that holds it, such that every read returns what the writes
 # before it in the causal order leave in its key when they are applied in the total order.
 #
-# With unique written values a history is causally convergent unless it is not causal (`causal.py`) or shows CyclicCF
+# With unique written values a history is causally convergent unless it is not causal or shows CyclicCF
 # (theorem 8 there). A read of v makes every other write of the key that its reader knew lose against v; a conflict
 # order that has a cycle together with the causal order is one that no total order holds:
 #
@@ -251,7 +251,7 @@ def _around(path: dict[Written, tuple[Iterator[Edge], Seen | None]], start: Writ
 # back.
 #
 # Taken together, and key by key, the four are causal consistency of each key alone (Brzezinski, Sobaniec, Wawrzyniak:
-# From session causality to causal consistency, PDP 2004), and that is how they are judged: `causal.py`, one causal
+# From session causality to causal consistency, PDP 2004), and that is how they are judged: as above, one causal
 # order a key. Hence causal implies sessions, and what sessions lack is the leak: an effect on one key seen without its
 # cause on another.
 #

@@ -257,9 +257,10 @@ def _hold(held: set[Place], places: Iterable[Place], replaced: Mapping[Place, Se
 # them. Two rules leave out nearly all, and change no verdict:
 #
 # 1. What it would leave in the register was never found there nor asked for, and no cas was told that the value
-# differed: then nobody can tell whether it happened. 2. Between two operations that certainly happened no value need
-# come twice, so of updates that are alike at most one is needed there. So as many as there are certain operations are
-# enough, and the first to be called can do what any of the others could.
+#    differed: then nobody can tell whether it happened.
+# 2. Between two operations that certainly happened no value need come twice, so of updates that are alike at most one
+#    is needed there. So as many as there are certain operations are enough, and the first to be called can do what any
+#    of the others could.
 #
 # Complexity: O(operations).
 

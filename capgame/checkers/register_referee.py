@@ -182,10 +182,12 @@ def _acknowledged(write: Operation, before: int) -> bool:
 # forward zones are disjoint, and no backward zone lies inside a forward one; a zone is forward if first_return <
 # last_call).
 #
-# Rules: 1. A write that nobody acknowledged and nobody read has no zone: it may never have happened. 2. One that was
-# read did happen, but its end is unknown: only its reads count towards `first_return`. 3. A failed write did not
-# happen. 4. Values enter `order` when they first return, so `order` is sorted by `first_return`, which never changes
-# again; only `last_call` grows, and only when a value is read.
+# Rules:
+# 1. A write that nobody acknowledged and nobody read has no zone: it may never have happened.
+# 2. One that was read did happen, but its end is unknown: only its reads count towards `first_return`.
+# 3. A failed write did not happen.
+# 4. Values enter `order` when they first return, so `order` is sorted by `first_return`, which never changes again;
+#    only `last_call` grows, and only when a value is read.
 #
 # So a read of v needs a look only at the values that first returned between v's old `last_call` and the read's call.
 # Those that do not contradict had an operation open when v first returned, and no stretch is looked at twice for one

@@ -3,7 +3,7 @@
 Rules:
 1. The subject comes first, and is a session ("eu12"), its write or a key: never the player.
 2. One kind, one pattern, in live play and of a recorded history: who answered what, although what proves it wrong.
-3. The words are those of `sentence.py`, as they are for sums, sets, seats and locks.
+3. The words are the same as for sums, sets, seats and locks.
 """
 
 from __future__ import annotations
@@ -121,12 +121,13 @@ def _finals(write: Operation, finals: Mapping[str, Any]) -> str:
 
 # ── What the judges' sentences are made of: who, what, when and where, each said in one way for every model.
 #
-# Rules: 1. A session is named by its group and number ("eu12"), or as "process 12" where the source knows of no groups.
+# Rules:
+# 1. A session is named by its group and number ("eu12"), or as "process 12" where the source knows of no groups.
 # 2. Times are seconds of the shift, with as many decimals as tell those of one sentence apart: they are written
-# exactly, and `explained` cuts them. Where the source told none, they are places in the order of events. 3. Registers
-# of ours hold versions ("v57"; v0 is the initial value); what others wrote is said as they wrote it. 4. Nothing is
-# longer than a reader can use: keys, texts and elements are cut in the middle. 5. What the history does not know (that
-# a node had been cut off) comes from the caller's `Context` as a last clause.
+#    exactly, and `explained` cuts them. Where the source told none, they are places in the order of events.
+# 3. Registers of ours hold versions ("v57"; v0 is the initial value); what others wrote is said as they wrote it.
+# 4. Nothing is longer than a reader can use: keys, texts and elements are cut in the middle.
+# 5. What the history does not know (that a node had been cut off) comes from the caller's `Context` as a last clause.
 
 VALUE_MAX = 40  # characters
 LIKE_A_NUMBER = re.compile(r"-?[0-9]{1,40}|nil|true|false")  # texts that would be taken for something else

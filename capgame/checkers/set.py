@@ -226,7 +226,7 @@ def ended(kind: Kind, op: Operation, what: str, ending: Ending) -> Anomaly:
 
 # ── Elements of a set that are added more than once, for a set that is over.
 #
-# Flags (`set.py`) are raised once. Where nobody removes an element, to add it again changes nothing: it is there from
+# Flags (`flags.py`) are raised once. Where nobody removes an element, to add it again changes nothing: it is there from
 # some moment after the first call of its adds, and before the first return of one that was acknowledged, so they are
 # one add. Where somebody does, the element is a register of its own that is there or not, and the search judges it.
 #

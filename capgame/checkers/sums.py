@@ -20,7 +20,7 @@ What is sent anew does not say that it was sent before, and a server that does a
 say so is more often forgotten than booked twice.
 
 Among equals those come first that a deposed node had acknowledged, then the latest. The sentence says when others like
-it would explain the gap as well. Complexity: O(updates), and that of `sums.py` for a key whose books do not balance.
+it would explain the gap as well. Complexity: O(updates), and that of subset sum for a key whose books do not balance.
 """
 
 from __future__ import annotations

@@ -341,7 +341,7 @@ def _claimed(op: Operation) -> tuple[Any, ...]:
 #
 # A judge charges the answer that completes an impossible story. Where an earlier answer was the wrong one, or an
 # acknowledged update had no effect, every later answer contradicts it, and each is charged in its place. An answer
-# whose absence makes all the rest possible is in every minimal witness (`witness.py`), and nearly always an update is,
+# whose absence makes all the rest possible is in every minimal witness, and nearly always an update is,
 # so those of one are tried first, and all others only in a small history. Questions come before updates, which say
 # nothing that could be wrong.
 #

@@ -37,9 +37,12 @@ from capgame.values.sequential import READS
 
 # ── Who can reach whom in one segment of a shift, and how soon.
 #
-# Rules: 1. A segment is a stretch of the resolved script in which no node and no link changes. 2. Paths are directed
-# and run over live nodes only. Clients are endpoints: they begin and end paths, and relay nothing. 3. Lengths are one-
-# way virtual microseconds by the luckiest jitter, so a path here is the best that could be hoped for.
+# Rules:
+# 1. A segment is a stretch of the resolved script in which no node and no link changes.
+# 2. Paths are directed and run over live nodes only. Clients are endpoints: they begin and end paths, and relay
+#    nothing.
+# 3. Lengths are one- way virtual microseconds by the luckiest jitter, so a path here is the best that could be hoped
+#    for.
 #
 # Clients of group "us" are the endpoint "c:us", as on the network.
 

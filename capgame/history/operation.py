@@ -67,11 +67,13 @@ class Operation:
 
 # ── A history that is over: what a reader made of a file, or a run of its own record, as the judges take it.
 #
-# Rules: 1. Operations stand in the order of invocation; `called` and `returned` are places in one total order of
-# events. 2. What an unknown result means is settled before it gets here: `fail` did not happen (and asserts something
-# only where `no` says so), `info` or no completion at all may take effect at any later moment, or never. 3. Nothing is
-# known of a group or a node where the source says nothing: `group` is "", and `process` names the session. 4. Where the
-# source tells no times, `at` and `ended` are places in the order as well, and `timed` is false.
+# Rules:
+# 1. Operations stand in the order of invocation; `called` and `returned` are places in one total order of events.
+# 2. What an unknown result means is settled before it gets here: `fail` did not happen (and asserts something only
+#    where `no` says so), `info` or no completion at all may take effect at any later moment, or never.
+# 3. Nothing is known of a group or a node where the source says nothing: `group` is "", and `process` names the
+#    session.
+# 4. Where the source tells no times, `at` and `ended` are places in the order as well, and `timed` is false.
 
 
 @dataclass(frozen=True, slots=True)

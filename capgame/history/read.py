@@ -55,7 +55,7 @@ def read(
 ) -> Recorded:
     """The history in a file. `name` is what messages call it. Raises BadInput.
 
-    `format_` is recognized, and all else is the source's own way (`formats/source.py`, `values.py`, `in_order.py`)
+    `format_` is recognized, and all else is the source's own way (`formats/source.py`, `values.py`, `pair.py`)
     unless the caller knows better: what keys begin with, whether values are [key value], whether a failed cas found
     another value, whether the lines are in order whatever they say, and what it means by its `operations`.
     """

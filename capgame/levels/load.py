@@ -70,10 +70,12 @@ def load_bytes(data: bytes, name: str, shipped: bool = False) -> Level:
 #
 # To read all takes a second, and every process begins with some of them.
 #
-# Rules: 1. Each file of a level has one here, which the next edition of it or another capgame replaces. Its seal is of
-# the bytes that it was made of, and the code that read them. 2. A file is believed only as far as its seal goes, and
-# may hold nothing but data of ours. 3. Other levels are not kept: they may speak of strategies that this process alone
-# has loaded. A worker that is handed a shipped one as text finds it.
+# Rules:
+# 1. Each file of a level has one here, which the next edition of it or another capgame replaces. Its seal is of the
+#    bytes that it was made of, and the code that read them.
+# 2. A file is believed only as far as its seal goes, and may hold nothing but data of ours.
+# 3. Other levels are not kept: they may speak of strategies that this process alone has loaded. A worker that is handed
+#    a shipped one as text finds it.
 
 TOP = Path(__file__).parents[1]
 READING = ("checkers", "levels", "moves", "nemesis", "sim", "strategies", "values", "workloads")

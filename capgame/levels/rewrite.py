@@ -19,7 +19,7 @@ from capgame.levels.yaml_reader import read_yaml
 
 
 def rewritten(text: str, keys: Mapping[str, Any]) -> str:
-    """A level's text with these values, as `rewrite.py` takes them, for keys at its top; None takes a key out."""
+    """A level's text with these values, as `block` takes them, for keys at its top; None takes a key out."""
     for key, value in keys.items():
         text = _with(text, key, value)
     return text

@@ -82,9 +82,10 @@ def _recording(name: str, read: Callable[[], Replay]) -> Recording:
 
 # ── Who sent a run, by the text around its code.
 #
-# Rules: 1. A row of a table that begins with a time says it itself; else it is whoever wrote the message, as chats note
-# that. 2. Where nothing does, it is what stands in the line before the code, or before the text that came with it; or
-# alone in the line above.
+# Rules:
+# 1. A row of a table that begins with a time says it itself; else it is whoever wrote the message, as chats note that.
+# 2. Where nothing does, it is what stands in the line before the code, or before the text that came with it; or alone
+#    in the line above.
 
 WHO_MOST, LINE_MOST = 60, 200  # characters of a name, and of a line that are searched for one
 BEFORE, BEHIND = " \t\r>\"'", " \t\r,;:|\"'`“‘(["  # a name: quotes of mails, and what joins it to a code

@@ -2,7 +2,7 @@
 
 A digest covers the run from its start, so the first second that differs is where the two runs part; what is claimed
 in numbers is compared beside it. A replay that differs in anything is not verified, and every difference is named;
-one that older rules had judged may well differ, and is no forgery for that (`verification.py`).
+one that older rules had judged may well differ, and is no forgery for that.
 A code has no seconds and claims less; its digest is of the whole run all the same.
 
 A ranking is about what the customers got: it asks for no digests of messages, and compares all else.

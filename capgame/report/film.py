@@ -1,7 +1,7 @@
 """A run as data for a page that plays it back: what a screen showed every quarter of a second, and what came of it.
 
 A frame is a `ShiftView`, without what is the same in all of them, and without what the last one tells of all time.
-Budgets are told by hindsight (`film.py`).
+Budgets are told by hindsight.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """A violation, made smaller until nothing can be taken away: what is left is what it takes.
 
 After Zeller & Hildebrandt 2002 (Simplifying and Isolating Failure-Inducing Input): lists are cut in halves, then in
-quarters, down to single elements; all else is replaced by something simpler (`shrink.py`). A smaller case counts
+quarters, down to single elements; all else is replaced by something simpler. A smaller case counts
 if its run has a violation of the same kind.
 
 Rules:

@@ -96,17 +96,18 @@ def _play(session: Session, setting: Setting) -> int:
 # After TigerBeetle's simulator: first safety under faults, then liveness, where some nodes are let go for good and the
 # rest must make progress. What is demanded follows from the level alone, so any level can be looked at:
 #
-# 1. Recovery begins when the last fault that ends has ended, and the last move has taken effect. 2. A fault that does
-# not end takes its nodes out of the core: a crash, or a node cut off (`n4 | *`). Where another one does not end, or
-# where an operator's hand is still on something (a fence, a freeze, a route), nothing is demanded. 3. Nor is it where
-# the core is too small for the strategy (`needs`): a disk that was wiped may count for nothing yet, and where members
-# were changed all must be well, and were never so few that half of them were wiped. 4. A strategy that `regroups`
-# leaves out whom it misses, and those who are left may have what nobody else has. So who goes for good must have left
-# it the time to be whole again. 5. After as long as the strategy says (`recovers_us`), each group that lives beside the
-# core gets nine in ten questions answered that it put to the core, and nine in ten updates; half of them, from a
-# strategy that `divides` what there is: when nearly all is gone, who has none left may refuse. A truthful no is an
-# answer. Who is refused asks the same node again, so all customers of a region may happen to sit at a node that is cut
-# off: that is no fault of the core's.
+# 1. Recovery begins when the last fault that ends has ended, and the last move has taken effect.
+# 2. A fault that does not end takes its nodes out of the core: a crash, or a node cut off (`n4 | *`). Where another one
+#    does not end, or where an operator's hand is still on something (a fence, a freeze, a route), nothing is demanded.
+# 3. Nor is it where the core is too small for the strategy (`needs`): a disk that was wiped may count for nothing yet,
+#    and where members were changed all must be well, and were never so few that half of them were wiped.
+# 4. A strategy that `regroups` leaves out whom it misses, and those who are left may have what nobody else has. So who
+#    goes for good must have left it the time to be whole again.
+# 5. After as long as the strategy says (`recovers_us`), each group that lives beside the core gets nine in ten
+#    questions answered that it put to the core, and nine in ten updates; half of them, from a strategy that `divides`
+#    what there is: when nearly all is gone, who has none left may refuse. A truthful no is an answer. Who is refused
+#    asks the same node again, so all customers of a region may happen to sit at a node that is cut off: that is no
+#    fault of the core's.
 
 FEW = 8  # operations of a sort; fewer may all be unlucky
 MOST_PERCENT, HALF_PERCENT = 90, 50  # so many of them must be answered
@@ -222,9 +223,10 @@ def _held(moves: Sequence[Move]) -> bool:
 
 # ── What a run is judged by: the claim of its strategy at these knobs, on this object, under these faults and moves.
 #
-# Rules: 1. What a claim does not survive is the strategy's to say (`Strategy.voids`); a run that has some of it is only
-# required not to crash. A strategy that `rejoins` survives that less than half of its disks are wiped, each counted
-# once, and no majority of the voters that it is reconfigured to.
+# Rules:
+# 1. What a claim does not survive is the strategy's to say (`Strategy.voids`); a run that has some of it is only
+#    required not to crash. A strategy that `rejoins` survives that less than half of its disks are wiped, each counted
+#    once, and no majority of the voters that it is reconfigured to.
 # 2. A retry without identity is another update to whoever gets it; nobody claims anything then.
 # 3. What breaks a claim is in `chair/claim.py`.
 

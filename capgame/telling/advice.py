@@ -242,10 +242,11 @@ def _alike(judge: Judge, span: Span, *, read: bool) -> Iterator[Operation]:
 
 # ── Whether another strategy is what to try: some are on offer to be seen fail.
 #
-# Rules: 1. A strategy can win if one of the level's plays claims that it does. Nobody is sent away from one that can.
-# 2. The one to play is not named: to find it is the level. 3. A claim is about the level's own night. So another
-# strategy is recommended only if it was seen to win the night that was played: with the player's own moves, or else
-# with the play's. `events` bounds these runs.
+# Rules:
+# 1. A strategy can win if one of the level's plays claims that it does. Nobody is sent away from one that can.
+# 2. The one to play is not named: to find it is the level.
+# 3. A claim is about the level's own night. So another strategy is recommended only if it was seen to win the night
+#    that was played: with the player's own moves, or else with the play's. `events` bounds these runs.
 
 LOST = {"outcome": "lost", "stars": 0, "score": 499}  # the best of all losses
 

@@ -32,9 +32,12 @@ from capgame.words import joined, listed, say
 
 # ── What customers suffered in a run that is over, the costliest first: "28 acknowledged writes are gone".
 #
-# Rules: 1. An impact is a kind of wrong answer, or a group that was not served; kinds that mean the same to a customer
-# are one. 2. It is named in the words of the workload: what was asked is called what the workload calls many of it. 3.
-# Harms are compared by what they spent of their half's budget: points say nothing any more where a half has none left.
+# Rules:
+# 1. An impact is a kind of wrong answer, or a group that was not served; kinds that mean the same to a customer are
+#    one.
+# 2. It is named in the words of the workload: what was asked is called what the workload calls many of it.
+# 3. Harms are compared by what they spent of their half's budget: points say nothing any more where a half has none
+#    left.
 
 # Of copies: a disagreement at the end, which no single operation is charged with.
 STAY_APART = "harm.apart.became"

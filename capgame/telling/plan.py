@@ -240,10 +240,11 @@ def there_us(session: Session, group: str, node: str, f: str) -> int:
 
 # ── And when it breaks: what a plan comes to while a region is cut off, or whoever is in charge is down.
 #
-# Rules: 1. Known from the plan alone, for faults that nobody announced: any region, and the leader. No operator does
-# anything. 2. A region that is cut off takes its customers along; everybody asks at home. It has lasted for a while:
-# elections are over, leases have run out. 3. Every strategy says for itself what one side of a cut can do (`when_cut`);
-# a test holds that against runs.
+# Rules:
+# 1. Known from the plan alone, for faults that nobody announced: any region, and the leader. No operator does anything.
+# 2. A region that is cut off takes its customers along; everybody asks at home. It has lasted for a while: elections
+#    are over, leases have run out.
+# 3. Every strategy says for itself what one side of a cut can do (`when_cut`); a test holds that against runs.
 
 
 @dataclass(frozen=True, slots=True)

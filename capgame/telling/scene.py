@@ -397,10 +397,11 @@ def _knobs(session: Session) -> tuple[KnobView, ...]:
 
 # ── The nodes of a shift as chips show them: what each is, does and holds.
 #
-# Rules: 1. Lag is measured along the history of the highest leader. Entries that another node holds beside it are a
-# fork: those of the side with the older epoch will be thrown away. 2. What a node holds is counted in entries, as its
-# lag is, and never told by the version that was written last: a version has its number from the client, and the refused
-# ones leave gaps.
+# Rules:
+# 1. Lag is measured along the history of the highest leader. Entries that another node holds beside it are a fork:
+#    those of the side with the older epoch will be thrown away.
+# 2. What a node holds is counted in entries, as its lag is, and never told by the version that was written last: a
+#    version has its number from the client, and the refused ones leave gaps.
 
 SAMPLES = 8  # seconds of load that a chip shows
 

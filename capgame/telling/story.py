@@ -300,10 +300,12 @@ def _wall(faults: Sequence[Active], steps: Sequence[Step]) -> tuple[int, int | N
 
 # ── What the world and the player did while something befell an operation: steps beside its own.
 #
-# Rules: 1. A fault is told if it held then and touched whom the operation went through. Of workers under locks, who
-# have names of their own, it is told if it began then. 2. Who took over is told with the player's order for it, where
-# there was one; of many takeovers the first and the last. 3. Of the player's other moves the last one that names
-# somebody in question.
+# Rules:
+# 1. A fault is told if it held then and touched whom the operation went through. Of workers under locks, who have names
+#    of their own, it is told if it began then.
+# 2. Who took over is told with the player's order for it, where there was one; of many takeovers the first and the
+#    last.
+# 3. Of the player's other moves the last one that names somebody in question.
 
 FAULTS_MOST = 2
 A_TAKEOVER_US = 4 * SECOND_US  # after the order for it, at most

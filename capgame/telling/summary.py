@@ -50,14 +50,17 @@ from capgame.words import joined, listed, say
 #
 # Nothing is guessed: the same night is played again without it, and compared (`advice.py`).
 #
-# Rules: 1. A move led to a loss if the night would have gone better without it, and either by more than the costliest
-# impact left then, or with at most half of what made the costliest impact; else it only made things worse. After a win
-# it is asked the other way round: without which moves would the night have been lost? Where no play wins with the
-# strategy, it is the strategy, and no move is blamed; nor is one that a winning play makes after the same page: what is
-# missing is another. 2. Where no move did, the world did: that fault without which there is at most half as much of the
-# costliest impact. Faults of one instant are one. 3. What was right may have come late: then the same moves, each at
-# most `IN_TIME_US` after its page, win. 4. Each comparison costs a run. `events` bounds them all together, and one is
-# always made, also of the nearest fault; what was not tried is not blamed.
+# Rules:
+# 1. A move led to a loss if the night would have gone better without it, and either by more than the costliest impact
+#    left then, or with at most half of what made the costliest impact; else it only made things worse. After a win it
+#    is asked the other way round: without which moves would the night have been lost? Where no play wins with the
+#    strategy, it is the strategy, and no move is blamed; nor is one that a winning play makes after the same page: what
+#    is missing is another.
+# 2. Where no move did, the world did: that fault without which there is at most half as much of the costliest impact.
+#    Faults of one instant are one.
+# 3. What was right may have come late: then the same moves, each at most `IN_TIME_US` after its page, win.
+# 4. Each comparison costs a run. `events` bounds them all together, and one is always made, also of the nearest fault;
+#    what was not tried is not blamed.
 
 IN_TIME_US = 8 * SECOND_US  # after a page: whoever needs no more than that may win
 MATTERS = Decimal("0.1")  # of a budget; less is what the messages' luck makes

@@ -195,12 +195,14 @@ class Tickets(Sequential):
 # lock when its lease is over, nobody gets it for a lock-delay after that, and every grant has a sequencer, a number
 # above all before it: the token.
 #
-# Rules: 1. `acquire` is told a worker and `Terms`: the time on the clock of whoever is in charge of the service, the
-# length of the lease and of the delay. The object keeps no clock of its own, or its replicas would differ. 2. No two
-# clocks agree. Once somebody else is in charge, whoever holds a lock has a whole lease from when that one took office:
-# it was given before that, so it runs out no sooner than it was promised to. What is asked in the name of who was in
-# charge before ends no lease. 3. It answers the token, or a truthful no: "held". `release` is told a token; one that is
-# not the holder's is "absent".
+# Rules:
+# 1. `acquire` is told a worker and `Terms`: the time on the clock of whoever is in charge of the service, the length of
+#    the lease and of the delay. The object keeps no clock of its own, or its replicas would differ.
+# 2. No two clocks agree. Once somebody else is in charge, whoever holds a lock has a whole lease from when that one
+#    took office: it was given before that, so it runs out no sooner than it was promised to. What is asked in the name
+#    of who was in charge before ends no lease.
+# 3. It answers the token, or a truthful no: "held". `release` is told a token; one that is not the holder's is
+#    "absent".
 
 ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
 HELD, NOT_HELD = "held", "absent"

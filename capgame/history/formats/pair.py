@@ -271,9 +271,9 @@ def _begins_with_nil(operations: Sequence[Operation]) -> bool:
 # The order of the lines is the clock, unless the file itself says that it is none:
 #
 # 1. Every line has an `:index` of its own, and they do not ascend: then the indices are the order. Where they would
-# have a client answered before it asked, one of them is a slip, and they are none. 2. Else every line has a `:time`,
-# and wherever it goes back other clients begin: then the times are. A clock that goes back among the lines of the same
-# clients is only a bad clock.
+#    have a client answered before it asked, one of them is a slip, and they are none.
+# 2. Else every line has a `:time`, and wherever it goes back other clients begin: then the times are. A clock that goes
+#    back among the lines of the same clients is only a bad clock.
 #
 # Complexity: O(n) to see that the lines are in order, O(n log n) where they are not.
 

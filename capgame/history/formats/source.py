@@ -3,7 +3,7 @@
 Rules:
 1. What was consumed is forgotten, so the text is never held twice; a piece is as long as what is held, and at least
    a quarter of a megabyte, so that one endless line costs linear time.
-2. A byte that is not of the encoding (`source.py`), and a NUL, is refused where it stands.
+2. A byte that is not of the encoding, and a NUL, is refused where it stands.
 3. A line ends with LF, CR or both, and is read as if with LF. Lines and columns count from 1, columns in characters. A
    place is a number of characters from the beginning; it can be located for as long as `mark`, where its operation
    began, is not passed.

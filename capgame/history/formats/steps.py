@@ -102,10 +102,11 @@ def _name(step: tuple[Any, ...]) -> Any:
 #     [:poll]                                         asked for
 #     [:poll {key [[offset message] ...], ...}]       answered
 #
-# Rules: 1. An offset may be nil, where a client did not learn it. A key is a text, as JSON has it in an object. 2. What
-# a poll showed stands in the log, whatever became of its operation. So `fail` and `info` tell steps as well. 3. What a
-# line says beside its value becomes a part of it: an assign ends with `:seek-to-beginning?`, and a transaction with a
-# step [:rebalanced key ...], for logs that came or went meanwhile.
+# Rules:
+# 1. An offset may be nil, where a client did not learn it. A key is a text, as JSON has it in an object.
+# 2. What a poll showed stands in the log, whatever became of its operation. So `fail` and `info` tell steps as well.
+# 3. What a line says beside its value becomes a part of it: an assign ends with `:seek-to-beginning?`, and a
+#    transaction with a step [:rebalanced key ...], for logs that came or went meanwhile.
 
 SEND, POLL = "send", "poll"
 SEEK, REBALANCED = Literal(":seek-to-beginning?"), Literal(":rebalanced")
