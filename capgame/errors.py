@@ -72,10 +72,14 @@ class Crashed(CapgameError):
 def nearest(name: str, names: Iterable[str]) -> str:
     """Advice for a misspelt name: the closest known one, or all of them when none is close."""
     known = list(names)
-    close = difflib.get_close_matches(name, known, n=2, cutoff=0.55)
-    if close:
+    if close := close_to(name, known):
         return "did you mean " + " or ".join(close) + "?"
     return "there is " + ", ".join(known) if known else "there is none"
+
+
+def close_to(name: str, names: Iterable[str]) -> list[str]:
+    """Those that somebody may have meant, the closest first."""
+    return difflib.get_close_matches(name, list(names), n=2, cutoff=0.55)
 
 
 def shorten(text: str, most: int = 80) -> str:

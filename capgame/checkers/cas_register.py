@@ -17,10 +17,11 @@ from collections import deque
 from collections.abc import Iterable
 from typing import Any
 
-from capgame.checkers import impossible, register_referee
-from capgame.checkers.causality import events
-from capgame.checkers.impossible import by_key
-from capgame.checkers.linearizable import unheard
+from capgame.checkers import _impossible as impossible
+from capgame.checkers import register_referee
+from capgame.checkers._causality import events
+from capgame.checkers._impossible import by_key
+from capgame.checkers._linearizable import unheard
 from capgame.checkers.register_referee import makes, nature, needs, step
 from capgame.checkers.search import Nature, Root, Search, known
 from capgame.checkers.sentence import Context, no_context
@@ -97,7 +98,7 @@ def check(recorded: Recorded, budget: Budget, context: Context = no_context) -> 
 # knows the end of, the one that has not used it can do whatever the other can, so the other is left out.
 #
 # Rules:
-# 1. An impossible answer is charged and set aside, as in `linearizable.py`.
+# 1. An impossible answer is charged and set aside, as in `_linearizable.py`.
 #    A refusal of what somebody had seen done is disbelieved, and charged to who was told of it first.
 # 2. A search that takes more than `STEPS` steps ends the judgement of the key: nothing is charged on it any more.
 #

@@ -26,7 +26,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from capgame.checkers import sentence
-from capgame.checkers.causality import Causality, Conflict, Replay, Seen, Written
+from capgame.checkers._causality import Causality, Conflict, Replay, Seen, Written
 from capgame.checkers.sentence import named
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Said, Spent, Verdict, charge
 from capgame.history.operation import Completion, Operation, Recorded

@@ -16,10 +16,11 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from capgame.checkers import append_kv, bank_referee
+from capgame.checkers import _append_kv as append_kv
+from capgame.checkers import bank_referee
 from capgame.checkers import register_referee as register_search
+from capgame.checkers._impossible import telling
 from capgame.checkers.feed_referee import is_feed, register_by_register
-from capgame.checkers.impossible import telling
 from capgame.checkers.models import Model
 from capgame.checkers.picture import Happening, Lane, Slice, describe, slice_of
 from capgame.checkers.referee import happened, refuted

@@ -11,12 +11,12 @@ wrong to believe that one holds a lease: no lock service can tell a sleeper (M. 
 2006, section 2.4; M. Kleppmann, How to do distributed locking, 2016). A job that the resource refused did not happen.
 
 A history without jobs (Jepsen's mutex) is judged by the holding itself: [return of an acquire, call of its release] of
-two holders are disjoint. That is exact for locks where only the holder releases (`seats.py`, with one seat): if they
+two holders are disjoint. That is exact for locks where only the holder releases (`_seats.py`, with one seat): if they
 are disjoint, let every acquire take effect at its return and every release at its call. A release belongs to the last
 acquire of its process; who acquires again without releasing has lost the lock before, unless that fails. That is only
 so where locks have leases, as ours have, and those of histories with jobs or tokens; else the parameter `leases` says
 so. Without them who acquires again was given a lock that somebody had: himself; and who releases what he had not
-acquired leaves the history to the search, as a mutex that anybody may release (`jepsen/mutexes.py`).
+acquired leaves the history to the search, as a mutex that anybody may release (`_jepsen/mutexes.py`).
 
 "held" may be answered only if somebody may have held the lock at some moment of the asking (necessary only). A lock
 that was never released may be held for ever, or have expired; nobody is charged for either.
@@ -36,7 +36,8 @@ from bisect import bisect_left
 from typing import Any, NamedTuple
 
 from capgame.checkers import sentence as phrases
-from capgame.checkers.jepsen.mutexes import mutex
+from capgame.checkers._jepsen.mutexes import mutex
+from capgame.checkers._seats import Seats
 from capgame.checkers.model import (
     ANYTHING,
     Begins,
@@ -44,7 +45,6 @@ from capgame.checkers.model import (
     ObjectType,
 )
 from capgame.checkers.referee import happened, judge, refuted, unlimited
-from capgame.checkers.seats import Seats
 from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.stats import Telling
 from capgame.checkers.sums import is_number

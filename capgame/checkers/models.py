@@ -9,17 +9,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from capgame.checkers import _append_kv as append_kv
+from capgame.checkers import _consistency as consistency
 from capgame.checkers import (
-    append_kv,
     bank_referee,
-    consistency,
     counter_referee,
     endings,
     lock_referee,
     tickets_referee,
 )
 from capgame.checkers import set as sets
-from capgame.checkers.jepsen import kafka, long_fork, multi_register, mutexes, queues, set_full, unique_ids
+from capgame.checkers._jepsen import kafka, long_fork, multi_register, mutexes, queues, set_full, unique_ids
 from capgame.checkers.model import MODELS, Model, misfit
 from capgame.checkers.sentence import listed
 from capgame.checkers.transactions import isolation

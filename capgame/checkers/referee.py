@@ -14,7 +14,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from typing import Protocol
 
-from capgame.checkers.causality import events
+from capgame.checkers._causality import events
 from capgame.checkers.verdict import Anomaly, Budget, Result, Spent, Verdict
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded

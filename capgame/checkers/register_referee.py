@@ -29,9 +29,11 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from capgame.checkers import impossible, linearizable, sentence
-from capgame.checkers.impossible import by_key, without_idle
-from capgame.checkers.linearizable import Searched
+from capgame.checkers import _impossible as impossible
+from capgame.checkers import _linearizable as linearizable
+from capgame.checkers import sentence
+from capgame.checkers._impossible import by_key, without_idle
+from capgame.checkers._linearizable import Searched
 from capgame.checkers.referee import charges, unlimited
 from capgame.checkers.search import ILLEGAL, NOTHING, Call, Nature, Search
 from capgame.checkers.search import NEVER as CALLS_NEVER

@@ -13,7 +13,7 @@ parts, each only where those before it said nothing, and unknown when the budget
 
 0. What is linearizable is sequential: the order in real time is one.
 1. What is not causally convergent is not sequential: O(operations x sessions), and its charges are easier to read. So
-   are those of values that nobody can have put there (`impossible.py`), where there is a cas.
+   are those of values that nobody can have put there (`_impossible.py`), where there is a cas.
 2. An order that is forced both ways is none: rounds of O(operations x sessions) set operations.
 3. A search.
 
@@ -30,8 +30,7 @@ from typing import Any
 
 from capgame.checkers import causal as causal_convergence
 from capgame.checkers import register_referee, sentence
-from capgame.checkers.causal import CausalReferee
-from capgame.checkers.impossible import (
+from capgame.checkers._impossible import (
     NOTHING,
     Step,
     Steps,
@@ -43,7 +42,8 @@ from capgame.checkers.impossible import (
     without_idle,
     writers,
 )
-from capgame.checkers.linearizable import Rounds, unheard
+from capgame.checkers._linearizable import Rounds, unheard
+from capgame.checkers.causal import CausalReferee
 from capgame.checkers.register_referee import outlines
 from capgame.checkers.search import Search, known
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge, result
@@ -472,7 +472,7 @@ def explained_in_real_time(recorded: Recorded, budget: Budget) -> bool:
 #
 # Four arguments, each true in every model from sequential consistency down to session guarantees:
 #
-# 1. A value is found only where somebody can have put it (`impossible.py`).
+# 1. A value is found only where somebody can have put it (`_impossible.py`).
 # 2. One session has one order, so it is held to that.
 # 3. What is linearizable is valid.
 # 4. What is sequential is valid: one order that holds every session's own makes everything before a read its cause.

@@ -2,7 +2,7 @@
 
 Definition. Each element of each key is a flag, down at first: its add raises it, a remove lowers it, a view reads all
 flags. Each flag by itself is linearizable: every operation on it takes effect at one instant between its call and its
-return. `flags.py` has the conditions. What is open or `info` may have happened or not: an element that is there
+return. `_flags.py` has the conditions. What is open or `info` may have happened or not: an element that is there
 although its add was never acknowledged is *recovered*, and right. It is Jepsen's set-full checker (K. Kingsbury,
 jepsen.checker) with removes. Flags are judged one by one: that two views saw two elements arrive in opposite orders is
 not charged.
@@ -29,11 +29,11 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from capgame.checkers import linearizable
+from capgame.checkers import _linearizable as linearizable
 from capgame.checkers import register_referee as register_search
 from capgame.checkers import sentence as phrases
+from capgame.checkers._flags import Element, Fault, Shelf, Wrong
 from capgame.checkers.durability import Ending, Finals
-from capgame.checkers.flags import Element, Fault, Shelf, Wrong
 from capgame.checkers.model import (
     ANYTHING,
     ELEMENTS,
@@ -226,9 +226,9 @@ def ended(kind: Kind, op: Operation, what: str, ending: Ending) -> Anomaly:
 
 # ── Elements of a set that are added more than once, for a set that is over.
 #
-# Flags (`flags.py`) are raised once. Where nobody removes an element, to add it again changes nothing: it is there from
-# some moment after the first call of its adds, and before the first return of one that was acknowledged, so they are
-# one add. Where somebody does, the element is a register of its own that is there or not, and the search judges it.
+# Flags (`_flags.py`) are raised once. Where nobody removes an element, to add it again changes nothing: it is there
+# from some moment after the first call of its adds, and before the first return of one that was acknowledged, so they
+# are one add. Where somebody does, the element is a register of its own that is there or not, and the search judges it.
 #
 # Complexity: O(n) for the former, that of the search for the latter.
 

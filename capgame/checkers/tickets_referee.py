@@ -2,8 +2,8 @@
 
 Definition. A history is right if
 
-    1. never more tickets are reserved at once than there are seats, and none by two reservations (`seats.py`: exact for
-       reservations and cancellations alone)
+    1. never more tickets are reserved at once than there are seats, and none by two reservations (`_seats.py`: exact
+for        reservations and cancellations alone)
     2. each ticket by itself is a flag, raised by its reservation and lowered by its cancellation, that lists read whole
        and cancellations one by one ("absent" says it was down), and each flag is linearizable (`set.py`: exact)
     3. "sold out" is only answered when every seat may have been gone at some moment of the asking (necessary only)
@@ -38,8 +38,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.checkers import sentence as phrases
+from capgame.checkers._flags import Element, Fault, Shelf, Wrong
+from capgame.checkers._seats import Seats
 from capgame.checkers.durability import Ending
-from capgame.checkers.flags import Element, Fault, Shelf, Wrong
 from capgame.checkers.model import (
     ANYTHING,
     ELEMENTS,
@@ -49,7 +50,6 @@ from capgame.checkers.model import (
     ObjectType,
 )
 from capgame.checkers.referee import happened, judge, refuted, unlimited
-from capgame.checkers.seats import Seats
 from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.set import because, ended, lost, repeated, split
 from capgame.checkers.stats import answers
@@ -303,9 +303,9 @@ def _too_many(op: Operation, what: str, ending: Ending) -> Anomaly:
 
 # ── Tickets that are reserved again after their cancellation, as seats with numbers are, for a history that is over.
 #
-# A ticket is one flag and one holding (`set.py`, `seats.py`), so each sale gets a name of its own. Sales are told apart
-# where everything that was done to a ticket had ended, and it had been cancelled, before it was reserved again. A list
-# that shows it means the sale that it overlaps. Where one overlaps two, or the sales do, the names stay, and the
+# A ticket is one flag and one holding (`set.py`, `_seats.py`), so each sale gets a name of its own. Sales are told
+# apart where everything that was done to a ticket had ended, and it had been cancelled, before it was reserved again. A
+# list that shows it means the sale that it overlaps. Where one overlaps two, or the sales do, the names stay, and the
 # referee says what it cannot judge.
 #
 # Complexity: O(n + elements shown of such tickets times their sales).

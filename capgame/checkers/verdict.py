@@ -76,7 +76,7 @@ class Phenomenon(StrEnum):
 
 
 class LogAnomaly(StrEnum):
-    """What a history of logs may show, as Jepsen's `kafka` spells it; `jepsen/kafka.py` says what each is."""
+    """What a history of logs may show, as Jepsen's `kafka` spells it; `_jepsen/kafka.py` says what each is."""
 
     INCONSISTENT_OFFSETS = "inconsistent-offsets"
     DUPLICATE = "duplicate"

@@ -12,9 +12,12 @@ from dataclasses import dataclass, replace
 from typing import Any, BinaryIO
 
 from capgame.errors import BadInput, Problem, nearest
-from capgame.history.formats import jepsen_edn, jepsen_log, json_lines, porcupine
+from capgame.history.formats import _jepsen_edn as jepsen_edn
+from capgame.history.formats import _jepsen_log as jepsen_log
+from capgame.history.formats import _porcupine as porcupine
+from capgame.history.formats import json_lines
+from capgame.history.formats._pair import pair
 from capgame.history.formats.edn import BLANK
-from capgame.history.formats.pair import pair
 from capgame.history.formats.source import Dialect, Entry, Source
 from capgame.history.operation import Recorded
 
@@ -55,7 +58,7 @@ def read(
 ) -> Recorded:
     """The history in a file. `name` is what messages call it. Raises BadInput.
 
-    `format_` is recognized, and all else is the source's own way (`formats/source.py`, `values.py`, `pair.py`)
+    `format_` is recognized, and all else is the source's own way (`formats/source.py`, `values.py`, `_pair.py`)
     unless the caller knows better: what keys begin with, whether values are [key value], whether a failed cas found
     another value, whether the lines are in order whatever they say, and what it means by its `operations`.
     """

@@ -23,8 +23,8 @@ from typing import Any
 
 from yardstick import best, slowness
 
+from capgame.checkers._causality import events
 from capgame.checkers.cas_register import CasRegisterReferee
-from capgame.checkers.causality import events
 from capgame.checkers.models import MODELS
 from capgame.checkers.register_referee import RegisterReferee
 from capgame.checkers.verdict import Budget, Verdict

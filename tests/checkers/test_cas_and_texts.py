@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from recording import Recording
 
-from capgame.checkers import append_kv, cas_register
+from capgame.checkers import _append_kv as append_kv
+from capgame.checkers import cas_register
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
 from capgame.history.operation import Completion, Operation, Recorded

@@ -11,9 +11,10 @@ from many import seeds
 from random_service import Service, register_question, scrambled
 from recording import Recording
 
-from capgame.checkers import causal, causality
+from capgame.checkers import _causality as causality
+from capgame.checkers import causal
+from capgame.checkers._causality import Causality, events
 from capgame.checkers.causal import CausalReferee, SessionsReferee
-from capgame.checkers.causality import Causality, events
 from capgame.checkers.models import MODELS
 from capgame.checkers.sequential_consistency import SequentialReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import random
 
-from capgame.checkers import linearizable
+from capgame.checkers import _linearizable as linearizable
 from capgame.checkers import register_referee as register_search
-from capgame.checkers.impossible import without_idle
+from capgame.checkers._impossible import without_idle
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.history.operation import Completion, Operation
 

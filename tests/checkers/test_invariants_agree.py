@@ -12,8 +12,8 @@ from random_service import Service
 
 from capgame.checkers import bank_referee, counter_referee, lock_referee, tickets_referee
 from capgame.checkers import set as sets
-from capgame.checkers.flags import Shelf
-from capgame.checkers.seats import Seats
+from capgame.checkers._flags import Shelf
+from capgame.checkers._seats import Seats
 from capgame.checkers.sums import Claims, Ledger
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.history.operation import Completion, Operation, Recorded

@@ -11,8 +11,8 @@ from many import seeds
 from random_service import Service, Text, cas_question, register_question, scrambled, text_question
 
 from capgame.checkers import sequential_consistency
-from capgame.checkers.impossible import steps_of
-from capgame.checkers.linearizable import unheard
+from capgame.checkers._impossible import steps_of
+from capgame.checkers._linearizable import unheard
 from capgame.checkers.models import MODELS
 from capgame.checkers.sequential_consistency import Saturation
 from capgame.checkers.verdict import Budget, Verdict

@@ -6,7 +6,8 @@ import io
 import random
 
 from capgame.errors import BadInput
-from capgame.history.formats import edn_shape, jepsen_edn
+from capgame.history.formats import _edn_shape as edn_shape
+from capgame.history.formats import _jepsen_edn as jepsen_edn
 from capgame.history.formats.source import Source
 
 ATOMS = ("nil", "1", "2", "-7", "0", '"a b"', '""', ":kw", ":x", "true", "false")

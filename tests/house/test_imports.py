@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -10,8 +11,11 @@ from pathlib import Path
 
 import pytest
 
+import capgame
+
 ROOT = Path(__file__).parents[2]
 SIMULATED = ("errors", "values", "history", "sim", "checkers", "strategies", "nemesis", "moves", "workloads", "levels")
+IMPORT = re.compile(r"^ *from capgame\.(\w+)([\w.]*) import (\([^)]*\)|[^#\n]*)", re.MULTILINE)
 
 
 def test_layer_contracts_hold() -> None:
@@ -73,3 +77,15 @@ def test_what_is_simulated_never_asks_for_identity_or_hash(part: str) -> None:
     for path in [place.with_suffix(".py")] if not place.is_dir() else sorted(place.rglob("*.py")):
         found = [*calls(path, "id", "hash")]
         assert not found, f"{path.relative_to(ROOT)} calls {found}"
+
+
+def test_what_begins_with_an_underscore_stays_in_its_room() -> None:
+    """`capgame/checkers/_flags.py` is for `capgame/checkers/` alone."""
+    top = Path(capgame.__file__).parent
+    found = [
+        f"{path.relative_to(top)}: {room}{module}"
+        for path in top.rglob("*.py")
+        for room, module, names in IMPORT.findall(path.read_text(encoding="utf-8"))
+        if room != path.relative_to(top).parts[0] and re.search(r"\b_[a-z]", f"{module} {names}")
+    ]
+    assert not found

@@ -15,12 +15,12 @@ from capgame.checkers.model import (
     ObjectType,
     Takes,
 )
-from capgame.checkers.transactions import list_append as list_reads
-from capgame.checkers.transactions import rw_register as register_reads
-from capgame.checkers.transactions.graph import NAMES, PROCESS, REALTIME, Because, Cycle, Evidence, Finding, cycles
-from capgame.checkers.transactions.list_append import Lists
-from capgame.checkers.transactions.rw_register import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS, Registers
-from capgame.checkers.transactions.steps import APPENDS, REGISTERS, line_of, named, shown, spelt, takes
+from capgame.checkers.transactions import _list_append as list_reads
+from capgame.checkers.transactions import _rw_register as register_reads
+from capgame.checkers.transactions._graph import NAMES, PROCESS, REALTIME, Because, Cycle, Evidence, Finding, cycles
+from capgame.checkers.transactions._list_append import Lists
+from capgame.checkers.transactions._micro_ops import APPENDS, REGISTERS, line_of, named, shown, spelt, takes
+from capgame.checkers.transactions._rw_register import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS, Registers
 from capgame.checkers.verdict import Budget, Phenomenon, Result, Verdict, charge
 from capgame.history.operation import TXN, Completion, Operation, Recorded
 from capgame.values.units import show_count

@@ -21,7 +21,7 @@ from dataclasses import dataclass, replace
 from gzip import BadGzipFile
 from typing import Any, BinaryIO, NamedTuple, NoReturn, Protocol, TypeVar
 
-from capgame.errors import BadInput, Problem, nearest
+from capgame.errors import BadInput, Problem, close_to, nearest
 
 Found = TypeVar("Found")
 
@@ -205,8 +205,7 @@ def advice_without(name: str, known: Collection[str], example: str) -> str:
     """What to do about a line that lacks what every operation has."""
     if "valid?" in known:
         return "these are a test's results: check the history.edn beside them"
-    near = nearest(name, known)
-    return near if near.startswith("did") else f"an operation is {example}"
+    return nearest(name, known) if close_to(name, known) else f"an operation is {example}"
 
 
 class Entry(NamedTuple):

@@ -8,7 +8,7 @@ from many import seeds
 from toy_store import LEVELS, run
 
 from capgame.checkers.models import MODELS
-from capgame.checkers.transactions import rw_register
+from capgame.checkers.transactions import _rw_register as rw_register
 from capgame.checkers.verdict import Budget
 
 

@@ -3,7 +3,7 @@
 import random
 from itertools import product
 
-from capgame.checkers.transactions.graph import EDGE, RW, WR, WW, Graph, components, cycles
+from capgame.checkers.transactions._graph import EDGE, RW, WR, WW, Graph, components, cycles
 from capgame.checkers.verdict import Budget
 from capgame.history.operation import TXN, Operation
 

@@ -20,7 +20,7 @@ from capgame.checkers.model import (
 from capgame.checkers.referee import happened
 from capgame.checkers.sentence import from_node, listed, spelt, who
 from capgame.checkers.stats import telling
-from capgame.checkers.transactions.steps import READS, REGISTERS
+from capgame.checkers.transactions._micro_ops import READS, REGISTERS
 from capgame.checkers.verdict import Anomaly, Budget, Phenomenon, Result, Verdict, charge, result
 from capgame.history.operation import Operation, Recorded
 

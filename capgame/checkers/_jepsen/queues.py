@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from capgame.checkers.causality import events
+from capgame.checkers._causality import events
 from capgame.checkers.model import (
     ANYTHING,
     Begins,

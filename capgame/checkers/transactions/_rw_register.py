@@ -9,7 +9,7 @@ A read tells whose write it saw (wr), and little of the order of versions. What 
    in that of each process' writes. What follows from that (rw) is looked at in cycles that are told as `-realtime` or
    `-process`, and in no others, unless the caller knows that each key by itself is linearizable, or sequential.
 4. What transactions read from each other orders their other writes as well, and where all of them have one order, so
-   does every edge (`saturation.py`).
+   does every edge (`_saturation.py`).
 
 What cannot be inferred so is left out.
 
@@ -23,7 +23,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from capgame.checkers.transactions.graph import (
+from capgame.checkers.transactions._graph import (
     BESIDES,
     EDGE,
     FEW,
@@ -39,8 +39,8 @@ from capgame.checkers.transactions.graph import (
     Graph,
     components,
 )
-from capgame.checkers.transactions.saturation import Forced, Past, Version, not_seen, saturate
-from capgame.checkers.transactions.steps import READ, READS, keys_of, named, spelt, written_by
+from capgame.checkers.transactions._micro_ops import READ, READS, keys_of, named, spelt, written_by
+from capgame.checkers.transactions._saturation import Forced, Past, Version, not_seen, saturate
 from capgame.checkers.verdict import Phenomenon
 from capgame.history.operation import Completion, Operation, Recorded
 
@@ -318,7 +318,7 @@ def first_read(op: Operation, key: Any) -> list[Any]:
     return [value] if name in READS and op.completion is Completion.OK else []
 
 
-# ── What reads of registers show without any cycle; the names are those of `list_append.py`.
+# ── What reads of registers show without any cycle; the names are those of `_list_append.py`.
 
 
 def findings(registers: Registers) -> Iterator[Finding]:

@@ -22,8 +22,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
 
-from capgame.checkers import linearizable
-from capgame.checkers.impossible import by_key, without_order
+from capgame.checkers import _linearizable as linearizable
+from capgame.checkers._impossible import by_key, without_order
 from capgame.checkers.model import (
     ANYTHING,
     WHOLE,

@@ -18,7 +18,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from capgame.checkers.causality import events
+from capgame.checkers._causality import events
 from capgame.checkers.model import (
     ANYTHING,
     ELEMENTS,

@@ -9,15 +9,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from capgame.checkers import linearizable
-from capgame.checkers.impossible import without_order
+from capgame.checkers import _linearizable as linearizable
+from capgame.checkers._impossible import without_order
 from capgame.checkers.model import (
     Model,
 )
 from capgame.checkers.search import ILLEGAL, NEVER, Call, Search
 from capgame.checkers.sentence import from_node, who
 from capgame.checkers.stats import telling
-from capgame.checkers.transactions.steps import READS, REGISTERS, shown
+from capgame.checkers.transactions._micro_ops import READS, REGISTERS, shown
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State

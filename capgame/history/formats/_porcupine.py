@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from capgame.errors import Problem
-from capgame.history.formats import jepsen_edn
+from capgame.history.formats import _jepsen_edn as jepsen_edn
 from capgame.history.formats.json_lines import frozen, objects
 from capgame.history.formats.source import INVOKE, KNOSSOS, NANOSECONDS, TEXTS, Dialect, Entry, Source
 from capgame.values.sequential import CAS, READ, READS, WRITE

@@ -18,8 +18,18 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-from capgame.checkers.transactions.graph import RW, WR, WW, Because, Finding, Graph
-from capgame.checkers.transactions.steps import APPEND, APPENDS, READ, READS, keys_of, named, read_by, spelt, written_by
+from capgame.checkers.transactions._graph import RW, WR, WW, Because, Finding, Graph
+from capgame.checkers.transactions._micro_ops import (
+    APPEND,
+    APPENDS,
+    READ,
+    READS,
+    keys_of,
+    named,
+    read_by,
+    spelt,
+    written_by,
+)
 from capgame.checkers.verdict import Phenomenon
 from capgame.history.operation import Completion, Operation, Recorded
 

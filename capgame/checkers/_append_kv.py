@@ -17,8 +17,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from capgame.checkers import linearizable
-from capgame.checkers.impossible import by_key
+from capgame.checkers import _linearizable as linearizable
+from capgame.checkers._impossible import by_key
 from capgame.checkers.model import (
     Begins,
     Model,

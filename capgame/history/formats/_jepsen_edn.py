@@ -19,8 +19,8 @@ from collections.abc import Callable, Iterator
 from typing import Any, NoReturn
 
 from capgame.errors import shorten
+from capgame.history.formats._edn_shape import EdnShapes
 from capgame.history.formats.edn import BLANK, Reader, spell
-from capgame.history.formats.edn_shape import EdnShapes
 from capgame.history.formats.json_lines import Clients
 from capgame.history.formats.source import (
     ABOUT,

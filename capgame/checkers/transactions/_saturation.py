@@ -24,7 +24,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from heapq import heapify, heappop, heappush
 from typing import Any, NamedTuple
 
-from capgame.checkers.transactions.graph import EDGE, Edges
+from capgame.checkers.transactions._graph import EDGE, Edges
 from capgame.history.operation import OK, Operation
 
 WINDOW = 1024
