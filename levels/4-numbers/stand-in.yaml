@@ -5,11 +5,11 @@ title: Market Day
 act: 4
 number: 2
 teaches: >
-  A machine that is cut off may go on paying if somebody has said up to where. The limit is what a wrong answer may cost,
-  and it is a number that one sets.
+  A machine that is cut off can keep paying if you tell it how far it may go. That limit is what a wrong answer may cost,
+  and it is yours to set.
 story: >
-  Market day in the valley. Two clubs keep 1,100 each at the bank and pay for cattle in cash. A quarter of it the
-  machine hands out unasked; for more it calls the bank. The hill above the line is soft. What is a cow worth?
+  Market day in the valley. Two clubs keep 1,100 each at the bank and pay cash for cattle. The machine pays out a quarter
+  of it without asking; for more, it calls the bank. The hill above the line is soft. What is a cow worth?
 
 cluster:
   regions:
@@ -24,19 +24,39 @@ strategies:
 
 workload: {kind: bank, withdraw: 60%, deposit: 10%, balance: 30%, accounts: 2, opening: 1100, sums: 3..12}
 deadline: {read: 150ms, write: 250ms}
-duration: 85s
+duration: 66s
 seed: BARN
+
+causes:
+  landslide: {was: "The line was cut, and the bank still held most of the money."}
+  early:
+    was: The line was cut, and the early buyers had already taken much of the money.
+    clients: {valley: {0s: 19.5/s, 12s: 8.2/s}}
+  payday:
+    was: The line was cut on payday, and the town was drawing on the same accounts.
+    clients: {hub: 2.8/s, valley: 7.7/s}
+  sagging:
+    was: The line was only slow. Money that the valley had asked for was still on its way.
+    clients: {valley: 9.6/s}
 
 faults:
   - at: 13s..15s
     for: 48s..52s
     cut: hub | valley
-    say: A landslide took the line. The machine in the valley cannot call the bank, and people stand in front of it.
+    if: landslide or early or payday
+    say: A landslide hit the line. The valley's machine gets no answer from the bank, and a queue is forming.
+  - at: fault 1 + 0s
+    link: hub <-> valley
+    delay: 7s
+    if: sagging
+    say: A landslide hit the line. The valley's machine gets no answer from the bank, and a queue is forming.
+pages:
+  - {at: fault 1 + 26s, say: "The road crew needs another 25 s. The bank asks how much is left, and who has it."}
 
 moves: {budget: 3, allow: [tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
 score:
-  uptime: 81%
+  uptime: 78%
   truth: 97%
   prices: {stale-read: 0.01, overdraft: 12}
   contracts: [money-conserved]
@@ -57,21 +77,39 @@ plays:
     strategy: escrow
     moves: [page 1 + 12s tune stand-in-limit 9000]
     expect: [outcome is lost]
+  - {name: more than the early buyers left, strategy: escrow, seed: A9, moves: [page 1 + 4s tune stand-in-limit 675], expect: [outcome is lost]}
+  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 4s tune stand-in-limit 675], expect: [outcome is lost]}
+  - name: stand in for money that is on its way
+    strategy: escrow
+    cause: sagging
+    moves: [page 1 + 4s tune stand-in-limit 450]
+    expect: [outcome is lost, counts.overdraft >= 5]
   - name: reference
     strategy: escrow
-    moves: [page 1 + 4s tune stand-in-limit 600]
+    moves:
+      - page 1 + 4s tune stand-in-limit 675 if landslide
+      - page 1 + 4s tune stand-in-limit 425 if early
+      - page 1 + 4s tune stand-in-limit 325 if payday
+      - page 1 + 2s rebalance n1 b1 200 if sagging
+      - page 1 + 3s rebalance n2 b1 200 if sagging
+      - page 1 + 4s rebalance n3 b1 200 if sagging
     expect: [stars is 3, counts.overdraft < 5]
 lesson: {without: [tune]}
 
 hints:
-  - The money is there. It is the right to pay it out that lies on the other side of the landslide.
-  - What an account held, less what the valley has had already, less what the bank itself may pay out today.
-  - "Type `tune stand-in-limit 600`: most of what is left, and something kept for mistakes."
+  - The money is there; the right to pay it out is beyond the landslide. Look at the map. Is the line cut, or only slow?
+  - >
+    The limit is per account. Add up the shares of n1 to n3 and halve that. Then subtract what the town will draw: about
+    100 for each customer a second at the hub.
+  - >
+    Cut: `tune stand-in-limit 675`, but 425 if the hub's shares are already low and 325 if the town is busy. Only slow: no
+    limit; `rebalance n1 b1 200`, and the same from n2 and n3.
 
 debrief:
   aha: >
-    With a limit of nothing the machine refused money that was there; without any limit it would have paid money that was
-    not. Cash machines have worked like this for decades: answer, up to a sum that one can afford to be wrong about.
+    With no allowance the machine refuses money that is there; with too much it pays money that isn't. Cash machines have
+    worked this way for decades: answer, up to a sum you can afford to be wrong about. And while the line still carries
+    anything, send the money instead of guessing.
   ask: Which of your refusals costs more than the mistake that it prevents, and who has ever put a number on it?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"

@@ -8,8 +8,8 @@ teaches: >
   Split the promise, not the data. Rights that were handed out before the cut turn one rule for all into decisions that
   each side can make alone.
 story: >
-  330 seats for the farewell tour of a band that has said farewell before. Each continent has 110 to sell. Europe
-  opens at 0:30, and 250 fans are queueing there already. What do you tell two people with one seat?
+  330 seats for the farewell tour of a band that has said farewell before. Each continent has 110 to sell. The sale opens
+  at 0:30, and nobody knows where the 250 fans will turn up. What do you tell two people with one seat?
 
 cluster:
   regions:
@@ -25,11 +25,24 @@ strategies:
 
 workload: {kind: tickets, seats: 330, reserve: 100%}
 deadline: 300ms
-duration: 85s
+duration: 70s
 seed: BAND
 
+causes:
+  europe: {was: The fans were in Europe.}
+  asia:
+    was: The fans were in Asia.
+    clients: {us: 0.3/s, eu: 1.2/s, ap: {0s: 0.4/s, 30s: 7/s, 65s: 0.4/s}}
+  america:
+    was: The fans were in America.
+    clients: {us: {0s: 0.4/s, 30s: 6.8/s, 65s: 0.4/s}, eu: 0.3/s, ap: 0.7/s}
+  both:
+    was: The fans were split between Europe and Asia, and America hardly cared.
+    clients: {us: 0.1/s, eu: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}, ap: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}}
+
 pages:
-  - {at: 19s..21s, say: "Storm warning: in 20 s the cables may go, all of them, for half a minute."}
+  - {at: 19s..21s, say: "Storm warning: in 20 s all the cables may go down, for half a minute."}
+  - {at: 31s, say: The sale has opened and the fans are pouring in. Ten seconds until the storm.}
 faults:
   - {at: 41s..44s, for: 28s..30s, cut: us | eu | ap, say: Each continent is alone now.}
 
@@ -43,30 +56,46 @@ score:
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
-  - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 2 + 15s served(eu, 5s) is 0%"]}
+  - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 3 + 15s served(eu, 5s) is 0%"]}
   - name: tempting, sell to whoever asks
     strategy: crdt
     expect: [outcome is lost, uptime >= 99%, counts.oversold >= 5, contracts.no-oversell is broken]
-  - {name: when the storm is there, strategy: escrow, moves: [page 2 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
-  - {name: from one only, strategy: escrow, moves: [page 1 + 4s rebalance n3 n2 85], expect: [stars < 3]}
+  - {name: when the storm is there, strategy: escrow, moves: [page 3 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
+  - {name: from one only, strategy: escrow, moves: [page 2 + 3s rebalance n3 n2 85], expect: [stars < 3]}
+  - name: bet on Europe before the sale opens
+    strategy: escrow
+    cause: asia
+    moves: [page 1 + 4s rebalance n3 n2 85, page 1 + 6s rebalance n1 n2 30]
+    expect: [outcome is lost]
   - name: reference
     strategy: escrow
-    moves: [page 1 + 4s rebalance n3 n2 85, page 1 + 6s rebalance n1 n2 30]
+    moves:
+      - page 2 + 3s rebalance n3 n2 85 if europe
+      - page 2 + 4s rebalance n1 n2 30 if europe
+      - page 2 + 3s rebalance n1 n3 85 if asia
+      - page 2 + 4s rebalance n2 n3 30 if asia
+      - page 2 + 3s rebalance n2 n1 85 if america
+      - page 2 + 4s rebalance n3 n1 65 if america
+      - page 2 + 3s rebalance n1 n2 50 if both
+      - page 2 + 4s rebalance n1 n3 50 if both
     expect: [stars is 3, truth is 100%]
 lesson: {without: [rebalance]}
 
 hints:
-  - Whoever sells from the own share asks nobody. Whose share will last until the storm is over, and whose will not?
-  - 250 fans and 110 seats here; one buyer every three seconds there. And nothing moves once the cables are gone.
+  - A machine that sells from its own share asks nobody. Whose share will outlast the storm, and whose won't?
   - >
-    Type `rebalance n3 n2 85`, and let n1 give something too. Leave them what their own customers will want.
+    Wait for the sale to open, then compare the customers a second on the map and watch which share drains. Nothing moves
+    once the cables are down.
+  - >
+    Move seats to the crowd: with fans in eu, `rebalance n3 n2 85` and `rebalance n1 n2 30`. Do likewise for us or ap. If
+    two continents are busy, give each 50 from the third.
 
 debrief:
   aha: >
-    Nobody can count to 330 alone, and everybody can count to 110. The rule was kept by whoever held a right to a seat,
-    cable or no cable. What was left to decide was who holds how many, and that has to be decided while you can still
-    talk.
-  ask: Which of your limits could be handed out in parts, and who would notice in time that one part runs low?
+    No machine can count to 330 alone, but each can count to 110. Holding the right to a seat kept the rule, cable or no
+    cable. All that was left to decide was who holds how many: after you know where the buyers are, and while you can
+    still talk.
+  ask: Which of your limits could be handed out in parts, and who would notice in time that one part is running low?
   sources:
     - "O'Neil 1986: The escrow transactional method"
     - "Balegas et al. 2015: Extending eventually consistent cloud databases for enforcing numeric invariants"

@@ -25,20 +25,32 @@ deadline: 2s
 duration: 72s
 seed: OWL
 
+causes:
+  robots: {was: "It was the robots every time: two dozed off, and two died."}
+  leader: {was: "The second quiet robot was waiting for n1, which was too slow to lead but still sent heartbeats."}
+  ledger:
+    was: The second quiet robot was waiting for the ledger, which had hung.
+    clients: {dc: {0s: 7/s, 36s: 5/s, 52s: 8/s}}
+  successor: {was: "The second quiet robot was waiting for n2, which had taken over as leader and then slowed down."}
+
 faults:
-  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It holds a lock.}
-  - {at: fault 1 + 19s..20s, crash: holder, say: A robot is gone for good. It held a lock.}
-  - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, say: Another one has gone quiet with a lock in its hand.}
-  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot is gone for good.}
+  - {at: 11s..13s, for: 12s..13s, pause: holder, say: Another one has gone quiet with a lock in its hand. robot has gone quiet. It holds a lock.}
+  - {at: fault 1 + 19s..20s, crash: holder, say: Another one has gone quiet with a lock in its hand. robot is gone for good. It held a lock.}
+  - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 1 + 46s..47s, crash: holder, say: Another one has gone quiet with a lock in its hand.nother robot is gone for good.}
+  - {at: fault 3 + 0s, slow: n1, factor: 100, if: leader, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, pause: r1, if: ledger, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
+  - {at: fault 3 + 0s, slow: n2, factor: 100, if: successor, page: 1s, say: Another one has gone quiet with a lock in its hand.}
 pages:
   - {at: fault 1 + 10s, say: "The robot that was quiet is stirring. It looks at its bill, not at the clock."}
 
-moves: {budget: 4, allow: [tune, fence], knobs: [ttl, fencing, lock-delay], from: page}
+moves: {budget: 4, allow: [tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
 score:
-  uptime: 87%
+  uptime: 80%
   truth: 98%
-  prices: {double-execution: 7}
+  prices: {double-execution: 12}
   stars: [700, 800]
 
 plays:
@@ -50,23 +62,39 @@ plays:
     expect: [outcome is lost, counts.double-execution >= 2]
   - {name: tokens and the old lease, moves: [page 1 + 2s tune fencing on], expect: [stars < 3]}
   - {name: shoot the lock service, moves: [page 1 + 4s fence n1], expect: [outcome is lost]}
-  - name: reference
+  - name: blame the robots again
+    cause: leader
     moves: [page 1 + 4s tune fencing on, page 1 + 6s tune ttl 1s]
+    expect: [outcome is lost, truth is 100%]
+  - name: a new leader for a hung ledger
+    cause: ledger
+    moves: [page 1 + 4s tune fencing on, page 1 + 6s tune ttl 1s, page 4 + 3s transfer n2]
+    expect: [outcome is lost]
+  - name: reference
+    moves:
+      - page 1 + 3s tune fencing on
+      - page 1 + 4s tune ttl 1s
+      - page 4 + 2s transfer n2 if leader
+      - page 4 + 3s drain n1 if leader
+      - page 4 + 2s restart r1 if ledger
+      - page 4 + 2s transfer n1 if successor
+      - page 4 + 3s drain n2 if successor
     expect: [stars is 3, truth is 100%]
 lesson: {without: [tune]}
 
 hints:
-  - Who wrote to the ledger twice? Did the lock service give one lock to two at a time, or to one after the other?
+  - A short lease runs out while its robot sleeps; a long one makes everybody wait for the dead. Who else could tell an old key from a new one?
+  - When a robot goes quiet, look at the locks and the map. Is it asleep, or is it waiting for a machine?
   - >
-    A short lease is over while its robot sleeps; a long one makes all others wait for the dead. Is there anybody else
-    who could tell an old key from a new one?
-  - "Type `tune fencing on`: the ledger then turns away whoever comes with an old token. Now a short lease, `tune ttl 1s`, is safe, and nobody waits for the dead."
+    `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`. If
+    the leader is slow, `transfer n3` and drain the old one.
 
 debrief:
   aha: >
-    No lock service can stop a worker who has not noticed that his time is up. The ledger can: it has seen the newer
-    token. And only when it checks may the lease be short, so that nobody waits for the dead.
-  ask: What of yours runs under a lock, and what would the thing behind it do with a write that comes a minute late?
+    No lock service can stop a worker that hasn't noticed its time is up. The ledger can, because it has seen the newer
+    token. Only then can the lease be short, so that nobody waits for the dead. But no lease helps when the lock service
+    or the ledger is what's stuck.
+  ask: Which of your jobs run under a lock, and what would the thing behind it do with a write that comes a minute late?
   sources:
     - "Burrows 2006: The Chubby lock service for loosely-coupled distributed systems, on sequencers and lock-delay"
     - "Kleppmann 2016: How to do distributed locking"

@@ -5,31 +5,42 @@ title: Tomorrow's Writes
 act: 4
 number: 4
 teaches: >
-  Where the later one wins, the wrongest clock wins. Setting it right does not change what it has already written.
+  Where the last write wins, the fastest clock wins. Setting it right does not change what it has already written.
 story: >
-  Everybody's profile, in three copies; of two versions the newer one stays. Customers change their picture, are
-  thanked, and find the old one back. Nobody is refused, and every light is green. So what are they complaining about?
+  Three copies of every profile; of two versions, the newer one stays. Customers change their picture, get a thank-you,
+  and see the old one again. Nobody is refused, and every light is green. So what are they complaining about?
 
 cluster:
   regions:
-    us: {nodes: n1, clients: 5/s}
+    us: {nodes: n1, clients: 3/s}
     eu: {nodes: n2, clients: 7/s}
-    ap: {nodes: n3, clients: 5/s}
+    ap: {nodes: n3, clients: 7/s}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
   quorum: {conflict: lww}
 
 workload: {kind: register, reads: 50%, keys: 8}
-deadline: {read: 300ms, write: 400ms}
+deadline: 200ms
 duration: 80s
 seed: OWL
 
-faults:
-  - {at: 12s..15s, clock: n2, jump: 45s, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: 46s..50s, clock: n3, jump: -30s, say: "Another one, from Asia: my new address is gone as soon as I save it."}
+causes:
+  ahead: {was: "n2's clock jumped 45 s ahead. Later n3's fell behind."}
+  server: {was: "n2's time server was 30 s behind, so setting the clock didn't help. Later n3 jumped ahead."}
+  behind: {was: "n1's clock fell behind, which leaves nothing to clean up. Later n3's jumped ahead."}
+  outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later n1 fell behind."}
 
-moves: {budget: 4, allow: [clock, reconcile, repair, fence], from: page}
+faults:
+  - {at: 12s..15s, clock: n2, jump: 45s, if: ahead, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: 46s..50s, clock: n3, jump: -30s, if: ahead, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: fault 1 + 0s, clock: n2, skew: -30s, if: server, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 1 + 0s, clock: n1, jump: -30s, if: behind, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 2 + 0s, clock: n3, jump: 45s, if: server or behind, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, if: outvoted, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 2 + 0s, clock: n1, jump: -30s, if: outvoted, say: "Another customer: my new address is gone as soon as I save it."}
+
+moves: {budget: 3, allow: [clock, reconcile, repair, fence, route], from: page}
 
 score:
   uptime: 90%
@@ -47,23 +58,42 @@ plays:
   - name: first the values and then the clock
     moves: [page 1 + 4s reconcile all lww, page 1 + 7s clock n2, page 2 + 4s clock n3]
     expect: [outcome is lost]
+  - {name: one clock for everybody, moves: [page 1 + 2s route us n2, page 1 + 3s route ap n2], expect: [outcome is lost]}
+  - name: blame the odd one out
+    cause: outvoted
+    moves: [page 1 + 4s clock n2, page 1 + 6s reconcile all lww, page 2 + 4s clock n1]
+    expect: [outcome is lost]
+  - name: argue with the time server
+    cause: server
+    moves: [page 1 + 4s clock n2, page 2 + 4s clock n3, page 2 + 6s reconcile all lww]
+    expect: [stars < 3]
   - name: reference
-    moves: [page 1 + 4s clock n2, page 1 + 6s reconcile all lww, page 2 + 4s clock n3]
+    moves:
+      - page 1 + 3s clock n2 if ahead or server
+      - page 1 + 3s clock n1 if behind or outvoted
+      - page 1 + 4s clock n3 if outvoted
+      - page 1 + 4s route eu n1 if server
+      - page 1 + 5s reconcile all lww if ahead or outvoted
+      - page 2 + 3s clock n3 if ahead or server or behind
+      - page 2 + 3s clock n1 if outvoted
+      - page 2 + 5s reconcile all lww if server or behind
     expect: [stars is 3]
 lesson: {without: [reconcile]}
 
 hints:
-  - Everybody is answered, and half of it is wrong. Which of two versions does a copy keep, and how does it know?
-  - Look at the machines with `i`. What one of them wrote at 0:16 carries the time 1:01. Until then nothing is newer.
+  - Everybody gets an answer, and many are wrong. Which of two versions does a copy keep, and how does it know?
   - >
-    `clock n2` sets it right for what it writes from now on. Then `reconcile all lww` gives what it wrote before a time of
-    today. The other way round does half of it.
+    Check all three clocks with `i`, after each page. What a fast clock wrote at 0:16 is dated 1:01, and until then nothing
+    is newer.
+  - >
+    Set each wrong clock, as in `clock n2`. If one was ahead, follow with `reconcile all lww` to redate its writes. If its
+    time server is to blame, send its customers elsewhere: `route eu n1`.
 
 debrief:
   aha: >
-    Uptime was 100% all night. Setting the clock right ends the writing of tomorrow's values, not the values: they win
-    against everybody until tomorrow comes, or until somebody dates them anew. A clock that is behind leaves nothing
-    behind it.
+    Every request was answered, all night. Setting a fast clock right stops new writes from tomorrow, but the old ones keep
+    winning until tomorrow comes or you redate them. A slow clock leaves nothing to clean up: its writes simply lose,
+    until you fix it or stop using it.
   ask: Which of your stores let a timestamp decide, and who would notice a machine that is a minute ahead?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"

@@ -5,11 +5,11 @@ title: One Bad Port
 act: 5
 number: 1
 teaches: >
-  A majority that is up may still agree on nobody. Pre-vote keeps those who cannot win from disturbing; check-quorum
-  makes a leader go who cannot lead. Each closes a hole that the other leaves.
+  A majority can be up and still agree on nobody. Pre-vote keeps a node that can't win from disrupting; check-quorum
+  forces out a leader that can't lead. Each closes a hole that the other leaves.
 story: >
-  Five machines keep the settings of everything else. A port of their switch fails, but not quite: everybody still
-  reaches somebody, and all five lights are green. Nobody gets a setting. Who is to blame, if nobody is down?
+  Five machines keep the settings for everything else. A port on their switch fails, but not quite: traffic still gets
+  through, and all five lights are green. Nobody gets a setting. Who is to blame, if nobody is down?
 
 cluster:
   regions:
@@ -21,25 +21,37 @@ strategies:
 
 workload: {kind: config, read: 60%, write: 20%, cas: 20%, keys: 20}
 deadline: {read: 100ms, write: 200ms}
-duration: 95s
+duration: 88s
 seed: PORT
+
+causes:
+  flapping: {was: "n4 kept calling elections it couldn't win. Later it led, but reached only n2."}
+  deaf: {was: "n3 kept sending heartbeats, but heard nobody. Later n4 led through a slow port."}
+  slow: {was: "n3 led through a slow port. Later n4 led, but reached only n2."}
+  restless: {was: "n1 kept calling elections it couldn't win. Later n4 led through a slow port."}
 
 faults:
   - at: 11s..14s
     for: 40s
     cut: "n4 -/- [n1 n3 n5]"
     flap: {down: 5s, every: 7s}
+    if: flapping
     page: 6s  # by then a few leaders have come and gone
-    say: n4 comes and goes. The others see each other, nearly.
-  - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", page: 6s}
-  - {at: fault 1 + 42s, transfer: n4, say: The night's maintenance hands leadership to n4. Its port was mended after all.}
-  - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", say: n4 hears only n2. n5 is down.}
-  - {at: fault 1 + 45s, for: 28s, crash: n5}
+    say: "Settings come late or not at all, and all five lights are green."
+  - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", if: flapping, page: 6s}
+  - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. Maintenance hands leadership to n4.}
+  - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", if: flapping or slow, say: The complaints are back. So much for the new port.}
+  - {at: fault 1 + 45s, for: 28s, crash: n5, if: flapping or slow}
+  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", if: deaf, page: 1s, say: "Settings come late or not at all, and all five lights are green."}
+  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, if: slow, say: "Settings come late or not at all, and all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, if: restless, page: 4s, say: "Settings come late or not at all, and all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", if: restless, page: 4s}
+  - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, if: deaf or restless, say: The complaints are back. So much for the new port.}
 
-moves: {budget: 4, allow: [tune, transfer, restart], knobs: [pre-vote, check-quorum, election-timeout], from: page}
+moves: {budget: 4, allow: [tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
 
 score:
-  uptime: 83%
+  uptime: 81%
   prices: {stale-read: 3, lost-write: 10}
   stars: [700, 800]
 
@@ -55,22 +67,38 @@ plays:
   - name: one hole at a time
     moves: [page 1 + 4s tune pre-vote on, page 1 + 6s transfer n3, page 3 + 4s tune check-quorum on]
     expect: [outcome is won]
+  - name: both knobs against a slow port
+    cause: slow
+    moves: [page 1 + 4s tune pre-vote on, page 1 + 5s tune check-quorum on]
+    expect: [stars < 3]
+  - {name: pre-vote against a deaf leader, cause: deaf, moves: [page 1 + 4s tune pre-vote on], expect: [outcome is lost]}
   - name: reference
-    moves: [page 1 + 4s tune pre-vote on, page 1 + 5s tune check-quorum on, page 1 + 7s transfer n3]
+    moves:
+      - page 1 + 4s tune pre-vote on if flapping
+      - page 1 + 3s tune pre-vote on if restless
+      - page 1 + 5s tune check-quorum on if flapping
+      - page 1 + 4s drain n1 if restless
+      - page 1 + 7s transfer n3 if flapping or restless
+      - page 1 + 2s tune check-quorum on if deaf
+      - page 1 + 3s drain n3 if deaf
+      - page 1 + 3s transfer n1 if slow
+      - page 3 + 3s tune check-quorum on if slow
+      - page 3 + 3s transfer n2 if deaf or restless
     expect: [stars is 3, "page 3 + 25s served(dc, 12s) >= 99%"]
 lesson: {without: [tune]}
 
 hints:
-  - Watch the terms. Who calls an election each time, and could it win one?
-  - Somebody who cannot win may ask first. And somebody who leads and is heard by nobody, should that one go on leading?
+  - Watch the terms. If they climb, who keeps calling elections, and could it win one? If they don't, look at the leader's links.
+  - Press `i` to see who hears whom. A leader that hears no majority should step down. One that hears everybody late never will.
   - >
-    Type `tune pre-vote on` against the first, and `tune check-quorum on` against the second. Then look who leads, and
-    whether most can hear him: `transfer n3`.
+    Climbing terms: `tune pre-vote on`. A leader without a majority: `tune check-quorum on`. A slow or badly connected
+    leader: hand over, as in `transfer n2`. Drain a node that keeps refusing its customers.
 
 debrief:
   aha: >
-    Nobody was down, and nobody could lead. First a machine that heard too little deposed a leader again and again; then
-    a leader that was heard by one kept the others from electing anybody. Half dead is harder than dead.
+    A majority was up all night, and that wasn't enough. A node that hears too little keeps deposing leaders, and a leader
+    that hears too little blocks elections: a knob cures each. A leader that is merely slow passes every check, and you
+    have to move it yourself. Half dead is harder than dead.
   ask: Do your machines vote on what they hear, or on whether they are alive?
   sources:
     - "Cloudflare 2020: A Byzantine failure in the real world, on a switch that half failed and etcd without a leader"

@@ -7,8 +7,8 @@ number: 3
 teaches: >
   Recovery is load. When the trigger is gone and the system is still down, something is holding it down.
 story: >
-  One machine takes the money, four keep copies. A colleague would rather give each of the five a part of it, so that no
-  one has to carry it all. Tonight the upgrade robot exchanges n2 to n5. It has just learned to do four things at once,
+  One machine takes the money, four keep copies. A colleague would rather give each of the five a share, so that none
+  has to carry it all. Tonight the upgrade robot replaces n2 through n5. It has just learned to do four things at once,
   and is proud of it. What can go wrong?
 
 cluster:
@@ -24,26 +24,43 @@ strategies:
 
 workload: {kind: bank, deposit: 40%, withdraw: 30%, balance: 30%, accounts: 50, retry: 3}
 deadline: {read: 150ms, write: 200ms}
-duration: 70s
+duration: 56s
 seed: OWL
+
+causes:
+  copies: {was: "The four new machines came up empty, and all asked n1 for everything at once."}
+  hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
+  hot: {was: "The robot kept the disks, but unplugged a fan: n1 ran at a third of its speed."}
+  rack: {was: "The robot kept the disks, but unplugged two fans: n1 and n2 ran at a third of their speed."}
 
 faults:
   - at: 16s..19s
     for: 200ms
     crash: [n2, n3, n4, n5]
     disk: wipe
-    say: All four machines were exchanged, and are up. The robot reports success.
+    if: copies
+    say: All four machines are back up. The robot reports success.
+  - at: fault 1 + 0s
+    for: 200ms
+    crash: [n2, n3, n4, n5]
+    if: hung or hot or rack
+    say: All four machines are back up. The robot reports success.
+  - {at: fault 1 + 0s, pause: n1, if: hung}
+  - {at: fault 1 + 0s, slow: n1, factor: 3, if: hot}
+  - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, if: rack}
+pages:
+  - {at: fault 1 + 16s, say: "Support asks whether it's over. They mean for every customer."}
 
-moves: {budget: 5, allow: [shed, restart, drain, tune], knobs: [resync-slots, replication], from: page}
+moves: {budget: 5, allow: [shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 65%
+  uptime: 60%
   prices: {lost-write: 8}
   contracts: [money-conserved]
   stars: [700, 800]
 
 plays:
-  - {name: idle, expect: [outcome is lost, "page 1 + 40s served(dc, 10s) < 50%"]}
+  - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
   - name: tempting, a part for everybody
     strategy: escrow
     expect: [outcome is lost, uptime >= 95%, contracts.money-conserved is broken]
@@ -51,25 +68,40 @@ plays:
   - {name: only fewer customers, moves: [page 1 + 4s shed dc 80, page 1 + 10s shed dc 0], expect: [outcome is lost]}
   - {name: only one copy at a time, moves: [page 1 + 4s tune resync-slots 1], expect: [outcome is lost]}
   - {name: and forgotten, moves: [page 1 + 4s tune resync-slots 1, page 1 + 5s shed dc 80], expect: [outcome is lost]}
-  - name: reference
+  - {name: promote an empty copy, moves: [page 1 + 4s promote n2], expect: [outcome is lost]}
+  - name: shed while the cause is still there
+    cause: hot
     moves: [page 1 + 4s tune resync-slots 1, page 1 + 5s shed dc 80, page 1 + 10s shed dc 0]
+    expect: [outcome is lost]
+  - name: reference
+    moves:
+      - page 1 + 4s tune resync-slots 1 if copies
+      - page 1 + 5s shed dc 80 if copies
+      - page 1 + 10s shed dc 0 if copies
+      - page 1 + 2s restart n1 if hung
+      - page 1 + 2s shed dc 100 if hot or rack
+      - page 1 + 3s promote n2 if hot
+      - page 1 + 3s promote n3 if rack
+      - page 1 + 4s drain n1 if hot or rack
+      - page 1 + 5s drain n2 if rack
+      - page 1 + 6s shed dc 0 if hot or rack
     expect: [stars is 3, "page 1 + 30s served(dc, 5s) >= 95%"]
 lesson: {without: [shed, tune]}
 
 hints:
   - >
-    First the plan: a copy can be filled again; can a part that was nowhere else? Then the night: the robot is done, all
-    machines run. Who is asking n1 for so much, if it is not more customers than before?
-  - An answer that comes late is asked for again. So is a copy that comes too slowly. Who can wait, and who can be sent away?
+    First the plan: a copy can be refilled, but can a share that existed nowhere else? Then the night: is something still
+    wrong with n1, or is it healthy and swamped?
+  - Look at the map, and at the copies with `i`. Empty copies ask n1 for everything, and late customers ask again.
   - >
-    Type `tune resync-slots 1`, so that one copy at a time is filled, and `shed dc 80` until n1 breathes. Then `shed dc 0`.
+    Empty copies: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1 slow:
+    shed while you promote a fast copy, and drain the slow ones.
 
 debrief:
   aha: >
-    The robot was done after a second and a half; the outage was not. Late answers were asked for again, and so were the
-    copies: the system was busy failing. It takes two things to get out, less to do and fewer who ask, and the second
-    must end again. In five parts the money would have asked nobody for copies, and gone with the disks: whoever holds a
-    share has to outlive the night.
+    The robot was done in a moment; the outage was not. If the cause is still there, remove it: shedding only hides it. If
+    it is gone, retries and resyncs are what keeps the system down. Getting out then takes less work and fewer requests,
+    and afterwards you let the requests back in. Shares would need no resync, but a share is lost with its disk.
   ask: What does your system do when everybody comes back at once, and have you ever let it try?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"

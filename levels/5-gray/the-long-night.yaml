@@ -9,8 +9,8 @@ teaches: >
   is a road.
 story: >
   Five machines keep two things: a shop's carts, and a relief fund of 5,400 that pays cash to whoever asks, and never
-  a cent that is not there. Europe comes for its money at 1:26. You have seen everything that will happen. In another
-  order.
+  a cent that is not there. At 1:26 one continent comes for its money. You have seen all of this before, in
+  another order.
 
 cluster:
   regions:
@@ -41,15 +41,44 @@ products:
 duration: 112s
 seed: OWL
 
+causes:
+  europe: {was: "n5 lost its disk, and Europe came for its money in the storm."}
+  america:
+    was: n5 lost its disk, and America came for its money in the storm.
+    clients: {us: {0s: 5/s, 86s: 16/s}, eu: 3/s}
+  asia:
+    was: n2 lost its disk, and Asia came for its money in the storm.
+    clients: {eu: 5/s, ap: {0s: 3/s, 86s: 9/s}}
+  thin: {was: "n3 lost its disk, and Europe, now a machine short, came for its money in the storm."}
+
 faults:
   - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic is quiet.}
-  - {at: 34s..36s, clock: n4, jump: 1h, say: n4 believes that it is an hour from now.}
-  - {at: 43s, for: 13s, lose-sync: n5, say: The disk of n5 has bad sectors. A new one is on its way.}
-  - {at: 56s..57s, crash: n5, disk: wipe, say: "n5 is gone, and its disk with it."}
+  - {at: 34s..36s, clock: n4, jump: 1h, say: n4 thinks it's an hour later than it is.}
+  - {at: 43s, for: 13s, lose-sync: n5, if: europe or america, say: The disk of n5 has bad sectors. A new one is on its way.}
+  - {at: 56s..57s, crash: n5, disk: wipe, if: europe or america, say: "n5 is gone, and its disk with it."}
   - at: fault 4 + 14s
     restart: n5
-    say: n5 is back, with an empty disk. And there is a storm over the Atlantic. Europe may be alone in 15 s.
-  - {at: 88s..90s, for: 20s, cut: eu | us ap, say: Europe is alone.}
+    if: europe
+    say: n5 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
+  - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe or thin, say: Europe is alone.}
+  - at: fault 4 + 14s
+    restart: n5
+    if: america
+    say: n5 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
+  - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america, say: America is alone.}
+  - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: The disk of n2 has bad sectors. A new one is on its way.}
+  - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and its disk with it."}
+  - at: fault 4 + 14s
+    restart: n2
+    if: asia
+    say: n2 is back, with an empty disk. And a storm is brewing. Asia may be cut off in 15 s.
+  - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is alone.}
+  - {at: 43s, for: 13s, lose-sync: n3, if: thin, say: The disk of n3 has bad sectors. A new one is on its way.}
+  - {at: fault 4 + 0s, crash: n3, disk: wipe, if: thin, say: "n3 is gone, and its disk with it."}
+  - at: fault 4 + 14s
+    restart: n3
+    if: thin
+    say: n3 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
 
 moves: {budget: 6, allow: [route, tune, rebalance, repair, clock, mend], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
@@ -64,27 +93,42 @@ plays:
     strategy: cart=crdt,bank=escrow
     moves: [page 3 + 3s tune cart.gossip 1s, page 3 + 4s route ap n1]
     expect: [stars < 3]
+  - name: the money to Europe, whatever the pager says
+    strategy: cart=crdt,bank=escrow
+    cause: asia
+    moves: [page 3 + 4s tune cart.gossip 1s, page 3 + 5s rebalance n5 n3 2000, page 5 + 4s rebalance n1 n3 600]
+    expect: [outcome is lost]
   - name: reference
     strategy: cart=crdt,bank=escrow
     moves:
-      - page 3 + 3s route ap n1
+      - page 3 + 3s route ap n1 if europe or america
+      - page 3 + 3s route us n1 if asia
+      - page 3 + 3s route eu n4 if thin
       - page 3 + 4s tune cart.gossip 1s
-      - page 3 + 5s rebalance n5 n3 2000
-      - page 5 + 4s rebalance n1 n3 600
-      - page 5 + 5s rebalance n2 n4 600
+      - page 3 + 5s rebalance n5 n3 2000 if europe
+      - page 3 + 5s rebalance n5 n1 2000 if america
+      - page 3 + 5s rebalance n2 n5 2000 if asia
+      - page 3 + 5s rebalance n3 n4 2000 if thin
+      - page 5 + 4s rebalance n1 n3 600 if europe
+      - page 5 + 5s rebalance n2 n4 600 if europe or thin
+      - page 5 + 4s rebalance n1 n4 600 if thin
+      - page 5 + 4s route ap home if america
+      - page 5 + 5s rebalance n3 n1 300 if america
+      - page 5 + 6s rebalance n4 n2 300 if america
+      - page 5 + 4s rebalance n1 n5 400 if asia
     expect: [stars is 3]
 lesson: {without: [rebalance, tune]}
 
 hints:
-  - "First the plan. Two carts can be made one; can two payments of the last hundred? Choose for each by itself."
-  - Not every page wants an answer. Ask each time what is only in one place, and for how long there is still a road.
+  - "First the plan. Two carts can be merged; can two payments of the last hundred? Choose for each product."
+  - Not every page needs an answer. Each time, ask what exists in only one place, and how long the road will stay open.
   - >
-    n5 is dying: let it tell what it knows (`tune cart.gossip 1s`), send its customers to n1, and `rebalance` its money to
-    n3. Before the storm do the same with the money of n1 and n2.
+    When a disk is dying, `tune cart.gossip 1s`, route that machine's customers away and `rebalance` its money to another.
+    At the storm warning, move the money to the continent it names.
 
 debrief:
   aha: >
-    The carts never needed to agree, and the fund needed to agree beforehand. One page wanted nothing at all. The theorem
+    The carts never needed to agree, and the fund needed to agree beforehand. One page needed nothing at all. The theorem
     never chose for you: you did, product by product and minute by minute.
   ask: Which of your products would you let answer alone tonight, and which one has a number that must not be crossed?
   sources:
