@@ -13,6 +13,8 @@ import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from capgame.words import listed, say
+
 
 class CapgameError(Exception):
     """The root of everything capgame raises on purpose."""
@@ -30,11 +32,18 @@ class Problem:
     advice: str = ""
     where: str = ""  # file:line:column, where there is a file
 
+    @property
+    def complaint(self) -> str:
+        """The value and what it should have been, without place, thing and advice."""
+        expected = plain(str(self.expected))
+        if not self.value:
+            return say("errors.is-not-at-all", expected=expected)
+        return say("errors.is-not", value=repr(shorten(plain(self.value))), expected=expected)
+
     def __str__(self) -> str:
         place = f"{plain(self.where)}: " if self.where else ""
-        value = f" {shorten(plain(self.value))!r}" if self.value else ""
-        advice = f" — {plain(self.advice)}" if self.advice else ""
-        return f"{place}{plain(self.thing)}:{value} is not {plain(self.expected)}{advice}"
+        told = say("errors.of-thing", thing=plain(str(self.thing)), problem=self.complaint)
+        return place + advised(told, self.advice)
 
 
 class BadInput(CapgameError):
@@ -73,8 +82,19 @@ def nearest(name: str, names: Iterable[str]) -> str:
     """Advice for a misspelt name: the closest known one, or all of them when none is close."""
     known = list(names)
     if close := close_to(name, known):
-        return "did you mean " + " or ".join(close) + "?"
-    return "there is " + ", ".join(known) if known else "there is none"
+        return say("errors.did-you-mean", names=listed(close, "or"))
+    return choices(known)
+
+
+def choices(names: Iterable[str]) -> str:
+    """Advice that lists all there is to choose from."""
+    known = list(names)
+    return say("errors.choices", names=listed(known, ""), count=len(known)) if known else say("errors.no-choices")
+
+
+def advised(problem: str, advice: str) -> str:
+    """What is wrong, and then what to do about it, if anything is known."""
+    return say("errors.with-advice", problem=problem, advice=plain(str(advice))) if advice else problem
 
 
 def close_to(name: str, names: Iterable[str]) -> list[str]:

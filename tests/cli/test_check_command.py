@@ -175,7 +175,7 @@ LEFT_OVER = """
         (["--initial", "b=71"], 0, "keeps register"),
         (["--initial", "b=71", "--initial", "a=2"], 0, "keeps register"),
         (["--initial", "nil", "--initial", "b=70"], 1, "although nobody had written 71 to b"),
-        (["--initial", "c=71"], 2, "--initial: 'c' is not a key of this history — there is b, a"),
+        (["--initial", "c=71"], 2, "--initial: 'c' is not a key of this history — choose from b, a"),
         (["--initial", "b=1", "--initial", "b=2"], 2, "--initial: 'b=2' is not the only one of b"),
         (["--initial", "1", "--initial", "2"], 2, "--initial: '2' is not for use with another one"),
     ],
@@ -221,7 +221,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         (["--workload", "ban"], "--workload: 'ban' is not a workload that has a model — did you mean bank"),
         (
             ["--model", "register", "--format", "edn"],
-            "--format: 'edn' is not a format of histories — there is jepsen-edn",
+            "--format: 'edn' is not a format of histories — choose from jepsen-edn",
         ),
         (["--model", "register", "--steps", "many"], "--steps: 'many' is not a whole number"),
         (["--model", "register", "--steps", "0"], "--steps: '0' is not a whole number"),

@@ -36,7 +36,7 @@ def test_a_file_spells_the_fields_that_are_keys() -> None:
     [
         ("litres: 9", "k.yaml:1:9: litres: '9' is not a whole number from 1 to 5 — write it in digits"),
         ("boils-in: 1s", "k.yaml:1:1: kettle: is not complete: litres is missing — add `litres: 2`"),
-        ("litres: 1\nowner: me", "k.yaml:2:1: key: 'owner' is not a key of a kettle — there is litres, boils-in"),
+        ("litres: 1\nowner: me", "k.yaml:2:1: key: 'owner' is not a key of a kettle — choose from litres, boils-in"),
     ],
 )
 def test_what_is_wrong_is_said_with_its_place(text: str, complaint: str) -> None:

@@ -38,7 +38,7 @@ def test_a_share_is_for_somebody_who_is_there() -> None:
     box = box.replace("[election-timeout]", "[election-timeout, shares]")
     assert complaint_of(box.replace("eu:50", "uk:50")) == (
         "harbour.yaml:13:20: strategies.escrow.shares: 'uk' is not a region or a node that holds data — "
-        "there is us, eu, n1, n2, n3"
+        "choose from us, eu, n1, n2, n3"
     )
     with pytest.raises(BadInput, match="shares: 'n9' is not a region or a node that holds data"):
         choose(load_text(box), offer="escrow", knobs={"shares": "us:50 n9:50"})

@@ -37,7 +37,7 @@ def test_a_legal_move_passes(text: str) -> None:
     [
         ("promote n1", "not allowed in this level — allowed: route"),
         ("route ap n1", "'ap' is not a GROUP of route here"),
-        ("route eu n4", "there is n1, n2, n3, home"),
+        ("route eu n4", "choose from n1, n2, n3, home"),
         ("route eu eu", "'eu' is not a NODE|home of route here"),
     ],
 )

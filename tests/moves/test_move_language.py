@@ -25,7 +25,7 @@ def test_a_move_may_have_a_time() -> None:
         ("-1s route eu n1", "'-1s' is not a time of the shift with its unit, not negative"),
         ("rout eu n1", "did you mean route"),
         ("ROUTE eu n1", "did you mean route"),
-        ("zzz", "there is route, tune"),
+        ("zzz", "choose from route, tune"),
         ("route eu", "write route GROUP NODE|home"),
         ("fence", "fence takes 1, and 0 are given"),
         ("fence n1 n2", "fence takes 1, and 2 are given"),

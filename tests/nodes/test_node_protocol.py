@@ -126,7 +126,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         ("--bin sh --latency 100ms", "without a unit"),
         ("--bin sh --rate nan", "a number from 0"),
         ("--bin sh --concurrency 0n", "2n for two a node"),
-        ("--bin sh --nemesis partition,clock", "there is partition, kill, pause"),
+        ("--bin sh --nemesis partition,clock", "choose from partition, kill, pause"),
         ("--bin sh --nodes a,lin-kv", "services have theirs"),
         ("--bin sh --consistency-models serialisable", "did you mean serializable"),
         ("--bin sh --challenge echo --rate 1", "not for use with --challenge"),

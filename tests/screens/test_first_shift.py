@@ -187,7 +187,7 @@ def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None:
             await player.press("colon", *"route", "space", *"eu", "space", *"n9", "enter")
             assert "n9" in player.text
             assert "REFUSED" in player.text
-            assert "there is n1, n2, n3, home" in player.text
+            assert "choose from n1, n2, n3, home" in player.text
             assert player.shift.orders.line.has_class("-open")
             await player.press("escape")
             assert not player.shift.orders.line.has_class("-open")
