@@ -19,6 +19,7 @@ from capgame.levels.chair_key import Chair, fills
 from capgame.levels.level import Level
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 SPARE = 2  # what the purse holds beyond par
 GRID_US = SECOND_US // 10  # on which faults begin and end
@@ -30,8 +31,8 @@ NIGHTS_LEAST = 3  # on which a script works that owes nothing to chance
 def check_scored(level: Level) -> None:
     """Raises BadInput for a puzzle of which nobody knows yet whether it breaks: there would be no price to beat."""
     if level.chair is not None and not (level.chair.par or level.chair.holds):
-        advice = "capgame break finds out which, and at which price"
-        raise BadInput(Problem("chair", level.id, "a puzzle with its `par`, or with what it `holds`", advice))
+        advice = say("chair.unscored-advice")
+        raise BadInput(Problem("chair", level.id, say("chair.unscored"), advice))
 
 
 def purse(chair: Chair) -> int:

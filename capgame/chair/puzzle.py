@@ -28,6 +28,7 @@ from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.units import SECOND_US, show_duration
+from capgame.words import say
 
 Script = tuple[Fault, ...]
 
@@ -124,8 +125,8 @@ def puzzle_of(
         return _of_strategy(level, loads)
     found = claim_against(name for name in (claims or (own.breaks if own is not None else ())) if name != ANY)
     if not any(may_break(found, workload_of(part.level), part.level.score.model) for part in choose(level).parts):
-        about = f"about a {level.workload.kind} that is judged as {level.score.model}"
-        raise BadInput(Problem("claim", ", ".join(claims), about, f"write {ANY}: no answer is wrong"))
+        about = say("chair.claim-about", kind=level.workload.kind, model=level.score.model)
+        raise BadInput(Problem("claim", ", ".join(claims), about, say("chair.claim-any", any=ANY)))
     return Puzzle(level, found, words, loads, own.script if own is not None else ())
 
 
@@ -142,9 +143,9 @@ def _of_strategy(level: Level, loads: tuple[str, ...]) -> Puzzle:
     again = level.workload.retry and (not level.workload.identity or "retry" in void)
     model = "" if again or level.products else strategy.claim(setting.knobs, workload.sequential)
     if not model:
-        why = "several products" if level.products else strategy.title
-        advice = f"name one, for example --claim {ANY}"
-        raise BadInput(Problem("claim", "", f"there: {why} at these knobs claims nothing of a {workload.id}", advice))
+        why = say("chair.several-products") if level.products else strategy.title
+        advice = say("chair.claim-advice", any=ANY)
+        raise BadInput(Problem("claim", "", say("chair.no-claim", why=why, id=workload.id), advice))
     judged = _rewritten(level, {"score": {**tree_at(level, "score"), "model": judged_by(model, type(workload))}})
     words = tuple((name, word) for name, word in USUAL if not {*_takes(word.fault)} & {*void, "wipe"})
     return Puzzle(judged, claim_of_model(model, workload), words, loads)
@@ -167,7 +168,14 @@ def _offered_parts(level: Level, strategy: str, knobs: Mapping[str, str]) -> dic
     """One offer for each of several products, whose knobs are named `bank.reads`."""
     chosen, tree = dict(find_offer(level, strategy).parts), tree_at(level, PRODUCTS)
     for name in (name for name in knobs if name.partition(".")[0] not in chosen):
-        raise BadInput(Problem("knob", name, "a knob of a product", f"write {next(iter(chosen))}.{name}"))
+        raise BadInput(
+            Problem(
+                "knob",
+                name,
+                say("chair.knob-of-product"),
+                say("moves.write-usage", usage=f"{next(iter(chosen))}.{name}"),
+            )
+        )
     parts = {}
     for product in level.products:
         begins = f"{product.name}."
@@ -181,11 +189,17 @@ def _offered(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, Any
     """The level's own offer of that name, or any strategy; with these knobs."""
     own = {offer.name for offer in level.offers} | {offer.strategy for offer in level.offers}
     if text and text not in {*own, *STRATEGIES}:
-        raise BadInput(Problem("strategy", text, "a strategy", nearest(text, dict.fromkeys((*own, *STRATEGIES)))))
+        raise BadInput(
+            Problem("strategy", text, say("chair.a-strategy"), nearest(text, dict.fromkeys((*own, *STRATEGIES))))
+        )
     offer = find_offer(level, text) if not text or text in own else Offer(text, text)
     strategy = STRATEGIES[offer.strategy]
     if why := strategy.refuses(workload_of(level).sequential):
-        raise BadInput(Problem("strategy", text, f"for a {level.workload.kind}: {why}", "choose another one"))
+        raise BadInput(
+            Problem(
+                "strategy", text, say("chair.for-kind", kind=level.workload.kind, why=why), say("chair.choose-another")
+            )
+        )
     for name, value in knobs.items():
         parse_knob(strategy.knobs, name, value, topology(level).homes)
     return {"strategies": {offer.name: Line({"is": offer.strategy, **dict(offer.presets), **knobs})}}

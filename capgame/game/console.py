@@ -30,6 +30,7 @@ from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
 from capgame.values.units import parse_instant, show_duration, show_seconds
+from capgame.words import ENGLISH, speaking
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
 #
@@ -248,7 +249,8 @@ class Effects:
         for cluster in clusters:
             cluster.scripted = True
         try:
-            return self._attempt(word, target)
+            with speaking(ENGLISH):  # why it was refused goes into the history, and so into its digest
+                return self._attempt(word, target)
         finally:
             for cluster in clusters:
                 cluster.scripted = False

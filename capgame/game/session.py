@@ -33,7 +33,7 @@ from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.values.seed import canonical
 from capgame.values.units import exact_seconds
-from capgame.words import prose
+from capgame.words import prose, say
 
 
 class Session:
@@ -218,9 +218,9 @@ class Session:
         """Why a node may have answered a product's customers wrongly at an instant: `n3 had been cut off since 12.0 s`,
         or nothing."""
         for active in self.nemesis.holding(at):
-            why = _bears_on(active, node, service.cluster.members, service.leader_named())
-            if why:
-                return f"{node} had been {why} since {exact_seconds(active.began)}"
+            leader = service.leader_named()
+            if how := _bears_on(active, node, service.cluster.members, leader):
+                return say(f"faults.{how}-bears", node=node, leader=leader, at=exact_seconds(active.began))
         return ""
 
     def round_trip_us(self, group: str, node: str) -> int:
@@ -247,14 +247,14 @@ class Session:
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:
     if node in active.machines:
-        return FAULTS[active.fault.word].bears
+        return active.fault.word if FAULTS[active.fault.word].bears else ""
     if active.fault.word == "link" and any(node in pair and {*pair} <= {*members} for pair in active.pairs):
-        return "on a bad line"
+        return "link"
     if active.fault.word == "cut" and active.closed:
         reachable = [peer for peer in members if peer != node and not _severed(active.pairs, node, peer)]
         if 2 * (len(reachable) + 1) <= len(members):
-            return "cut off"
-        return f"cut off from {leader}" if _severed(active.pairs, node, leader) else ""
+            return "cut"
+        return "cut-from" if _severed(active.pairs, node, leader) else ""
     return ""
 
 

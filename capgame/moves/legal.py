@@ -17,6 +17,7 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.moves.move import Move, parse_move
 from capgame.moves.verbs import ALL, HOME, MANNERS, MERGES, VERBS, Argument, Verb
 from capgame.values.units import whole_number
+from capgame.words import listed, say
 
 # Words that are written freely; the names of these are but examples.
 WRITTEN = (Argument.PERCENT, Argument.COUNT, Argument.KEY)
@@ -54,8 +55,8 @@ def check(move: Move, board: Board, thing: str = "move") -> None:
     """Refuse a move that this level does not allow, or that names what is not there."""
     allowed = [verb.name for verb in board.verbs]
     if move.verb not in allowed:
-        advice = f"allowed: {', '.join(allowed) or 'none'}"
-        raise BadInput(Problem(thing, move.text, "allowed in this level", advice))
+        advice = say("moves.allowed", allowed=listed(allowed, "") or say("moves.none"))
+        raise BadInput(Problem(thing, move.text, say("moves.allowed-here"), advice))
     for place, word in enumerate(move.args):
         argument = move.row.argument(place)
         assert argument is not None, "a move has as many words as its verb takes"
@@ -63,9 +64,20 @@ def check(move: Move, board: Board, thing: str = "move") -> None:
         if argument in WRITTEN:
             _check_written(argument, word, thing)
         elif argument in APART and word in move.args[:place]:
-            raise BadInput(Problem(thing, word, f"another {argument.value} than before", f"write {move.row.usage}"))
+            raise BadInput(
+                Problem(
+                    thing,
+                    word,
+                    say("moves.another", value=argument.value),
+                    say("moves.write-usage", usage=move.row.usage),
+                )
+            )
         elif names is not None and word not in names:
-            raise BadInput(Problem(thing, word, f"a {argument.value} of {move.verb} here", nearest(word, names)))
+            raise BadInput(
+                Problem(
+                    thing, word, say("moves.of-verb-here", value=argument.value, verb=move.verb), nearest(word, names)
+                )
+            )
 
 
 def _check_written(argument: Argument, word: str, thing: str) -> None:
@@ -73,7 +85,7 @@ def _check_written(argument: Argument, word: str, thing: str) -> None:
         return
     low, high = (0, 100) if argument is Argument.PERCENT else (1, 1_000_000)
     if whole_number(word, low, high) is None:
-        raise BadInput(Problem(thing, word, f"a whole number from {low} to {high:,}", "write it in digits"))
+        raise BadInput(Problem(thing, word, say("moves.whole-number", low=low, high=high), say("moves.in-digits")))
 
 
 def spelt(text: str, board: Board) -> Move | None:

@@ -13,6 +13,7 @@ from enum import StrEnum
 from capgame.errors import BadInput, Problem, nearest
 from capgame.moves.verbs import VERBS, Verb
 from capgame.values.units import on_night, parse_instant, show_duration
+from capgame.words import say
 
 EXAMPLE = "16s route eu n1"
 
@@ -21,10 +22,12 @@ def parse_move(text: str, thing: str = "move") -> Move:
     """A move, with or without the time at which it is wanted."""
     words = text.split()
     if not words:
-        raise BadInput(Problem(thing, text, "a move: nothing is written", f"write for example {EXAMPLE}"))
-    at = parse_instant(words.pop(0), f"{thing}: time") if words[0].lstrip("+-.")[:1].isdigit() else None
+        raise BadInput(Problem(thing, text, say("moves.empty"), say("moves.for-example", example=EXAMPLE)))
+    at = (
+        parse_instant(words.pop(0), say("moves.time-of", thing=thing)) if words[0].lstrip("+-.")[:1].isdigit() else None
+    )
     if not words:
-        raise BadInput(Problem(thing, text, "a move: it has a time and no verb", f"write for example {EXAMPLE}"))
+        raise BadInput(Problem(thing, text, say("moves.no-verb"), say("moves.for-example", example=EXAMPLE)))
     verb = _verb(words[0], thing)
     _count(verb, words[1:], text, thing)
     return Move(verb.name, tuple(words[1:]), at)
@@ -34,14 +37,14 @@ def parse_now(text: str) -> Move:
     """A move for this instant. One with a time is refused: it would happen now, whatever it says."""
     move = parse_move(text)
     if move.at is not None:
-        raise BadInput(Problem("move", text, "a move for now, without a time", f"write {move.text}"))
+        raise BadInput(Problem("move", text, say("moves.without-time"), say("moves.write-usage", usage=move.text)))
     return move
 
 
 def parse_timed(text: str, thing: str = "move") -> Move:
     move = parse_move(text, thing)
     if move.at is None:
-        raise BadInput(Problem(thing, text, "a move with its time", f"write for example 16s {move.text}"))
+        raise BadInput(Problem(thing, text, say("moves.with-time"), say("moves.for-example", example=f"16s {move.text}")))
     return move
 
 
@@ -67,16 +70,16 @@ def parse_script(text: str, name: str, rings: Sequence[int] = ()) -> tuple[Move,
 
 def _verb(word: str, thing: str) -> Verb:
     if word not in VERBS:
-        raise BadInput(Problem(thing, word, "a verb", nearest(word.lower(), VERBS)))
+        raise BadInput(Problem(thing, word, say("moves.a-verb"), nearest(word.lower(), VERBS)))
     return VERBS[word]
 
 
 def _count(verb: Verb, args: list[str], text: str, thing: str) -> None:
     given, wanted = len(args), len(verb.arguments)
     if given != wanted and not (verb.repeats and given > wanted):
-        least = f"{wanted} or more" if verb.repeats else str(wanted)
-        complaint = f"a whole move: {verb.name} takes {least}, and {given} {'is' if given == 1 else 'are'} given"
-        raise BadInput(Problem(thing, text, complaint, f"write {verb.usage}"))
+        least = say("moves.or-more", wanted=wanted) if verb.repeats else str(wanted)
+        complaint = say("moves.whole-move", name=verb.name, least=least, count=given)
+        raise BadInput(Problem(thing, text, complaint, say("moves.write-usage", usage=verb.usage)))
 
 
 # ── A move as it is asked for: a verb, its arguments, perhaps the instant at which a script wants it; and its fate.

@@ -17,6 +17,7 @@ from dataclasses import KW_ONLY, dataclass
 from enum import Enum
 
 from capgame.values.units import SECOND_US
+from capgame.words import later
 
 
 class Argument(Enum):
@@ -125,126 +126,126 @@ class Verb:
         return self.questions[min(place, len(self.questions) - 1)]
 
 
-_NODE, _WHICH = Argument.NODE, ("Which node?",)
+_NODE, _WHICH = Argument.NODE, (later("moves.which-node"),)
 _TABLE = (
     Verb(
         "route", "r", (Argument.GROUP, Argument.WAY),
-        "send customers to another node",
-        ("Whose customers?", "Which node are they to ask?"),
+        later("moves.route"),
+        (later("moves.whose-customers"), later("moves.route-to")),
         cost=1, takes_us=SECOND_US // 2, resets=HOME, reach=Reach.NOBODY, again=Again.SETS, duty=Duty.ASKED,
     ),
     Verb(
         "tune", "t", (Argument.KNOB, Argument.VALUE),
-        "turn a knob of the strategy",
-        ("Which knob?", "To which value?"),
+        later("moves.tune"),
+        (later("moves.which-knob"), later("moves.which-value")),
         cost=1, takes_us=SECOND_US // 2, reach=Reach.NOBODY, again=Again.SETS,
     ),
     Verb(
-        "freeze", "z", (_NODE,), "let a node take no writes; it goes on answering reads", _WHICH,
+        "freeze", "z", (_NODE,), later("moves.freeze"), _WHICH,
         cost=1, takes_us=SECOND_US // 2, sets="frozen", again=Again.SETS, duty=Duty.ANSWERS,
     ),
     Verb(
-        "thaw", "z", (_NODE,), "let a frozen node take writes again", _WHICH,
+        "thaw", "z", (_NODE,), later("moves.thaw"), _WHICH,
         cost=0, takes_us=SECOND_US // 2, undoes="freeze", again=Again.SETS,
     ),
     Verb(
         "reads", "v", (_NODE, Argument.MANNER),
-        "say how a node answers reads: at once from its own copy, or as the strategy does",
-        ("Whose reads?", "From its own copy (stale), or as the strategy promises (strong)?"),
+        later("moves.reads"),
+        (later("moves.whose-reads"), later("moves.which-reads")),
         cost=1, takes_us=SECOND_US // 2,
-        protocol=True, needs="a choice of whom to ask before it answers", again=Again.SETS, duty=Duty.ANSWERS,
+        protocol=True, needs=later("moves.reads-needs"), again=Again.SETS, duty=Duty.ANSWERS,
     ),
     Verb(
         "shed", "s", (Argument.GROUP, Argument.PERCENT),
-        "refuse a part of the customers at once, so that the others are served; 0 is free",
-        ("Whose customers?", "How many percent? Type a number."),
+        later("moves.shed"),
+        (later("moves.whose-customers"), later("moves.shed-how-many")),
         cost=1, takes_us=SECOND_US // 2, resets="0", free_reset=True, reach=Reach.NOBODY, again=Again.SETS,
     ),
     Verb(
-        "drain", "d", (_NODE,), "send a node no more customers; it finishes what it has begun", _WHICH,
+        "drain", "d", (_NODE,), later("moves.drain"), _WHICH,
         cost=1, takes_us=SECOND_US // 2, sets="drained", again=Again.SETS, duty=Duty.ASKED,
     ),
     Verb(
-        "undrain", "d", (_NODE,), "send customers to a drained node again", _WHICH,
+        "undrain", "d", (_NODE,), later("moves.undrain"), _WHICH,
         cost=0, takes_us=SECOND_US // 2, undoes="drain", again=Again.SETS, duty=Duty.ASKED,
     ),
     Verb(
-        "fence", "f", (_NODE,), "revoke the epoch of a node: it answers nobody", _WHICH,
+        "fence", "f", (_NODE,), later("moves.fence"), _WHICH,
         cost=2, takes_us=SECOND_US, sets="fenced", again=Again.SETS, duty=Duty.ANSWERS,
     ),
     Verb(
-        "unfence", "f", (_NODE,), "let a fenced node answer again", _WHICH,
+        "unfence", "f", (_NODE,), later("moves.unfence"), _WHICH,
         cost=0, takes_us=SECOND_US, undoes="fence", again=Again.SETS,
     ),
     Verb(
         "promote", "p", (_NODE,),
-        "make a copy the primary, which takes all writes",
-        ("Which copy?",),
+        later("moves.promote"),
+        (later("moves.which-copy"),),
         cost=2, takes_us=2 * SECOND_US,
-        protocol=True, needs="a primary that an operator makes", duty=Duty.KEEPS, appoints=True,
+        protocol=True, needs=later("moves.promote-needs"), duty=Duty.KEEPS, appoints=True,
     ),
     Verb(
         "transfer", "x", (_NODE,),
-        "have the leader hand over to another node",
-        ("Who is to lead?",),
+        later("moves.transfer"),
+        (later("moves.transfer-to"),),
         cost=1, takes_us=SECOND_US // 2,
-        protocol=True, needs="a leader that can hand over", appoints=True,
+        protocol=True, needs=later("moves.transfer-needs"), appoints=True,
     ),
     Verb(
         "reconfigure", "c", (Argument.NODES,),
-        "agree on who belongs to the cluster",
-        ("Who is to stay?", "Who else? Enter ends the list."),
+        later("moves.reconfigure"),
+        (later("moves.who-stays"), later("moves.who-else")),
         cost=2, takes_us=2 * SECOND_US,
-        protocol=True, needs="members that can agree on others", reach=Reach.ANYBODY, appoints=True,
+        protocol=True, needs=later("moves.reconfigure-needs"), reach=Reach.ANYBODY, appoints=True,
     ),
     Verb(
         "force", "u", (Argument.NODES,),
-        "unsafe recovery: some nodes go on as the whole cluster, and nobody is asked",
-        ("Who is to go on?", "Who else? Enter ends the list."),
+        later("moves.force"),
+        (later("moves.who-goes-on"), later("moves.who-else")),
         cost=3, takes_us=3 * SECOND_US,
-        protocol=True, needs="a membership that survivors can seize", appoints=True,
+        protocol=True, needs=later("moves.force-needs"), appoints=True,
     ),
     Verb(
-        "restart", "b", (_NODE,), "turn a machine off and on; its disk keeps what it has", _WHICH,
+        "restart", "b", (_NODE,), later("moves.restart"), _WHICH,
         cost=2, takes_us=3 * SECOND_US, boots=True,
     ),
     Verb(
-        "replace", "w", (_NODE,), "wipe a machine; it fetches everything from the others", _WHICH,
+        "replace", "w", (_NODE,), later("moves.replace"), _WHICH,
         cost=3, takes_us=8 * SECOND_US, boots=True, wipes=True,
     ),
     Verb(
         "repair", "a", (_NODE,),
-        "bring a copy up to date now: anti-entropy, and hand-off of hints",
-        ("Who has missed something?",),
+        later("moves.repair"),
+        (later("moves.repair-whom"),),
         cost=1, takes_us=SECOND_US,
-        protocol=True, needs="copies that catch up when they are told to", duty=Duty.KEEPS,
+        protocol=True, needs=later("moves.repair-needs"), duty=Duty.KEEPS,
     ),
     Verb(
         "reconcile", "e", (Argument.KEY, Argument.MERGE),
-        "settle what copies disagree about",
-        ("All keys, or one? Type its name.", "What is to stay?"),
+        later("moves.reconcile"),
+        (later("moves.reconcile-keys"), later("moves.reconcile-how")),
         cost=1, takes_us=SECOND_US,
-        protocol=True, needs="copies that may differ when all is quiet", reach=Reach.ANYBODY,
+        protocol=True, needs=later("moves.reconcile-needs"), reach=Reach.ANYBODY,
     ),
     Verb(
         "rebalance", "n", (_NODE, _NODE, Argument.COUNT),
-        "move a part of what is in stock (seats, money) from one node to another",
-        ("Who gives?", "Who gets them?", "How many? Type a number."),
+        later("moves.rebalance"),
+        (later("moves.who-gives"), later("moves.who-gets"), later("moves.how-many")),
         cost=1, takes_us=SECOND_US // 2,
-        protocol=True, needs="shares of a stock", again=Again.ADDS, duty=Duty.KEEPS,
+        protocol=True, needs=later("moves.rebalance-needs"), again=Again.ADDS, duty=Duty.KEEPS,
     ),
     Verb(
-        "clock", "o", (_NODE,), "set a clock right; what was written by it keeps its date", _WHICH,
+        "clock", "o", (_NODE,), later("moves.clock"), _WHICH,
         cost=1, takes_us=SECOND_US // 2,
     ),
     Verb(
-        "probe", "y", (_NODE,), "look at a node from another seat, and see it as it is for 5 s", _WHICH,
+        "probe", "y", (_NODE,), later("moves.probe"), _WHICH,
         cost=1, takes_us=SECOND_US, reach=Reach.NOBODY, in_fog=True,
     ),
     Verb(
         "mend", "m", (Argument.PLACE, Argument.PLACE),
-        "repair the link between two places",
-        ("From where?", "To where?"),
+        later("moves.mend"),
+        (later("moves.from-where"), later("moves.to-where")),
         cost=4, takes_us=12 * SECOND_US, reach=Reach.NOBODY,
     ),
 )  # fmt: skip

@@ -20,6 +20,7 @@ from itertools import combinations, product
 from typing import NoReturn
 
 from capgame.errors import BadInput, Problem
+from capgame.words import say
 
 ALL = "*"
 
@@ -83,7 +84,7 @@ RING_LEAST = 4  # of three nodes each has the other two as neighbours, so a ring
 
 def parse_cut(text: str, thing: str = "cut") -> Cut:
     """Read a cut; a text that is none is refused with the column at fault."""
-    reader = Reader(text, thing, "a cut")
+    reader = Reader(text, thing, say("faults.a-cut"))
     cut = _special(reader) or _plain(reader)
     reader.end()
     return cut
@@ -91,12 +92,12 @@ def parse_cut(text: str, thing: str = "cut") -> Cut:
 
 def parse_link(text: str, thing: str = "link") -> Sides | OneWay:
     """Read `A <-> B` or `A -> B`, of a fault that spoils links."""
-    reader = Reader(text, thing, "a link")
+    reader = Reader(text, thing, say("faults.a-link"))
     source = _side(reader)
     arrow = reader.take("<->", "->", "-/-", "-/>", "|")
     if arrow is None or arrow.text not in ("<->", "->"):
         column = (arrow or reader.peek()).column
-        reader.refuse(column, "a link has <-> or -> here", "write n1 <-> n2, or n1 -> n2 for one direction")
+        reader.refuse(column, say("faults.link-mark"), say("faults.link-advice"))
     target = _side(reader)
     reader.end()
     return Sides((source, target)) if arrow.text == "<->" else OneWay(source, target)
@@ -104,7 +105,7 @@ def parse_link(text: str, thing: str = "link") -> Sides | OneWay:
 
 def parse_machines(text: str, thing: str) -> Side:
     """Read the names of machines, of a fault that befalls machines: `n1`, `[n1 n2]`, `us`, `leader`."""
-    reader = Reader(text, thing, "a node, or several")
+    reader = Reader(text, thing, say("faults.nodes"))
     side = _side(reader)
     reader.end()
     return side
@@ -130,23 +131,27 @@ def tell_cut(text: str) -> str:
     """A cut as the player reads it: who hears whom, where marks would have to be learned first."""
     match parse_cut(text):
         case OneWay(source, target) if source == (Name(ALL),):
-            return f"{_tell(target)} {_hear(target)} no other machine"
+            return say("faults.hears-nobody", target=_tell(target), count=_many(target))
         case OneWay(source, target) if Name(ALL) in source:
-            return f"{_tell(target)} {_hear(target)} no other machine, nor {_tell(_but_all(source))}"
+            return say(
+                "faults.hears-nobody-nor", target=_tell(target), source=_tell(_but_all(source)), count=_many(target)
+            )
         case OneWay(source, target) if target == (Name(ALL),):
-            return f"no other machine hears {_tell(source)}"
+            return say("faults.nobody-hears", source=_tell(source))
         case OneWay(source, target):
-            return f"{_tell(target)} {_hear(target)} nothing of {_tell(source)}"
+            return say("faults.hears-nothing", target=_tell(target), source=_tell(source), count=_many(target))
         case Bridge(left, middle, right):
-            return f"only {_tell(middle)} {_hear(middle)} both {_tell(left)} and {_tell(right)}"
+            return say(
+                "faults.only-hears", middle=_tell(middle), left=_tell(left), right=_tell(right), count=_many(middle)
+            )
         case Ring(nodes):
-            return f"each of {_tell(nodes)} hears only the one before and the one after it"
+            return say("faults.ring", nodes=_tell(nodes))
         case Sides(sides):
             return " | ".join(map(_tell, sides))
         case Halves():
-            return "one half | the other"
+            return say("faults.halves")
         case Majority():
-            return "a minority | the rest"
+            return say("faults.minority")
 
 
 def show_link(link: Sides | OneWay) -> str:
@@ -187,12 +192,14 @@ def _special(reader: Reader) -> Cut | None:
 def _ring(reader: Reader) -> Ring:
     opening = reader.take("(", "[")
     if opening is None:
-        reader.refuse(reader.peek().column, "a ring has ( here", "write ring(n1 n2 n3 n4 n5)")
+        reader.refuse(reader.peek().column, say("faults.ring-bracket"), say("faults.ring-advice"))
     nodes = _names(reader)
     if not reader.take(")" if opening.text == "(" else "]"):
-        reader.refuse(opening.column, f"this {opening.text} is never closed", "write ring(n1 n2 n3 n4 n5)")
+        reader.refuse(opening.column, say("faults.never-closed", text=opening.text), say("faults.ring-advice"))
     if len(nodes) < RING_LEAST:
-        reader.refuse(opening.column, f"a ring of {len(nodes)} cuts nothing", f"name {RING_LEAST} nodes or more")
+        reader.refuse(
+            opening.column, say("faults.ring-small", count=len(nodes)), say("faults.ring-least", ring_least=RING_LEAST)
+        )
     return Ring(tuple(nodes))
 
 
@@ -215,14 +222,14 @@ def _no_mark(reader: Reader) -> NoReturn:
     token = reader.peek()
     if token.text in ("->", "<->"):
         meant = "-/>" if token.text == "->" else "-/-"
-        reader.refuse(token.column, f"{token.text} is for faults of links", f"a cut is written with {meant}")
-    reader.refuse(token.column, "a cut has a second side", "write for example n3 | n1 n2, or n1 | *")
+        reader.refuse(token.column, say("faults.for-links", text=token.text), say("faults.cut-written", meant=meant))
+    reader.refuse(token.column, say("faults.second-side"), say("faults.cut-advice"))
 
 
 def _bridge(reader: Reader, left: Side, mark: Token) -> Bridge:
     middle = _side(reader)
     if not reader.take("~"):
-        reader.refuse(mark.column, "this ~ has no second one", "write [n1 n2] ~n3~ [n4 n5]")
+        reader.refuse(mark.column, say("faults.tilde"), say("faults.bridge-advice"))
     return Bridge(left, middle, _side(reader))
 
 
@@ -236,18 +243,20 @@ def _side(reader: Reader) -> Side:
             break
         names += _bracketed(reader, bracket)
     if reader.peek().text in ("]", ")"):
-        reader.refuse(reader.peek().column, f"this {reader.peek().text} was never opened", "write [n1 n2]")
+        reader.refuse(
+            reader.peek().column, say("faults.never-opened", text=reader.peek().text), say("faults.brackets-advice")
+        )
     if not names:
-        reader.refuse(start.column, "a side is empty", "name its nodes or regions, as in n3 | n1 n2")
+        reader.refuse(start.column, say("faults.side-empty"), say("faults.side-advice"))
     return tuple(names)
 
 
 def _bracketed(reader: Reader, bracket: Token) -> list[Name]:
     names = _names(reader)
     if not reader.take("]"):
-        reader.refuse(bracket.column, "this [ is never closed", "write [n1 n2]")
+        reader.refuse(bracket.column, say("faults.never-closed", text="["), say("faults.brackets-advice"))
     if not names:
-        reader.refuse(bracket.column, "these brackets are empty", "write [n1 n2]")
+        reader.refuse(bracket.column, say("faults.brackets-empty"), say("faults.brackets-advice"))
     return names
 
 
@@ -274,8 +283,9 @@ def _but_all(side: Side) -> Side:
     return tuple(name for name in side if name.text != ALL)
 
 
-def _hear(side: Side) -> str:
-    return "hears" if len(side) == 1 and not side[0].text.startswith(CLIENTS) else "hear"
+def _many(side: Side) -> int:
+    """How many a sentence speaks of: customers are always several."""
+    return len(side) + side[0].text.startswith(CLIENTS)
 
 
 # ── The words and marks of the cut language, each with its column, and a reader that takes them one by one.
@@ -328,10 +338,19 @@ class Reader:
     def end(self) -> None:
         token = self.peek()
         if token.text:
-            self.refuse(token.column, f"{token.text} is too much here", f"end before {token.text}")
+            self.refuse(
+                token.column, say("faults.too-much", text=token.text), say("faults.end-before", text=token.text)
+            )
 
     def refuse(self, column: int, complaint: str, advice: str) -> NoReturn:
-        raise BadInput(Problem(self.thing, self.text, f"{self.kind}: column {column}: {complaint}", advice))
+        raise BadInput(
+            Problem(
+                self.thing,
+                self.text,
+                say("faults.at-column", kind=self.kind, column=column, complaint=complaint),
+                advice,
+            )
+        )
 
     def _split(self) -> list[Token]:
         tokens, at, end = [], 0, len(self.text.rstrip())
@@ -348,8 +367,8 @@ class Reader:
         while self.text[at].isspace():
             at += 1
         mark = self.text[at]
-        advice = "part names by blanks" if mark in ",;" else "write for example n3 | n1 n2, or n1 -/> n2 for one way"
-        self.refuse(at + 1, f"{mark} has no meaning", advice)
+        advice = say("faults.blanks") if mark in ",;" else say("faults.one-way-advice")
+        self.refuse(at + 1, say("faults.no-meaning", mark=mark), advice)
 
 
 # ── Who lives where, and which links there are: what a cut's names are resolved against.

@@ -60,6 +60,7 @@ from capgame.values.units import (
     show_rate,
     whole_number,
 )
+from capgame.words import say
 
 FACTOR_MAX = 1_000
 RATE_MAX_MILLI = 2_000_000
@@ -104,10 +105,10 @@ class _FaultReader:
         if len(words) == 1:
             return FAULTS[words[0]]
         for second in words[1:]:
-            advice = f"{words[0]} is one already: make {second} a fault of its own"
-            self._refuse(second, "", "the only fault word here", advice)
+            advice = say("faults.one-already", words=words[0], second=second)
+            self._refuse(second, "", say("faults.only-word"), advice)
         if not words and not self._unknown(()):
-            self._refuse("fault", "", "complete: it has no fault word", f"there is {', '.join(FAULTS)}")
+            self._refuse("fault", "", say("faults.no-word"), say("faults.there-are", faults=", ".join(FAULTS)))
         return None
 
     def _unknown(self, own: tuple[str, ...]) -> list[str]:
@@ -119,11 +120,11 @@ class _FaultReader:
         own = [option.name for row in words for option in row.options]
         own += ["flap"] if any(row.may_flap for row in words) else []
         known = (*own, *COMMON_KEYS) if word else (*FAULTS, *own, *COMMON_KEYS)
-        whose = f"a key of {word.word}" if word else "a fault word"
+        whose = say("faults.key-of", word=word.word) if word else say("faults.a-word")
         for key in self._unknown(tuple(own)):
             self._refuse(key, "", whose, nearest(key, known))
         if word and not word.lasts and "for" in self.mapping:
-            self._refuse("for", "", f"a key of {word.word}", f"{word.word} happens at once: take it out")
+            self._refuse("for", "", say("faults.key-of", word=word.word), say("faults.at-once", word=word.word))
 
     def _target(self, word: FaultWord) -> str:
         text = self._text(word.word)
@@ -156,7 +157,7 @@ class _FaultReader:
             early = isinstance(at, str) and since < parse_instant(at)
         except BadInput:
             early = True  # what is wrong with `at` is said of `at`
-        late = Problem(word.word, text, f"earlier than the fault itself, at {at}", "write a time before that")
+        late = Problem(word.word, text, say("faults.earlier", at=at), say("faults.before-that"))
         return [] if early or at is None else [late]
 
     def _options(self, word: FaultWord) -> tuple[tuple[str, int | str], ...]:
@@ -168,8 +169,8 @@ class _FaultReader:
                 options.append((option.name, value))
         if word.needs_one and not any(option.name in self.mapping for option in word.options):
             names = ", ".join(option.name for option in word.options)
-            advice = f"add one or more of {names}" if len(word.options) > 1 else f"add {names}"
-            self._refuse(word.word, "", "complete: it does nothing", advice)
+            advice = say("faults.add-some", names=names) if len(word.options) > 1 else say("faults.add", names=names)
+            self._refuse(word.word, "", say("faults.does-nothing"), advice)
         return tuple(options)
 
     def _option(self, option: Option) -> int | str | None:
@@ -195,7 +196,9 @@ class _FaultReader:
     def _choice(self, option: Option, text: str) -> str | None:
         if text in option.choices:
             return text
-        self._refuse(option.name, text, f"one of {', '.join(option.choices)}", nearest(text, option.choices))
+        self._refuse(
+            option.name, text, say("faults.one-of", choices=", ".join(option.choices)), nearest(text, option.choices)
+        )
         return None
 
     def _flap(self, word: FaultWord) -> Flap | None:
@@ -203,36 +206,36 @@ class _FaultReader:
             return None
         flap = self.mapping["flap"]
         if isinstance(flap, str):
-            self._refuse("flap", flap, "a pair of times", "write flap: {down: 3s, every: 6s}")
+            self._refuse("flap", flap, say("faults.pair"), say("faults.flap-advice"))
             return None
         for key in flap:
             if key not in FLAP_KEYS:
-                self._refuse(f"flap.{key}", "", "a key of flap", nearest(key, FLAP_KEYS))
+                self._refuse(f"flap.{key}", "", say("faults.key-of", word="flap"), nearest(key, FLAP_KEYS))
         return self._flap_times(flap)
 
     def _flap_times(self, flap: Mapping[str, str]) -> Flap | None:
         missing = [key for key in FLAP_KEYS if key not in flap]
         for key in missing:
-            self._refuse("flap", "", f"complete: it has no {key}", "write flap: {down: 3s, every: 6s}")
+            self._refuse("flap", "", say("faults.lacks", key=key), say("faults.flap-advice"))
         if missing:
             return None
         down, every = (self._length(f"flap.{key}", flap[key]) for key in FLAP_KEYS)
         if down is None or every is None:
             return None
         if down >= every:
-            self._refuse("flap.down", flap["down"], f"shorter than every {flap['every']}", "it must come up too")
+            self._refuse("flap.down", flap["down"], say("faults.shorter", flap=flap["every"]), say("faults.come-up"))
         return Flap(down, every)
 
     def _warning(self, at: int | None) -> int | None:
         warn = self._lasting("warn")
         if warn is not None and at is not None and warn > at:
-            self._refuse("warn", self._text("warn") or "", "within the shift", "warn at most `at` before")
+            self._refuse("warn", self._text("warn") or "", say("faults.within-shift"), say("faults.warn-advice"))
         if warn is not None and "page" in self.mapping:
-            self._refuse("page", self._text("page") or "", "heard: `warn` rings instead", "take one of them away")
+            self._refuse("page", self._text("page") or "", say("faults.heard"), say("faults.take-one"))
         if warn is not None and "say" in self.mapping:
             # The pager rings once: the author's sentence would never be read by anybody.
             unread = self._text("say") or ""
-            self._refuse("say", unread, "read: `warn` tells its symptom alone", "take one of them away")
+            self._refuse("say", unread, say("faults.read"), say("faults.take-one"))
         return warn
 
     def _lasting(self, key: str) -> int | None:
@@ -243,13 +246,13 @@ class _FaultReader:
     def _length(self, thing: str, text: str) -> int | None:
         length = self._caught(lambda: parse_duration(text, thing))
         if length == 0:
-            self._refuse(thing, text, "longer than no time", "write for example 3s")
+            self._refuse(thing, text, say("faults.no-time"), say("moves.for-example", example="3s"))
         return length
 
     def _required(self, key: str, parse: Callable[[str, str], T]) -> T | None:
         if key in self.mapping:
             return self._parsed(key, parse)
-        self._refuse("fault", "", f"complete: it has no {key}", f"write for example {key}: 12s")
+        self._refuse("fault", "", say("faults.lacks", key=key), say("moves.for-example", example=f"{key}: 12s"))
         return None
 
     def _parsed(self, key: str, parse: Callable[[str, str], T]) -> T | None:
@@ -269,7 +272,7 @@ class _FaultReader:
         if value is None or isinstance(value, str):
             return value
         if not any(problem.thing == key for problem in self.problems):
-            self._refuse(key, "", "a text", f"write it right after {key}:")
+            self._refuse(key, "", say("faults.a-text"), say("faults.right-after", key=key))
         return None
 
     def _refuse(self, thing: str, value: str, expected: str, advice: str) -> None:
@@ -279,7 +282,9 @@ class _FaultReader:
 def _factor(text: str, thing: str) -> int:
     factor = whole_number(text, 2, FACTOR_MAX)
     if factor is None:
-        raise BadInput(Problem(thing, text, f"a whole number from 2 to {FACTOR_MAX}", "write for example 20"))
+        raise BadInput(
+            Problem(thing, text, say("faults.factor", factor_max=FACTOR_MAX), say("moves.for-example", example=20))
+        )
     return factor
 
 
@@ -287,14 +292,23 @@ def _drift(text: str, thing: str) -> int:
     ppm = parse_share(text, thing, signed=True)
     if ppm < SLOWEST_PPM:
         slowest = f"{SLOWEST_PPM // PERCENT_PPM}%"
-        raise BadInput(Problem(thing, text, f"{slowest} or more: no clock runs slower", f"write {slowest}"))
+        raise BadInput(
+            Problem(thing, text, say("faults.slowest", slowest=slowest), say("moves.write-usage", usage=slowest))
+        )
     return ppm
 
 
 def _rate(text: str, thing: str) -> int:
     milli = parse_rate(text, thing)
     if not 0 < milli <= RATE_MAX_MILLI:
-        raise BadInput(Problem(thing, text, f"a rate above 0/s, up to {show_rate(RATE_MAX_MILLI)}", "write 72/s"))
+        raise BadInput(
+            Problem(
+                thing,
+                text,
+                say("faults.rate", rate_max_milli=show_rate(RATE_MAX_MILLI)),
+                say("moves.write-usage", usage="72/s"),
+            )
+        )
     return milli
 
 
@@ -350,7 +364,7 @@ def _lasts(mapping: Mapped) -> Span | None:
         return None  # a time alone is read with the other keys
     span = parse_span(text, "for", parse_duration)
     if not span.low:
-        raise BadInput(Problem("for", text, "longer than no time", "write for example 3s..6s"))
+        raise BadInput(Problem("for", text, say("faults.no-time"), say("moves.for-example", example="3s..6s")))
     return span
 
 
@@ -393,7 +407,7 @@ def _of_others(word: str, targets: list[Alternative], plain: Plain, topology: To
     """What is wrong with the alternatives behind the first, with columns of the whole text."""
     for place, (begins, text) in enumerate(targets[1:], 1):
         if text in (said for _, said in targets[:place]):
-            yield Problem(word, text, f"another one than before (column {begins + 1})", "write each once")
+            yield Problem(word, text, say("faults.another", begins=begins + 1), say("faults.each-once"))
             continue
         try:
             parse_fault({**plain, word: text}, topology)
@@ -420,7 +434,7 @@ def check_cut(cut: Cut, topology: Topology, text: str, thing: str = "cut") -> li
     if not problems:
         problems = [*_misplaced(cut, topology, thing), *_twice(cut, topology, thing), *_too_few(cut, topology, thing)]
     if not problems and not asks(cut) and not resolve(cut, topology):
-        problems = [Problem(thing, text, "about any link of this cluster", "name nodes or regions on both sides")]
+        problems = [Problem(thing, text, say("faults.any-link"), say("faults.both-sides"))]
     return problems
 
 
@@ -428,15 +442,15 @@ def check_machines(side: Side, topology: Topology, thing: str, *, workers: bool 
     """What is wrong with the names of machines that something befalls, those of the lock's workers perhaps included."""
     known = (*topology.nodes, *topology.regions, *TARGETS, *((HOLDER,) if workers else ()))
     strange = [name for name in side if name.text not in known]
-    return [_problem(thing, name, "a node or region", nearest(name.text, known)) for name in strange]
+    return [_problem(thing, name, say("faults.node-or-region"), nearest(name.text, known)) for name in strange]
 
 
 def check_node(side: Side, topology: Topology, thing: str) -> list[Problem]:
     if len(side) > 1:
-        advice = f"keep {side[0].text} and write a fault for the other"
-        return [_problem(thing, side[1], "one node alone", advice)]
+        advice = say("faults.keep-one", text=side[0].text)
+        return [_problem(thing, side[1], say("faults.one-node"), advice)]
     strange = [name for name in side if name.text not in topology.nodes]
-    return [_problem(thing, name, "a node", nearest(name.text, topology.nodes)) for name in strange]
+    return [_problem(thing, name, say("faults.a-node"), nearest(name.text, topology.nodes)) for name in strange]
 
 
 def _unknown(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
@@ -444,7 +458,7 @@ def _unknown(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
     for side in sides_of(cut):
         for name in side:
             if name.text not in (*known, ALL):
-                yield _problem(thing, name, "a name of this cluster", nearest(name.text, known))
+                yield _problem(thing, name, say("faults.a-name"), nearest(name.text, known))
 
 
 def _misplaced(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
@@ -453,11 +467,11 @@ def _misplaced(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
         case Ring(nodes):
             strange = [name for name in nodes if name.text not in (*topology.nodes, *TARGETS)]
             for name in strange:
-                yield _problem(thing, name, "a node", "a ring is of nodes: ring(n1 n2 n3 n4 n5)")
+                yield _problem(thing, name, say("faults.a-node"), say("faults.ring-of-nodes"))
         case Bridge(_, middle, _):
             for name in middle:
                 if name.text == ALL:
-                    yield _problem(thing, name, "a bridge", "name the nodes that hear both sides")
+                    yield _problem(thing, name, say("faults.a-bridge"), say("faults.bridge-nodes"))
 
 
 def _twice(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
@@ -467,8 +481,12 @@ def _twice(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
         ours = [(name, end) for name in side for end in _ends(name, topology)]
         for name, end in ours:
             if end in taken:
-                beside = f"{end} stands there as {taken[end]}" if end != taken[end] else f"{end} stands there already"
-                yield _problem(thing, name, "on one side only", beside)
+                beside = (
+                    say("faults.there-as", end=end, taken=taken[end])
+                    if end != taken[end]
+                    else say("faults.there-already", end=end)
+                )
+                yield _problem(thing, name, say("faults.one-side"), beside)
                 break
         taken.update((end, name.text) for name, end in ours)
 
@@ -482,10 +500,10 @@ def _ends(name: Name, topology: Topology) -> tuple[str, ...]:
 def _too_few(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
     count = len(topology.nodes)
     if isinstance(cut, Halves) and count < 2:
-        yield Problem(thing, "halves", f"possible with {count} node", "halves needs 2 nodes or more")
+        yield Problem(thing, "halves", say("faults.possible-with", count=count), say("faults.halves-needs"))
     if isinstance(cut, Majority) and count < 3:
-        yield Problem(thing, "majority", f"possible with {count} nodes", "majority needs 3 nodes or more")
+        yield Problem(thing, "majority", say("faults.possible-with", count=count), say("faults.majority-needs"))
 
 
 def _problem(thing: str, name: Name, expected: str, advice: str) -> Problem:
-    return Problem(thing, name.text, f"{expected} (column {name.column})", advice)
+    return Problem(thing, name.text, say("faults.column", expected=expected, column=name.column), advice)

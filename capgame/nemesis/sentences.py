@@ -5,17 +5,14 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from capgame.checkers.sentence import listed
 from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link, tell_cut
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
+from capgame.words import listed, say
 
 if TYPE_CHECKING:
     from capgame.nemesis.script import Active
-
-
-SEVERAL = {"is": "are", "stands": "stand", "has": "have"}  # what several machines do, and one does
 
 
 def sentence(fault: Fault, target: str = "") -> str:
@@ -25,12 +22,9 @@ def sentence(fault: Fault, target: str = "") -> str:
 
 def plainly(fault: Fault, target: str = "") -> str:
     """What it is, whatever the level says about it."""
-    who, row = target or fault.target, FAULTS[fault.word]
-    if row.target is not Target.MACHINES:
-        return row.say.format(target=_in_words(tell_cut(who)) if row.target is Target.CUT else who)
-    names, verb = who.split(), row.say.split()[1]
-    say = row.say.replace(verb, SEVERAL.get(verb, verb), 1) if len(names) > 1 else row.say
-    return say.format(target=listed(names))
+    who, kind = target or fault.target, FAULTS[fault.word].target
+    names = who.split() if kind is Target.MACHINES else [_in_words(tell_cut(who)) if kind is Target.CUT else who]
+    return say(f"faults.{fault.word}-say", target=listed(names), count=len(names))
 
 
 def label(fault: Fault, target: str = "") -> str:
@@ -40,64 +34,49 @@ def label(fault: Fault, target: str = "") -> str:
 
 def _in_words(sides: str) -> str:
     """Whoever reads `n1 | *` for the first time wonders what the star is."""
-    return re.sub(r"(?<=\| )\*|^\*(?= \|)", "all others", sides)
+    return re.sub(r"(?<=\| )\*|^\*(?= \|)", lambda _: say("faults.all-others"), sides)
 
 
 # ── afterwards
 
+SUFFERINGS = ("loss", "delay", "bandwidth", "reorder", "duplicate")  # options of a link; the first that it has is told
+
 
 def befell(active: Active) -> str:
     """What it did, without a full stop: "n3 was cut off from n1 and n2"; nothing of one that befell nobody."""
-    fault, row = active.fault, FAULTS[active.fault.word]
-    if row.target is Target.MACHINES and not active.machines:
-        return ""
-    if row.befell:
-        who = listed(active.machines) or active.target
-        lost = " and lost all data" if fault.option("disk", "") == "wipe" else ""
-        return row.befell.format(target=who, was="were" if len(active.machines) > 1 else "was") + lost
-    match row.target:
+    fault = active.fault
+    match FAULTS[fault.word].target:
+        case Target.MACHINES if not active.machines:
+            return ""
         case Target.CUT:
             return _cut(active.target)
         case Target.LINK:
-            return f"messages {_road(active.target)} {_suffered(active)}"
+            how = next((option for option in SUFFERINGS if fault.option(option, 0)), "suffered")
+            return say(f"faults.messages-{how}", road=_road(active.target))
         case _:
-            said = plainly(fault, active.target).rstrip(".")
-            return said[0].lower() + said[1:]
-
-
-SUFFERED = {  # what became of messages, by the option that did it
-    "loss": "were lost",
-    "delay": "came late",
-    "bandwidth": "had to queue",
-    "reorder": "overtook each other",
-    "duplicate": "came twice",
-}
-
-
-def _suffered(active: Active) -> str:
-    return next((did for option, did in SUFFERED.items() if active.fault.option(option, 0)), "suffered")
+            word, names = "wipe" if fault.option("disk", "") == "wipe" else fault.word, active.machines
+            return say(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
 
 
 def _road(target: str) -> str:
     match parse_link(target):
         case OneWay(source, away):
-            return f"from {_named(source)} to {_named(away)}"
+            return say("faults.from-to", source=_named(source), away=_named(away))
         case Sides(sides):
-            return f"between {listed([_named(side) for side in sides])}"
+            return say("faults.between", sides=listed([_named(side) for side in sides]))
 
 
 def _cut(target: str) -> str:
-    cut = parse_cut(target)
-    match cut:
+    match parse_cut(target):
         case OneWay(source, away):
-            return f"nothing got from {_named(source)} to {_named(away)}"
-        case Sides(sides) if len(sides) == 2:
-            verb = "was" if len(sides[0]) == 1 and sides[0][0].text != ALL else "were"
-            return f"{_named(sides[0])} {verb} cut off from {_named(sides[1])}"
+            return say("faults.nothing-got", source=_named(source), away=_named(away))
+        case Sides((side, other)):
+            count = len(side) + (side[0].text == ALL or side[0].text.startswith(CLIENT))
+            return say("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
         case Sides(sides):
-            return f"{listed([_named(side) for side in sides])} were cut off from each other"
+            return say("faults.cut-apart", sides=listed([_named(side) for side in sides]))
         case _:
-            return f"the network was cut: {target}"
+            return say("faults.was-cut", target=target)
 
 
 def _named(side: Side) -> str:
@@ -105,9 +84,9 @@ def _named(side: Side) -> str:
 
 
 def _endpoint(name: str) -> str:
-    if name == ALL:
-        return "everybody else"
-    return f"{name.removeprefix(CLIENT)}’s customers" if name.startswith(CLIENT) else name.removeprefix(MONITOR)
+    if name.startswith(CLIENT):
+        return say("faults.customers", group=name.removeprefix(CLIENT))
+    return say("faults.everybody-else") if name == ALL else name.removeprefix(MONITOR)
 
 
 # ── A fault as a person would write it in a level: what `fault.py` reads back to the same fault.

@@ -4,7 +4,8 @@ of scripts, the schema, the help, the pager, the timeline and the random nemesis
 Rules:
 1. A fault has one word and its target, `cut: n3 | n1 n2`, the word's own options beside it, and the common keys
    `at`, `for`, `warn`, `page` and `say`. All of it is text with units.
-2. `say` is what the pager reads when the fault has no sentence of its own; `symptom` is what an early warning reads,
+2. `say` is what the pager reads when the fault has no sentence of its own (`words/faults.po`, by the fault's word);
+   `symptom` is what an early warning reads,
    and a symptom never tells what will happen, nor to whom.
 3. Of two faults of a word on one target delays, offsets and drifts add up, losses combine, slowness multiplies, of two
    bandwidths the narrower holds; a disk is full, and a sync lost, while any fault has it so.
@@ -25,6 +26,7 @@ from capgame.errors import BadInput, Problem
 from capgame.sim.hardware import SLOWEST_PPM
 from capgame.sim.streams import Streams, below
 from capgame.values.units import SECOND_US, parse_instant, show_duration
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.sim.machine import Machine
@@ -93,10 +95,12 @@ def parse_when(text: str, thing: str = "at") -> When:
         return When(parse_span(text, thing))
     number, rest = found["number"], found["rest"]
     if not number.isascii() or not number.isdigit() or not int(number[:9]):
-        raise BadInput(Problem(thing, text, "a time after a fault, counted from 1", "write for example fault 1 + 20s"))
+        raise BadInput(
+            Problem(thing, text, say("faults.after-fault"), say("moves.for-example", example="fault 1 + 20s"))
+        )
     if not found["plus"] or not rest:
-        advice = f"write for example fault {number} + {rest or '20s'}"
-        raise BadInput(Problem(thing, text, "a time after that fault begins", advice))
+        advice = say("moves.for-example", example=f"fault {number} + {rest or '20s'}")
+        raise BadInput(Problem(thing, text, say("faults.after-that-fault"), advice))
     return When(parse_span(rest, thing), int(number[:9]))
 
 
@@ -107,11 +111,11 @@ def parse_span(text: str, thing: str, parse: Parse = parse_instant) -> Span:
         time = _alone(text, thing, parse)
         return Span(time, time)
     if not low.strip() or not high.strip():
-        raise BadInput(Problem(thing, text, "a range with both its ends", "write for example 10s..16s"))
+        raise BadInput(Problem(thing, text, say("faults.both-ends"), say("moves.for-example", example="10s..16s")))
     least, most = parse(low, thing), parse(high, thing)
     if least >= most:
         meant = Span(most, least)
-        raise BadInput(Problem(thing, text, "a range from less to more", f"write {meant}"))
+        raise BadInput(Problem(thing, text, say("faults.ascending"), say("moves.write-usage", usage=meant)))
     return Span(least, most)
 
 
@@ -121,8 +125,8 @@ def _alone(text: str, thing: str, parse: Parse) -> int:
         return parse(text, thing)
     except BadInput:
         if meant := _MEANT.fullmatch(text.strip()):
-            advice = f"write {meant['low']}..{meant['high']}"
-            raise BadInput(Problem(thing, text, "a time, or a range of times", advice)) from None
+            advice = say("moves.write-usage", usage=f"{meant['low']}..{meant['high']}")
+            raise BadInput(Problem(thing, text, say("faults.time-or-range"), advice)) from None
         raise
 
 
@@ -216,7 +220,6 @@ class FaultWord:
     example: str  # of its target
     _: KW_ONLY
     key: str  # under which a screen has it: a capital, since small letters are the operator's moves
-    say: str  # the pager's sentence, with {target}
     symptom: str  # the warning's sentence
     drawn_as: str  # on the timeline: "cut", "crash", "pause", "slow", "link", "clock", "disk", "load", "order"
     options: tuple[Option, ...] = ()
@@ -225,9 +228,13 @@ class FaultWord:
     lasts: bool = True  # it may have a `for`
     workers: bool = False  # it may befall whoever holds a lock, `holder`
     defies: str = ""
-    befell: str = ""  # in the past tense, with {target}; {was} agrees with it
-    bears: str = ""  # what it makes of a machine that gives a wrong answer meanwhile: "n3 had been paused"
+    bears: bool = False  # on a wrong answer that its machine gives meanwhile: "n3 had been paused"
     weigh: Weigh | None = None
+
+    @property
+    def say(self) -> str:
+        """The pager's sentence, with {target}."""
+        return say(f"faults.{self.word}-say", target="{target}", count=1)
 
     def option(self, name: str) -> Option | None:
         return next((option for option in self.options if option.name == name), None)
@@ -249,37 +256,35 @@ FAULTS: dict[str, FaultWord] = {
         FaultWord(
             "cut",
             Target.CUT,
-            "nothing crosses between the sides",
+            later("faults.cut-help"),
             key="C",
             example="n3 | n1 n2",
-            say="The network is cut: {target}.",
-            symptom="A line drops packets, then recovers.",
+            symptom=later("faults.cut-symptom"),
             drawn_as="cut",
             may_flap=True,
         ),
         FaultWord(
             "link",
             Target.LINK,
-            "messages on these links come late, twice, out of order or not at all",
+            later("faults.link-help"),
             key="L",
             example="n1 <-> n3",
-            say="Messages suffer on {target}.",
-            symptom="A line grows noisy.",
+            symptom=later("faults.link-symptom"),
             drawn_as="link",
             options=(
                 Option(
                     "delay",
                     OptionKind.DURATION,
-                    "added to every message's way; delays add up",
+                    later("faults.link-delay"),
                     range=(1, 300, 1_000),
                 ),
-                Option("loss", OptionKind.SHARE, "messages that never arrive; losses combine", range=(50, 400, 1_000)),
-                Option("duplicate", OptionKind.SHARE, "messages that arrive twice", range=(50, 500, 1_000)),
-                Option("reorder", OptionKind.SHARE, "messages that later ones overtake", range=(50, 500, 1_000)),
+                Option("loss", OptionKind.SHARE, later("faults.link-loss"), range=(50, 400, 1_000)),
+                Option("duplicate", OptionKind.SHARE, later("faults.link-duplicate"), range=(50, 500, 1_000)),
+                Option("reorder", OptionKind.SHARE, later("faults.link-reorder"), range=(50, 500, 1_000)),
                 Option(
                     "bandwidth",
                     OptionKind.RATE,
-                    "messages that it carries in each direction; others queue for up to 500 ms, then are lost",
+                    later("faults.link-bandwidth"),
                     range=(5, 200, 1_000),
                 ),
             ),
@@ -288,172 +293,152 @@ FAULTS: dict[str, FaultWord] = {
         FaultWord(
             "crash",
             Target.MACHINES,
-            "the machine is down; what its disk kept is there when it boots",
+            later("faults.crash-help"),
             key="X",
             example="n1",
-            say="{target} is down.",
-            symptom="A machine reports errors on its own.",
+            symptom=later("faults.crash-symptom"),
             drawn_as="crash",
             options=(
                 Option(
                     "disk",
                     OptionKind.CHOICE,
-                    "what is left of its disk: all, all that was synced, nothing",
+                    later("faults.crash-disk"),
                     choices=("keep", "lose", "wipe"),
                     default="keep",
                 ),
             ),
             workers=True,
-            befell="{target} went down",
         ),
         FaultWord(
             "restart",
             Target.MACHINES,
-            "the machine boots around the disk it has; one that runs goes down first",
+            later("faults.restart-help"),
             key="B",
             example="n1",
-            say="{target} boots.",
-            symptom="A machine asks for a restart.",
+            symptom=later("faults.restart-symptom"),
             drawn_as="crash",
             lasts=False,
             workers=True,
-            befell="{target} {was} booted",
         ),
         FaultWord(
             "pause",
             Target.MACHINES,
-            "the machine stands still and notices nothing; what arrives waits",
+            later("faults.pause-help"),
             key="P",
             example="leader",
-            say="{target} stands still.",
-            symptom="A machine answers in fits and starts.",
+            symptom=later("faults.pause-symptom"),
             drawn_as="pause",
             workers=True,
-            befell="{target} stood still",
-            bears="paused",
+            bears=True,
         ),
         FaultWord(
             "slow",
             Target.MACHINES,
-            "the machine takes so many times as long for whatever it does; slowness multiplies",
+            later("faults.slow-help"),
             key="S",
             example="n3",
-            say="{target} is slow.",
-            symptom="A machine answers, and takes its time.",
+            symptom=later("faults.slow-symptom"),
             drawn_as="slow",
             options=(
                 Option(
                     "factor",
                     OptionKind.FACTOR,
-                    "how many times as long: it divides the capacity, or multiplies the time of an operation (1 ms)",
+                    later("faults.slow-factor"),
                     range=(2, 100, 1),
                 ),
             ),
             needs_one=True,
-            befell="{target} became slow",
-            bears="slow",
+            bears=True,
             weigh=lambda machine, faults: machine.slow(prod(int(fault.option("factor", 1)) for fault in faults)),
         ),
         FaultWord(
             "clock",
             Target.MACHINES,
-            "the machine's clock jumps, runs fast or slow, or follows a time server that is wrong",
+            later("faults.clock-help"),
             key="K",
             example="n2",
-            say="The clock of {target} is wrong.",
-            symptom="A time server disagrees with another.",
+            symptom=later("faults.clock-symptom"),
             drawn_as="clock",
             options=(
                 Option(
                     "jump",
                     OptionKind.OFFSET,
-                    "the wall clock moves by this at once; whoever sets it right undoes that",
+                    later("faults.clock-jump"),
                     range=(-30_000, 30_000, 1_000),
                 ),
                 Option(
                     "skew",
                     OptionKind.OFFSET,
-                    "the wall clock is off by this while the fault lasts, whoever sets it right",
+                    later("faults.clock-skew"),
                     range=(-5_000, 5_000, 1_000),
                 ),
                 Option(
                     "drift",
                     OptionKind.DRIFT,
-                    "how much faster than time it runs; -80% is the slowest",
+                    later("faults.clock-drift"),
                     range=(-50, 50, 1_000),
                 ),
             ),
             needs_one=True,
-            defies="clocks that run alike",
-            befell="the clock of {target} was wrong",
-            bears="running on a wrong clock",
+            defies=later("faults.clock-defies"),
+            bears=True,
             weigh=_mislead,
         ),
         FaultWord(
             "disk-full",
             Target.MACHINES,
-            "the disk takes no update: requests to write are refused, replicated writes are dropped",
+            later("faults.disk-full-help"),
             key="D",
             example="n2",
-            say="The disk of {target} is full.",
-            symptom="A disk fills up.",
+            symptom=later("faults.disk-full-symptom"),
             drawn_as="disk",
-            befell="the disk of {target} was full",
-            bears="without room on its disk",
+            bears=True,
             weigh=lambda machine, faults: machine.fill(bool(faults)),
         ),
         FaultWord(
             "lose-sync",
             Target.MACHINES,
-            "the disk says that it has saved, and has not: a crash with `disk: lose` takes all of it",
+            later("faults.lose-sync-help"),
             key="Y",
             example="n2",
-            say="The disk of {target} forgets what it says it has saved.",
-            symptom="A disk is faster than it should be.",
+            symptom=later("faults.lose-sync-symptom"),
             drawn_as="disk",
-            defies="a sync that lasts",
-            befell="the disk of {target} forgot what it said it had saved",
-            bears="forgetting what it had saved",
+            defies=later("faults.lose-sync-defies"),
+            bears=True,
             weigh=lambda machine, faults: machine.forget_syncs(bool(faults)),
         ),
         FaultWord(
             "load",
             Target.MACHINES,
-            "background work takes its share of the machine's capacity; where operations take no time, none",
+            later("faults.load-help"),
             key="O",
             example="n1",
-            say="{target} has other work to do.",
-            symptom="A machine has more to do than it is asked.",
+            symptom=later("faults.load-symptom"),
             drawn_as="load",
-            options=(Option("rate", OptionKind.RATE, "how often it comes, a Poisson process", range=(5, 200, 1_000)),),
+            options=(Option("rate", OptionKind.RATE, later("faults.load-rate"), range=(5, 200, 1_000)),),
             needs_one=True,
-            befell="{target} had other work to do",
-            bears="busy with other work",
+            bears=True,
         ),
         FaultWord(
             "transfer",
             Target.NODE,
-            "somebody hands leadership to this node; where that is refused, it is noted and nothing happens",
+            later("faults.transfer-help"),
             key="T",
             example="n4",
-            say="Somebody hands leadership to {target}.",
-            symptom="A colleague has plans for tonight.",
+            symptom=later("faults.transfer-symptom"),
             drawn_as="order",
             lasts=False,
-            befell="somebody handed leadership to {target}",
         ),
         FaultWord(
             "stale-plan",
             Target.INSTANT,
-            "an operator's robot that stood still since then wakes up and carries out what it had decided",
+            later("faults.stale-plan-help"),
             key="Z",
             example="18s",
-            say="A robot wakes up with a plan of {target}.",
-            symptom="A robot has not been heard of for a while.",
+            symptom=later("faults.stale-plan-symptom"),
             drawn_as="order",
             lasts=False,
-            defies="plans that are checked before they are carried out",
-            befell="a robot woke up with a plan of {target}",
+            defies=later("faults.stale-plan-defies"),
         ),
     )
 }

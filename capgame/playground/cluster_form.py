@@ -28,6 +28,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import NodeName
 from capgame.values.sequential import READS, Sequential
 from capgame.values.units import show_duration, show_rate
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.tickets import TicketsWorkload
@@ -166,7 +167,9 @@ def _cluster(form: Mapping[str, str], new: Set[str], was: Mapping[str, Any]) -> 
     """Regions of so many machines, all as far from each other. What is not `new` stays as it `was`, and so do the names
     of regions: faults speak of them."""
     if not MACHINES.fullmatch(form["machines"]):
-        problem = Problem("machines", form["machines"], "how many there are in each region", "write for example 3+2")
+        problem = Problem(
+            "machines", form["machines"], say("building.per-region"), say("moves.for-example", example="3+2")
+        )
         raise BadInput(problem)
     counts = [int(count) for count in form["machines"].split("+")]
     regions: dict[str, Any] = {}
@@ -314,7 +317,7 @@ def left_out(before: str, after: str) -> str:
     """What there is to say of plays that are no more; nothing, if all are there."""
     names = {play.name for play in load_text(after, NAME).plays}
     lost = [play.name for play in load_text(before, NAME).plays if play.name not in names]
-    return f"What these plays answer is gone, and so are they: {', '.join(lost)}" if lost else ""
+    return say("building.plays-gone", lost=", ".join(lost)) if lost else ""
 
 
 def _is_level(text: str) -> bool:

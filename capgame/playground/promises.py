@@ -25,15 +25,16 @@ from capgame.moves.move import Move, parse_timed
 from capgame.moves.verbs import VERBS
 from capgame.playground.drafts import Stage
 from capgame.values.units import TENTH_US, show_duration
+from capgame.words import later, say
 
 IDLE = {"name": "idle", "expect": ["outcome is lost"]}
 OWN_PLAYS = (IDLE["name"], REFERENCE)  # that are written anew each time
 NIGHTS = 3  # others than its own
 ALONE, BOTH = 0.40, 0.23  # of a budget, that three stars allow to be spent
-WINS_ITSELF = "It wins itself: whoever does nothing wins as well. Break more."
-QUICK = "It wins itself: moves help only who is quick. Let what breaks last longer."
+WINS_ITSELF = later("building.wins-itself")
+QUICK = later("building.wins-if-quick")
 HELPED = 0.02  # of all answers: so much more is lost without the moves
-NOBODY = "It is lost, and nobody has won it yet: mend it here, and save it again."
+NOBODY = later("building.nobody-won")
 SLOW = 1.1  # of what somebody slow loses: they win as well
 ROUNDING = 1e-9
 LEAST, MOST = 0.01, 0.50  # of all answers, that a promise leaves open
@@ -51,7 +52,7 @@ def proven(text: str, name: str) -> tuple[str, str]:
     level = load_text(text, name)
     play = reference(level)
     if level.products:
-        return text, "Each product promises what it did before."
+        return text, say("building.products-promise")
     if play is None:
         return text, WINS_ITSELF if run_level(level).result.won else NOBODY
     whole = trial_of(level, play)
@@ -61,7 +62,7 @@ def proven(text: str, name: str) -> tuple[str, str]:
     spends = BOTH if all(most) else ALONE
     shares = Lost(*(max(LEAST, half / spends, by_then * SLOW) for half, by_then in zip(most, slow, strict=True)))
     if max(shares) > MOST:
-        return text, f"With your moves still {max(most):.0%} goes wrong: nobody can promise that. Mend more."
+        return text, say("building.too-much-wrong", most=max(most))
     uptime, truth = (floor(100 * (1 - share) + ROUNDING) for share in shares)
     needed = idle.uptime > 1 - uptime / 100 or idle.truth > 1 - truth / 100
     rules = read_yaml(text.encode(), name)["score"]
@@ -72,8 +73,8 @@ def proven(text: str, name: str) -> tuple[str, str]:
     proof = {"name": REFERENCE, "moves": list(play.moves), "expect": ["stars is 3"]}
     better = rewritten(text, keys | {"plays": plays(text, proof, IDLE if needed else None)})
     quick = any(half - by_then > HELPED for half, by_then in zip(idle, most, strict=True))
-    says = "It is won with your moves, and lost without them." if needed else QUICK if quick else WINS_ITSELF
-    return better, f"{says}\nIt promises {uptime}% uptime and {truth}% truth."
+    says = say("building.needs-moves") if needed else QUICK if quick else WINS_ITSELF
+    return better, say("building.promises", says=says, uptime=uptime, truth=truth)
 
 
 def plays(text: str, proof: Mapping[str, Any], idle: Mapping[str, Any] | None = None) -> list[Mapping[str, Any]]:

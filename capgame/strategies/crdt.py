@@ -52,6 +52,7 @@ from capgame.values.sequential import (
     Tickets,
 )
 from capgame.values.units import show_count
+from capgame.words import later, say
 
 LWW = "lww"
 
@@ -61,23 +62,23 @@ TYPE = Choice(
     default="delta",
     words=("delta", "op", "op-unchecked"),
     live=False,
-    help="what is sent: joinable deltas, operations counted once, or operations as they come",
+    help=later("strategies.crdt-ships"),
     risks={
-        "delta": Risk("A slot for every replica: hearing it twice changes nothing."),
-        "op": Risk("Each operation counts once, in order."),
-        "op-unchecked": Risk("What arrives twice counts twice.", Sin.WRONG),
+        "delta": Risk(later("strategies.crdt-deltas")),
+        "op": Risk(later("strategies.crdt-once")),
+        "op-unchecked": Risk(later("strategies.crdt-twice"), Sin.WRONG),
     },
-    leaves={"op-unchecked": "who has heard the same, each thing once and in order, has the same"},
+    leaves={"op-unchecked": later("strategies.crdt-leaves")},
 )
 REGISTER = Choice(
     name="register",
     default="lww",
     words=("lww", "mv"),
     live=False,
-    help="a register keeps the latest by the clock, or all that was written concurrently",
+    help=later("strategies.crdt-register"),
     risks={
-        "lww": Risk("The wrongest clock wins.", Sin.WRONG),
-        "mv": Risk("Both are kept until somebody who saw both writes."),
+        "lww": Risk(later("strategies.crdt-lww"), Sin.WRONG),
+        "mv": Risk(later("strategies.crdt-mv")),
     },
 )
 
@@ -119,15 +120,15 @@ class Crdt(GossipStrategy):
     id = "crdt"
     title = "CRDT"
     paper = "Shapiro, Preguiça, Baquero & Zawirski 2011; Almeida, Shoker & Baquero 2018"
-    promises = "strong eventual consistency: who has heard the same has the same"
-    fails = "no limit holds across replicas; reads lag by the gossip"
+    promises = later("strategies.crdt-promises")
+    fails = later("strategies.crdt-fails")
     sin = Sin.WRONG
     epoch_letter = "v"
     leaderless = True
     verbs = ("repair", "reconcile")
     flights: ClassVar[Mapping[type, str]] = {Heard: "ack"}
     probes: ClassVar[Mapping[str, str]] = {
-        "concurrent-values-kept": "a multi-value register held more than one value",
+        "concurrent-values-kept": later("strategies.crdt-probe-many"),
         **PROBES,
     }
     knobs = declare(INTERVAL, TYPE, REGISTER)
@@ -184,7 +185,7 @@ class Crdt(GossipStrategy):
         split = sum(splits(state) for _, state in states.all()) if states.may_split else 0
         notes = (
             self.gossip.remark,
-            f"{show_count(split, 'key')} with values that were written concurrently" if split else "",
+            say("strategies.crdt-split", count=split) if split else "",
         )
         heard = 0 if states.passes_on else total(self.disk["heard"])  # else they are in its log
         return Snapshot(
@@ -209,8 +210,8 @@ class Crdt(GossipStrategy):
             return None
         key, way = args
         if way != LWW:
-            return f"replicas merge by themselves; only a choice among concurrent values is left to make: {LWW}"
-        return None if cls.split(cluster, key) else "nothing holds values that were written concurrently"
+            return say("strategies.crdt-merges", lww=LWW)
+        return None if cls.split(cluster, key) else say("strategies.crdt-no-concurrent")
 
     @classmethod
     def operate(cls, cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
@@ -240,7 +241,7 @@ class Crdt(GossipStrategy):
 
     @classmethod
     def refuses(cls, sequential: Sequential) -> str:
-        return "" if shape_of(sequential) else "what needs agreement (a lock) has no conflict-free type"
+        return "" if shape_of(sequential) else say("strategies.crdt-no-lock")
 
     @classmethod
     def model(cls, knobs: Mapping[str, Any]) -> str:

@@ -52,6 +52,7 @@ from capgame.values.sequential import (
     State,
     Tickets,
 )
+from capgame.words import later, say
 
 __all__ = ["Escrow"]
 
@@ -320,8 +321,8 @@ SHARES = Shares(
     name="shares",
     default="even",
     live=False,
-    help="who holds how much of every stock at the start: parts by region or node",
-    risks={ANY: Risk("Who runs out has to ask, and whoever it cannot reach cannot give.", Sin.UNANSWERED)},
+    help=later("strategies.escrow-shares"),
+    risks={ANY: Risk(later("strategies.escrow-shares-risk"), Sin.UNANSWERED)},
 )
 STAND_IN_LIMIT = Count(
     name="stand-in-limit",
@@ -329,20 +330,20 @@ STAND_IN_LIMIT = Count(
     low=0,
     high=100_000,
     counts="stock",
-    help="how much a replica may use beyond its share rather than refuse, for every account",
+    help=later("strategies.escrow-limit"),
     risks={
-        "0": Risk("Never beyond what is there; who runs out refuses.", Sin.UNANSWERED),
-        ANY: Risk("So much may be paid out twice, for every account and replica.", Sin.WRONG),
+        "0": Risk(later("strategies.escrow-limit-none"), Sin.UNANSWERED),
+        ANY: Risk(later("strategies.escrow-limit-some"), Sin.WRONG),
     },
-    leaves={ANY: "a limit is passed by no more than what replicas may use beyond their shares"},
+    leaves={ANY: later("strategies.escrow-leaves")},
 )
 ASK_FOR = Duration(
     name="ask-for",
     default="200ms",
     low_us=10_000,
     high_us=5_000_000,
-    help="how long the others are given to answer, where the own share does not last",
-    risks={ANY: Risk("Long: customers wait for who is gone. Short: slow counts as gone.", Sin.UNANSWERED)},
+    help=later("strategies.escrow-timeout"),
+    risks={ANY: Risk(later("strategies.timeout-risk"), Sin.UNANSWERED)},
 )
 KNOBS = declare(SHARES, STAND_IN_LIMIT, ASK_FOR, INTERVAL)
 
@@ -354,8 +355,8 @@ class Escrow(GossipStrategy):
     id = "escrow"
     title = "Escrow"
     paper = "O’Neil 1986; Balegas et al. 2015"
-    promises = "a limit holds without agreement, while the local share lasts"
-    fails = "the side that ran out refuses although stock is left"
+    promises = later("strategies.escrow-promises")
+    fails = later("strategies.escrow-fails")
     epoch_letter = "v"
     leaderless = True
     divides = True
@@ -363,10 +364,10 @@ class Escrow(GossipStrategy):
     flights: ClassVar[Mapping[type, str]] = {Heard: "ack", Ask: "vote", Given: "vote"}
     weights: ClassVar[Weights] = {TakeBack: lambda _: 1}
     probes: ClassVar[Mapping[str, str]] = {
-        "share-ran-out": "a replica held too few rights for what it was asked",
-        "rights-moved": "another replica gave some of its rights",
-        "refused-with-stock-left": "a replica refused although rights were left elsewhere",
-        "stood-in": "a replica used more than it held, within the limit",
+        "share-ran-out": later("strategies.escrow-probe-short"),
+        "rights-moved": later("strategies.escrow-probe-gave"),
+        "refused-with-stock-left": later("strategies.escrow-probe-refused"),
+        "stood-in": later("strategies.escrow-probe-over"),
         **PROBES,
     }
     knobs = KNOBS
@@ -458,7 +459,7 @@ class Escrow(GossipStrategy):
     def view(self) -> Snapshot:
         keys, held = self.holdings.keys(), sum(self.holdings.of_all())
         notes = (
-            f"holds {held} of {sum(map(self.stocks.left, keys))}" if keys else "",
+            say("strategies.escrow-holds", held=held, left=sum(map(self.stocks.left, keys))) if keys else "",
             self.gossip.remark,
         )
         return Snapshot(
@@ -467,7 +468,7 @@ class Escrow(GossipStrategy):
             epoch=len(self.log),
             newest=self.log.learned,
             own_count=True,
-            meter=f"{held} shares" if keys else "",
+            meter=say("strategies.escrow-held", held=held) if keys else "",
             notes=tuple(filter(None, notes)),
         )
 
@@ -481,14 +482,14 @@ class Escrow(GossipStrategy):
             return why
         giver = cls.serving(cluster).get(args[0])
         shares = giver.holdings.of_all() if giver is not None else []
-        return f"{args[0]} holds nothing to give" if shares and max(shares) <= 0 else None
+        return say("strategies.nothing-to-give", node=args[0]) if shares and max(shares) <= 0 else None
 
     @staticmethod
     def apart(cluster: Cluster, source: str, to: str) -> str:
         """Why nothing can be given from one node to another, if their link is down."""
         links = cluster.network.links
         down = any(links[way].down for way in ((source, to), (to, source)))
-        return f"{source} and {to} cannot talk to each other" if down else ""
+        return say("strategies.no-contact", source=source, to=to) if down else ""
 
     @classmethod
     def operate(cls, cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
@@ -498,24 +499,24 @@ class Escrow(GossipStrategy):
         nodes = cls.serving(cluster)
         for name in (source, to):
             if name not in nodes:
-                return f"{name} does not answer"
+                return say("strategies.no-answer", name=name)
         return cls.apart(cluster, source, to) or nodes[source].rebalance(nodes[to], int(n))
 
     def rebalance(self, to: Escrow, n: int) -> str | None:
         """Move so much of every stock, as far as it is held."""
         if self.disk.full:
-            return f"the disk of {self.name} is full: it cannot write down what it gives"
+            return say("strategies.escrow-disk-full", name=self.name)
         keys = sorted({*self.holdings.keys(), *to.stocks.keys})  # nobody may have asked for some yet
         moved = sum(self.holdings.give(to.name, Ask(key, to.log.actor, n)).n for key in keys)
         self.gossip.tell(to.name)
-        return None if moved else f"{self.name} holds nothing to give"
+        return None if moved else say("strategies.nothing-to-give", node=self.name)
 
     # ── before any run
 
     @classmethod
     def refuses(cls, sequential: Sequential) -> str:
         kept = isinstance(sequential, Tickets | Bank | Counter)
-        return "" if kept else "shares are of a stock (seats, money): there is none to divide"
+        return "" if kept else say("strategies.escrow-no-stock")
 
     @classmethod
     def model(cls, knobs: Mapping[str, Any]) -> str:

@@ -9,6 +9,7 @@ from typing import Any, Protocol, TypeVar
 
 from capgame.errors import BadInput, Problem, nearest
 from capgame.values.units import parse_duration, show_duration, whole_number
+from capgame.words import say
 
 Value = str | int | bool | tuple[tuple[str, int], ...]
 V = TypeVar("V", covariant=True)
@@ -102,7 +103,7 @@ class Choice(Knob):
 
     @property
     def takes(self) -> str:
-        return "one of " + ", ".join(self.words)
+        return say("strategies.takes-choice", words=", ".join(self.words))
 
     def parse(self, text: str) -> str:
         if text not in self.words:
@@ -119,7 +120,7 @@ class Switch(Knob):
 
     @property
     def takes(self) -> str:
-        return "on or off"
+        return say("strategies.takes-switch")
 
     def parse(self, text: str) -> bool:
         if text not in SWITCH:
@@ -142,7 +143,7 @@ class Duration(Knob):
 
     @property
     def takes(self) -> str:
-        return f"a time from {show_duration(self.low_us)} to {show_duration(self.high_us)}"
+        return say("strategies.takes-time", low_us=show_duration(self.low_us), high_us=show_duration(self.high_us))
 
     def parse(self, text: str) -> int:
         us = parse_duration(text, self.name)
@@ -165,7 +166,9 @@ class Interval(Duration):
 
     @property
     def takes(self) -> str:
-        return f"a time from {show_duration(self.low_us)} to {show_duration(self.high_us)}, or {OFF}"
+        return say(
+            "strategies.takes-interval", low_us=show_duration(self.low_us), high_us=show_duration(self.high_us), off=OFF
+        )
 
     def parse(self, text: str) -> int:
         return 0 if text == OFF else Duration.parse(self, text)
@@ -187,7 +190,7 @@ class Count(Knob):
 
     @property
     def takes(self) -> str:
-        return f"a whole number from {self.low} to {self.high}"
+        return say("strategies.takes-count", low=self.low, high=self.high)
 
     def parse(self, text: str) -> int:
         number = whole_number(text, self.low, self.high)
@@ -210,7 +213,7 @@ class NodeName(Knob):
 
     @property
     def takes(self) -> str:
-        return "a node of the level"
+        return say("strategies.takes-node")
 
     def parse(self, text: str) -> str:
         return text
@@ -225,7 +228,7 @@ class Shares(Knob):
 
     @property
     def takes(self) -> str:
-        return "even, or parts by region or node: us:50 eu:30"
+        return say("strategies.takes-shares")
 
     def parse(self, text: str) -> tuple[tuple[str, int], ...]:
         if text == "even":
@@ -256,7 +259,7 @@ def parse_knob(knobs: dict[str, Knob], name: str, text: str, regions: Mapping[st
     """The value of a knob that a person names. Raises BadInput for a name that is not declared, a value that is not in
     range, or one that speaks of a place that holds no data; `regions` are the nodes that do, by region."""
     if name not in knobs:
-        raise BadInput(Problem("knob", name, "a knob of this strategy", nearest(name, knobs)))
+        raise BadInput(Problem("knob", name, say("strategies.a-knob"), nearest(name, knobs)))
     knob, nodes = knobs[name], [node for home in regions.values() for node in home]
     if isinstance(knob, NodeName) and text and text not in nodes:
         raise BadInput(Problem(name, text, knob.takes, nearest(text, nodes)))
@@ -264,5 +267,5 @@ def parse_knob(knobs: dict[str, Knob], name: str, text: str, regions: Mapping[st
     if isinstance(knob, Shares) and isinstance(value, tuple):
         places = (*regions, *nodes)
         for owner in (owner for owner, _ in value if owner not in places):
-            raise BadInput(Problem(name, owner, "a region or a node that holds data", nearest(owner, places)))
+            raise BadInput(Problem(name, owner, say("strategies.a-place-with-data"), nearest(owner, places)))
     return value

@@ -36,6 +36,7 @@ from capgame.values.crdt import UNSEEN, Vector, count_of, join
 from capgame.values.sequential import CAS, Lock, Register, Sequential, State
 from capgame.values.units import SECOND_US, show_count
 from capgame.values.version import NEVER, Version
+from capgame.words import later, say
 
 __all__ = ["WIPED", "Majority", "Put", "Told"]
 
@@ -91,20 +92,19 @@ TIMEOUT = Duration(
     default="900ms",
     low_us=10_000,
     high_us=10_000_000,
-    help="how long a coordinator waits for a majority",
-    risks={ANY: Risk("Long: customers wait for who is gone. Short: slow counts as gone.", Sin.UNANSWERED)},
+    help=later("strategies.majority-timeout"),
+    risks={ANY: Risk(later("strategies.timeout-risk"), Sin.UNANSWERED)},
 )
 WRITE_BACK = Switch(
     name="write-back",
     default="on",
-    help="a reader stores what it read at a majority before it answers",
+    help=later("strategies.majority-write-back"),
     risks={
-        "on": Risk("Whoever reads next reads this, or something newer."),
-        "off": Risk("Whoever reads next may read something older.", Sin.WRONG),
+        "on": Risk(later("strategies.majority-write-back-on")),
+        "off": Risk(later("strategies.majority-write-back-off"), Sin.WRONG),
     },
-    leaves={"off": "regular registers without a leader: a read meets every write acknowledged before it"},
+    leaves={"off": later("strategies.majority-leaves")},
 )
-FORGETFUL = "its disk was wiped: it answers nothing before it has everything again"
 
 
 class Majority(Strategy):
@@ -113,8 +113,8 @@ class Majority(Strategy):
     id = "majority"
     title = "Majority"
     paper = "Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997"
-    promises = "linearizable registers without a leader"
-    fails = "two round trips; the side without a majority answers nothing; no compare-and-set"
+    promises = later("strategies.majority-promises")
+    fails = later("strategies.majority-fails")
     epoch_letter = "v"
     leaderless = True
     by_majority = True
@@ -124,7 +124,7 @@ class Majority(Strategy):
     weights: ClassVar[Weights] = {Put: lambda _: 1, Reminder: lambda told: len(told.states)}
     flights: ClassVar[Mapping[type, str]] = {Get: "ack", Forgot: "ack"}
     probes: ClassVar[Mapping[str, str]] = {
-        "wiped-reminded": "a node whose disk was wiped was told what it had forgotten",
+        "wiped-reminded": later("strategies.majority-probe-reminded"),
     }
     knobs = declare(TIMEOUT, WRITE_BACK)
 
@@ -240,11 +240,7 @@ class Majority(Strategy):
             log_from=sum(one.version.number for one in told),
             notes=(
                 show_count(len(told), "key"),
-                *(
-                    ()
-                    if self.recovery.remembers
-                    else ("its disk was wiped: it answers nothing before it has everything again",)
-                ),
+                *(() if self.recovery.remembers else (say("strategies.majority-wiped"),)),
             ),
         )
 
@@ -262,11 +258,7 @@ class Majority(Strategy):
 
     @classmethod
     def refuses(cls, sequential: Sequential) -> str:
-        return (
-            "registers that are written back have no lock: two could both find it free"
-            if isinstance(sequential, Lock)
-            else ""
-        )
+        return say("strategies.majority-no-lock") if isinstance(sequential, Lock) else ""
 
     @classmethod
     def asked(cls, geography: Geography, knobs: Mapping[str, Any], node: str, f: str) -> GoodDay:

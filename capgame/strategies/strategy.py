@@ -17,6 +17,7 @@ from capgame.sim.node import Node, on
 from capgame.sim.requests import Ok, Refused, Reply, Vitals, Write
 from capgame.strategies.knob import ANY, Duration, Knob, KnobOf, Risk, Sin, Switch, V
 from capgame.values.sequential import ACQUIRE, Lock, Sequential, State, Terms
+from capgame.words import later, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,7 +148,7 @@ class Strategy(Node):
 
         The operator's console speaks to machines directly. `epoch` counts the operator's promotions, new at each.
         """
-        return f"{cls.title} has no {verb}"
+        return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
     @classmethod
     def stale_plan(cls, cluster: Cluster, since: int) -> str | None:
@@ -315,8 +316,8 @@ TTL = Duration(
     default="5s",
     low_us=100_000,
     high_us=60_000_000,
-    help="locks: how long a lease lasts; who is silent for longer has lost the lock, and may not know it",
-    risks={ANY: Risk("Short: a sleeper is taken for dead. Long: the dead are waited for.", Sin.UNANSWERED)},
+    help=later("strategies.ttl"),
+    risks={ANY: Risk(later("strategies.ttl-risk"), Sin.UNANSWERED)},
 )
 LOCK_DELAY = Duration(
     name="lock-delay",
@@ -324,18 +325,18 @@ LOCK_DELAY = Duration(
     default="0s",
     low_us=0,
     high_us=60_000_000,
-    help="locks: how long nobody gets a lock whose lease ran out",
-    risks={ANY: Risk("A sleeper has this long to finish before anybody else begins.", Sin.UNANSWERED)},
+    help=later("strategies.lock-delay"),
+    risks={ANY: Risk(later("strategies.lock-delay-risk"), Sin.UNANSWERED)},
 )
 LEASE_KNOBS = (TTL, LOCK_DELAY)
 TOKENS = Switch(
     name="tokens",
     needs="locks",
     default="off",
-    help="locks: the resource refuses a token older than one that it has seen",
+    help=later("strategies.tokens"),
     risks={
-        "off": Risk("A sleeper that wakes writes over its successor.", Sin.WRONG),
-        "on": Risk("A sleeper that wakes is refused by the resource."),
+        "off": Risk(later("strategies.tokens-off"), Sin.WRONG),
+        "on": Risk(later("strategies.tokens-on")),
     },
 )
 FENCING = replace(TOKENS, name="fencing")
@@ -389,5 +390,7 @@ class Resource(Strategy):
     def view(self) -> Snapshot:
         done = sum(type(name) is tuple and name[0] == "done" for name in self.disk)
         refuses = checks_tokens(self.cluster.knobs)
-        checks = "refuses tokens older than it has seen" if refuses else "takes any token, however old"
-        return Snapshot(role="resource", leads=False, epoch=0, newest=done, notes=(f"{done} jobs done", checks))
+        checks = say("strategies.refuses-old-tokens") if refuses else say("strategies.takes-any-token")
+        return Snapshot(
+            role="resource", leads=False, epoch=0, newest=done, notes=(say("strategies.jobs-done", count=done), checks)
+        )

@@ -17,6 +17,7 @@ from capgame import aliases
 from capgame.errors import BadInput, Problem
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import Strategy
+from capgame.words import say
 
 
 def load_strategies(path: str) -> tuple[str, ...]:
@@ -24,8 +25,8 @@ def load_strategies(path: str) -> tuple[str, ...]:
     module = _run(path)
     own = [thing for thing in vars(module).values() if _is_own(thing, module)]
     if not own:
-        advice = "derive a class from capgame.strategies.strategy.Strategy"
-        raise BadInput(Problem("--load", path, "a file that defines a strategy", advice))
+        advice = say("strategies.derive-a-class")
+        raise BadInput(Problem("--load", path, say("strategies.file-with-strategy"), advice))
     for strategy in own:
         strategy.id = _name(strategy)
         STRATEGIES[strategy.id] = strategy
@@ -42,7 +43,7 @@ def _run(path: str) -> ModuleType:
     name = f"capgame_loaded_{re.sub(r'[^0-9A-Za-z]', '_', Path(path).stem)}"
     spec = importlib.util.spec_from_file_location(name, path) if path.endswith(".py") else None
     if spec is None or spec.loader is None or not Path(path).is_file():
-        raise BadInput(Problem("--load", path, "a Python file", "name a file that ends in .py"))
+        raise BadInput(Problem("--load", path, say("strategies.python-file"), say("strategies.name-a-py")))
     module = importlib.util.module_from_spec(spec)
     sys.modules[name] = module
     aliases.install()
@@ -50,7 +51,7 @@ def _run(path: str) -> ModuleType:
         spec.loader.exec_module(module)
     except Exception as error:  # the user's own code: whatever it raises is said, not traced
         why = f"{type(error).__name__}: {error}"
-        raise BadInput(Problem("--load", path, "a file that runs", why)) from error
+        raise BadInput(Problem("--load", path, say("strategies.file-that-runs"), why)) from error
     return module
 
 

@@ -13,6 +13,7 @@ import hashlib
 import unicodedata
 
 from capgame.errors import BadInput, Problem
+from capgame.words import say
 
 ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 LENGTH_MAX = 5
@@ -30,12 +31,16 @@ def canonical(text: str, thing: str = "seed") -> str:
     """The seed as the streams take it: `kiwi` and `KIWI` are both `K1W1`."""
     seed = text.strip().upper().translate(ALIKE)
     if not seed or len(seed) > LENGTH_MAX:
-        raise BadInput(Problem(thing, text, f"a seed of 1 to {LENGTH_MAX} characters", "write for example KIWI"))
+        raise BadInput(
+            Problem(
+                thing, text, say("values.seed-length", length_max=LENGTH_MAX), say("moves.for-example", example="KIWI")
+            )
+        )
     # As typed first: a dotless i has an I for its capital, and would come back from no replay.
     typed = [character for character in text.strip() if not character.isascii()]
     strange = next((character for character in (*typed, *seed) if character not in ALPHABET), "")
     if strange:
-        raise BadInput(Problem(thing, text, f"a seed: {strange} is not in it", "use digits and letters, without U"))
+        raise BadInput(Problem(thing, text, say("values.seed-letter", strange=strange), say("values.seed-advice")))
     return seed
 
 
@@ -72,7 +77,7 @@ def seed_of_name(name: str, thing: str = "name") -> str:
     """Raises BadInput for a name in which there is nothing to read."""
     known = plain_name(name)
     if not known:
-        raise BadInput(Problem(thing, name, "a name", "write one with letters or digits"))
+        raise BadInput(Problem(thing, name, say("values.a-name"), say("values.name-advice")))
     digest = hashlib.sha256(known.encode("utf-8", "surrogatepass")).digest()
     return spell(int.from_bytes(digest[:8], "big") % SEEDS)
 

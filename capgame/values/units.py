@@ -19,6 +19,7 @@ from decimal import Decimal
 from itertools import pairwise
 
 from capgame.errors import BadInput, Problem
+from capgame.words import listed, say
 
 MICROSECOND_US = 1
 MILLISECOND_US = 1_000
@@ -53,8 +54,8 @@ def parse_duration(text: str, thing: str = "duration", *, signed: bool = False) 
     sign, body = _sign(text, signed)
     parts = _parts(body) if _DURATION.fullmatch(body) else None
     if parts is None:
-        raise BadInput(_bad_duration(text, thing, "a length of time with its unit", ("s", "ms")))
-    return sign * _whole(sum(parts, Decimal(0)), text, thing, "a whole number of microseconds")
+        raise BadInput(_bad_duration(text, thing, say("values.duration"), ("s", "ms")))
+    return sign * _whole(sum(parts, Decimal(0)), text, thing, say("values.microseconds"))
 
 
 def parse_instant(text: str, thing: str = "at") -> int:
@@ -62,8 +63,8 @@ def parse_instant(text: str, thing: str = "at") -> int:
     body = text.strip()
     parts = _parts(body) if _DURATION.fullmatch(body) else None
     if parts is None:
-        raise BadInput(_bad_duration(text, thing, "a time of the shift with its unit", ("s",)))
-    return _whole(sum(parts, Decimal(0)), text, thing, "a whole number of microseconds")
+        raise BadInput(_bad_duration(text, thing, say("values.instant"), ("s",)))
+    return _whole(sum(parts, Decimal(0)), text, thing, say("values.microseconds"))
 
 
 def whole_number(text: str, low: int, high: int) -> int | None:
@@ -80,9 +81,11 @@ def parse_rate(text: str, thing: str = "rate") -> int:
     found = _RATE.fullmatch(text.strip())
     if found is None:
         bare = _BARE.fullmatch(text.strip())
-        advice = f"write {bare.group()}/s" if bare else "write for example 20/s"
-        raise BadInput(Problem(thing, text, "a rate a second", advice))
-    return _whole(Decimal(found[1]) * PER_SECOND_MILLI, text, thing, "a multiple of 0.001/s")
+        advice = (
+            say("moves.write-usage", usage=f"{bare.group()}/s") if bare else say("moves.for-example", example="20/s")
+        )
+        raise BadInput(Problem(thing, text, say("values.rate"), advice))
+    return _whole(Decimal(found[1]) * PER_SECOND_MILLI, text, thing, say("values.rate-step"))
 
 
 def parse_share(text: str, thing: str = "share", *, signed: bool = False) -> int:
@@ -90,10 +93,10 @@ def parse_share(text: str, thing: str = "share", *, signed: bool = False) -> int
     sign, body = _sign(text, signed)
     found = _SHARE.fullmatch(body)
     if found is None:
-        raise BadInput(Problem(thing, text, "a share in percent", _share_advice(body)))
-    ppm = _whole(Decimal(found[1]) * PERCENT_PPM, text, thing, "a multiple of 0.0001%")
+        raise BadInput(Problem(thing, text, say("values.share"), _share_advice(body)))
+    ppm = _whole(Decimal(found[1]) * PERCENT_PPM, text, thing, say("values.share-step"))
     if ppm > WHOLE_PPM:
-        raise BadInput(Problem(thing, text, "a share from 0% to 100%", "a share is part of a whole"))
+        raise BadInput(Problem(thing, text, say("values.share-range"), say("values.share-advice")))
     return sign * ppm
 
 
@@ -184,7 +187,7 @@ def _parts(body: str) -> list[Decimal] | None:
 
 def _whole(value: Decimal, text: str, thing: str, expected: str) -> int:
     if value != int(value):
-        raise BadInput(Problem(thing, text, expected, "use fewer decimals"))
+        raise BadInput(Problem(thing, text, expected, say("values.decimals")))
     return int(value)
 
 
@@ -193,8 +196,10 @@ def _bad_duration(text: str, thing: str, expected: str, units: tuple[str, ...]) 
     body = text.strip()
     meant = _meant(body, units)
     if body.startswith("-"):
-        return Problem(thing, text, f"{expected}, not negative", "write for example 6s or 1m30s")
-    return Problem(thing, text, expected, f"write {meant}" if meant else "write for example 250ms, 6s or 1m30s")
+        return Problem(thing, text, say("values.not-negative", expected=expected), say("values.duration-examples"))
+    return Problem(
+        thing, text, expected, say("moves.write-usage", usage=meant) if meant else say("values.more-duration-examples")
+    )
 
 
 def _meant(body: str, units: tuple[str, ...]) -> str:
@@ -203,7 +208,7 @@ def _meant(body: str, units: tuple[str, ...]) -> str:
         us = int(hours) * HOUR_US + int(minutes) * MINUTE_US + int(Decimal(seconds) * SECOND_US)
         return show_duration(us)
     if _BARE.fullmatch(body):
-        return " or ".join(f"{body}{unit}" for unit in units)
+        return listed([f"{body}{unit}" for unit in units], "or")
     wordy = _WORDY.fullmatch(body)
     return f"{wordy[1]}{_unit_of(wordy[2].lower())}" if wordy else ""
 
@@ -216,10 +221,14 @@ def _unit_of(word: str) -> str:
 
 def _share_advice(body: str) -> str:
     if not _BARE.fullmatch(body):
-        return "write for example 70%"
+        return say("moves.for-example", example="70%")
     # 0.7 was meant as 70%; 70 and 1.5 lack their sign only.
     number = Decimal(body)
-    return f"write {_decimal(int(number * WHOLE_PPM), PERCENT_PPM)}%" if number <= 1 else f"write {body}%"
+    return (
+        say("moves.write-usage", usage=f"{_decimal(int(number * WHOLE_PPM), PERCENT_PPM)}%")
+        if number <= 1
+        else say("moves.write-usage", usage=f"{body}%")
+    )
 
 
 def _show_fraction(us: int) -> str:
@@ -260,13 +269,15 @@ def on_night(text: str, rings: Sequence[int] | None, thing: str = "move") -> str
         return text
     number, (length, _, rest) = found["number"], found["rest"].partition(" ")
     if not number.isascii() or not number.isdigit() or not int(number[:9]):
-        raise BadInput(Problem(thing, text, "timed from a page, counted from 1", f"write for example {EXAMPLE}"))
+        raise BadInput(Problem(thing, text, say("values.page-from-one"), say("moves.for-example", example=EXAMPLE)))
     if not found["plus"]:
-        raise BadInput(Problem(thing, text, "timed from a page", f"write for example page {number} + 4s"))
-    after = parse_duration(length, f"{thing}: time after page {number}")
+        raise BadInput(
+            Problem(thing, text, say("values.from-page"), say("moves.for-example", example=f"page {number} + 4s"))
+        )
+    after = parse_duration(length, say("values.after-page", thing=thing, number=number))
     if rings is None:
         return f"{show_duration(after)} {rest}"
     if int(number[:9]) > len(rings):
-        there = f"that night has {show_count(len(rings), 'page')}" if rings else "that night has none"
-        raise BadInput(Problem(thing, text, "timed from a page that rings", there))
+        there = say("values.pages", count=len(rings)) if rings else say("values.no-pages")
+        raise BadInput(Problem(thing, text, say("values.page-that-rings"), there))
     return f"{show_duration(rings[int(number[:9]) - 1] + after)} {rest}"

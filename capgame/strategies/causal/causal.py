@@ -17,14 +17,15 @@ from capgame.strategies.gossip.log import DeltaLog, Heard
 from capgame.strategies.knob import Sin
 from capgame.strategies.strategy import GoodDay, Scenario, Snapshot, between_us
 from capgame.values.sequential import Feed, Lock, Register, Sequential, State
+from capgame.words import later, say
 
 
 class Causal(GossipStrategy):
     id = "causal"
     title = "Causal+"
     paper = "Lloyd, Freedman, Kaminsky & Andersen 2011 (COPS); Kulkarni et al. 2014"
-    promises = "causal+ for whoever stays in a region: never refused, and no effect before its cause"
-    fails = "concurrent writes: the later one stays; who moves waits for what it has seen"
+    promises = later("strategies.causal-promises")
+    fails = later("strategies.causal-fails")
     sin = Sin.WRONG
     epoch_letter = "v"
     leaderless = True
@@ -35,11 +36,11 @@ class Causal(GossipStrategy):
     weights: ClassVar[Weights] = {Put: lambda _: 1}
     void: ClassVar[tuple[str, ...]] = ("lose-sync", "replace", "wipe")
     probes: ClassVar[Mapping[str, str]] = {
-        "held-back": "a write arrived before what it depends on, and waited",
-        "second-round": "a get transaction asked again, by version, for what its first round had missed",
-        "session-refused": "a session came from another region and waited in vain for what it had seen there",
-        "concurrent-write-dropped": "a write was replaced by a concurrent one",
-        "clock-refused": "a clock was too far ahead of the others to be believed",
+        "held-back": later("strategies.causal-probe-waited"),
+        "second-round": later("strategies.causal-probe-second-round"),
+        "session-refused": later("strategies.causal-probe-in-vain"),
+        "concurrent-write-dropped": later("strategies.causal-probe-replaced"),
+        "clock-refused": later("strategies.causal-probe-clock"),
         **PROBES,
     }
     knobs = KNOBS
@@ -67,16 +68,16 @@ class Causal(GossipStrategy):
     # ── for humans
 
     def view(self) -> Snapshot:
-        clock = "its clock is ahead of the others: it takes no writes" if self.clocks.own_is_wrong else ""
+        clock = say("strategies.causal-clock-ahead") if self.clocks.own_is_wrong else ""
         pending = len(self.gossip.pending)
-        waiting = f"{pending} writes wait for what they depend on" if pending else ""
+        waiting = say("strategies.causal-pending", count=pending) if pending else ""
         return Snapshot(
             role="owner",
             leads=False,
             epoch=len(self.log),
             newest=self.store.versions,
             own_count=True,
-            notes=tuple(filter(None, (f"owns its part of {self.placement.region}", waiting, clock))),
+            notes=tuple(filter(None, (say("strategies.causal-owns", region=self.placement.region), waiting, clock))),
         )
 
     @classmethod
@@ -91,7 +92,7 @@ class Causal(GossipStrategy):
 
     @classmethod
     def refuses(cls, sequential: Sequential) -> str:
-        return "a lock needs agreement, and regions do not ask each other" if isinstance(sequential, Lock) else ""
+        return say("strategies.causal-no-lock") if isinstance(sequential, Lock) else ""
 
     @classmethod
     def claim(cls, knobs: Mapping[str, Any], sequential: Sequential) -> str:

@@ -3,25 +3,26 @@
 from __future__ import annotations
 
 from capgame.strategies.knob import ANY, OFF, Duration, Interval, Risk, Sin, Switch, declare
+from capgame.words import later
 
 DEPENDENCY_WAIT = Interval(
     name="dependency-wait",
     default="300ms",
     low_us=10_000,
     high_us=10_000_000,
-    help="how long a session from another region waits for what it has seen there",
+    help=later("strategies.causal-session-wait"),
     risks={
-        OFF: Risk("Who moves may lose its own writes from sight.", Sin.WRONG),
-        ANY: Risk("Who moves waits, and is refused if it takes longer.", Sin.UNANSWERED),
+        OFF: Risk(later("strategies.causal-session-off"), Sin.WRONG),
+        ANY: Risk(later("strategies.causal-session-on"), Sin.UNANSWERED),
     },
 )
 GET_TRANSACTIONS = Switch(
     name="get-transactions",
     default="off",
-    help="who reads several keys sees them as of one moment",
+    help=later("strategies.causal-get-transactions"),
     risks={
-        "off": Risk("One get after the other: what is written in between shows in the second alone.", Sin.WRONG),
-        "on": Risk("Every write carries all that came before it, and some reads ask twice."),
+        "off": Risk(later("strategies.causal-gets-off"), Sin.WRONG),
+        "on": Risk(later("strategies.causal-gets-on")),
     },
 )
 REPLICATION = Duration(
@@ -29,15 +30,15 @@ REPLICATION = Duration(
     default="50ms",
     low_us=5_000,
     high_us=60_000_000,
-    help="how often a region tells the others what is new",
-    risks={ANY: Risk("What others wrote is seen this much later.", Sin.WRONG)},
+    help=later("strategies.causal-gossip"),
+    risks={ANY: Risk(later("strategies.causal-gossip-risk"), Sin.WRONG)},
 )
 CLOCK_BOUND = Duration(
     name="clock-bound",
     default="500ms",
     low_us=10_000,
     high_us=60_000_000,
-    help="how far a clock may be ahead of the others and still be believed",
-    risks={ANY: Risk("Wide: a wrong clock wins for as long. Narrow: a good one is refused.", Sin.UNANSWERED)},
+    help=later("strategies.causal-skew"),
+    risks={ANY: Risk(later("strategies.causal-skew-risk"), Sin.UNANSWERED)},
 )
 KNOBS = declare(DEPENDENCY_WAIT, GET_TRANSACTIONS, REPLICATION, CLOCK_BOUND)

@@ -35,8 +35,8 @@ from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, between_us,
 from capgame.values.sequential import READS as QUESTIONS
 from capgame.values.sequential import Sequential
 from capgame.values.sequential import State as KeyState
-from capgame.values.units import show_count
 from capgame.values.version import Version
+from capgame.words import later, say
 
 # ── When the chain has to be another: members that fail are taken out, who comes back is taken in, orders are obeyed.
 #
@@ -158,7 +158,7 @@ def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     managers = cluster.answering(Manager)
     now = proposer(managers).register.configuration if managers else None
     if verb == "reconfigure" and now is not None and args == now.chain == now.wanted:
-        return f"the chain is {' '.join(args)} already"
+        return say("strategies.chain-already", args=" ".join(args))
     return None
 
 
@@ -175,9 +175,9 @@ def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> s
     answering = managers if verb == "force" else [name for name in cluster.members if cluster.machines[name].up]
     for name in args:
         if name not in answering:
-            return f"{name} does not answer"
+            return say("strategies.no-answer", name=name)
         if name not in cluster.copies:
-            return f"{name} holds no data"
+            return say("strategies.no-data", name=name)
     return (force if verb == "force" else reconfigure)(managers, args, epoch)
 
 
@@ -185,7 +185,7 @@ def force(managers: Managers, names: tuple[str, ...], number: int) -> str | None
     """Make these the chain, and the only ones who vote on the next."""
     registers = {name: managers[name].register for name in names}
     if blank := [name for name, register in registers.items() if not register.votes]:
-        return f"{blank[0]} was wiped, and has not everything again"
+        return say("strategies.chain-wiped", blank=blank[0])
     now = max((register.decided for register in registers.values()), key=lambda known: known.ballot).configuration
     if why := _headless(now, names):
         return why
@@ -199,7 +199,7 @@ def reconfigure(managers: Managers, names: tuple[str, ...], number: int) -> str 
     asked = proposer(managers)
     node, present = asked.node, asked.detector.present()
     if not asked.register.votes or not asked.detector.hears_majority(present):
-        return f"{node.name} hears {len(present)} of {len(node.peers)} others: it takes a majority"
+        return say("strategies.chain-no-majority", name=node.name, count=len(present), count2=len(node.peers))
     why = _unfit(asked.register.configuration, names)
     if why is None:
         for manager in managers.values():
@@ -214,7 +214,7 @@ def _unfit(now: Configuration, names: tuple[str, ...]) -> str | None:
     members = [name for name in names if name in now.chain]
     if tuple(members) != names[: len(members)]:
         stranger = next(name for name in names if name not in now.chain)
-        return f"{stranger} is not in the chain: it comes in at the tail, so name it last"
+        return say("strategies.chain-stranger", stranger=stranger)
     return None
 
 
@@ -222,9 +222,9 @@ def _headless(now: Configuration, names: tuple[str, ...]) -> str | None:
     """Why none of these can be the head; None, if one can."""
     members = [name for name in names if name in now.chain]
     if not members:
-        return f"nobody of these is in the chain: {' '.join(now.chain)} have the data"
+        return say("strategies.chain-none-of-these", chain=" ".join(now.chain))
     if members[0] in now.fresh:
-        return f"{members[0]} has just come, and may not have everything yet"
+        return say("strategies.chain-just-joined", members=members[0])
     return None
 
 
@@ -264,8 +264,8 @@ class Chain(Strategy):
     id = "chain"
     title = "Chain"
     paper = "van Renesse & Schneider 2004; Terrace & Freedman 2009 (CRAQ); Rystsov 2018"
-    promises = "linearizable: whoever holds an update, all before it in the chain hold it too"
-    fails = "as slow as its slowest member; a break stops it until a majority agrees on another; force splits it"
+    promises = later("strategies.chain-promises")
+    fails = later("strategies.chain-fails")
     in_line = True
     by_majority = True
     witnesses = True
@@ -289,14 +289,14 @@ class Chain(Strategy):
         Decided: "vote",
     }
     probes: ClassVar[Mapping[str, str]] = {
-        "dirty-read-asked-tail": "a replica held something newer than it knew to be committed, and asked the tail",
-        "tail-failed-over": "a chain was agreed on without the tail of the last one",
-        "head-failed-over": "a chain was agreed on without the head of the last one",
-        "middle-removed": "a chain was agreed on without one from the middle of the last one",
-        "rejoined-at-tail": "somebody came back, was brought up to date, and became the tail",
-        "old-epoch-refused": "a replica was told something by a chain that is no more",
-        "uncommitted-cut": "a replica threw away what its new predecessor does not have",
-        "new-life-voted-in": "a node whose disk was wiped was given its vote back",
+        "dirty-read-asked-tail": later("strategies.chain-probe-dirty"),
+        "tail-failed-over": later("strategies.chain-probe-tail"),
+        "head-failed-over": later("strategies.chain-probe-head"),
+        "middle-removed": later("strategies.chain-probe-middle"),
+        "rejoined-at-tail": later("strategies.chain-probe-back"),
+        "old-epoch-refused": later("strategies.chain-probe-stale"),
+        "uncommitted-cut": later("strategies.chain-probe-threw"),
+        "new-life-voted-in": later("strategies.chain-probe-vote"),
     }
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
@@ -379,7 +379,7 @@ class Chain(Strategy):
             committed=commit,
             leader=self.register.configuration.head,
             waits_for=(successor,) if waiting and successor is not None else (),
-            meter=f"{waiting} open" if waiting >= MANY_OPEN else "",
+            meter=say("strategies.chain-open", waiting=waiting) if waiting >= MANY_OPEN else "",
             notes=tuple(filter(None, self.remarks())),
         )
 
@@ -388,12 +388,12 @@ class Chain(Strategy):
         now, waiting = self.register.configuration, self.log.entries.last - self.log.commit
         outside = not self.propagation.is_member
         return (
-            f"chain {' > '.join(now.chain)}",
-            f"{show_count(waiting, 'entry', 'entries')} on the way down the chain" if waiting else "",
-            "" if self.propagation.is_caught_up or outside else "waits for its predecessor to tell it what it lacks",
-            "not wanted in the chain" if outside and self.name not in now.wanted else "",
-            "" if self.register.votes else "its disk was wiped: no vote before the others have agreed on it",
-            "" if self.detector.has_lease() else "hears no majority: it answers nothing",
+            say("strategies.chain-is", chain=" > ".join(now.chain)),
+            say("strategies.chain-on-the-way", count=waiting) if waiting else "",
+            "" if self.propagation.is_caught_up or outside else say("strategies.chain-waits"),
+            say("strategies.chain-not-wanted") if outside and self.name not in now.wanted else "",
+            "" if self.register.votes else say("strategies.chain-no-vote"),
+            "" if self.detector.has_lease() else say("strategies.chain-alone"),
         )
 
     # ── the operator, and before any run

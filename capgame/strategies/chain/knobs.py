@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from capgame.strategies.knob import ANY, Choice, Interval, Risk, Sin, declare
 from capgame.strategies.strategy import LOCK_KNOBS
+from capgame.words import later
 
 READS = Choice(
     name="reads",
     default="tail",
     words=("tail", "clean"),
-    help="who answers questions: the tail, or any member that has nothing newer on the way",
+    help=later("strategies.chain-reads"),
     risks={
-        "tail": Risk("One machine answers all questions, from however far."),
-        "clean": Risk("Every member answers; where a write is on its way, the tail is asked first."),
+        "tail": Risk(later("strategies.chain-reads-tail")),
+        "clean": Risk(later("strategies.chain-reads-any")),
     },
 )
 DETECT = Interval(
@@ -20,10 +21,10 @@ DETECT = Interval(
     default="3s",
     low_us=500_000,
     high_us=60_000_000,
-    help="how long a member must be silent to be taken out of the chain",
+    help=later("strategies.chain-detect"),
     risks={
-        "off": Risk("Whoever is gone stops all writes, until somebody reconfigures.", Sin.UNANSWERED),
-        ANY: Risk("Until then nobody writes. Who is slow is not silent, and stays.", Sin.UNANSWERED),
+        "off": Risk(later("strategies.chain-detect-off"), Sin.UNANSWERED),
+        ANY: Risk(later("strategies.chain-detect-on"), Sin.UNANSWERED),
     },
 )
 KNOBS = declare(READS, DETECT, *LOCK_KNOBS)

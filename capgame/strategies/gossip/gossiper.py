@@ -11,7 +11,7 @@ from capgame.sim.node import Alarm, Part, on
 from capgame.strategies.gossip.log import Delta, DeltaLog, Entry, Gossip, Heard, Pull, Whole
 from capgame.strategies.knob import ANY, Duration, Risk, Sin
 from capgame.strategies.strategy import GoodDay, Strategy, between_us
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 BATCH = 200  # deltas in one message
 AGAIN_US = 500_000  # at least so often is said again what is not acknowledged
@@ -23,12 +23,12 @@ INTERVAL = Duration(
     default="500ms",
     low_us=20_000,
     high_us=20_000_000,  # settling takes half a minute: who gossips more rarely does not converge in it
-    help="how often a replica tells the others what they have not acknowledged",
-    risks={ANY: Risk("Reads are this old, and a replica that dies takes as much with it.", Sin.WRONG)},
+    help=later("strategies.gossip"),
+    risks={ANY: Risk(later("strategies.gossip-risk"), Sin.WRONG)},
 )
 PROBES = {
-    "heard-twice": "an update arrived a second time",
-    "whole-state-sent": "a peer that had forgotten everything, or was gone too long, got the whole state",
+    "heard-twice": later("strategies.gossip-probe-twice"),
+    "whole-state-sent": later("strategies.gossip-probe-whole"),
 }
 
 
@@ -166,7 +166,7 @@ class Gossiper(Part):
     @property
     def remark(self) -> str:
         """The same for humans; nothing, where there is none."""
-        return f"{show_count(self.unheard, 'update')} that not everybody has yet" if self.unheard else ""
+        return say("strategies.gossip-unheard", count=self.unheard) if self.unheard else ""
 
     # ── hearing
 
@@ -271,7 +271,7 @@ class GossipStrategy(Strategy):
         """Have a node tell everybody what is new, and everybody that node, now."""
         nodes = cls.serving(cluster)
         if name not in nodes:
-            return f"{name} does not answer"
+            return say("strategies.no-answer", name=name)
         nodes.pop(name).gossip.catch_up()
         for other in nodes.values():
             other.gossip.help_up(name)

@@ -10,6 +10,7 @@ from capgame.strategies.primary_backup.primary import Primary
 from capgame.strategies.primary_backup.shipping import Copy
 from capgame.values.log import Log
 from capgame.values.sequential import CART_ADD, REMOVE
+from capgame.words import say
 
 ALL, REPLAY = "all", "replay"
 
@@ -29,11 +30,11 @@ def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> s
 def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     match verb, args:
         case "promote", (target,) if _is_primary(cluster, target):
-            return f"{target} is the primary already"
+            return say("strategies.pb-already", target=target)
         case "reconcile", (_, way) if way != REPLAY:
-            return f"copies keep one version of everything, but what they threw away can be done again: say {REPLAY}"
+            return say("strategies.pb-say-replay", replay=REPLAY)
         case "reconcile", (key, _) if (office := serving(cluster)) is not None and not _missed(cluster, office, key):
-            return "no copy has thrown away anything that could be done again"
+            return say("strategies.pb-nothing-thrown")
     return None
 
 
@@ -46,13 +47,13 @@ def copies_up(cluster: Cluster) -> dict[str, Copy]:
 def promote(cluster: Cluster, target: str, epoch: int) -> str | None:
     machine, copy = cluster.machines[target], copies_up(cluster).get(target)
     if target in cluster.geography.witnesses:
-        return f"{target} is a witness and holds no data"
+        return say("strategies.pb-witness", target=target)
     if copy is None or not copy.node.ready:
-        return f"{target} is down"
+        return say("strategies.pb-down", target=target)
     if machine.paused:
-        return f"{target} is paused"
+        return say("strategies.pb-paused", target=target)
     if machine.fenced:
-        return f"{target} is fenced"
+        return say("strategies.pb-fenced", target=target)
     if why := moot(cluster, "promote", (target,)):
         return why
     copy.take_office(epoch)
@@ -71,7 +72,7 @@ def force(cluster: Cluster, targets: tuple[str, ...], epoch: int) -> str | None:
     copies = [copy for name, copy in copies_up(cluster).items() if name in targets]
     alive = [copy for copy in copies if copy.node.machine.up and not copy.node.machine.fenced]
     if not alive:
-        return f"of {', '.join(targets)} none answers and may serve"
+        return say("strategies.pb-none-serves", targets=", ".join(targets))
     chosen = max(alive, key=lambda copy: (copy.log.entries.last_term, copy.log.entries.last))
     chosen.node.disk["only"] = (epoch, targets)
     chosen.take_office(epoch)
@@ -88,12 +89,12 @@ def repair(cluster: Cluster, target: str) -> str | None:
     """Have the primary send a copy everything it lacks, at once."""
     primary = serving(cluster)
     if primary is None or not cluster.console_reaches(primary.node.name):
-        return "there is no primary in reach to copy from"
+        return say("strategies.pb-no-source")
     source = primary.node.name
     if target not in primary.copy.others:
-        return f"{target} is no backup of {source}"
+        return say("strategies.pb-no-backup", target=target, source=source)
     if any(cluster.network.links[way].down for way in ((source, target), (target, source))):
-        return f"{source} and {target} cannot talk to each other"
+        return say("strategies.no-contact", source=source, to=target)
     primary.shipping.hurry(target)
     return None
 
@@ -104,7 +105,7 @@ def reconcile(cluster: Cluster, key: str, way: str) -> str | None:
         return why
     office = serving(cluster)
     if office is None or not cluster.console_reaches(office.node.name):
-        return "there is no primary in reach to do it"
+        return say("strategies.pb-no-primary")
     for write in _missed(cluster, office, key):
         office.add(write)
     return None

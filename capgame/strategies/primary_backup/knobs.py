@@ -7,6 +7,7 @@ from typing import Any
 
 from capgame.strategies.knob import ANY, Choice, Count, Duration, NodeName, Risk, Sin, Switch, declare
 from capgame.strategies.strategy import LEASE_KNOBS, TOKENS
+from capgame.words import later
 
 SECOND_US = 1_000_000
 
@@ -14,18 +15,18 @@ PRIMARY = NodeName(
     name="primary",
     default="",
     live=False,
-    help="who is primary at the start; empty takes the first",
-    risks={ANY: Risk("Everybody’s writes go by way of the primary, from however far.")},
+    help=later("strategies.pb-primary"),
+    risks={ANY: Risk(later("strategies.pb-primary-risk"))},
 )
 REPLICATION = Choice(
     name="replication",
     default="async",
     words=("async", "semi-sync", "sync"),
-    help="acknowledge a write before backups have it, when some have it, or when all have it",
+    help=later("strategies.pb-replication"),
     risks={
-        "async": Risk("A primary that dies takes what it had not shipped.", Sin.WRONG),
-        "semi-sync": Risk("With too few backups in reach, no write is answered.", Sin.UNANSWERED),
-        "sync": Risk("With one backup out of reach, no write is answered.", Sin.UNANSWERED),
+        "async": Risk(later("strategies.pb-async"), Sin.WRONG),
+        "semi-sync": Risk(later("strategies.pb-semi-sync"), Sin.UNANSWERED),
+        "sync": Risk(later("strategies.pb-sync"), Sin.UNANSWERED),
     },
 )
 ACKS = Count(
@@ -34,41 +35,41 @@ ACKS = Count(
     low=1,
     high=9,
     counts="nodes",
-    help="how many backups semi-sync waits for",
-    risks={ANY: Risk("So many may die with the primary and nothing is lost, but one.", Sin.UNANSWERED)},
+    help=later("strategies.pb-acks"),
+    risks={ANY: Risk(later("strategies.pb-acks-risk"), Sin.UNANSWERED)},
 )
 FALLBACK = Choice(
     name="fallback",
     default="off",
     words=("off", "witness", "timeout"),
-    help="semi-sync after a second without its backups: it waits, goes on alone if a witness agrees, or goes on",
+    help=later("strategies.pb-fallback"),
     risks={
-        "off": Risk("With too few backups in reach, no write is answered.", Sin.UNANSWERED),
-        "witness": Risk("Without the witness it waits; with its word, the backups are not promoted meanwhile."),
-        "timeout": Risk("A primary that is cut off goes on, and what it says may be thrown away.", Sin.WRONG),
+        "off": Risk(later("strategies.pb-semi-sync"), Sin.UNANSWERED),
+        "witness": Risk(later("strategies.pb-fallback-witness")),
+        "timeout": Risk(later("strategies.pb-fallback-timeout"), Sin.WRONG),
     },
 )
 READS = Choice(
     name="reads",
     default="primary",
     words=("primary", "confirmed", "nearest"),
-    help="who answers a read: the primary, the primary once its backups confirm it, or any replica, however old",
+    help=later("strategies.pb-reads"),
     risks={
-        "primary": Risk("Who cannot reach the primary reads nothing.", Sin.UNANSWERED),
-        "confirmed": Risk("A read waits for as many backups as a write does.", Sin.UNANSWERED),
-        "nearest": Risk("A backup answers from its own copy, however old.", Sin.WRONG),
+        "primary": Risk(later("strategies.pb-reads-primary"), Sin.UNANSWERED),
+        "confirmed": Risk(later("strategies.pb-reads-confirmed"), Sin.UNANSWERED),
+        "nearest": Risk(later("strategies.pb-reads-any"), Sin.WRONG),
     },
-    leaves={"nearest": "reads may be old; all copies follow the primary"},
+    leaves={"nearest": later("strategies.pb-leaves")},
 )
 FAILOVER = Choice(
     name="failover",
     needs="monitor",
     default="manual",
     words=("manual", "auto"),
-    help="who replaces a primary that is missing: the operator, or the monitor by itself",
+    help=later("strategies.pb-failover"),
     risks={
-        "manual": Risk("Until somebody promotes a copy, nothing is answered.", Sin.UNANSWERED),
-        "auto": Risk("The monitor cannot tell a dead primary from one that it does not see.", Sin.WRONG),
+        "manual": Risk(later("strategies.pb-failover-manual"), Sin.UNANSWERED),
+        "auto": Risk(later("strategies.pb-failover-auto"), Sin.WRONG),
     },
 )
 DETECT = Duration(
@@ -77,19 +78,19 @@ DETECT = Duration(
     default="3s",
     low_us=SECOND_US // 2,
     high_us=60 * SECOND_US,
-    help="for how long the monitor must miss the primary before it acts",
-    risks={ANY: Risk("Shorter mistakes a blip for a death; longer leaves the dead in office.", Sin.UNANSWERED)},
+    help=later("strategies.pb-detect"),
+    risks={ANY: Risk(later("strategies.pb-detect-risk"), Sin.UNANSWERED)},
 )
 FAILOVER_SCOPE = Choice(
     name="failover-scope",
     needs="monitor",
     default="anywhere",
     words=("anywhere", "region", "off"),
-    help="whom the monitor may promote: any copy, one in the primary’s region, or none",
+    help=later("strategies.pb-scope"),
     risks={
-        "anywhere": Risk("Everybody near the old primary may find the new one far away.", Sin.UNANSWERED),
-        "region": Risk("When the whole region is gone, nobody is promoted.", Sin.UNANSWERED),
-        "off": Risk("Until somebody promotes a copy, nothing is answered.", Sin.UNANSWERED),
+        "anywhere": Risk(later("strategies.pb-scope-any"), Sin.UNANSWERED),
+        "region": Risk(later("strategies.pb-scope-region"), Sin.UNANSWERED),
+        "off": Risk(later("strategies.pb-failover-manual"), Sin.UNANSWERED),
     },
 )
 FENCING = Choice(
@@ -97,21 +98,21 @@ FENCING = Choice(
     needs="monitor",
     default="try",
     words=("off", "try", "must"),
-    help="before it promotes, the monitor ends the old epoch: not at all, where it can, or surely",
+    help=later("strategies.pb-fencing"),
     risks={
-        "off": Risk("Two primaries, as soon as the old one was not dead.", Sin.WRONG),
-        "try": Risk("Two primaries, if the old one lives out of the monitor’s reach.", Sin.WRONG),
-        "must": Risk("Too few copies in reach, and nobody is promoted.", Sin.UNANSWERED),
+        "off": Risk(later("strategies.pb-fencing-off"), Sin.WRONG),
+        "try": Risk(later("strategies.pb-fencing-try"), Sin.WRONG),
+        "must": Risk(later("strategies.pb-fencing-must"), Sin.UNANSWERED),
     },
 )
 WITNESS_VOTE = Switch(
     name="witness-vote",
     needs="witness",
     default="off",
-    help="the monitor promotes only with the witness’s vote",
+    help=later("strategies.pb-witness-vote"),
     risks={
-        "on": Risk("The witness decides; without it nobody is promoted.", Sin.UNANSWERED),
-        "off": Risk("Whoever misses the primary may replace it, though others still see it.", Sin.WRONG),
+        "on": Risk(later("strategies.pb-witness-on"), Sin.UNANSWERED),
+        "off": Risk(later("strategies.pb-witness-off"), Sin.WRONG),
     },
 )
 RECOVERY_BLOCK = Duration(
@@ -120,8 +121,8 @@ RECOVERY_BLOCK = Duration(
     default="20s",
     low_us=SECOND_US,
     high_us=600 * SECOND_US,
-    help="how long after a failover the monitor does not begin another",
-    risks={ANY: Risk("Shorter lets primaries change places to and fro; longer leaves the next death unanswered.")},
+    help=later("strategies.pb-cooldown"),
+    risks={ANY: Risk(later("strategies.pb-cooldown-risk"))},
 )
 RESYNC_SLOTS = Count(
     name="resync-slots",
@@ -129,10 +130,10 @@ RESYNC_SLOTS = Count(
     low=1,
     high=9,
     counts="nodes",
-    help="how many backups may catch up at once on what they missed",
+    help=later("strategies.pb-catch-up"),
     risks={
-        "1": Risk("The last to catch up waits for all others."),
-        ANY: Risk("Catching up costs the primary work: many at once may drown it.", Sin.UNANSWERED),
+        "1": Risk(later("strategies.pb-catch-up-one")),
+        ANY: Risk(later("strategies.pb-catch-up-many"), Sin.UNANSWERED),
     },
 )
 LEASE = Choice(
@@ -141,10 +142,10 @@ LEASE = Choice(
     default="off",
     words=("off", "directory"),
     live=False,
-    help="whether a primary serves only while a directory says that it is one",
+    help=later("strategies.pb-lease"),
     risks={
-        "off": Risk("A primary that nobody reaches still takes itself for one.", Sin.WRONG),
-        "directory": Risk("Without the directory there is no primary.", Sin.UNANSWERED),
+        "off": Risk(later("strategies.pb-lease-off"), Sin.WRONG),
+        "directory": Risk(later("strategies.pb-lease-on"), Sin.UNANSWERED),
     },
 )
 LEASE_LENGTH = Duration(
@@ -153,26 +154,26 @@ LEASE_LENGTH = Duration(
     default="10s",
     low_us=SECOND_US,
     high_us=60 * SECOND_US,
-    help="how long the directory’s word holds",
-    risks={ANY: Risk("Shorter stops with every hiccup of the directory; longer keeps the dead in office.")},
+    help=later("strategies.pb-lease-ttl"),
+    risks={ANY: Risk(later("strategies.pb-lease-ttl-risk"))},
 )
 FAILSAFE = Switch(
     name="failsafe",
     needs="directory",
     default="off",
-    help="a primary that reaches all its backups goes on without the directory",
+    help=later("strategies.pb-failsafe"),
     risks={
-        "on": Risk("One silent backup, and it stops all the same.", Sin.UNANSWERED),
-        "off": Risk("When the directory is down, so is everything.", Sin.UNANSWERED),
+        "on": Risk(later("strategies.pb-failsafe-on"), Sin.UNANSWERED),
+        "off": Risk(later("strategies.pb-failsafe-off"), Sin.UNANSWERED),
     },
 )
 PLAN_FENCE = Switch(
     name="plan-fence",
     default="off",
-    help="nodes refuse a plan that is older than what they know",
+    help=later("strategies.pb-epochs"),
     risks={
-        "on": Risk("Nothing."),
-        "off": Risk("Whoever wakes up with an old plan undoes every newer one.", Sin.WRONG),
+        "on": Risk(later("strategies.no-risk")),
+        "off": Risk(later("strategies.pb-epochs-off"), Sin.WRONG),
     },
 )
 

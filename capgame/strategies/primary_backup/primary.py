@@ -37,6 +37,7 @@ from capgame.strategies.primary_backup.shipping import Copy, Shipping
 from capgame.strategies.strategy import on_terms
 from capgame.values.log import Entry
 from capgame.values.quorum import majority
+from capgame.words import say
 
 BEAT_US = 100_000  # how often the primary speaks when it has nothing to say
 
@@ -144,9 +145,9 @@ class Primary(Role):
     def notes(self) -> tuple[str, ...]:
         behind = self.shipping.behind
         return (
-            "acknowledges alone, without its backups" if self.fallback.alone else "",
-            f"{', '.join(behind)} {'has' if len(behind) == 1 else 'have'} to catch up" if behind else "",
-            "" if self.lease.valid else "its lease is over: it answers nothing",
+            say("strategies.pb-alone") if self.fallback.alone else "",
+            say("strategies.pb-behind", behind=", ".join(behind), count=len(behind)) if behind else "",
+            "" if self.lease.valid else say("strategies.pb-lease-over"),
         )
 
     # ── clients

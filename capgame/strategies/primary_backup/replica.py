@@ -49,7 +49,7 @@ from capgame.strategies.primary_backup.primary import Primary
 from capgame.strategies.primary_backup.shipping import REREAD, Copy
 from capgame.strategies.strategy import GoodDay, Scenario, Snapshot, Strategy, between_us, nearest_us
 from capgame.values.sequential import Sequential, State
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 # ── What can be said of primary-backup before any run: how long an answer takes, and what a cut leaves of it.
 
@@ -97,8 +97,8 @@ class PrimaryBackup(Strategy):
     id = "primary-backup"
     title = "Primary-backup"
     paper = "Alsberg & Day 1976"
-    promises = "while one node stays primary, it answers as a single copy would"
-    fails = "async failover loses what was not shipped; promoting without a fence splits; sync stops with a backup"
+    promises = later("strategies.pb-promises")
+    fails = later("strategies.pb-fails")
     sin = Sin.WRONG
     verbs = ("promote", "force", "repair", "reconcile", "reads")
     scenarios = (
@@ -126,12 +126,12 @@ class PrimaryBackup(Strategy):
     }
     knobs = KNOBS
     probes: ClassVar[Mapping[str, str]] = {
-        "failover-by-monitor": "the monitor made a primary",
-        "duel": "two primaries served at once",
-        "tail-thrown-away": "a copy threw entries away that its primary did not have",
-        "fallback-to-async": "semi-sync went on without its backups",
-        "witness-decided": "a witness was asked for its vote",
-        "resync-queued": "a backup waited for its turn to catch up",
+        "failover-by-monitor": later("strategies.pb-probe-made"),
+        "duel": later("strategies.pb-probe-two"),
+        "tail-thrown-away": later("strategies.pb-probe-threw"),
+        "fallback-to-async": later("strategies.pb-probe-alone"),
+        "witness-decided": later("strategies.pb-probe-witness"),
+        "resync-queued": later("strategies.pb-probe-turn"),
     }
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
@@ -169,9 +169,9 @@ class PrimaryBackup(Strategy):
         primary = isinstance(self.role, Primary)
         revoked, waiting = primary and self.machine.fenced, self.log.entries.last - self.log.applied
         notes = (
-            f"{show_count(waiting, 'write')} of its log not acknowledged yet" if waiting else "",
-            f"epoch {self.copy.epoch} is revoked: it acknowledges and ships nothing" if revoked else "",
-            f"threw away {self.log.thrown} entries that its primary did not have" if self.log.thrown else "",
+            say("strategies.pb-unacknowledged", count=waiting) if waiting else "",
+            say("strategies.pb-revoked", epoch=self.copy.epoch) if revoked else "",
+            say("strategies.pb-threw", thrown=self.log.thrown) if self.log.thrown else "",
             *(self.role.notes() if isinstance(self.role, Primary) else ()),
         )
         return Snapshot(
@@ -331,7 +331,7 @@ class Witness(Node):
     # ── for humans
 
     def view(self) -> Snapshot:
-        notes = ("lets the primary acknowledge alone",) if self.alone is not None else ()
+        notes = (say("strategies.pb-lets-alone"),) if self.alone is not None else ()
         return Snapshot(role="witness", leads=False, epoch=self.epoch, newest=0, notes=notes)
 
     def vitals(self) -> Vitals:

@@ -6,6 +6,7 @@ from capgame.strategies.knob import ANY, OFF, Choice, Count, Duration, Interval,
 from capgame.values.sequential import Cart, Sequential, State, Tickets
 from capgame.values.units import MINUTE_US, SECOND_US
 from capgame.values.version import Cell
+from capgame.words import later, say
 
 # ── What siblings come to: the answer to whoever asks, and what an operator may make of them.
 #
@@ -41,12 +42,12 @@ def union(cell: Cell) -> State:
 def why_not(way: str, thing: Sequential, rule: str) -> str:
     """Why siblings cannot be settled this way; nothing, if they can."""
     if way == REPLAY:
-        ways = "lww or merge" if is_set(thing) and rule != LWW else "lww"
-        return f"quorum keeps values and no operations: there is nothing to replay; say {ways}"
+        ways = say("strategies.quorum-lww-or-merge") if is_set(thing) and rule != LWW else "lww"
+        return say("strategies.quorum-no-replay", ways=ways)
     if way == MERGE and not is_set(thing):
-        return f"two values of a {type(thing).__name__.lower()} have no union: say lww"
+        return say("strategies.quorum-no-union", name=type(thing).__name__.lower())
     if way == MERGE and rule == LWW:
-        return "under lww the last writer has replaced the others: there is nothing to merge"
+        return say("strategies.quorum-nothing-to-merge")
     return ""
 
 
@@ -59,8 +60,8 @@ N = Count(
     high=9,
     counts="nodes",
     live=False,
-    help="how many nodes are home to a key",
-    risks={ANY: Risk("More homes: more copies to lose, and more to keep in step.")},
+    help=later("strategies.quorum-n"),
+    risks={ANY: Risk(later("strategies.quorum-n-risk"))},
 )
 R = Count(
     name="r",
@@ -68,10 +69,10 @@ R = Count(
     low=1,
     high=9,
     counts="nodes",
-    help="how many replicas a read waits for",
+    help=later("strategies.quorum-r"),
     risks={
-        "1": Risk("The nearest copy answers, however old, unless a write waits for all.", Sin.WRONG),
-        ANY: Risk("With R + W above N a read meets every write; so many must be in reach.", Sin.UNANSWERED),
+        "1": Risk(later("strategies.quorum-r-one"), Sin.WRONG),
+        ANY: Risk(later("strategies.quorum-overlap"), Sin.UNANSWERED),
     },
 )
 W = Count(
@@ -80,19 +81,19 @@ W = Count(
     low=1,
     high=9,
     counts="nodes",
-    help="how many replicas a write waits for",
+    help=later("strategies.quorum-w"),
     risks={
-        "1": Risk("One disk has it when it is acknowledged.", Sin.WRONG),
-        ANY: Risk("With R + W above N a read meets every write; so many must be in reach.", Sin.UNANSWERED),
+        "1": Risk(later("strategies.quorum-w-one"), Sin.WRONG),
+        ANY: Risk(later("strategies.quorum-overlap"), Sin.UNANSWERED),
     },
 )
 SLOPPY = Switch(
     name="sloppy",
     default="on",
-    help="strangers stand in for homes that do not answer, and keep a hint for them",
+    help=later("strategies.quorum-sloppy"),
     risks={
-        "on": Risk("Strangers count, and R + W says nothing while they do.", Sin.WRONG),
-        "off": Risk("Who reaches too few homes gets no answer.", Sin.UNANSWERED),
+        "on": Risk(later("strategies.quorum-sloppy-on"), Sin.WRONG),
+        "off": Risk(later("strategies.quorum-sloppy-off"), Sin.UNANSWERED),
     },
 )
 HANDOFF_EVERY = Duration(
@@ -100,16 +101,16 @@ HANDOFF_EVERY = Duration(
     default="10s",
     low_us=SECOND_US,
     high_us=10 * MINUTE_US,
-    help="how often hints are brought home",
-    risks={ANY: Risk("Until then a hint is on one disk, and its home does not know.", Sin.WRONG)},
+    help=later("strategies.quorum-handoff"),
+    risks={ANY: Risk(later("strategies.quorum-handoff-risk"), Sin.WRONG)},
 )
 READ_REPAIR = Switch(
     name="read-repair",
     default="on",
-    help="a reader tells replicas that are behind, after it has answered",
+    help=later("strategies.quorum-read-repair"),
     risks={
-        "on": Risk("What is read is repaired; what nobody reads is not."),
-        "off": Risk("A replica that missed a write answers without it for longer.", Sin.WRONG),
+        "on": Risk(later("strategies.quorum-read-repair-on")),
+        "off": Risk(later("strategies.quorum-read-repair-off"), Sin.WRONG),
     },
 )
 ANTI_ENTROPY_EVERY = Interval(
@@ -117,21 +118,21 @@ ANTI_ENTROPY_EVERY = Interval(
     default="10s",
     low_us=SECOND_US,
     high_us=10 * MINUTE_US,
-    help="how often homes compare all that they share",
+    help=later("strategies.quorum-anti-entropy"),
     risks={
-        "off": Risk("What a replica missed, or lost, and nobody reads, it misses for ever.", Sin.WRONG),
-        ANY: Risk("Until then a replica may miss what nobody reads.", Sin.WRONG),
+        "off": Risk(later("strategies.quorum-anti-entropy-off"), Sin.WRONG),
+        ANY: Risk(later("strategies.quorum-anti-entropy-on"), Sin.WRONG),
     },
-    leaves={OFF: "tunable: N copies, R answers to a read, W to a write; replicas may differ for ever"},
+    leaves={OFF: later("strategies.quorum-leaves")},
 )
 CONFLICT = Choice(
     name="conflict",
     default=LWW,
     words=(LWW, SIBLINGS),
-    help="of two versions the later one wins by the clock, or both stay side by side",
+    help=later("strategies.quorum-conflicts"),
     risks={
-        LWW: Risk("The clock that is ahead wins; what loses is gone without a word.", Sin.WRONG),
-        SIBLINGS: Risk("No add is lost; what one side removed comes back with the other’s.", Sin.WRONG),
+        LWW: Risk(later("strategies.quorum-lww"), Sin.WRONG),
+        SIBLINGS: Risk(later("strategies.quorum-siblings"), Sin.WRONG),
     },
 )
 TIMEOUT = Duration(
@@ -139,15 +140,15 @@ TIMEOUT = Duration(
     default="900ms",
     low_us=10_000,
     high_us=10_000_000,
-    help="how long a coordinator waits for R or W answers",
-    risks={ANY: Risk("Long: customers wait for who is gone. Short: slow counts as gone.", Sin.UNANSWERED)},
+    help=later("strategies.quorum-timeout"),
+    risks={ANY: Risk(later("strategies.timeout-risk"), Sin.UNANSWERED)},
 )
 GRACE = Duration(
     name="grace",
     default="10m",
     low_us=SECOND_US,
     high_us=60 * MINUTE_US,
-    help="how long it is remembered that something was deleted",
-    risks={ANY: Risk("Who was away for longer brings back what was deleted.", Sin.WRONG)},
+    help=later("strategies.quorum-grace"),
+    risks={ANY: Risk(later("strategies.quorum-grace-risk"), Sin.WRONG)},
 )
 KNOBS = declare(N, R, W, SLOPPY, HANDOFF_EVERY, READ_REPAIR, ANTI_ENTROPY_EVERY, CONFLICT, TIMEOUT, GRACE)

@@ -34,6 +34,7 @@ from capgame.values.merkle import LEAVES, Tree
 from capgame.values.sequential import Feed, Lock, Register, Sequential, State
 from capgame.values.units import SECOND_US, show_count
 from capgame.values.version import NOTHING, Cell
+from capgame.words import later, say
 
 SOON_US = 10 * SECOND_US  # what is repaired so often has been repaired by the time that all is quiet
 
@@ -42,8 +43,8 @@ class Quorum(Strategy):
     id = "quorum"
     title = "Quorum"
     paper = "DeCandia et al. 2007 (Dynamo); Lakshman & Malik 2010 (Cassandra)"
-    promises = "tunable: N copies, R answers to a read, W to a write; replicas agree in the end"
-    fails = "R + W <= N reads stale; hints die with their keeper; clocks lose writes; siblings resurrect"
+    promises = later("strategies.quorum-promises")
+    fails = later("strategies.quorum-fails")
     sin = Sin.WRONG
     epoch_letter = "v"
     leaderless = True
@@ -64,13 +65,13 @@ class Quorum(Strategy):
         Swap: lambda swap: len(swap.cells),
     }
     probes: ClassVar[Mapping[str, str]] = {
-        "hint-delivered": "what a stranger kept has reached its home",
-        "hint-lost": "a node came back without the hints that it had kept, as far as its peers can tell",
-        "sibling-made": "a replica holds two versions that nobody has ordered",
-        "tombstone-resurrected": "a replica took back what it had forgotten to be deleted",
-        "read-repaired": "a reader told a replica of a version that it had missed",
-        "anti-entropy-repaired": "two replicas compared what they share, and one had missed a version",
-        "write-ignored-by-timestamp": "a replica acknowledged a write and ignored it: what it has is from the future",
+        "hint-delivered": later("strategies.quorum-probe-handed"),
+        "hint-lost": later("strategies.quorum-probe-hints-lost"),
+        "sibling-made": later("strategies.quorum-probe-siblings"),
+        "tombstone-resurrected": later("strategies.quorum-probe-resurrected"),
+        "read-repaired": later("strategies.quorum-probe-read-repair"),
+        "anti-entropy-repaired": later("strategies.quorum-probe-anti-entropy"),
+        "write-ignored-by-timestamp": later("strategies.quorum-probe-future"),
     }
     void: ClassVar[tuple[str, ...]] = ("lose-sync",)
     knobs = KNOBS
@@ -113,11 +114,11 @@ class Quorum(Strategy):
     def view(self) -> Snapshot:
         store, kept, partial = self.store, self.handoff.hints, self.placement.is_partial
         keys, homes = show_count(store.count, "key"), dict.fromkeys(home for home, _ in kept)
-        hints = show_count(len(kept), "hint") if kept else ""
+        hints = say("strategies.quorum-hints", count=len(kept)) if kept else ""
         notes = (
             keys,
-            f"{hints} for {' '.join(homes)}" if hints else "",
-            f"{show_count(len(store.beside), 'key')} with siblings" if store.beside else "",
+            say("strategies.quorum-hints-for", hints=hints, homes=" ".join(homes)) if hints else "",
+            say("strategies.quorum-with-siblings", count=len(store.beside)) if store.beside else "",
         )
         return Snapshot(
             role="replica",
@@ -149,14 +150,14 @@ class Quorum(Strategy):
             return repair(cluster, *args)
         if verb == "reconcile":
             return reconcile(cluster, *args)
-        return f"{cls.title} has no {verb}"
+        return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
     # ── before any run
 
     @classmethod
     def refuses(cls, sequential: Sequential) -> str:
         kept = not isinstance(sequential, Lock)
-        return "" if kept else "a lock needs agreement, and replicas that merge never agree on who was first"
+        return "" if kept else say("strategies.quorum-no-lock")
 
     @classmethod
     def model(cls, knobs: Mapping[str, Any]) -> str:
@@ -227,7 +228,7 @@ def repair(cluster: Cluster, name: str) -> str | None:
     """Have a node compare with everybody, bring every hint home, and ask for those that others keep for it."""
     coordinator = serving(cluster).get(name)
     if coordinator is None:
-        return f"{name} does not answer"
+        return say("strategies.no-answer", name=name)
     node, anti_entropy = coordinator.node, cluster.answering(AntiEntropy)[name]
     for peer in node.peers:
         anti_entropy.compare(peer)
@@ -254,9 +255,9 @@ def moot(cluster: Cluster, key: str, way: str) -> str | None:
     coordinators = serving(cluster)
     settlers = _settlers(coordinators, key)
     if not settlers:
-        return f"nobody in reach is home to {'anything' if key == ALL else key}"
+        return say("strategies.quorum-no-replica") if key == ALL else say("strategies.quorum-no-replica-of", key=key)
     if all(_is_settled(coordinators, home, held) for held, home in settlers.items()):
-        return "nothing is left to settle: replicas that hear each other have one version"
+        return say("strategies.quorum-settled")
     return None
 
 

@@ -31,6 +31,7 @@ from capgame.strategies.raft.server import RaftRole, Server
 from capgame.strategies.strategy import on_terms
 from capgame.values.log import Entry
 from capgame.values.quorum import Membership
+from capgame.words import say
 
 
 class Rejoin:
@@ -187,7 +188,7 @@ class Leader(RaftRole):
 
     def transfer(self, to: str) -> None:
         """Let a follower take over once it has everything (3.10); give up after an election timeout."""
-        self.successor, self.server.status = to, f"handing over to {to}"
+        self.successor, self.server.status = to, say("strategies.raft-handing-over-note", to=to)
         self.node.spawn(self._give_up, to)
         self.hand_over()
 
@@ -203,7 +204,7 @@ class Leader(RaftRole):
         node = self.node
         await node.sleep(self.server.timeout)
         if self.successor == to:
-            self.successor, self.server.status = None, f"gave up handing over to {to}: it did not take over"
+            self.successor, self.server.status = None, say("strategies.raft-gave-up-transfer", to=to)
             node.note(f"gives up handing over to {to}")
             node.tell_console(f"{node.name} {self.server.status}")
             node.reached("handing-over-given-up")
@@ -540,7 +541,7 @@ class Reconfiguration:
         self.admitting = False
         if late:
             replication.newcomers = ()
-            server.status = f"gave up changing the voters: {', '.join(late)} did not catch up"
+            server.status = say("strategies.raft-gave-up-change", late=", ".join(late))
             node.note(f"gives up changing voters: {' '.join(late)} lag")
             node.tell_console(f"{node.name} {server.status}")
             replication.gather()
@@ -572,7 +573,7 @@ class Reconfiguration:
             replication.append(members.arrived())
             replication.replicate()
             return
-        self.server.status = f"voters now {members}"
+        self.server.status = say("strategies.raft-voters-now", members=members)
         node.reached("voters-changed")
         if node.name not in members.voters:
             best = max(members.voters, key=lambda name: replication.progress[name].match)

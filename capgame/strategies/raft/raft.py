@@ -29,7 +29,7 @@ from capgame.strategies.strategy import GoodDay, Scenario, Snapshot, Strategy, b
 from capgame.values.quorum import Membership
 from capgame.values.sequential import READS as QUESTIONS
 from capgame.values.sequential import Sequential, State
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 # ── What an operator does to a cluster of Raft: from a console that speaks to machines directly.
 #
@@ -38,7 +38,7 @@ from capgame.values.units import show_count
 # others had committed is lost; and if a majority of the old voters still lives somewhere, there are two clusters from
 # then on, and each answers. A machine that is replaced is wiped and boots; its leader does the rest.
 
-CHANGING = "the voters are changing already"
+CHANGING = later("strategies.raft-changing")
 
 
 def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
@@ -47,7 +47,7 @@ def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> s
     leader = leading(cluster)
     if leader is None:
         reached = all(map(cluster.console_reaches, cluster.members))
-        return "nobody leads" if reached else "nobody whom the console reaches leads"
+        return say("strategies.raft-no-leader") if reached else say("strategies.raft-no-leader-in-reach")
     if why := moot(cluster, verb, args):
         return why
     return transfer(leader, args[0]) if verb == "transfer" else reconfigure(cluster, leader, args)
@@ -58,9 +58,9 @@ def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     if leader is None:
         return None
     if verb == "transfer" and args == (leader.node.name,):
-        return f"{leader.node.name} leads already"
+        return say("strategies.raft-leads-already", name=leader.node.name)
     if verb == "reconfigure" and {*args} == {*leader.log.membership.voters} and not leader.log.is_changing:
-        return f"the voters are {' '.join(name for name in cluster.members if name in args)} already"
+        return say("strategies.raft-voters-already", voters=" ".join(name for name in cluster.members if name in args))
     return None
 
 
@@ -72,9 +72,9 @@ def leading(cluster: Cluster) -> Leader | None:
 
 def transfer(leader: Leader, target: str) -> str | None:
     if target not in leader.log.membership.voters:
-        return f"{target} has no vote"
+        return say("strategies.raft-no-vote", target=target)
     if target in leader.replication.wiped:
-        return f"{target} was wiped, and has not everything again"
+        return say("strategies.raft-wiped", target=target)
     if leader.reconfiguration.under_way:
         return CHANGING
     leader.transfer(target)
@@ -88,10 +88,10 @@ def reconfigure(cluster: Cluster, leader: Leader, voters: tuple[str, ...]) -> st
     if leader.reconfiguration.under_way:
         return CHANGING
     if leader.successor is not None:
-        return f"{node.name} is handing over to {leader.successor}"
+        return say("strategies.raft-handing-over", name=node.name, successor=leader.successor)
     if not log.commit >= leader.first > 0:
         # Ongaro 2015: a leader that has committed nothing may not know of a change that is under way.
-        return f"{node.name} has just begun to lead: it does not know yet what is committed"
+        return say("strategies.raft-just-begun", name=node.name)
     for name in voters:
         if name not in log.members and (why := _unfit(cluster, leader.log.origin, name)):
             return why
@@ -103,9 +103,9 @@ def _unfit(cluster: Cluster, origin: int, name: str) -> str:
     """Why a node cannot be made a voter now; nothing, if it can."""
     server = cluster.answering(Server).get(name)
     if server is None:
-        return f"{name} does not answer: it could not catch up"
+        return say("strategies.raft-cannot-catch-up", name=name)
     if server.remembers and server.foreign(origin):
-        return f"{name} holds the data of another cluster: replace it first"
+        return say("strategies.raft-other-cluster", name=name)
     return ""
 
 
@@ -115,7 +115,7 @@ def force(cluster: Cluster, voters: tuple[str, ...], epoch: int) -> str | None:
     known = cluster.answering(Server)
     for name in voters:
         if name not in known:
-            return f"{name} does not answer"
+            return say("strategies.no-answer", name=name)
     for name in voters:
         known[name].secede(Membership(voters, (), epoch))
     return None
@@ -154,8 +154,8 @@ class Raft(Strategy):
     id = "raft"
     title = "Raft"
     paper = "Ongaro & Ousterhout 2014; Ongaro's dissertation 2014"
-    promises = "linearizable: one history, kept by whoever reaches a majority"
-    fails = "the side without a majority answers nothing"
+    promises = later("strategies.raft-promises")
+    fails = later("strategies.raft-fails")
     epoch_letter = "t"
     agrees = True
     by_majority = True
@@ -178,18 +178,18 @@ class Raft(Strategy):
         Welcomed: "ack",
     }
     probes: ClassVar[Mapping[str, str]] = {
-        "split-vote": "two campaigned in one term, and nobody won it",
-        "follower-truncated": "a replica threw entries away that contradicted its leader's",
-        "deposed-entries-overwritten": "a leader that was deposed threw away entries that it had made",
-        "lease-outlived-by-a-pause": "a leader that reads by leases slept longer than any lease lasts",
-        "leader-stepped-down-by-check-quorum": "a leader heard no majority, and left by itself",
-        "handed-over": "a leader told another to follow it, and that one won",
-        "handing-over-given-up": "a leader told another to follow it, and it did not",
-        "snapshot-taken": "a replica cut its log short",
-        "snapshot-installed": "a replica took a whole snapshot from its leader",
-        "voters-joint": "two sets of voters decided together",
-        "voters-changed": "a change of voters came to its end",
-        "blank-welcomed": "a replica whose disk was wiped has everything again, and votes again",
+        "split-vote": later("strategies.raft-probe-split-vote"),
+        "follower-truncated": later("strategies.raft-probe-truncated"),
+        "deposed-entries-overwritten": later("strategies.raft-probe-deposed"),
+        "lease-outlived-by-a-pause": later("strategies.raft-probe-slept"),
+        "leader-stepped-down-by-check-quorum": later("strategies.raft-probe-stepped-down"),
+        "handed-over": later("strategies.raft-probe-handed"),
+        "handing-over-given-up": later("strategies.raft-probe-not-handed"),
+        "snapshot-taken": later("strategies.raft-probe-compacted"),
+        "snapshot-installed": later("strategies.raft-probe-installed"),
+        "voters-joint": later("strategies.raft-probe-joint"),
+        "voters-changed": later("strategies.raft-probe-changed"),
+        "blank-welcomed": later("strategies.raft-probe-welcomed"),
     }
 
     candidate_role: ClassVar[type[Candidate]] = Candidate
@@ -251,10 +251,10 @@ class Raft(Strategy):
         """What an inspector says of it; empty lines are left out."""
         log, waiting = self.log, self.log.entries.last - self.log.commit
         return (
-            f"{show_count(waiting, 'entry', 'entries')} not known to be committed" if waiting else "",
-            f"older entries than {log.entries.start + 1} are in a snapshot" if log.saved else "",
-            f"voters {log.membership}" if log.members != self.cluster.members else "",
-            "" if self.server.remembers else "its disk was wiped: no vote before it has everything again",
+            say("strategies.raft-uncommitted", count=waiting) if waiting else "",
+            say("strategies.raft-in-snapshot", start=log.entries.start + 1) if log.saved else "",
+            say("strategies.raft-voters", membership=log.membership) if log.members != self.cluster.members else "",
+            "" if self.server.remembers else say("strategies.raft-wiped-note"),
             self.server.status if isinstance(self.role, Leader) else "",
         )
 
