@@ -42,11 +42,13 @@ from capgame.sim.timeline import FAULT, FAULT_END
 
 # ── What faults do to machines: who is down, still, slow or wrong about the time, and because of which faults.
 #
-# Rules: 1. A machine is down, or stands still, while any fault holds it. Only a restart ends that before: what boots
-# anew is not what stood still. 2. What faults do to a machine's speed, disk and clock is worked out anew from all that
-# hold it, at every beginning and end: slowness multiplies, offsets and drifts add, a disk is full or forgetful while
-# any fault has it so. 3. A jump is taken back when its fault ends, unless somebody has set the clock right since. 4.
-# Workers are machines too, but only their power can be taken: they have no disk, no capacity, no clock of their own.
+# Rules:
+# 1. A machine is down, or stands still, while any fault holds it. Only a restart ends that before: what boots anew is
+#    not what stood still.
+# 2. What faults do to a machine's speed, disk and clock is worked out anew from all that hold it, at every beginning
+#    and end: slowness multiplies, offsets and drifts add, a disk is full or forgetful while any fault has it so.
+# 3. A jump is taken back when its fault ends, unless somebody has set the clock right since.
+# 4. Workers are machines too, but only their power can be taken: they have no disk, no capacity, no clock of their own.
 
 
 class Body(Protocol):
@@ -456,10 +458,11 @@ def _effects(fault: Fault) -> dict[str, int]:
 
 # ── A night: the script with everything decided that it leaves open.
 #
-# Rules: 1. A night draws by streams that nothing else uses, one for each value, named after its place in the script. So
-# nothing else of a run changes with it, and a range more does not change what the others come to. 2. A fault that
-# counts its time from an earlier one moves along with it. 3. Drawing again forgets what was drawn before: any night's
-# script leads to any other's.
+# Rules:
+# 1. A night draws by streams that nothing else uses, one for each value, named after its place in the script. So
+#    nothing else of a run changes with it, and a range more does not change what the others come to.
+# 2. A fault that counts its time from an earlier one moves along with it.
+# 3. Drawing again forgets what was drawn before: any night's script leads to any other's.
 
 
 def draw_faults(faults: Iterable[Fault], streams: Streams) -> tuple[Fault, ...]:

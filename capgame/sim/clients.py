@@ -29,10 +29,11 @@ from capgame.values.sequential import READS
 # ── A group: those who live in one region and ask for something, whoever they are; what an operator does to all of
 # them.
 #
-# Rules: 1. Open loop: what arrives, and when, was drawn before the first one; no answer changes it. 2. They ask their
-# region's nodes in turn. A node that is drained is passed over, and nobody else changes places for it; where all are
-# drained nobody is asked. Only the operator sends a group across regions (`send_to`). 3. Of what the operator sheds
-# nobody hears: it is refused before it is sent.
+# Rules:
+# 1. Open loop: what arrives, and when, was drawn before the first one; no answer changes it.
+# 2. They ask their region's nodes in turn. A node that is drained is passed over, and nobody else changes places for
+#    it; where all are drained nobody is asked. Only the operator sends a group across regions (`send_to`).
+# 3. Of what the operator sheds nobody hears: it is refused before it is sent.
 
 SHED = "shed by the operator"
 

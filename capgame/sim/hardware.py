@@ -79,14 +79,16 @@ class Clock:
 
 # ── A machine's disk: what survives a crash, as far as it was synced.
 #
-# Rules: 1. Content is cells (`disk[name] = value`) and logs (`disk.log(name)`). Values are immutable, or never changed
-# in place. 2. `sync()` is a plain call. It completes a little later; until then nothing that the node sends leaves the
-# machine (`busy_until`), so an acknowledgement never overtakes what it acknowledges. 3. Syncs are done one after the
-# other. Where `IN_LINE` of them wait already, the last of these covers what has been written since as well (group
-# commit): a disk may be slow, and never falls behind for good. 4. A crash may keep everything (a process died), lose
-# what was not synced (the power failed), or wipe the disk. 5. A disk that lies completes its syncs as ever, and nothing
-# of them is there after a crash with `lose`. The first honest sync afterwards covers everything. A full disk is the
-# machine's affair: see `capacity.py`.
+# Rules:
+# 1. Content is cells (`disk[name] = value`) and logs (`disk.log(name)`). Values are immutable, or never changed in
+#    place.
+# 2. `sync()` is a plain call. It completes a little later; until then nothing that the node sends leaves the machine
+#    (`busy_until`), so an acknowledgement never overtakes what it acknowledges.
+# 3. Syncs are done one after the other. Where `IN_LINE` of them wait already, the last of these covers what has been
+#    written since as well (group commit): a disk may be slow, and never falls behind for good.
+# 4. A crash may keep everything (a process died), lose what was not synced (the power failed), or wipe the disk.
+# 5. A disk that lies completes its syncs as ever, and nothing of them is there after a crash with `lose`. The first
+#    honest sync afterwards covers everything. A full disk is the machine's affair: see `capacity.py`.
 #
 # Unsynced content is undone from a journal, newest first: a snapshot a sync would copy every log.
 

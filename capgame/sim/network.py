@@ -266,16 +266,19 @@ def _either(one_ppm: int, other_ppm: int) -> int:
 
 # ── A stream: what one node sends another, in order and each once, over a link that loses, reorders and repeats.
 #
-# Rules: 1. A session is between two incarnations: a segment names the one that sends it and the one it is meant for.
-# One that reaches another incarnation is not taken; the answer says who is there now. So nothing old is ever mistaken
-# for new. 2. Within a session segments are numbered from 1, delivered in that order, and acknowledged cumulatively:
-# "all up to here". What came early waits; what came again is only acknowledged again. 3. An acknowledgement says
-# "handled": the handlers have run, and what they wrote and synced is on disk. Handlers of what a stream carries are
-# therefore plain functions; a coordinator has only begun when it is acknowledged. 4. What is not acknowledged is sent
-# again, all of it, after a silence that doubles from `RESEND_US` to `RESEND_US_MAX`. 5. When the peer restarts, what it
-# had not acknowledged begins the new session, in its old order. Its new incarnation may see what the old one had
-# handled without being able to say so, but misses nothing. When the sender restarts, what it had not delivered is gone
-# with it, as with a broken TCP connection.
+# Rules:
+# 1. A session is between two incarnations: a segment names the one that sends it and the one it is meant for. One that
+#    reaches another incarnation is not taken; the answer says who is there now. So nothing old is ever mistaken for
+#    new.
+# 2. Within a session segments are numbered from 1, delivered in that order, and acknowledged cumulatively: "all up to
+#    here". What came early waits; what came again is only acknowledged again.
+# 3. An acknowledgement says "handled": the handlers have run, and what they wrote and synced is on disk. Handlers of
+#    what a stream carries are therefore plain functions; a coordinator has only begun when it is acknowledged.
+# 4. What is not acknowledged is sent again, all of it, after a silence that doubles from `RESEND_US` to
+#    `RESEND_US_MAX`.
+# 5. When the peer restarts, what it had not acknowledged begins the new session, in its old order. Its new incarnation
+#    may see what the old one had handled without being able to say so, but misses nothing. When the sender restarts,
+#    what it had not delivered is gone with it, as with a broken TCP connection.
 #
 # Theory: sliding window with go-back-N (Cerf & Kahn 1974; RFC 793). Names of incarnations in place of a handshake are
 # Watson's delta-t idea (1981) made simple: here an incarnation has a number that never comes back.

@@ -267,10 +267,11 @@ class Timeline(ABC):
 
 # ── What happened, as lines of text, and the digests that stand for it.
 #
-# Rules: 1. A line is text of integers and names: never an exception's words, the repr of an Enum, or an id. 2. One
-# digest a virtual second, each covering everything since the start. 3. The history digest covers the clients'
-# invocations and completions alone, so a better wording of a trace line leaves it as it is. The digest changes with
-# every word, and a recorded run is held to both.
+# Rules:
+# 1. A line is text of integers and names: never an exception's words, the repr of an Enum, or an id.
+# 2. One digest a virtual second, each covering everything since the start.
+# 3. The history digest covers the clients' invocations and completions alone, so a better wording of a trace line
+#    leaves it as it is. The digest changes with every word, and a recorded run is held to both.
 #
 # Lines are hashed a second at a time: hashing line by line cost as much as making the lines.
 

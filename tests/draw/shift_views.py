@@ -286,7 +286,7 @@ def picking(look: Look) -> Look:
         look,
         paused=True,
         headline=Headline(
-            "ROUTE EU", "you", "Which node are they to ask?\neu is served there: 112 ms a read instead of 84.",
+            "ROUTE EU", "you", "Send them to which node?\neu is served there: 112 ms a read instead of 84.",
             (Suggestion("h", "back home"),),
         ),
         targets={

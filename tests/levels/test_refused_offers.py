@@ -25,8 +25,8 @@ def complaint_of(text: str) -> str:
 def test_shares_of_a_register_are_refused_at_the_offer() -> None:
     shared = HARBOUR.replace("plain: {is: raft, unlock: first-win}", "plain: {is: escrow}")
     assert complaint_of(shared).splitlines()[0] == (
-        "harbour.yaml:13:3: strategies.plain: 'escrow' is not for a register workload: shares are of a stock (seats, "
-        "money): there is none to divide — offer another strategy"
+        "harbour.yaml:13:3: strategies.plain: 'escrow' is not for a register workload: shares are parts of a stock "
+        "(seats, money), and there is none here — offer another strategy"
     )
 
 
@@ -68,7 +68,7 @@ def test_a_lock_without_agreement_is_refused() -> None:
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     lock = HARBOUR.replace(asked, "kind: lock, hold: 150ms, locks: 4")
     lock = lock.replace("plain: {is: raft, unlock: first-win}", "crdt: {}")
-    assert "strategies.crdt: 'crdt' is not for a lock workload: what needs agreement" in complaint_of(lock)
+    assert "strategies.crdt: 'crdt' is not for a lock workload: a lock needs consensus" in complaint_of(lock)
 
 
 def test_each_product_is_looked_at_by_itself() -> None:

@@ -36,9 +36,9 @@ def test_a_legal_move_passes(text: str) -> None:
     ("text", "told"),
     [
         ("promote n1", "not allowed in this level — allowed: route"),
-        ("route ap n1", "'ap' is not a GROUP of route here"),
+        ("route ap n1", "'ap' is not a GROUP that route takes here"),
         ("route eu n4", "choose from n1, n2, n3, home"),
-        ("route eu eu", "'eu' is not a NODE|home of route here"),
+        ("route eu eu", "'eu' is not a NODE|home that route takes here"),
     ],
 )
 def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:
@@ -48,7 +48,7 @@ def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:
 
 
 def test_nobody_gives_to_itself() -> None:
-    with pytest.raises(BadInput, match="'n1' is not another NODE than before"):
+    with pytest.raises(BadInput, match="'n1' is not a different NODE from the one before"):
         check(parse_move("rebalance n1 n1 5"), Board(allow=("rebalance",), nodes=("n1", "n2")))
 
 

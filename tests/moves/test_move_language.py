@@ -20,7 +20,7 @@ def test_a_move_may_have_a_time() -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("", "nothing is written"),
+        ("", "it is empty"),
         ("16s", "no verb"),
         ("-1s route eu n1", "'-1s' is not a time of the shift with its unit, not negative"),
         ("rout eu n1", "did you mean route"),

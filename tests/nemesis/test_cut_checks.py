@@ -36,11 +36,11 @@ def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
 @pytest.mark.parametrize(
     ("text", "beside"),
     [
-        ("us | n1", "n1 stands there as us"),
-        ("n1 | n2 n1", "n1 stands there already"),
-        ("* | *", "* stands there already"),
-        ("us | n3 c:us", "c:us stands there as us"),
-        ("[n1] ~n3~ [n3]", "n3 stands there already"),
+        ("us | n1", "n1 is already there as us"),
+        ("n1 | n2 n1", "n1 is already there"),
+        ("* | *", "* is already there"),
+        ("us | n3 c:us", "c:us is already there as us"),
+        ("[n1] ~n3~ [n3]", "n3 is already there"),
     ],
 )
 def test_nothing_stands_on_two_sides(text: str, beside: str) -> None:

@@ -68,7 +68,9 @@ def test_the_editor_knows_it_with_its_options(row: FaultWord) -> None:
     (shape,) = [each for each in shapes if row.word in each["properties"]]
     common = [key for key in COMMON_KEYS if row.lasts or key != "for"]
     flap = ["flap"] if row.may_flap else []
-    assert sorted(shape["properties"]) == sorted([row.word, *common, *flap, *(option.name for option in row.options)])
+    assert sorted(shape["properties"]) == sorted(
+        [row.word, "if", *common, *flap, *(option.name for option in row.options)]
+    )
     assert shape["properties"][row.word]["description"] == row.help
     assert all(shape["properties"][option.name]["description"] == option.help for option in row.options)
 

@@ -103,7 +103,7 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
         ({"at": "1", "stale-plan": "2s"}, "at", "write 1s"),
         ({"at": "1s", "disk-ful": "n1"}, "disk-ful", "did you mean disk-full or disk?"),
         ({"at": "1s", "crash": "n1", "disk": "lost"}, "disk", "one of keep, lose, wipe"),
-        ({"at": "1s", "crash": "n1", "for": "0s"}, "for", "longer than no time"),
+        ({"at": "1s", "crash": "n1", "for": "0s"}, "for", "longer than zero"),
         ({"at": "1s", "restart": "n1", "for": "3s"}, "for", "take it out"),
         ({"at": "1s", "crash": "n1", "warn": "2s"}, "warn", "at most `at` before"),
         ({"at": "5s", "crash": "n1", "warn": "2s", "say": "It is n1."}, "say", "take one of them away"),
@@ -146,5 +146,5 @@ def test_every_example_of_the_table_parses() -> None:
 
 def test_the_pager_names_who_it_turned_out_to_be() -> None:
     fault = parse_fault({"at": "1s", "pause": "leader"}, LEVEL)
-    assert sentence(fault, "n2") == "n2 stands still."
+    assert sentence(fault, "n2") == "n2 is paused."
     assert label(fault, "n2") == "pause n2"

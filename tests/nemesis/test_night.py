@@ -74,8 +74,8 @@ def test_a_node_may_be_called_or() -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("16s..10s", "not a range from less to more — write 10s..16s"),
-        ("10s..10s", "not a range from less to more — write 10s"),
+        ("16s..10s", "not a range from low to high — write 10s..16s"),
+        ("10s..10s", "not a range from low to high — write 10s"),
         ("10..16s", "'10' is not a time of the shift with its unit — write 10s"),
         ("10s..", "not a range with both its ends"),
         ("10s-16s", "write 10s..16s"),

@@ -144,4 +144,4 @@ def test_what_is_no_save_changes_nothing(
     assert says in capsys.readouterr().err
     assert not saves.exists()
     assert run(["save", "export", str(file), "--saves", str(saves)]) == 2
-    assert "nothing was played yet" in capsys.readouterr().err
+    assert "nothing has been played yet" in capsys.readouterr().err

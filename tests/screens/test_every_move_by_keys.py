@@ -215,7 +215,7 @@ def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
             await player.burst(":promote n1")
             await player.pilot.pause()
             assert player.shift.live.session.service.name == "prices"
-            assert "n1 is the primary already" in player.text
+            assert "n1 is already the primary" in player.text
 
     asyncio.run(play())
 

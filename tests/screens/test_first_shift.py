@@ -86,7 +86,7 @@ def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
             await player.press("r")
             assert "Send customers to another node. Whose customers?" in player.text
             await player.press("e")
-            assert "ROUTE EU  Which node are they to ask?" in player.text
+            assert "ROUTE EU  Send them to which node?" in player.text
             assert "112 ms ✓" in player.text
             assert "eu is served there: 112 ms a read instead of 84." in player.text
             await player.press("1")
@@ -103,7 +103,7 @@ def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> N
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24), level=AWAKE) as player:
             await player.burst("re")
-            assert "ROUTE EU  Which node are they to ask?" in player.text
+            assert "ROUTE EU  Send them to which node?" in player.text
             assert "eu is served there: 112 ms a read instead of 84." in player.text
 
     asyncio.run(main())
@@ -148,7 +148,7 @@ def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
             await player.until_it_stops()
             await player.click("r  route ◆")
             await player.click("10/s customers")
-            assert "Which node are they to ask?" in player.text
+            assert "Send them to which node?" in player.text
             await player.click("n1   leader")
             assert moves(player) == ["route eu n1"]
             await player.click("go on")

@@ -237,6 +237,6 @@ def test_a_backup_is_repaired_where_its_primary_can_be_asked_and_reach_it(cut: s
     """Else nothing would happen."""
     shift = level("primary-backup", faults=(f"at: 5s, cut: {cut}",))
     assert fate(played(shift, "8s repair n4", until_s=12)) in (
-        "there is no primary in reach to copy from",
+        "there is no reachable primary to copy from",
         "n1 and n4 cannot talk to each other",
     )

@@ -46,14 +46,14 @@ KNOWN = {
     ("primary-backup", "repair"): DONE,
     ("primary-backup", "reads"): DONE,
     ("primary-backup", "reconcile"): (
-        "copies keep one version of everything, but what they threw away can be done again: say replay"
+        "copies keep one version of everything, but writes they discarded can be applied again: say replay"
     ),
     ("majority", "reads"): DONE,
     ("quorum", "repair"): DONE,
-    ("quorum", "reconcile"): "nothing is left to settle: replicas that hear each other have one version",
+    ("quorum", "reconcile"): "nothing is left to settle: the replicas that can hear each other agree",
     ("quorum", "reads"): DONE,
     ("crdt", "repair"): DONE,
-    ("crdt", "reconcile"): "nothing holds values that were written concurrently",
+    ("crdt", "reconcile"): "there are no concurrent values",
     ("chain", "reconfigure"): DONE,
     ("chain", "force"): DONE,
     ("chain", "reads"): DONE,

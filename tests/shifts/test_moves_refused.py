@@ -75,7 +75,7 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         (("4s probe n1",), "the cluster is seen as it is: there is nothing to look for"),
         (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2 and 0 are left: enough in 34.0 s"),
         (("28s mend us eu",), "mend takes 12s, and the shift ends before that"),
-        (("4s promote n2",), "Raft has no promote: that takes a primary that an operator makes"),
+        (("4s promote n2",), "Raft has no promote: that takes a primary that an operator appoints"),
     ],
 )
 def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(moves: tuple[str, ...], why: str) -> None:
@@ -114,10 +114,10 @@ def test_a_move_that_failed_has_done_nothing() -> None:
     [
         ("raft", "tune pre-vote on", "pre-vote is on already"),
         ("raft", "clock n1", "n1’s clock is not wrong by itself"),
-        ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are n1 n2 n3 n4 n5 already"),
-        ("primary-backup", "promote n1", "n1 is the primary already"),
-        ("primary-backup", "reconcile all replay", "no copy has thrown away anything that could be done again"),
-        ("chain", "reconfigure n1 n2 n3 n4 n5", "the chain is n1 n2 n3 n4 n5 already"),
+        ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
+        ("primary-backup", "promote n1", "n1 is already the primary"),
+        ("primary-backup", "reconcile all replay", "no copy has discarded any writes"),
+        ("chain", "reconfigure n1 n2 n3 n4 n5", "the chain is already n1 n2 n3 n4 n5"),
     ],
 )
 def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, why: str) -> None:

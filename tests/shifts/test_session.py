@@ -160,7 +160,7 @@ def test_what_is_no_move_is_refused_with_the_reason() -> None:
     session = play(until_us=5 * S).session
     for text, why in (
         ("rout eu n1", "did you mean route"),
-        ("route mars n1", "a GROUP of route here"),
+        ("route mars n1", "a GROUP that route takes here"),
         ("route eu", "takes 2, and 1 is given"),
         ("promote n1", "allowed: route"),
         ("16s route eu n1", "a move for now, without a time — write route eu n1"),

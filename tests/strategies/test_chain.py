@@ -381,9 +381,9 @@ def test_whoever_the_operator_left_out_stays_out() -> None:
 @pytest.mark.parametrize(
     ("names", "why"),
     [
-        ("n1 n2 n3", "the chain is n1 n2 n3 already"),
-        ("n1 n4 n2", "n4 is not in the chain: it comes in at the tail, so name it last"),
-        ("n4", "nobody of these is in the chain: n1 n2 n3 have the data"),
+        ("n1 n2 n3", "the chain is already n1 n2 n3"),
+        ("n1 n4 n2", "n4 is not in the chain: it joins at the tail, so name it last"),
+        ("n4", "none of these is in the chain: the data is on n1 n2 n3"),
         ("n1 n5", "n5 does not answer"),
     ],
 )

@@ -259,12 +259,12 @@ def test_a_multi_value_register_keeps_both_until_somebody_chooses() -> None:
     ] * 3
     assert lab.cluster.reached["concurrent-values-kept"] > 0
     assert "merge by themselves" in str(lab.operate("reconcile", "all", "merge"))
-    assert lab.operate("reconcile", "k9", "lww") == "nothing holds values that were written concurrently"
+    assert lab.operate("reconcile", "k9", "lww") == "there are no concurrent values"
     assert lab.operate("reconcile", "all", "lww") is None
     lab.advance(2 * S)
     assert [node.view().notes for node in lab.cluster.nodes] == [()] * 3
     assert shown(lab) == [2] * 3
-    assert lab.operate("reconcile", "all", "lww") == "nothing holds values that were written concurrently"
+    assert lab.operate("reconcile", "all", "lww") == "there are no concurrent values"
 
 
 def test_reconcile_finds_what_only_one_replica_holds() -> None:

@@ -133,7 +133,7 @@ def test_shares_are_moved_by_hand() -> None:
     lab.advance(500 * MS)
     assert held(lab) == [6, 4, 1]
     assert lab.operate("rebalance", "n3", "n1", "9") is None  # as far as it is held
-    assert lab.operate("rebalance", "n3", "n1", "1") == "n3 holds nothing to give"
+    assert lab.operate("rebalance", "n3", "n1", "1") == "n3 has nothing to give"
     lab.advance(500 * MS)
     assert held(lab) == [7, 4, 0]
 
@@ -328,7 +328,7 @@ def test_who_has_no_room_to_write_it_down_gives_nothing_and_gets_it_later() -> N
     lab.cluster.machines["n3"].fill(True)
     assert sold(reserve(lab, "n1", *range(1, 8))) == 6  # its own and those of n2
     assert held(lab) == [0, 0, 3]
-    assert lab.operate("rebalance", "n3", "n1", "1") == "the disk of n3 is full: it cannot write down what it gives"
+    assert lab.operate("rebalance", "n3", "n1", "1") == "n3’s disk is full: it cannot record what it gives away"
     lab.cluster.machines["n3"].fill(False)
     assert sold(reserve(lab, "n1", *range(11, 15))) == 3
     lab.advance(2 * S)

@@ -71,7 +71,7 @@ def test_repair_makes_a_late_copy_whole_now() -> None:
     assert lab.operate("repair", "n3") is None
     lab.advance(10 * MS)
     assert keeps(lab, "n2") < keeps(lab, "n3") == 50
-    assert lab.operate("repair", "n1") == "n1 is no backup of n1"
+    assert lab.operate("repair", "n1") == "n1 is not a backup of n1"
     sale(lab, 3)
     assert keeps(lab, "n3") == 60  # once, not for ever
 
@@ -253,7 +253,7 @@ def test_force_takes_the_most_caught_up_of_those_that_are_left() -> None:
     lab = Lab("primary-backup", nodes=DC, replication="sync", lag_us={"n2": 1 * S})
     sale(lab, 1)
     lab.crash("n1")
-    assert lab.operate("force", "n1") == "of n1 none answers and may serve"
+    assert lab.operate("force", "n1") == "none of n1 is reachable and allowed to serve"
     assert lab.operate("force", "n2", "n3") is None
     lab.advance(1 * S)
     asked = lab.write("n3", 99)
@@ -309,7 +309,7 @@ def test_what_one_side_did_is_done_again_on_the_other() -> None:
     lab.advance(1 * S)
     assert lab.settled() == {"n1": 122, "n2": 122, "n3": 122}
     assert lab.settled("k1") == {"n1": 111, "n2": 111, "n3": 111}
-    assert lab.operate("reconcile", "all", "replay") == "no copy has thrown away anything that could be done again"
+    assert lab.operate("reconcile", "all", "replay") == "no copy has discarded any writes"
 
 
 def test_a_write_is_not_done_again_over_a_later_one() -> None:

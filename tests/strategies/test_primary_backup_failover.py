@@ -147,7 +147,7 @@ def test_who_may_be_promoted() -> None:
     cluster.pause("n2")
     assert cluster.operate("promote", "n2") == "n2 is paused"
     cluster.resume("n2")
-    assert cluster.operate("promote", "n1") == "n1 is the primary already"
+    assert cluster.operate("promote", "n1") == "n1 is already the primary"
     cluster.cut("n1", "n2 n3")
     assert cluster.operate("promote", "n2") is None
     assert cluster.operate("promote", "n1") is None

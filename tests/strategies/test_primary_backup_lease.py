@@ -40,7 +40,7 @@ def test_without_the_directory_the_primary_stops_when_its_lease_is_over() -> Non
     assert answer(lab, "n1", 7) == Ok(7, "n1")
     lab.advance(3 * S)
     assert answer(lab, "n1", 8) == Refused("the lease of n1 is over")
-    assert "its lease is over: it answers nothing" in lab.node("n1").view().notes
+    assert "its lease has expired: it answers nothing" in lab.node("n1").view().notes
     directory.up = True
     lab.advance(1_500 * MS)
     assert answer(lab, "n1", 9) == Ok(9, "n1")

@@ -387,10 +387,10 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
 @pytest.mark.parametrize(
     ("conflict", "way", "key", "why"),
     [
-        ("siblings", "merge", "all", "two values of a register have no union: say lww"),
-        ("lww", "replay", "all", "quorum keeps values and no operations: there is nothing to replay; say lww"),
-        ("lww", "lww", "all", "nothing is left to settle: replicas that hear each other have one version"),
-        ("lww", "lww", "k9", "nobody in reach is home to k9"),
+        ("siblings", "merge", "all", "two values of a register cannot be merged: say lww"),
+        ("lww", "replay", "all", "quorum keeps values, not operations, so there is nothing to replay; say lww"),
+        ("lww", "lww", "all", "nothing is left to settle: the replicas that can hear each other agree"),
+        ("lww", "lww", "k9", "no replica of k9 is reachable"),
     ],
 )
 def test_what_cannot_be_settled_is_refused_with_the_reason(conflict: str, way: str, key: str, why: str) -> None:

@@ -259,7 +259,7 @@ def test_votes_are_granted_without_asking_who_votes() -> None:
 def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
     """Nothing of it has any effect."""
     lab = five()
-    assert lab.operate("reconfigure", *NAMES) == "the voters are n1 n2 n3 n4 n5 already"
+    assert lab.operate("reconfigure", *NAMES) == "the voters are already n1 n2 n3 n4 n5"
     lab.operate("reconfigure", "n1", "n2", "n3")
     assert lab.operate("transfer", "n2") == "the voters are changing already"
     lab.advance(1 * S)

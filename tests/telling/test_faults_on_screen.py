@@ -15,8 +15,8 @@ from capgame.telling.scene import view
 SHOWN = {
     "cut: us | eu": ("✕ CUT", "EU IS UNANSWERED  n4 is in a minority and may not answer"),
     "cut: 'c:eu | n4 n5'": ("cut off ✕", "EU IS UNANSWERED  eu cannot reach n4"),
-    "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK  Messages suffer on us <-> eu."),
-    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK  Messages suffer on n2 <-> n4."),
+    "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK  The link us <-> eu is bad."),
+    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK  The link n2 <-> n4 is bad."),
     "crash: n2": ("✕ n2", "US IS UNANSWERED  n2 does not answer"),
     "pause: n2": ("‖ n2", "US IS UNANSWERED  n2 does not answer"),
     "slow: n2, factor: 3": ("≈ n2", "N2 IS SLOW  n2 is slow."),

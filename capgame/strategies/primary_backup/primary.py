@@ -244,11 +244,13 @@ class LeaseKeeper:
 
 # ── Semi-sync without its backups: after a second in which they have not confirmed, a primary may go on alone.
 #
-# Rules: 1. With `timeout` it simply does (MySQL's rpl_semi_sync_master_timeout). With `witness` a majority of the
-# witnesses must agree first, and none does that has promised a newer epoch; for as long as it is alone they agree to
-# nobody else. 2. It is alone until enough backups hold the whole log again, and tells the witnesses when that is over,
-# until they have heard it. That it is alone survives a crash: so does the witnesses' word. 3. What it acknowledged
-# alone is lost with it. That is what the knob is about.
+# Rules:
+# 1. With `timeout` it simply does (MySQL's rpl_semi_sync_master_timeout). With `witness` a majority of the witnesses
+#    must agree first, and none does that has promised a newer epoch; for as long as it is alone they agree to nobody
+#    else.
+# 2. It is alone until enough backups hold the whole log again, and tells the witnesses when that is over, until they
+#    have heard it. That it is alone survives a crash: so does the witnesses' word.
+# 3. What it acknowledged alone is lost with it. That is what the knob is about.
 
 PATIENCE_US = 1_000_000
 REACH_US = 400_000
