@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import base64
 import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -149,7 +150,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
         ("cap7:0000", "NOT JUDGED", "written in form 7"),
     ]
 
-    monkeypatch.setattr(code_screen.judge, "__defaults__", (300.0,))  # a machine that is busy takes longer
+    monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer
 
     async def main() -> None:
         async with playing(tmp_path, won=True) as player:
