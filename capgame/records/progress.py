@@ -260,8 +260,11 @@ def _best_in_one_go(*known: tuple[int, int]) -> Entry:
 def join(ours: Document, theirs: Document) -> Document:
     """What the player has set stays ours; whatever only they have comes along, also keys that are not known here."""
     levels, others = ours.get("levels", {}), theirs.get("levels", {})
+    both = _filled(ours, theirs, depth=3)  # the save, what the player has chosen, and each table of that
+    if puzzles := _puzzles(ours, theirs):
+        _choose(both, {CHAIR: puzzles})
     return {
-        **_filled(ours, theirs),
+        **both,
         "levels": {name: _entry(levels.get(name, {}), others.get(name, {})) for name in {**levels, **others}},
         OPENED: _both(theirs.get(OPENED, [*OPEN_ONCE]), ours.get(OPENED, [])),
     }
@@ -289,16 +292,24 @@ def _both(first: Any, second: Any) -> list[Any]:
     return [one for one in earlier if one not in later] + later
 
 
-def _filled(ours: Any, theirs: Any) -> Any:
-    """Ours, with what only they have."""
-    if not (isinstance(ours, dict) and isinstance(theirs, dict)):
+def _filled(ours: Any, theirs: Any, depth: int) -> Any:
+    """Ours, with what only they have, down to that depth: below it things belong together, as a layout of keys does."""
+    if not (depth and isinstance(ours, dict) and isinstance(theirs, dict)):
         return ours
-    return {name: _filled(ours.get(name, value), value) for name, value in {**theirs, **ours}.items()}
+    return theirs | {name: _filled(value, theirs.get(name), depth - 1) for name, value in ours.items()}
+
+
+def _puzzles(ours: Document, theirs: Document) -> Document:
+    """Every star that either has won. Their wrong guess takes none of ours."""
+    mine, others = (_table(_table(save, PLAYER), CHAIR) for save in (ours, theirs))
+    stars = {name: {star: price for star, price in _table(others, name).items() if star != MISSED} for name in mine}
+    return others | {name: stars[name] | _table(mine, name) for name in mine}
 
 
 # ── save
 
 DEEDS, PLAYER, CHALLENGES = "deeds", "player", "challenges"
+CHAIR, MISSED = "chair", "missed"  # what `road.py` keeps
 
 
 @dataclass(frozen=True, slots=True)
@@ -452,6 +463,15 @@ class Progress:
         """Keep what the player has set: names, with whatever JSON can say. A table adds to the one that is there."""
         if any(self.chosen(name) != value for name, value in values.items()):
             self._file.change(lambda document: _choose(document, values))
+
+    def amend(self, name: str, key: str, change: Callable[[Entry], Entry]) -> None:
+        """Change an entry of such a table as the file has it: another game may have changed it meanwhile."""
+
+        def known(document: Document) -> Entry:
+            return _table(_table(_table(document, PLAYER), name), key)
+
+        if change(known(self._document)) != known(self._document):
+            self._file.change(lambda document: _choose(document, {name: {key: change(known(document))}}))
 
     def take_in(self, other: Document) -> bool:
         """Add what another save has come to; whether that is in the file now."""

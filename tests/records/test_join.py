@@ -12,6 +12,7 @@ from capgame.cli.app import run
 from capgame.game.result import Result
 from capgame.playground.cluster_form import begin
 from capgame.playground.drafts import NAME, Drafts, Stage
+from capgame.records import road
 from capgame.records.progress import FILE, Progress, join
 from capgame.values.units import SECOND_US
 
@@ -130,7 +131,7 @@ def test_released_saves_join(tmp_path: Path) -> None:
     [
         ("{}]", 2, "is not what capgame save export writes"),
         ("[]", 2, "is not what capgame save export writes"),
-        ('{"capgame": 2, "levels": []}', 3, "a newer capgame wrote it"),
+        ('{"capgame": 2, "levels": []}', 3, "a newer capgame wrote this"),
         (None, 2, "is not a file that can be read"),
     ],
 )
@@ -145,3 +146,27 @@ def test_what_is_no_save_changes_nothing(
     assert not saves.exists()
     assert run(["save", "export", str(file), "--saves", str(saves)]) == 2
     assert "nothing has been played yet" in capsys.readouterr().err
+
+
+def test_an_import_brings_deeds_and_puzzles_and_takes_no_star(tmp_path):
+    """Keys that the player has moved belong together, and stay as they are."""
+    here, there = Progress(tmp_path / "here"), Progress(tmp_path / "there")
+    for progress, deed, keys in ((here, "one", {"r": "x"}), (there, "other", {"t": "x"})):
+        progress.earn([deed], ending("first-cut", 900))
+        progress.choose(settings={"keys": keys})
+    for progress, puzzle, stars in ((here, "a", 3), (there, "a", 1), (here, "b", 1), (there, "b", 2), (there, "c", 3)):
+        road.keep(progress, puzzle, stars, 2)
+    road.note(there, "a", {"missed": True})
+    here.take_in(json.loads((tmp_path / "there" / FILE).read_text(encoding="utf-8")))
+    joined = Progress(tmp_path / "here")
+    assert road.won(joined) == {"a": 3, "b": 2, "c": 3}
+    assert set(joined.deeds) == {"one", "other"}
+    assert joined.chosen("settings") == {"keys": {"r": "x"}}
+
+
+def test_a_second_game_takes_no_star_of_a_puzzle_away(tmp_path):
+    one, other = Progress(tmp_path), Progress(tmp_path)
+    assert road.won(other) == {}
+    road.keep(one, "a", 3, 2)
+    road.note(other, "a", {road.SCRIPT: []})
+    assert road.won(Progress(tmp_path)) == {"a": 3}
