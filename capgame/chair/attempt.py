@@ -94,7 +94,7 @@ class Attempt:
         """One more fault, where most first thoughts fail: whom it should befall, and when, is what there is to find."""
         if not 0 <= word < len(self.puzzle.words) or self.puzzle.words[word][1].price > self.left:
             return self
-        fault = replace(self._fills(word)[:2][-1], at=FIRST_US)
+        fault = replace(self._fills(word)[:2][-1], at=self._within(FIRST_US))
         return replace(self, placed=(*self.placed, Placed(word, fault)), chosen=len(self.placed))
 
     def drop(self) -> Attempt:
@@ -154,7 +154,10 @@ def _on_grid(at: int) -> int:
 
 
 def noted(attempt: Attempt) -> list[list[int | str]]:
-    return [[one.word, one.fault.target, one.fault.at, attempt.ends(place)] for place, one in enumerate(attempt.placed)]
+    return [
+        [one.word, one.fault.target, one.fault.at, max(attempt.ends(place), one.fault.at + (one.fault.for_us or 0))]
+        for place, one in enumerate(attempt.placed)
+    ]
 
 
 def resumed(puzzle: Puzzle, found: object) -> Attempt:

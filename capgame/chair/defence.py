@@ -34,7 +34,7 @@ from capgame.values.units import SECOND_US
 from capgame.words import say
 
 ATTACKED = "-attacked"  # behind the id of its puzzle
-WARNED_US = 3 * SECOND_US
+WARNED_US = 2 * SECOND_US
 ATTENTION = 3
 TRUTH = "90%"  # for wrong answers that the claim says nothing of
 DEAR = "1000"  # a price above the whole budget of a puzzle
@@ -47,10 +47,10 @@ HASH = re.compile("[0-9a-f]{16}")
 def defence(puzzle: Level, script: Script) -> Level:
     """The level in which a script is played against a puzzle. Raises BadInput."""
     warned = (replace(fault, warn_us=min(WARNED_US, fault.at) or None) for fault in script)
-    return _defence(puzzle, [Line(spell(fault)) for fault in warned])
+    return _defence(puzzle, [Line(spell(fault)) for fault in warned], puzzle.path)
 
 
-def _defence(puzzle: Level, faults: Any) -> Level:
+def _defence(puzzle: Level, faults: Any, name: str) -> Level:
     offer = puzzle.offers[0].name
     chair = {key: value for key, value in tree_at(puzzle, "chair").items() if key in ("claim", "words", "breaks")}
     keys = {
@@ -62,7 +62,7 @@ def _defence(puzzle: Level, faults: Any) -> Level:
         "hints": None,  # they are for the attacker
         "chair": chair,
     }
-    return load_text(rewritten(puzzle.source, keys), puzzle.path)
+    return load_text(rewritten(puzzle.source, keys), name)
 
 
 def _moves(puzzle: Level) -> dict[str, Any]:
@@ -71,7 +71,7 @@ def _moves(puzzle: Level) -> dict[str, Any]:
     named = (name for offer in puzzle.offers if offer.strategy == strategy.id for name, _ in offer.presets)
     knobs = [name for name in dict.fromkeys(named) if strategy.knobs[name].live]
     verbs = [*FOR_ANYBODY, *(verb for verb in WHERE_KNOWN if verb in strategy.verbs), *(["tune"] if knobs else [])]
-    return {"budget": str(ATTENTION), "allow": verbs, **({"knobs": knobs} if knobs else {})}
+    return {"budget": str(ATTENTION), "from": "page", "allow": verbs, **({"knobs": knobs} if knobs else {})}
 
 
 def _promises(puzzle: Level) -> dict[str, Any]:
@@ -140,4 +140,4 @@ def lengthened(short: str) -> Level | None:
     puzzle = find_edition(read_slug(name), edition) if HASH.fullmatch(edition) else None
     if puzzle is None or not puzzle.is_puzzle:
         return None
-    return _defence(puzzle, read_yaml(f"faults: {faults}".encode(), "the attack")["faults"])
+    return _defence(puzzle, read_yaml(f"faults: {faults}".encode(), "the attack")["faults"], "the attack")

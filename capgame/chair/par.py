@@ -21,12 +21,14 @@ from typing import NamedTuple
 
 from capgame.chair.claim import Violation
 from capgame.chair.puzzle import Attack, Puzzle, Script, attack
+from capgame.errors import BadInput, Problem
 from capgame.game.setting import choose, topology, workload_of
 from capgame.levels.chair_key import fills
 from capgame.nemesis.words import Fault
 from capgame.pool.pool import Pool, ThisProcess, in_order
 from capgame.strategies.user_strategies import load_strategies
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 FIRST_US = 3 * SECOND_US
 GAPS_US = (0, SECOND_US, 4 * SECOND_US)
@@ -113,6 +115,10 @@ class Search:
 
     def __post_init__(self) -> None:
         self._offered = on_offer(self.puzzle)
+        every = (row for price in range(self.most + 1) for row in self._rows(price))
+        if self.place and (count := sum(1 for _ in islice(every, self.place + 1))) <= self.place:
+            there = say("chair.place-advice", count=count, price=self.most)
+            raise BadInput(Problem("--from", str(self.place), say("chair.a-place"), there))
 
     def run(self) -> Finding:
         """Ctrl-C may end it at any time: `finding` has what was known by then."""
@@ -197,7 +203,7 @@ class Search:
         """Try scripts up to the first that breaks the claim: that is the best one now. Each comes with its place."""
         asked, told = tee(wanted)
         for outcome, (place, row) in zip(self._played(row for _, row in asked), told, strict=False):
-            self.finding.place = place
+            self.finding.place = place + (place > 0 and outcome.violation is None)
             if not place:
                 self._known[row] = outcome.answered
             if outcome.violation is not None:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from capgame.chair.attempt import NIGHTS
 from capgame.chair.par import Finding, Search
 from capgame.chair.puzzle import ANY, Puzzle, as_level, attack, puzzle_of
 from capgame.cli import arguments
@@ -28,13 +29,13 @@ from capgame.levels.rewrite import Line, flow
 from capgame.levels.workload_key import CONTRACTS
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault
-from capgame.values.seed import canonical, sayable
+from capgame.values.seed import canonical
 from capgame.values.units import show_count, whole_number
+from capgame.words import say
 
 USUAL_MOST = 2  # of a level that is no puzzle
 RUNS = 2_000
 RUNS_MAX = 1_000_000_000
-NIGHTS = 4  # others, on which a script is tried that was found
 
 ARGUMENTS = (
     arguments.LEVEL,
@@ -141,7 +142,7 @@ def _broken(puzzle: Puzzle, found: Finding, file: str, loads: Sequence[str]) -> 
     assert found.violation is not None, "nothing has broken it"
     write_text(file, "--out", [as_level(puzzle, found.script, Path(file).stem)])
     own = [word for path in loads for word in ("--load", path)]
-    seeds = [puzzle.level.seed, *map(sayable, range(NIGHTS))]
+    seeds = [puzzle.level.seed, *NIGHTS]
     violation, place = found.violation, topology(puzzle.level)
     return {
         "price": found.price,
@@ -200,6 +201,8 @@ def _told(search: Search, broken: Mapping[str, Any] | None) -> Iterator[str]:
         yield f"{broken['kind']}: {broken['sentence']}"
         yield f"So it does on {sum(broken['nights'].values())} of {len(broken['nights'])} nights. To see it:"
         yield f"  {broken['command']}"
+    elif found.held >= search.most and search.place:
+        yield say("chair.holds-from", place=search.place, count=found.tried, price=found.held)
     elif found.held >= search.most:
         yield f"It holds; {tried}, and {held}."
     else:

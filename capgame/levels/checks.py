@@ -24,6 +24,7 @@ from capgame.nemesis.words import Span, When, parse_when
 from capgame.strategies import STRATEGIES
 from capgame.values.sequential import Sequential
 from capgame.values.units import is_paged, on_night, parse_duration, parse_instant, show_count, show_duration
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import Demand
@@ -39,6 +40,7 @@ def check_across(tree: Mapping, names: Names, name: str) -> list[Found]:
         *_refused_offers(tree),
         *check_after_faults(tree, names),
         *_called(tree),
+        *_one_night(tree),
         *_protected(tree, names),
     ]
     if isinstance(cluster, Mapping):
@@ -54,6 +56,12 @@ def _called(tree: Mapping) -> Iterator[Found]:
     if isinstance(moves, Mapping) and moves.get("from") == FIRST_PAGE and not (tree.get("faults") or tree.get("pages")):
         problem = Problem("moves.from", FIRST_PAGE, "possible here: nothing ever pages", "add a fault, or leave it out")
         yield moves["from"].mark, problem
+
+
+def _one_night(tree: Mapping) -> Iterator[Found]:
+    """In a puzzle the player's script is all that happens: a night that drew a cause would play its own."""
+    if "chair" in tree and "causes" in tree:
+        yield tree["causes"].mark, Problem("causes", "", say("chair.no-causes"), say("chair.no-causes-advice"))
 
 
 def _protected(tree: Mapping, names: Names) -> Iterator[Found]:

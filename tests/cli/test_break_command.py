@@ -104,3 +104,12 @@ def test_what_is_wrong_is_said_before_the_search(
 ) -> None:
     assert run(["break", "watch.yaml", *words]) == 2
     assert says in capsys.readouterr().err
+
+
+def test_a_search_that_goes_on_vouches_only_for_what_it_played(capsys):
+    sound = ["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5"]
+    assert broken(capsys, *sound[4:], "--from", "2", "--runs", "1")[1]["place"] == 3
+    assert run([*sound, "--from", "999999"]) == 2
+    assert "is not a place in this search" in capsys.readouterr().err
+    assert run([*sound, "--from", "2"]) == 0
+    assert "It holds from place 2 on" in capsys.readouterr().out

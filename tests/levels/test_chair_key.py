@@ -98,3 +98,7 @@ def test_only_what_changes_the_game_is_in_the_hash() -> None:
     assert load_text(TEXT + told).hash == load_text(TEXT + CHAIR).hash
     dearer = CHAIR.replace("price: 1, is: {pause", "price: 2, is: {pause").replace("par: 3", "par: 4")
     assert load_text(TEXT + dearer).hash != load_text(TEXT + CHAIR).hash != load_text(TEXT).hash
+
+
+def test_a_puzzle_has_no_causes():
+    assert "is not possible in a puzzle" in complaint("chair:\n", "causes: {x: {was: One.}, y: {was: Two.}}\nchair:\n")

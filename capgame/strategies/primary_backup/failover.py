@@ -9,6 +9,8 @@ Rules:
    copies, and goes on only once so many have left that (a) whatever was acknowledged is on one of those, and (b) the
    others are too few to acknowledge anything more. A copy that has left an epoch takes nothing of it any more. One
    whose disk was wiped is no witness for (a), and does not count before a primary has told it everything again.
+   It has also forgotten which epochs it left, and learns from the first primary that it meets, even a deposed one:
+   that is why no claim survives a wipe.
 4. The most caught-up copy wins: the one whose last entry is of the newest epoch, then the longest log.
 
 Rule 3 is Oki & Liskov's view change (1988), with the sizes that the acknowledgements ask for: of N copies, where a
