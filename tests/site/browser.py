@@ -21,7 +21,7 @@ FLAGS = (
     "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
     "--no-first-run", "--disable-gpu", "--disable-3d-apis",
 )  # fmt: skip
-PATIENT_S = 120
+PATIENT_S = 90
 
 
 class Files(SimpleHTTPRequestHandler):

@@ -58,7 +58,7 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
             player.press("Space", "+", "+", "+", "+")
             player.until("‖ 0:14")
             player.move("route eu n1")
-            player.until("▲")
+            player.until("◆◆◇")
             player.to_the_postmortem()
             player.until("You kept both promises")
             link = player.shared()
