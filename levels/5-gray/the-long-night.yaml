@@ -45,11 +45,13 @@ causes:
   europe: {was: "n5 lost its disk, and Europe came for its money in the storm."}
   america:
     was: n5 lost its disk, and America came for its money in the storm.
-    clients: {us: {0s: 5/s, 86s: 16/s}, eu: 3/s}
+    clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
   asia:
     was: n2 lost its disk, and Asia came for its money in the storm.
     clients: {eu: 5/s, ap: {0s: 3/s, 86s: 9/s}}
-  thin: {was: "n3 lost its disk, and Europe, now a machine short, came for its money in the storm."}
+  westward:
+    was: n3 lost its disk, and America came for its money in the storm.
+    clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
 
 faults:
   - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic is quiet.}
@@ -60,12 +62,12 @@ faults:
     restart: n5
     if: europe
     say: n5 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
-  - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe or thin, say: Europe is alone.}
+  - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is alone.}
   - at: fault 4 + 14s
     restart: n5
     if: america
     say: n5 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
-  - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america, say: America is alone.}
+  - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is alone.}
   - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: The disk of n2 has bad sectors. A new one is on its way.}
   - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and its disk with it."}
   - at: fault 4 + 14s
@@ -73,12 +75,12 @@ faults:
     if: asia
     say: n2 is back, with an empty disk. And a storm is brewing. Asia may be cut off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is alone.}
-  - {at: 43s, for: 13s, lose-sync: n3, if: thin, say: The disk of n3 has bad sectors. A new one is on its way.}
-  - {at: fault 4 + 0s, crash: n3, disk: wipe, if: thin, say: "n3 is gone, and its disk with it."}
+  - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: The disk of n3 has bad sectors. A new one is on its way.}
+  - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and its disk with it."}
   - at: fault 4 + 14s
     restart: n3
-    if: thin
-    say: n3 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
+    if: westward
+    say: n3 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
 
 moves: {budget: 6, allow: [route, tune, rebalance, repair, clock, mend], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
@@ -103,18 +105,18 @@ plays:
     moves:
       - page 3 + 3s route ap n1 if europe or america
       - page 3 + 3s route us n1 if asia
-      - page 3 + 3s route eu n4 if thin
+      - page 3 + 3s route eu n4 if westward
       - page 3 + 4s tune cart.gossip 1s
       - page 3 + 5s rebalance n5 n3 2000 if europe
       - page 3 + 5s rebalance n5 n1 2000 if america
       - page 3 + 5s rebalance n2 n5 2000 if asia
-      - page 3 + 5s rebalance n3 n4 2000 if thin
+      - page 3 + 5s rebalance n3 n1 2000 if westward
       - page 5 + 4s rebalance n1 n3 600 if europe
-      - page 5 + 5s rebalance n2 n4 600 if europe or thin
-      - page 5 + 4s rebalance n1 n4 600 if thin
+      - page 5 + 5s rebalance n2 n4 600 if europe
+      - page 5 + 4s rebalance n5 n1 600 if westward
       - page 5 + 4s route ap home if america
       - page 5 + 5s rebalance n3 n1 300 if america
-      - page 5 + 6s rebalance n4 n2 300 if america
+      - page 5 + 6s rebalance n4 n2 300 if america or westward
       - page 5 + 4s rebalance n1 n5 400 if asia
     expect: [stars is 3]
 lesson: {without: [rebalance, tune]}
