@@ -93,10 +93,13 @@ def _draw_given(
 def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most: int) -> int:
     """What is new in this level, each in a line or two; after a win what was learnt. Gives the row after it."""
     paint = canvas.palette
-    news = brief.new or ((("learnt", brief.learnt),) if brief.learnt else ())
+    news = brief.new or (((say("screens.learnt"), brief.learnt),) if brief.learnt else ())
     names = max((width_of(name) for name, _ in news), default=0)
     for name, says in news:
-        head = [Span(" new ", paint.background, True, paint.you), Span(f" {pad(name, names)}  ", paint.text, True)]
+        head = [
+            Span(" " + say("screens.new") + " ", paint.background, True, paint.you),
+            Span(f" {pad(name, names)}  ", paint.text, True),
+        ]
         head = head if brief.new else [Span(f"{name}  ", paint.muted)]
         after = x + measure(head)
         canvas.spans(x, y, *head)
@@ -109,11 +112,11 @@ def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most:
 def _chosen(canvas: Canvas, rect: Rect, brief: BriefingView, eyes: BriefingLook) -> None:
     """Offers, knobs, and what they come to. The bars keep their rows; notes of knobs fold before cards close."""
     par = "" if brief.par is None else f" · {say('verdict.par', count=brief.par)}"
-    canvas.rule(rect.x, rect.y, rect.width, f"CHOOSE A STRATEGY{par}")
+    canvas.rule(rect.x, rect.y, rect.width, say("screens.choose", par=par))
     paper = canvas.caps.get("p", "p")
     canvas.right(
         rect.right - 1, rect.y, " ", Span(paper, canvas.palette.you, True, None, ("key", paper)),
-        Span(" how it works", canvas.palette.muted, False, None, ("key", paper)),
+        Span(" " + say("screens.how-key"), canvas.palette.muted, False, None, ("key", paper)),
     )  # fmt: skip
     air = 1 if rect.height >= 30 else 0
     width, days = rect.width, min(good_day_rows(brief.good_day), max(6, rect.height * 2 // 5))
@@ -134,8 +137,8 @@ def _hint(canvas: Canvas, rect: Rect, brief: BriefingView, eyes: BriefingLook) -
     if not eyes.hints:
         return
     paint = canvas.palette
-    text = brief.hints[count - 1] if count else "There are no hints for this one."
-    head = f"HINT {count} OF {len(brief.hints)}" if count else "HINT"
+    text = brief.hints[count - 1] if count else say("screens.no-hints")
+    head = say("screens.hint-of", number=count, most=len(brief.hints)) if count else say("screens.hint")
     lines = wrap(text, rect.width - 4, max(1, rect.height - 2))
     y = rect.bottom - len(lines) - 1
     canvas.fill(rect.x, y, rect.width, len(lines) + 1, paint.you_band)
@@ -147,10 +150,14 @@ def _hint(canvas: Canvas, rect: Rect, brief: BriefingView, eyes: BriefingLook) -
 def _title_row(canvas: Canvas, brief: BriefingView, eyes: BriefingLook, *, pages: bool) -> None:
     paint = canvas.palette
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    right = [Span(f"night {brief.night}" if brief.night else "a new night", paint.muted)]
+    right = [Span(say("screens.night", night=brief.night) if brief.night else say("screens.new-night"), paint.muted)]
     if brief.best is not None:
-        right = [*right, Span("   best ", paint.muted), Span(f"{brief.best.score} ", paint.text, True),
-                 *star_spans(canvas, brief.best.stars, hollow=brief.best.hollow)]  # fmt: skip
+        right = [
+            *right,
+            Span("   " + say("screens.best") + " ", paint.muted),
+            Span(f"{brief.best.score} ", paint.text, True),
+            *star_spans(canvas, brief.best.stars, hollow=brief.best.hollow),
+        ]
         if brief.best.kept:
             told = right[1:] if pages and not brief.night else right  # that it is a new one makes way for the key
             right = [*told, Span("  "), *key_spans(canvas, "y", "share")]
@@ -159,9 +166,9 @@ def _title_row(canvas: Canvas, brief: BriefingView, eyes: BriefingLook, *, pages
     x = canvas.put(1, 0, clip(brief.title, max(1, room - 26)), paint.text, paint.panel, bold=True)
     x = canvas.put(x, 0, f"  {brief.place}".rstrip() + "   ", paint.muted, paint.panel)
     if not pages:
-        canvas.put(x, 0, "briefing and plan", paint.muted, paint.panel)
+        canvas.put(x, 0, say("screens.briefing"), paint.muted, paint.panel)
         return
-    for place, word in enumerate((" story ", " plan ")):
+    for place, word in enumerate((" " + say("screens.story") + " ", " " + say("screens.plan") + " ")):
         here = place == eyes.page
         bg = paint.you if here else paint.panel
         canvas.put(x, 0, word, paint.background if here else paint.muted, bg, bold=here, meta=("page", str(place)))
@@ -220,7 +227,7 @@ def _card(canvas: Canvas, rect: Rect, card: OfferCard, differs: str, *, choice: 
     glyph = Span("◉ " if card.chosen else "○ ", paint.you if card.chosen else paint.muted, bold=True)
     x = canvas.spans(rect.x + 2, rect.y, glyph, Span(clip(name, rect.width - 10), paint.text, True), bg=ground)
     if card.new:
-        x = canvas.put(x + 1, rect.y, " new ", paint.background, paint.you, bold=True)
+        x = canvas.put(x + 1, rect.y, " " + say("screens.new") + " ", paint.background, paint.you, bold=True)
     if hopeless:
         x = canvas.put(x + 1, rect.y, say("verdict.no-known-win"), paint.unanswered, ground)
     room = rect.right - x - (8 if choice else 4)
@@ -280,7 +287,7 @@ def draw_knobs(canvas: Canvas, rect: Rect, knobs: tuple[PlanKnob, ...], at: int)
     """
     if not knobs:
         return rect.y
-    canvas.rule(rect.x, rect.y, rect.width, "KNOBS", "↑↓ choose   ←→ turn")
+    canvas.rule(rect.x, rect.y, rect.width, say("screens.knobs"), say("screens.knob-keys"))
     y, all_notes = rect.y + 1, knobs_rows(knobs, rect.width) <= rect.height
     for place, knob in enumerate(knobs):
         note = _note(knob, rect.width) if all_notes or place == at else []
@@ -347,14 +354,14 @@ def draw_paper(size: tuple[int, int], page: PaperView, look: Look) -> Canvas:
         return canvas
     paint, width = canvas.palette, min(canvas.width - 4, 96)
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    canvas.spans(1, 0, Span("How it works", paint.text, True), Span(f"  {page.title}", paint.text), bg=paint.panel)
+    canvas.spans(1, 0, Span(say("screens.how"), paint.text, True), Span(f"  {page.title}", paint.text), bg=paint.panel)
     y = 2
     for line in wrap(page.paper, width):
         canvas.put(2, y, line, paint.text, bold=True)
         y += 1
     rows = (
-        ("promises", "+ ", paint.ok, page.promises),
-        ("fails", MARKS[page.sin], sin_hue(canvas, page.sin), page.fails),
+        (say("screens.promises"), "+ ", paint.ok, page.promises),
+        (say("screens.fails"), MARKS[page.sin], sin_hue(canvas, page.sin), page.fails),
     )
     for word, mark, hue, text in rows:
         y += 1
@@ -369,7 +376,7 @@ def draw_paper(size: tuple[int, int], page: PaperView, look: Look) -> Canvas:
 
 def _knobs(canvas: Canvas, y: int, width: int, page: PaperView) -> int:
     paint = canvas.palette
-    canvas.rule(1, y, width, "KNOBS", "as this level has them")
+    canvas.rule(1, y, width, say("screens.knobs"), say("screens.knobs-here"))
     y += 1
     for name, value, help_line in page.knobs:
         canvas.spans(2, y, Span(f"{name:<{_PAPER_NAMES - 2}}", paint.muted), Span(value or "–", paint.text, True))
@@ -392,7 +399,7 @@ def outlook_rows(outlooks: tuple[Outlook, ...]) -> int:
 def draw_outlook(canvas: Canvas, rect: Rect, outlooks: tuple[Outlook, ...]) -> int:
     if not outlooks or rect.height < 2:
         return rect.y
-    canvas.rule(rect.x, rect.y, rect.width, "WHEN SOMETHING BREAKS", "and you do nothing")
+    canvas.rule(rect.x, rect.y, rect.width, say("screens.when-breaks"), say("screens.and-nothing"))
     y, names = rect.y + 1, max(_OUTLOOK_NAMES, names_width(outlook.when for outlook in outlooks))
     for outlook in outlooks:
         if y >= rect.bottom:

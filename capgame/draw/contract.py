@@ -10,6 +10,7 @@ from capgame.draw.regions import ROLES
 from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, RegionPlan
 from capgame.telling.plan import GoodDayView, show_ms
 from capgame.values.units import SECOND_US, clock, show_rate, show_share
+from capgame.words import listed, say, term
 
 _NAMES = 10  # columns of the words on the left
 _BLOCKS = "▁▂▃▄▅▆▇█"
@@ -22,7 +23,7 @@ def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *
     `tight` leaves the axis out.
     """
     paint = canvas.palette
-    canvas.rule(x, y, width, "THE SHIFT", clock(brief.duration, tenths=False))
+    canvas.rule(x, y, width, say("screens.the-shift"), clock(brief.duration, tenths=False))
     y += 1
     left, span = x + _NAMES, max(1, width - _NAMES - 7)
     groups = [region for region in brief.regions if region.load]
@@ -33,9 +34,9 @@ def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *
         canvas.put(left, y, bars, paint.ok_fill)
         canvas.right(x + width - 1, y, Span(show_rate(region.load[-1][1]), paint.text, bold=True))
         y += 1
-    canvas.put(x + 1, y, "faults", paint.muted)
+    canvas.put(x + 1, y, say("screens.faults"), paint.muted)
     canvas.put(left, y, "·" * span, paint.faint)
-    canvas.put(left + 2, y, clip(" nobody knows what, or when ", span - 4), paint.muted)
+    canvas.put(left + 2, y, clip(" " + say("screens.unknown-faults") + " ", span - 4), paint.muted)
     y += 1
     if tight:
         return y
@@ -54,10 +55,10 @@ def _bar(region: RegionPlan, at: int, most: int) -> str:
 def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
     """Both promises and what they spare, the stars, what may be done; gives the row after it. `tight`: no stars."""
     requests = sum(said.requests for _, said in brief.products) or brief.contract.requests
-    canvas.rule(x, y, width, "WHAT YOU PROMISED", f"about {requests:,} requests")
+    canvas.rule(x, y, width, say("screens.you-promised"), say("screens.about-requests", requests=requests))
     left, right = x + _NAMES, x + width
     for word, items, note in _rows(canvas, brief):
-        if tight and word == "stars":
+        if tight and word == say("screens.stars"):
             continue
         y += 1
         canvas.put(x + 1, y, word, canvas.palette.muted)
@@ -85,26 +86,38 @@ def _rows(canvas: Canvas, brief: BriefingView) -> list[Row]:
     rows = [row for name, each in brief.products for row in _of_product(canvas, name, each)]
     rows = rows or _of_one(canvas, brief.contract)
     two, three = said.stars_at
-    rows.append(("stars", [[Span("★ both kept")], [Span(f"★★ {two} points")], [Span(f"★★★ {three}")]], ""))
+    rows.append(
+        (
+            say("screens.stars"),
+            [[Span(say("screens.one-star"))], [Span(say("screens.two-stars", two=two))], [Span(f"★★★ {three}")]],
+            "",
+        )
+    )
     if not purse.verbs:
-        return [*rows, ("moves", [[Span("none: you only watch")]], "")]
+        return [*rows, (say("screens.moves-row"), [[Span(say("screens.only-watch"))]], "")]
     verbs = [[Span(f"{verb} "), Span("◆" * cost, paint.you)] for verb, cost in purse.verbs]
-    rows.append(("moves", verbs, ""))
-    every = f", one more every {purse.refill_us // SECOND_US} s" if purse.refill_us else ""
-    rows.append(("pay with", [[Span("◆" * purse.budget, paint.you), Span(f" attention{every}", paint.muted)]], ""))
+    rows.append((say("screens.moves-row"), verbs, ""))
+    every = say("screens.refill", seconds=purse.refill_us // SECOND_US) if purse.refill_us else ""
+    rows.append(
+        (
+            say("screens.pay-with"),
+            [[Span("◆" * purse.budget, paint.you), Span(" " + say("screens.attention", every=every), paint.muted)]],
+            "",
+        )
+    )
     return rows
 
 
 def _of_one(canvas: Canvas, said: ContractView) -> list[Row]:
     """What was promised of the only product, in a few rows."""
     paint = canvas.palette
-    answered = [[Span(show_share(said.uptime_ppm), paint.unanswered, True), Span(f" answered{_in_time(said)}")]]
+    answered = [[Span(show_share(said.uptime_ppm), paint.unanswered, True), Span(" " + _in_time(said))]]
     if len(said.deadlines) > 1:
-        answered += [[Span(f"{f}s within {show_ms(us)}")] for f, us in said.deadlines]
-    right = [Span(show_share(said.truth_ppm), paint.wrong, True), Span(" of answers right")]
-    rows: list[Row] = [("uptime", answered, _may_fail(said)), ("truth", [right], _room(said))]
+        answered += [[Span(say("screens.kind-within", kind=term(f), deadline=show_ms(us)))] for f, us in said.deadlines]
+    right = [Span(show_share(said.truth_ppm), paint.wrong, True), Span(" " + say("screens.of-answers-right"))]
+    rows: list[Row] = [(say("screens.uptime"), answered, _may_fail(said)), (say("screens.truth"), [right], _room(said))]
     if said.never:
-        rows.append(("never", [[Span(", ".join(said.never), paint.wrong, True)]], "or the shift is lost"))
+        rows.append((say("screens.never"), [[Span(listed(said.never, ""), paint.wrong, True)]], say("screens.or-lost")))
     return rows
 
 
@@ -112,28 +125,37 @@ def _of_product(canvas: Canvas, name: str, said: ContractView) -> list[Row]:
     """What was promised of one of several: the promises, and what they spare."""
     paint = canvas.palette
     promises = [
-        [Span(show_share(said.uptime_ppm), paint.unanswered, True), Span(f" answered{_in_time(said)}")],
-        [Span(show_share(said.truth_ppm), paint.wrong, True), Span(" right")],
+        [Span(show_share(said.uptime_ppm), paint.unanswered, True), Span(" " + _in_time(said))],
+        [Span(show_share(said.truth_ppm), paint.wrong, True), Span(" " + say("screens.right"))],
     ]
     if said.never:
-        promises.append([Span(f"never {', '.join(said.never)}", paint.wrong, True)])
-    return [(clip(name, _NAMES - 2), promises, "; ".join(part for part in (_may_fail(said), _room(said)) if part))]
+        promises.append([Span(say("screens.never-these", these=listed(said.never, "")), paint.wrong, True)])
+    return [
+        (
+            clip(name, _NAMES - 2),
+            promises,
+            say("screens.semicolon").join(part for part in (_may_fail(said), _room(said)) if part),
+        )
+    ]
 
 
 def _in_time(said: ContractView) -> str:
     """` within 400 ms`, where all have one deadline."""
-    return f" within {show_ms(said.deadlines[0][1])}" if len(said.deadlines) == 1 else " in time"
+    return (
+        say("screens.answered-within", deadline=show_ms(said.deadlines[0][1]))
+        if len(said.deadlines) == 1
+        else say("screens.answered-in-time")
+    )
 
 
 def _may_fail(said: ContractView) -> str:
-    heavier = "".join(f"; one {f} counts {weight}" for f, weight in said.heavier)
-    return f"{said.unanswered:,} may go unanswered{heavier}"
+    heavier = "".join(say("screens.weighs", weight=weight, kind=f) for f, weight in said.heavier)
+    return say("screens.may-fail", unanswered=said.unanswered, heavier=heavier)
 
 
 def _room(said: ContractView) -> str:
     """`room for about 2 lost writes or 9 stale reads`."""
-    *others, last = said.spares or ("",)
-    return f"room for about {', '.join(others)}{' or ' if others else ''}{last}" if last else ""
+    return say("screens.room-for", these=listed(said.spares, "or")) if said.spares else ""
 
 
 # ── A level's cluster on the page: regions as boxes with their copies and customers, and how far apart they are.
@@ -151,7 +173,7 @@ BOX_LEAST = 11  # columns of a box
 def draw_cluster(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
     """The section; gives the row after it. `tight` leaves out what does not stand between two boxes."""
     paint = canvas.palette
-    canvas.rule(x, y, width, "CLUSTER")
+    canvas.rule(x, y, width, say("screens.cluster"))
     most = max(1, (width + GAP) // (BOX_LEAST + GAP))
     columns = max(1, len(brief.regions) if len(brief.regions) <= most else min(2, most))
     wide = (width - GAP * (columns - 1)) // columns
@@ -183,7 +205,7 @@ def _region(canvas: Canvas, x: int, y: int, width: int, rows: int, region: Regio
         _chip(canvas, x + 2, row, width - 4, node, "leads" if node == brief.leader else dict(brief.roles).get(node, ""))
     bottom = y + rows - 1
     if not region.load:
-        canvas.put(x + 2, bottom, clip("no customers", width - 3), paint.muted, ground)
+        canvas.put(x + 2, bottom, clip(say("screens.no-customers"), width - 3), paint.muted, ground)
         return
     after = canvas.put(x + 2, bottom, f"⌂ {show_rate(region.load[0][1])}", paint.text, ground, bold=True)
     asked, ppm = brief.most_asked
@@ -198,8 +220,8 @@ def _chip(canvas: Canvas, x: int, y: int, width: int, node: str, word: str) -> N
     canvas.fill(x, y, width, 1, ground)
     glyph = Span("♛ " if leads else f"{ROLES.get(word, '○')} ", paint.ok if leads else paint.muted, bold=True)
     after = canvas.spans(x + 1, y, glyph, Span(clip_middle(node, width - 4), paint.text, bold=True), bg=ground)
-    if word and after + width_of(word) + 2 <= x + width:
-        canvas.put(after, y, f"  {word}", paint.data, ground)
+    if word and after + width_of(term(word)) + 2 <= x + width:
+        canvas.put(after, y, f"  {term(word)}", paint.data, ground)
 
 
 def _gap(canvas: Canvas, x: int, y: int, distance: DistanceView) -> None:
@@ -220,7 +242,7 @@ def _apart(brief: BriefingView) -> str:
     if len(brief.regions) > 2:
         parts += [f"{far.one}–{far.other} {show_ms(far.nodes_us)}" for far in brief.distances]
     parts += [
-        f"a customer’s way {far.one}–{far.other} takes {show_ms(far.customers_us)}"
+        say("screens.customers-way", one=far.one, other=far.other, took=show_ms(far.customers_us))
         for far in brief.distances
         if far.customers_us != far.nodes_us
     ]
@@ -244,18 +266,22 @@ def good_day_rows(days: tuple[GoodDayView, ...]) -> int:
 def draw_good_day(canvas: Canvas, rect: Rect, days: tuple[GoodDayView, ...]) -> int:
     paint = canvas.palette
     deadlines = {day.deadline_us for day in days}
-    note = f"deadline ┃ {show_ms(deadlines.pop())}" if len(deadlines) == 1 else "deadline ┃"
-    title = "ANSWER TIMES WHILE NOTHING BREAKS" if rect.width >= 56 else "WHILE NOTHING BREAKS"
+    note = (
+        say("screens.deadline-at", deadline=show_ms(deadlines.pop()))
+        if len(deadlines) == 1
+        else say("screens.deadline")
+    )
+    title = say("screens.good-day") if rect.width >= 56 else say("screens.good-day-short")
     canvas.rule(rect.x, rect.y, rect.width, title, note)
     most = max([day.deadline_us * _PAST[0] // _PAST[1] for day in days] + [day.day.total_us for day in days], default=1)
-    y, names = rect.y + 1, names_width(f"{day.group} {day.f}" for day in days)
+    y, names = rect.y + 1, names_width(f"{day.group} {term(day.f)}" for day in days)
     for day in days[: max(0, rect.height - 1)]:
         _good_day_bar(canvas, rect, y, day, max(1, most), names)
         y += 1
     if y < rect.bottom:
         key = (
-            Span("█", paint.ok_fill), Span(" on the way   ", paint.muted),
-            Span("▓", paint.you), Span(" writing, asking other copies", paint.muted),
+            Span("█", paint.ok_fill), Span(" " + say("screens.on-the-way") + "   ", paint.muted),
+            Span("▓", paint.you), Span(" " + say("screens.at-work"), paint.muted),
         )  # fmt: skip
         canvas.spans(max(rect.x, min(rect.x + names, rect.right - measure(key))), y, *key)
         y += 1

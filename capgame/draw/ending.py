@@ -8,10 +8,11 @@
 from __future__ import annotations
 
 from capgame.draw.canvas import Canvas, Span, measure
-from capgame.draw.cells import clip, width_of, wrap
+from capgame.draw.cells import clip, pad, width_of, wrap
 from capgame.draw.top import health_bar, percent
 from capgame.telling.postmortem_view import HalfView, PostmortemView
-from capgame.values.units import show_count, show_share
+from capgame.values.units import show_share
+from capgame.words import joined, say
 
 BIG_ROWS, SMALL_ROWS = 4, 3
 _WORDS_FROM = 14  # cells for stars and thresholds
@@ -21,7 +22,7 @@ def draw_title(canvas: Canvas, report: PostmortemView) -> None:
     """The first row of the postmortem's pages: what was played, and how."""
     paint = canvas.palette
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    moves = show_count(len(report.moves), "move") if report.moves else "no moves"
+    moves = say("screens.moves", count=len(report.moves)) if report.moves else say("screens.no-moves")
     right = [
         Span(f"{report.place}   ", paint.muted), *won_spans(canvas, report),
         Span(f" {report.score}", paint.text if report.counted else paint.muted, bold=report.counted),
@@ -29,13 +30,17 @@ def draw_title(canvas: Canvas, report: PostmortemView) -> None:
     room = canvas.width - measure(right) - 4
     title = clip(report.title, max(1, room - 30))
     room = max(0, room - 12 - width_of(title))
-    with_it, night = f"  {report.offer}", f" · night {report.seed}"
+    with_it, night = f"  {report.offer}", " · " + say("screens.night", night=report.seed)
     ways = (f"{with_it} · {moves}{night}", f"{with_it}{night}")
     how = next((way for way in ways if width_of(way) <= room), clip(with_it, room))
     canvas.spans(
-        1, 0, Span("Postmortem", paint.text, bold=True), Span(f"  {title}", paint.text), Span(how, paint.muted),
+        1,
+        0,
+        Span(say("screens.postmortem"), paint.text, bold=True),
+        Span(f"  {title}", paint.text),
+        Span(how, paint.muted),
         bg=paint.panel,
-    )  # fmt: skip
+    )
     canvas.right(canvas.width - 2, 0, *right, bg=paint.panel)
 
 
@@ -80,7 +85,7 @@ def star_spans(canvas: Canvas, stars: int, apart: str = "", *, hollow: int = 0) 
 def won_spans(canvas: Canvas, report: PostmortemView) -> list[Span]:
     """The stars of a run; of a shift that was left, that there are none."""
     if not report.counted:
-        return [Span("not counted", canvas.palette.muted)]
+        return [Span(say("screens.not-counted"), canvas.palette.muted)]
     return star_spans(canvas, report.stars, hollow=report.stars * report.went_back)
 
 
@@ -94,35 +99,35 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
     """Stars, the best run before this one, and what the next star asks for. A shift that was left has none of these."""
     paint = canvas.palette
     if not report.counted:
-        canvas.put(x, y, "so far,", paint.muted)
-        canvas.put(x, y + 1, "not counted", paint.muted)
+        canvas.put(x, y, say("screens.so-far"), paint.muted)
+        canvas.put(x, y + 1, say("screens.not-counted"), paint.muted)
         return
     canvas.spans(x, y, *star_spans(canvas, report.stars, " ", hollow=report.stars * report.went_back))
     if report.new_best:
-        canvas.put(x, y + 1, "a new best", paint.you)
+        canvas.put(x, y + 1, say("screens.new-best"), paint.you)
     elif report.best is not None:
-        canvas.put(x, y + 1, f"best {report.best}", paint.muted)
+        canvas.put(x, y + 1, say("screens.best-score", best=report.best), paint.muted)
     canvas.put(x, y + 2, _next_star(report), paint.muted)
 
 
 def _next_star(report: PostmortemView) -> str:
     if report.stars >= 3:
-        return "all of them"
+        return say("screens.all-of-them")
     if report.stars == 0:
-        return "★ keep both"
-    return f"{'★' * (report.stars + 1)} at {report.stars_at[report.stars - 1]}"
+        return say("screens.one-star")
+    return say("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
 
 
 def _half(canvas: Canvas, x: int, y: int, half: HalfView, sin: str) -> None:
     paint = canvas.palette
     canvas.spans(
-        x, y, Span(f"{half.name:<7}", paint.text, bold=True), Span(percent(half.value_ppm), paint.text, bold=True),
-        Span(f"  promised {show_share(half.slo_ppm)}", paint.muted),
+        x, y, Span(pad(half.name, 7), paint.text, bold=True), Span(percent(half.value_ppm), paint.text, bold=True),
+        Span("  " + say("screens.promised", share=show_share(half.slo_ppm)), paint.muted),
     )  # fmt: skip
     points = [
         Span(_left(half), paint.muted if half.kept else sin, bold=not half.kept),
         Span(f"{half.points:>7}", paint.text, bold=True),
-        Span(" points", paint.muted),
+        Span(" " + say("screens.points"), paint.muted),
     ]
     bar = x + 31
     health_bar(canvas, bar, y, canvas.width - 2 - max(27, measure(points)) - bar, half.left_ppm, sin)
@@ -132,14 +137,14 @@ def _half(canvas: Canvas, x: int, y: int, half: HalfView, sin: str) -> None:
 def _left(half: HalfView) -> str:
     """What is left of a budget, or how much of it was spent if that is more than all."""
     if half.kept:
-        return f"{max(half.left_ppm // 10_000, 1 if half.left_ppm else 0)}% left"
-    return f"SPENT {(1_000_000 - half.left_ppm) // 10_000:,}%"
+        return say("screens.budget-left", percent=max(half.left_ppm // 10000, 1 if half.left_ppm else 0))
+    return say("screens.budget-spent", percent=(1000000 - half.left_ppm) // 10000)
 
 
 def _sentence(canvas: Canvas, x: int, y: int, report: PostmortemView, rows: int) -> None:
     """The lead in the colour of how it ended, and the sentence after it."""
     paint = canvas.palette
-    lines = wrap(f"{report.lead} {report.sentence}", max(1, canvas.width - 1 - x), rows)
+    lines = wrap(joined(report.lead, report.sentence), max(1, canvas.width - 1 - x), rows)
     for row, line in enumerate(lines):
         lead = clip(report.lead, width_of(line)) if row == 0 else ""
         text = Span(line.removeprefix(lead), paint.data if report.outcome == "lost" else paint.muted)

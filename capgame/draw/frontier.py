@@ -17,6 +17,7 @@ from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, width_of
 from capgame.draw.palette import mix
 from capgame.telling.postmortem_view import FrontierPoint, PointKind
+from capgame.words import say
 
 FULL = 1000  # points of a half that lost nothing
 PROMISE = 500  # points of a half whose budget is just spent
@@ -99,10 +100,10 @@ def _axes(plot: Plot, promised: tuple[str, str]) -> None:
     canvas, area, paint = plot.canvas, plot.area, plot.canvas.palette
     middle, _ = plot.cell(PROMISE, PROMISE)
     canvas.put(area.x - 2, area.y, "↑", paint.muted)
-    for row, letter in enumerate("truth"[: max(0, area.height - 1)], area.y + 1):
+    for row, letter in enumerate(say("screens.truth")[: max(0, area.height - 1)], area.y + 1):
         canvas.put(area.x - 2, row, letter, paint.wrong)
-    end = canvas.put(area.x, area.bottom, "uptime →", paint.unanswered)
-    label = f"{promised[0]} promised" if promised[0] else ""
+    end = canvas.put(area.x, area.bottom, say("screens.uptime") + " →", paint.unanswered)
+    label = say("screens.share-promised", share=promised[0]) if promised[0] else ""
     if width_of(label) > area.right - middle - 4:
         label = promised[0]
     canvas.put(max(end + 1, middle - 2), area.bottom, label, paint.muted)
@@ -151,9 +152,9 @@ def _runs(plot: Plot, points: Points, truth_promised: str) -> None:
     for (x, y), here in cells.items():
         _name(plot, x, y, here)
     middle, level = plot.cell(PROMISE, PROMISE)
-    any(plot.offer(middle + 1, row, "won ★", paint.text) for row in (level, level - 1, plot.area.y))
+    any(plot.offer(middle + 1, row, say("screens.won-corner"), paint.text) for row in (level, level - 1, plot.area.y))
     if truth_promised:
-        plot.offer(plot.area.x, level, f"{truth_promised} promised", paint.muted)
+        plot.offer(plot.area.x, level, say("screens.share-promised", share=truth_promised), paint.muted)
 
 
 def _name(plot: Plot, x: int, y: int, here: Points) -> None:

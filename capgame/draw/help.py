@@ -9,6 +9,7 @@ from capgame.draw.canvas import Canvas
 from capgame.draw.cells import clip, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import WIDE
+from capgame.words import later, say
 
 Keys = Sequence[tuple[str, str]]
 
@@ -19,7 +20,7 @@ GLYPH_COLUMN = 50  # of a wide page
 def help_page(width: int, keys: Keys, look: Look) -> Canvas:
     """All of it, as high as it needs to be. `keys` are all that are bound, in words."""
     page = look.canvas(width, 200)
-    bound = Section("KEYS", tuple(Entry(key, label) for key, label in keys))
+    bound = Section(say("help.keys"), tuple(Entry(key, label) for key, label in keys))
     if width >= WIDE:
         left = _sections(page, 1, 1, GLYPH_COLUMN - 2, GLYPHS, GLYPH_WIDTH)
         right = _keys(page, GLYPH_COLUMN + 2, 1, width - GLYPH_COLUMN - 3, bound)
@@ -96,92 +97,92 @@ class Section(NamedTuple):
 
 GLYPHS = (
     Section(
-        "NODES",
+        later("help.nodes"),
         (
-            Entry("♛", "leads: takes writes, or means to", "ok"),
-            Entry("○ ◐", "follows, or one of equals · of shares", "muted"),
-            Entry("◂ ▸ △ ▣", "head · tail · witness · resource", "muted"),
-            Entry("◇", "asks for votes", "unanswered"),
-            Entry("✕ ‖ ≈", "down · paused · slow, or drowning", "fault"),
-            Entry("⊘ □ ▽", "fenced · frozen · drained: your doing", "unanswered"),
-            Entry("t4 e7", "term or epoch: the newest one counts", "muted"),
-            Entry("#88 -17", "its newest entry; it lacks 17", "data"),
-            Entry("#71 +9", "alike up to 71; 9 that only it has", "wrong"),
-            Entry("q12", "so many wait at its door", "unanswered"),
+            Entry("♛", later("help.leads"), "ok"),
+            Entry("○ ◐", later("help.follows"), "muted"),
+            Entry("◂ ▸ △ ▣", later("help.chain"), "muted"),
+            Entry("◇", later("help.candidate"), "unanswered"),
+            Entry("✕ ‖ ≈", later("help.states"), "fault"),
+            Entry("⊘ □ ▽", later("help.set"), "unanswered"),
+            Entry("t4 e7", later("help.epoch"), "muted"),
+            Entry("#88 -17", later("help.lag"), "data"),
+            Entry("#71 +9", later("help.fork"), "wrong"),
+            Entry("q12", later("help.queue"), "unanswered"),
         ),
     ),
     Section(
-        "BETWEEN THEM",
+        later("help.between"),
         (
-            Entry("╱╲ ≈≈≈", "a cut · a link that is slow or loses", "fault"),
-            Entry("● • ◆ ■", "messages: data · answer · vote · hint", "data"),
-            Entry("◎", "the monitor’s seats, whom they miss", "data"),
-            Entry("✕", "a message that was lost", "fault"),
-            Entry("┏━▸", "the customers’ own road", "ok"),
+            Entry("╱╲ ≈≈≈", later("help.cut"), "fault"),
+            Entry("● • ◆ ■", later("help.messages"), "data"),
+            Entry("◎", later("help.seats"), "data"),
+            Entry("✕", later("help.lost-message"), "fault"),
+            Entry("┏━▸", later("help.road"), "ok"),
         ),
     ),
     Section(
-        "CUSTOMERS",
+        later("help.customers"),
         (
-            Entry("⌂", "customers: how many, and whom they ask", "text"),
-            Entry("█ ✓", "served: in time, and right", "ok"),
-            Entry("▓ ~", "late: not served, but it still binds", "unanswered"),
-            Entry("╱ –", "refused: somebody said no", "unanswered"),
-            Entry("╱ ?", "unanswered: nobody said yes or no", "unanswered"),
-            Entry("╳ ▒", "wrong · old, at next to no cost", "wrong"),
+            Entry("⌂", later("help.group"), "text"),
+            Entry("█ ✓", later("help.served"), "ok"),
+            Entry("▓ ~", later("help.late"), "unanswered"),
+            Entry("╱ –", later("help.refused"), "unanswered"),
+            Entry("╱ ?", later("help.unanswered"), "unanswered"),
+            Entry("╳ ▒", later("help.wrong"), "wrong"),
         ),
     ),
     Section(
-        "YOU",
+        later("help.you"),
         (
-            Entry("◆ ◇", "attention you have · have spent", "you"),
-            Entry("▲", "a move of yours, under the timeline", "you"),
-            Entry("‖", "stopped: a page, a fall, two in charge", "you"),
-            Entry("page", "a call; your moves open with the first", "fault"),
-            Entry("★ ✧ ☆", "stars: won, won with going back, open", "text"),
-            Entry("◉ ●", "you, and strategies left alone", "you"),
+            Entry("◆ ◇", later("help.attention"), "you"),
+            Entry("▲", later("help.move"), "you"),
+            Entry("‖", later("help.stopped"), "you"),
+            Entry(later("help.page-word"), later("help.page"), "fault"),
+            Entry("★ ✧ ☆", later("help.stars"), "text"),
+            Entry("◉ ●", later("help.frontier"), "you"),
         ),
     ),
 )
 
 WORDS = (
     Section(
-        "THE TWO PROMISES",
+        later("help.promises"),
         (
-            Entry("uptime", "answered in time, right or wrong: goodput (yield)"),
-            Entry("truth", "answers that can be right; a wrong one has its price"),
-            Entry("budget", "what a promise can spare; hatched: lost as it stands"),
-            Entry("points", "1000 for a whole budget, 500 for one just spent"),
-            Entry("score", "their harmonic mean: the weaker half pulls hardest"),
-            Entry("deadline", "what is later than this is not served"),
+            Entry(later("screens.uptime"), later("help.uptime")),
+            Entry(later("screens.truth"), later("help.truth")),
+            Entry(later("help.budget-word"), later("help.budget")),
+            Entry(later("help.points-word"), later("help.points")),
+            Entry(later("screens.score"), later("help.score")),
+            Entry(later("help.deadline-word"), later("help.deadline")),
         ),
     ),
     Section(
-        "WHO COULD HAVE SERVED",
+        later("help.ceilings"),
         (
-            Entry("a majority", "more than half of the copies were in reach (CP)"),
-            Entry("one side", "one could go on, while the other waits for it"),
-            Entry("any copy", "one that asks no other, right or wrong (AP)"),
-            Entry("nobody", "no live copy was in reach"),
+            Entry(later("help.majority-word"), later("help.majority")),
+            Entry(later("help.side-word"), later("help.side")),
+            Entry(later("help.any-word"), later("help.any")),
+            Entry(later("help.nobody-word"), later("help.nobody")),
         ),
     ),
     Section(
-        "THE FIELD",
+        later("help.field"),
         (
-            Entry("linearizable", "every read sees the newest acknowledged write"),
-            Entry("stale read", "older than what had been acknowledged before it"),
-            Entry("lost write", "acknowledged, and gone at the end"),
-            Entry("replica", "a node with a copy of everything"),
-            Entry("quorum", "how many must agree; a majority is more than half"),
-            Entry("leader", "it orders the writes for all; also called primary"),
-            Entry("election", "a majority votes for the leader of a new term"),
-            Entry("commit", "an entry of the log that can no longer be lost"),
-            Entry("lease", "a time in which no other leader can be"),
-            Entry("fence", "revoke an epoch: its holder answers nobody any more"),
-            Entry("split brain", "two take writes, and one side’s are thrown away"),
-            Entry("settle", "after the shift: faults end, every replica is read"),
+            Entry(later("help.linearizable-word"), later("help.linearizable")),
+            Entry(later("help.stale-word"), later("help.stale")),
+            Entry(later("help.lost-word"), later("help.lost")),
+            Entry(later("terms.replica"), later("help.replica")),
+            Entry(later("help.quorum-word"), later("help.quorum")),
+            Entry(later("terms.leader"), later("help.leader")),
+            Entry(later("help.election-word"), later("help.election")),
+            Entry(later("help.commit-word"), later("help.commit")),
+            Entry(later("help.lease-word"), later("help.lease")),
+            Entry(later("help.fence-word"), later("help.fence")),
+            Entry(later("help.split-word"), later("help.split")),
+            Entry(later("help.settle-word"), later("help.settle")),
         ),
     ),
 )
 
-STRETCHED = "A message shows for at least 0.3 s, and some not at all; at ¼ speed each is where it is."
+STRETCHED = later("help.stretched")

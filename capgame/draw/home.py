@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from capgame.draw.canvas import ENTER, Canvas, Ink, Rect, Span, measure
-from capgame.draw.cells import clip, width_of, wrap
+from capgame.draw.cells import clip, pad, width_of, wrap
 from capgame.draw.ending import star_spans
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
@@ -19,8 +19,8 @@ from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_span
 from capgame.levels.acts import act_of
 from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import STARS_MOST, DayView, DeedView, HomeView, StationView
-from capgame.values.units import SECOND_US, show_count
-from capgame.words import say
+from capgame.values.units import SECOND_US
+from capgame.words import joined, later, say
 
 OWN_WIDTH = 44  # of the names of one's own levels
 
@@ -52,22 +52,28 @@ def draw_opening(size: tuple[int, int], look: Look) -> Canvas:
     canvas = look.canvas(*size)
     if not too_small(*size):
         draw_logo(canvas, 3, 0)
-        canvas.put(3, 6, "reading the levels", canvas.palette.muted)
+        canvas.put(3, 6, say("screens.reading"), canvas.palette.muted)
     return canvas
 
 
 def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
     """The name, the line the game is about, and the stars; gives the row where the acts begin."""
     paint = canvas.palette
-    stars = [Span(f"★ {home.stars}", paint.text, bold=True), Span(f" of {home.stars_most}", paint.muted)]
-    deeds = [Span(f"{home.deeds[0]}", paint.text, bold=True), Span(f" of {home.deeds[1]} deeds", paint.muted)]
+    stars = [
+        Span(f"★ {home.stars}", paint.text, bold=True),
+        Span(" " + say("screens.of-most", most=home.stars_most), paint.muted),
+    ]
+    deeds = [
+        Span(f"{home.deeds[0]}", paint.text, bold=True),
+        Span(" " + say("screens.of-deeds", deeds=home.deeds[1]), paint.muted),
+    ]
     if large and home.deeds[0]:
         canvas.right(canvas.width - 3, 2, *deeds)
     canvas.right(canvas.width - 3, int(large), *stars)
     if not large:
         x = canvas.put(1, 0, "CAP", paint.text, bold=True)
         x = canvas.spans(x, 0, Span("╱", paint.fault, bold=True), Span("GAME", paint.text, bold=True))
-        legend = [Span("▲", paint.you), Span(" the fewest moves with ★★★", paint.muted)]
+        legend = [Span("▲", paint.you), Span(" " + say("screens.fewest-legend"), paint.muted)]
         x = canvas.spans(x + 2, 0, *(legend if home.stars else [Span(SHORT_TAGLINE, paint.muted)]))
         if home.stars and home.days:
             canvas.spans(x + 2, 0, *_tonight(canvas, home, title=False))
@@ -85,10 +91,13 @@ def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
 def _tonight(canvas: Canvas, home: HomeView, *, title: bool) -> list[Span]:
     """The shift of the day, and how the last days went."""
     paint, meta = canvas.palette, ("key", canvas.caps.get("t", "t"))
-    name = f" tonight: {home.days[0].title}" if title else " tonight"
+    name = " " + say("screens.tonight-title", title=home.days[0].title) if title else " " + say("screens.tonight")
     cap = Span(f" {meta[1]} ", paint.background, True, paint.you, meta)
     came = any(day.stars is not None for day in home.days)
-    week = [Span("   stars of the last days " if title else "  stars ", paint.muted), *week_spans(canvas, home.days)]
+    week = [
+        Span("   " + say("screens.last-days") + " " if title else "  " + say("screens.stars") + " ", paint.muted),
+        *week_spans(canvas, home.days),
+    ]
     return [cap, Span(name, paint.text, meta=meta), *(week if came else ())]
 
 
@@ -96,7 +105,7 @@ def _own(canvas: Canvas, titles: Sequence[str]) -> list[Span]:
     """What the player has written."""
     paint, meta = canvas.palette, ("key", canvas.caps.get("m", "m"))
     cap = Span(f" {meta[1]} ", paint.background, True, paint.you, meta)
-    return [cap, Span(f" yours: {clip(', '.join(titles), OWN_WIDTH)}", paint.text, meta=meta)]
+    return [cap, Span(" " + say("screens.yours", titles=clip(", ".join(titles), OWN_WIDTH)), paint.text, meta=meta)]
 
 
 def _first_run(canvas: Canvas, y: int, home: HomeView) -> None:
@@ -105,7 +114,7 @@ def _first_run(canvas: Canvas, y: int, home: HomeView) -> None:
     opening, rest = _opening(home.story)
     room = canvas.height - 1 - y
     air = int(room > 7)
-    lines = wrap(f"{opening} {rest}", width - 6, room - 1 - 3 * air)
+    lines = wrap(joined(opening, rest), width - 6, room - 1 - 3 * air)
     rows = len(lines) + 1 + 3 * air
     canvas.fill(2, y, width, rows, paint.you_band)
     for row in range(y, y + rows):
@@ -120,7 +129,7 @@ def _first_run(canvas: Canvas, y: int, home: HomeView) -> None:
     meta = ("key", enter)
     x = canvas.spans(
         5, y + 2 * air + len(lines), Span(f" {enter} ", paint.background, True, paint.you, meta),
-        Span(" take the first shift", paint.text, True, None, meta), bg=paint.you_band,
+        Span(" " + say("screens.take-first"), paint.text, True, None, meta), bg=paint.you_band,
     )  # fmt: skip
     takes = _what_it_takes(home, canvas.width - x - 6)
     canvas.spans(x + 3, y + 2 * air + len(lines), Span(takes, paint.data), bg=paint.you_band)
@@ -128,18 +137,22 @@ def _first_run(canvas: Canvas, y: int, home: HomeView) -> None:
 
 def _opening(story: str) -> tuple[str, str]:
     """What stands out, and the rest: a story that begins with a time goes on with who is called."""
-    time, _, rest = story.partition(". ")
-    return (f"{time}. You are on call.", rest) if re.fullmatch(r"\d\d:\d\d", time) else ("You are on call.", story)
+    time, rest = story[:5], story[6:].lstrip()
+    return (
+        (say("screens.on-call-at", time=time), rest)
+        if re.match(r"\d\d:\d\d[.,。，]", story)
+        else (say("screens.on-call"), story)
+    )
 
 
 def _what_it_takes(home: HomeView, room: int) -> str:
     """How long, and how much there is to learn, as far as there is room."""
-    verbs = {1: "one move to learn", 2: "two moves to learn"}.get(home.verbs, "")
-    seconds = f"{home.duration // SECOND_US} seconds"
-    parts = [part for part in (seconds, verbs, "nothing to read first") if part]
-    while width_of(", ".join(parts)) > room and len(parts) > 1:
+    verbs = {1: say("screens.one-to-learn"), 2: say("screens.two-to-learn")}.get(home.verbs, "")
+    seconds = say("screens.seconds", count=home.duration // SECOND_US)
+    parts = [part for part in (seconds, verbs, say("screens.nothing-to-read")) if part]
+    while width_of(say("screens.comma").join(parts)) > room and len(parts) > 1:
         parts.pop()
-    return ", ".join(parts)
+    return say("screens.comma").join(parts)
 
 
 def _panel(canvas: Canvas, y: int, home: HomeView, *, told: bool = False) -> int:
@@ -173,49 +186,61 @@ def _in_a_row(canvas: Canvas, y: int, home: HomeView) -> int:
 def _record(canvas: Canvas, home: HomeView) -> list[list[Span]]:
     """What was reached in the chosen level, and what opens by it, or opens it: a row each."""
     paint, best = canvas.palette, home.best
-    opens = [Span("opens  ", paint.muted), Span(home.opens, paint.text, True), Span(" once it is won", paint.muted)]
+    opens = [
+        Span(say("screens.opens") + "  ", paint.muted),
+        Span(home.opens, paint.text, True),
+        Span(" " + say("screens.once-won"), paint.muted),
+    ]
     if home.locked:
-        return [[Span("○ opens once you win ", paint.muted), Span(home.locked, paint.text, bold=True)]]
+        return [[Span(say("screens.locked") + " ", paint.muted), Span(home.locked, paint.text, bold=True)]]
     if best is None:
-        return [[Span("never played", paint.muted)], *([opens] if home.opens else [])]
-    moves = show_count(best.moves, "move") if best.moves else "no moves"
-    night = f", night {best.night}" if best.night else ""
-    times = "once" if best.played == 1 else f"{best.played:,} times"
+        return [[Span(say("screens.never-played"), paint.muted)], *([opens] if home.opens else [])]
+    moves = say("screens.moves", count=best.moves) if best.moves else say("screens.no-moves")
+    night = say("screens.and-night", night=best.night) if best.night else ""
     rows = [[
-        Span("best   ", paint.muted), Span(f"{best.score} ", paint.text, bold=True),
+        Span(pad(say("screens.best"), 7), paint.muted), Span(f"{best.score} ", paint.text, bold=True),
         *star_spans(canvas, best.stars, hollow=best.hollow),
-        Span(f"  with {best.offer}, {moves}{night}", paint.muted),
+        Span("  " + say("screens.best-with", offer=best.offer, moves=moves, night=night), paint.muted),
     ]]  # fmt: skip
     if best.in_one_go is not None:
         rows[0].insert(4, Span(f"  {say('verdict.best-in-one-go', score=best.in_one_go)}", paint.data))
     if best.kept:
         rows[0] += [Span("   "), *key_spans(canvas, "y", "share")]
     halves = [
-        Span("   uptime ", paint.muted), Span(f"{best.uptime}", paint.unanswered, bold=True),
-        Span(", truth ", paint.muted), Span(f"{best.truth}", paint.wrong, bold=True),
-        Span(f"   played {times}", paint.muted),
+        Span("   " + say("screens.uptime") + " ", paint.muted), Span(f"{best.uptime}", paint.unanswered, bold=True),
+        Span(say("screens.and-truth") + " ", paint.muted), Span(f"{best.truth}", paint.wrong, bold=True),
+        Span("   " + say("screens.played", count=best.played), paint.muted),
     ]  # fmt: skip
     if measure(rows[0]) + measure(halves) + 4 <= canvas.width:
         rows[0] += halves
     if best.fewest is not None:
-        rows.append([Span("golf   ", paint.muted), Span("▲ ", paint.you), *_golf(canvas, home, best.fewest)])
+        rows.append(
+            [Span(pad(say("screens.golf"), 7), paint.muted), Span("▲ ", paint.you), *_golf(canvas, home, best.fewest)]
+        )
     return [*rows, opens] if home.opens else rows
 
 
 def _golf(canvas: Canvas, home: HomeView, fewest: int) -> list[Span]:
     """The fewest moves that three stars took, and how many the level itself takes."""
     paint = canvas.palette
-    said = f"{show_count(fewest, 'move') if fewest else 'no move at all'} for three stars"
+    said = say("screens.for-three", count=fewest) if fewest else say("screens.for-three-none")
     if home.par is None:
         return [Span(said, paint.text)]
-    beaten = "below par" if fewest < home.par else "par" if fewest == home.par else f"par is {home.par}"
-    return [Span(said, paint.text), Span(f", {beaten}", paint.ok if fewest < home.par else paint.muted)]
+    beaten = (
+        say("screens.under-par")
+        if fewest < home.par
+        else say("screens.at-par")
+        if fewest == home.par
+        else say("screens.par-is", par=home.par)
+    )
+    hue = paint.ok if fewest < home.par else paint.muted
+    return [Span(said, paint.text), Span(say("screens.comma") + beaten, hue)]
 
 
 COMMANDS = (
-    ("write a level of your own", "capgame new my-level.yaml"),
-    ("hunt for broken promises", "capgame soak --seconds 2000"),
-    ("judge a real system", "capgame check history.edn --model register"),
+    (later("screens.write-own"), "capgame new my-level.yaml"),
+    (later("screens.hunt"), "capgame soak --seconds 2000"),
+    (later("screens.judge-real"), "capgame check history.edn --model register"),
 )
 
 
@@ -223,16 +248,18 @@ def _what_is_left(canvas: Canvas, y: int, home: HomeView) -> None:
     """Every level is won: stars and strategies that are left, and what there is beside the levels."""
     paint, width = canvas.palette, canvas.width - 4
     left = home.stars_most - home.stars
-    stars = f"{show_count(left, 'star')} {'is' if left == 1 else 'are'} left" if left else f"all {home.stars} stars"
-    canvas.rule(2, y, width, "EVERY LEVEL IS WON", stars)
+    stars = say("screens.stars-left", count=left) if left else say("screens.all-stars", stars=home.stars)
+    canvas.rule(2, y, width, say("screens.all-won"), stars)
     if home.unwon:
-        unwon = "; ".join(f"{title} with {', '.join(offers)}" for title, offers in home.unwon)
-        for line in wrap(f"not won yet: {unwon}", width, max(1, canvas.height - 2 - y - len(COMMANDS))):
+        unwon = say("screens.semicolon").join(
+            say("screens.level-with", title=title, offers=", ".join(offers)) for title, offers in home.unwon
+        )
+        for line in wrap(say("screens.not-won", unwon=unwon), width, max(1, canvas.height - 2 - y - len(COMMANDS))):
             y += 1
             canvas.put(2, y, line, paint.text)
     apart = max(width_of(what) for what, _ in COMMANDS) + 3
     for row, (what, command) in enumerate(COMMANDS, y + 1):
-        canvas.spans(2, row, Span(f"{what:<{apart}}", paint.muted), Span(command, paint.you))
+        canvas.spans(2, row, Span(pad(what, apart), paint.muted), Span(command, paint.you))
 
 
 # ── The campaign as a map: a column for every act, and its levels as stations on the way down.
@@ -288,7 +315,7 @@ def _head(canvas: Canvas, rect: Rect, column: Sequence[StationView], *, large: b
     won, most = sum(station.stars for station in column), STARS_MOST * len(column)
     hue = paint.ok if won == most else paint.text
     after = canvas.spans(
-        rect.x, rect.y, Span(f"{act.numeral} ", paint.muted, bold=True), Span(act.name.upper(), hue, bold=True)
+        rect.x, rect.y, Span(f"{act.numeral} ", paint.muted, bold=True), Span(str(act.name).upper(), hue, bold=True)
     )  # fmt: skip
     if not large:
         return
@@ -330,7 +357,7 @@ def _station(canvas: Canvas, rect: Rect, station: StationView) -> None:
     score = Span(f" {station.score}", paint.data if station.stars else paint.muted)
     moves = "" if station.fewest is None else f"{station.fewest}"
     if moves and width >= ROOMY:
-        moves = f"{moves} move{'s' if station.fewest != 1 else ''}"
+        moves = say("screens.moves", count=station.fewest)
     least = [Span(" ▲", paint.you), Span(moves, paint.data)] if moves else []
     canvas.spans(x + 2, y, *star_spans(canvas, station.stars, hollow=station.hollow), score, *least)
 
@@ -338,15 +365,15 @@ def _station(canvas: Canvas, rect: Rect, station: StationView) -> None:
 # ── TONIGHT: the shifts of the last days, the same for everybody, and what one made of them.
 
 ABOUT = (
-    "One level and one night for everybody, drawn from the date; new at 0:00 UTC.",
-    "It counts for nothing in the campaign, and may be of a level not opened yet.",
+    later("screens.tonight-about"),
+    later("screens.tonight-apart"),
 )
 _DATE, _TITLE, _NIGHT = 16, 28, 9  # columns
 
 
 def draw_tonight(size: tuple[int, int], days: Sequence[DayView], here: int, look: Look) -> Canvas:
     """The whole screen; `here` is the marked date."""
-    return draw_page(size, "Tonight's shift", look, lambda canvas: _list(canvas, days, here))
+    return draw_page(size, say("screens.tonights-shift"), look, lambda canvas: _list(canvas, days, here))
 
 
 def _list(canvas: Canvas, days: Sequence[DayView], here: int) -> None:
@@ -372,7 +399,7 @@ def _day(canvas: Canvas, y: int, day: DayView, place: int, *, here: bool) -> Non
     paint = canvas.palette
     canvas.mark(Rect(1, y, canvas.width - 2, 1), ("day", str(place)))
     canvas.put(1, y, "▸" if here else " ", paint.you, bold=True)
-    canvas.put(3, y, day.date if place else "tonight", paint.text if here else paint.data, bold=here)
+    canvas.put(3, y, day.date if place else say("screens.tonight"), paint.text if here else paint.data, bold=here)
     x = 3 + _DATE
     canvas.put(x, y, clip(day.title, _TITLE - 1), paint.you if here else paint.text, bold=here)
     canvas.put(x + _TITLE, y, day.night, paint.muted)
@@ -380,10 +407,10 @@ def _day(canvas: Canvas, y: int, day: DayView, place: int, *, here: bool) -> Non
     if day.stars is None:
         canvas.put(x, y, "–", paint.dim)
         return
-    moves = show_count(day.moves, "move") if day.moves else "no moves"
-    tries = "first try" if day.tries == 1 else f"{day.tries} tries"
+    moves = say("screens.moves", count=day.moves) if day.moves else say("screens.no-moves")
+    tries = say("screens.first-try") if day.tries == 1 else say("screens.tries", count=day.tries)
     after = canvas.spans(x, y, *star_spans(canvas, day.stars), Span(f" {day.score:>4}", paint.text, bold=True))
-    canvas.put(after, y, clip(f"  {moves}, {tries}", canvas.width - after - 1), paint.muted)  # fmt: skip
+    canvas.put(after, y, clip(f"  {moves}{say('screens.comma')}{tries}", canvas.width - after - 1), paint.muted)
 
 
 def week_spans(canvas: Canvas, days: Sequence[DayView]) -> list[Span]:
@@ -397,14 +424,14 @@ def week_spans(canvas: Canvas, days: Sequence[DayView]) -> list[Span]:
 
 # ── YOUR LEVELS: what the player has written, a level a row, and the file of the chosen one.
 
-NONE = "Nothing was saved yet. b builds a level, or: capgame new my-level.yaml"
+NONE = later("screens.own-none")
 FIRST = 2  # row of the list
 TITLE, STARS = 34, 12  # columns
 
 
 def draw_own(size: tuple[int, int], levels: Sequence[OwnLevel], here: int, where: str, look: Look) -> Canvas:
     """The whole screen; `here` is the marked one, and `where` its file as it may be told."""
-    return draw_page(size, "Your levels", look, lambda canvas: _own_list(canvas, levels, here, where))
+    return draw_page(size, say("screens.own"), look, lambda canvas: _own_list(canvas, levels, here, where))
 
 
 def _own_list(canvas: Canvas, levels: Sequence[OwnLevel], here: int, where: str) -> None:
@@ -429,7 +456,7 @@ def _level(canvas: Canvas, y: int, level: OwnLevel, place: int, *, here: bool) -
         canvas.put(x, y, clip(level.wrong, canvas.width - x - 1), paint.fault)
         return
     if level.stars is None:
-        canvas.put(x, y, "never played", paint.muted)
+        canvas.put(x, y, say("screens.never-played"), paint.muted)
     else:
         canvas.spans(x, y, *star_spans(canvas, level.stars), Span(f" {level.score}", paint.text, bold=True))
     offers = ", ".join(level.offers)
@@ -448,8 +475,11 @@ def draw_deeds(size: tuple[int, int], deeds: Sequence[DeedView], look: Look) -> 
         return canvas
     paint, width = canvas.palette, canvas.width
     canvas.fill(0, 0, width, 1, paint.panel)
-    canvas.put(1, 0, "Deeds worth telling", paint.text, paint.panel, bold=True)
-    count = [Span(str(sum(deed.done for deed in deeds)), paint.text, bold=True), Span(f" of {len(deeds)}", paint.muted)]
+    canvas.put(1, 0, say("screens.deeds"), paint.text, paint.panel, bold=True)
+    count = [
+        Span(str(sum(deed.done for deed in deeds)), paint.text, bold=True),
+        Span(" " + say("screens.of-most", most=len(deeds)), paint.muted),
+    ]
     canvas.right(width - 2, 0, *count, bg=paint.panel)
     for y, deed in enumerate(deeds, 1 + (canvas.height >= TALL)):
         if y < canvas.height - 1:
@@ -472,8 +502,8 @@ def _deed(canvas: Canvas, y: int, deed: DeedView) -> None:
 
 # ── The name of the game, cut in two.
 
-TAGLINE = ("When the network is cut, someone waits", "or someone is wrong. You choose who.")
-SHORT_TAGLINE = "When the network is cut, someone waits or is wrong."
+TAGLINE = (later("screens.tagline-1"), later("screens.tagline-2"))
+SHORT_TAGLINE = later("screens.tagline-short")
 LOGO_ROWS, WIDTH = 4, 30
 _LETTERS = ("█▀▀ ▄▀█ █▀█ █▀▀ ▄▀█ █▀▄▀█ █▀▀", "█▄▄ █▀█ █▀▀ █▄█ █▀█ █ ▀ █ ██▄")
 _SPELLED = ("", "C A P     G A M E")  # half blocks have no shape in ascii

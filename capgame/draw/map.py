@@ -13,6 +13,7 @@ from capgame.draw.regions import Places, draw_chips, draw_customers, places
 from capgame.draw.roads import draw_ghost, draw_labels, draw_links, draw_pipes, draw_walls, messages
 from capgame.telling.shift_view import RegionView, SeatView, ShiftView, Thing, Things
 from capgame.values.units import WHOLE_PPM
+from capgame.words import say
 
 _TITLE = 10  # columns that the name of the first region may take
 
@@ -100,7 +101,9 @@ def _title(canvas: Canvas, region: RegionView, where: Places, target: Target | N
         x = canvas.put(x - 1, y, f" {target.key} ", paint.background, paint.you, bold=True) + 1
     room = rect.right - 1 - x
     name = clip(region.name.upper(), room)
-    state = "  cut off" if region.cut_off and width_of(name) + 9 <= room else ""  # the wall and the hue say so too
+    state = (
+        "  " + say("screens.cut-off") if region.cut_off and width_of(name) + 9 <= room else ""
+    )  # the wall and the hue say so too
     hue = paint.fault if region.cut_off else paint.text
     canvas.spans(x, y, Span(name, hue, bold=True), Span(state, paint.fault), bg=paint.area)
 
@@ -132,8 +135,12 @@ def _spans(canvas: Canvas, seat: SeatView, view: ShiftView, room: int, *, named:
     paint = canvas.palette
     name = f" {seat.name}" if named else ""
     everybody = len(seat.misses) == len(view.nodes)
-    missed = "everybody" if everybody else " ".join(seat.misses)
-    words = ("",) if not seat.misses else (f" misses {missed}", f" ✕ {missed}", f" ✕{len(seat.misses)}")
+    missed = say("screens.everybody") if everybody else " ".join(seat.misses)
+    words = (
+        ("",)
+        if not seat.misses
+        else (" " + say("screens.misses", missed=missed), f" ✕ {missed}", f" ✕{len(seat.misses)}")
+    )
     text = next((text for text in words if 1 + width_of(name) + width_of(text) <= room), words[-1])
     glyph = Span("◎", paint.unanswered if seat.misses else paint.data, bold=True)
     return [glyph, Span(clip(name, room), paint.muted), Span(text, paint.unanswered)]

@@ -10,6 +10,7 @@ from capgame.draw.cells import chop, clip, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
 from capgame.telling.shared_code import CodeState, CodeView
+from capgame.words import say
 
 
 def draw_page(size: tuple[int, int], title: str, look: Look, draw: Callable[[Canvas], None]) -> Canvas:
@@ -42,7 +43,13 @@ def draw_long_page(size: tuple[int, int], title: str, page: Canvas, look: Look, 
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
     canvas.put(1, 0, title, paint.text, paint.panel, bold=True)
     if most:
-        more = "↑↓ more" if 0 < top < most else "↓ more" if top < most else "↑ more"
+        more = (
+            say("screens.more-both")
+            if 0 < top < most
+            else say("screens.more-below")
+            if top < most
+            else say("screens.more-above")
+        )
         canvas.right(canvas.width - 2, 0, Span(more, paint.you, bold=True), bg=paint.panel)
     draw_footer(canvas, look)
     return canvas
@@ -96,7 +103,7 @@ def _sentences(page: Canvas, y: int, view: CodeView) -> int:
 def _line(page: Canvas, y: int, line: str) -> int:
     """The line in rows, with nothing beside it that a marking mouse would catch. A shell that gets them puts them
     together again."""
-    page.rule(1, y, page.width - 2, "THE LINE")
+    page.rule(1, y, page.width - 2, say("screens.the-line"))
     room = page.width - 2 * LEFT - len(GOES_ON)
     for part in line.split("\n"):
         *before, end = chop(part, room) or [""]
@@ -170,7 +177,9 @@ def draw_sheet(width: int, height: int, sheet: SheetView, look: Look) -> Canvas:
     for y, place in enumerate(range(first, min(first + room, len(sheet.rows))), 1):
         _row(canvas, y, sheet.rows[place], label, here=place == sheet.place)
     if first + room < len(sheet.rows):
-        canvas.right(canvas.width - 3, canvas.height - 1, Span(" ↓ more ", paint.you, bold=True))
+        canvas.right(
+            canvas.width - 3, canvas.height - 1, Span(" " + say("screens.more-below") + " ", paint.you, bold=True)
+        )
     y = canvas.height - SAYS - 2
     told, colour = (sheet.wrong, paint.fault) if sheet.wrong else (sheet.help, paint.muted)
     for row, line in enumerate(wrap(told, canvas.width - 4, SAYS), y + 1):
@@ -203,4 +212,4 @@ def _taken_by(canvas: Canvas, sheet: SheetView) -> None:
     cap = Span(f" {enter} ", paint.background, True, paint.muted if sheet.wrong else paint.you, ("key", enter))
     canvas.spans(2, y, cap, Span(f" {sheet.does} ", paint.text, True, None, ("key", enter)),
                  Span(" esc ", paint.background, True, paint.you, ("key", "esc")),
-                 Span(" back ", paint.text, False, None, ("key", "esc")))  # fmt: skip
+                 Span(" " + say("screens.back") + " ", paint.text, False, None, ("key", "esc")))  # fmt: skip

@@ -20,6 +20,7 @@ from capgame.draw.cells import clip, clip_middle, width_of
 from capgame.draw.look import Look, Target
 from capgame.telling.shift_view import GroupView, NodeView, ShiftView
 from capgame.values.units import show_seconds
+from capgame.words import say, term
 
 Topology = tuple[tuple[str, tuple[str, ...]], ...]  # regions in order, each with its nodes
 
@@ -261,7 +262,9 @@ def _chip(canvas: Canvas, rect: Rect, node: NodeView, busiest: int, look: Look) 
     if inside.height >= 3 and (node.load or node.state == "down"):
         _load_line(canvas, inside, node, busiest, ground)
     elif inside.height >= 3 and node.age_us and not node.seen_us_ago:
-        canvas.put(inside.x, inside.y + 2, f"{show_seconds(node.age_us)} ago", canvas.palette.muted, ground)
+        canvas.put(
+            inside.x, inside.y + 2, say("screens.ago", since=show_seconds(node.age_us)), canvas.palette.muted, ground
+        )
     target = look.targets.get(node.name)
     if target is not None:
         _offer(canvas, rect, inside, target, ground)
@@ -295,10 +298,10 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
     word = _word(node, small=inside.height < 3)
     if inside.height == 1 and node.newest is not None:
         word = node.meter or node.holds or f"#{node.newest}"
-    if word in USUAL or not _fits(word, node, inside):
+    if word in USUAL or not _fits(term(word), node, inside):
         return
     plain_word = paint.text if node.leads else paint.muted
-    canvas.right(inside.right - 1, inside.y, Span(word, plain_word if word == node.role else hue), bg=ground)
+    canvas.right(inside.right - 1, inside.y, Span(term(word), plain_word if word == node.role else hue), bg=ground)
 
 
 def _fits(word: str, node: NodeView, inside: Rect) -> bool:
@@ -310,14 +313,18 @@ def _word(node: NodeView, *, small: bool) -> str:
     """What stands beside the name: how old the picture is, what is wrong, what was set there, who waits,
     what it owes the others, its role."""
     if node.seen_us_ago:
-        return f"{node.seen_us_ago // 1_000_000}s ago"
+        return say("screens.ago", since=f"{node.seen_us_ago // 1_000_000}s")
     if node.state != "ok":
         return node.state
     was_set = next((flag for flag in SET if flag in node.flags), "")
     wrong = "disk" if node.disk else "clock" if abs(node.clock_us) >= CLOCK_OFF_US else ""
     waits = f"q{node.waiting}" if small and node.waiting and node.role in USUAL else ""
-    place = {2: "2nd", 3: "3rd"}.get(node.place, f"{node.place}th") if node.place and node.role == "middle" else ""
-    owed = f"{node.untold} owed" if node.untold >= FEW_ENTRIES else ""
+    place = (
+        {2: say("screens.second"), 3: say("screens.third")}.get(node.place, say("screens.nth", place=node.place))
+        if node.place and node.role == "middle"
+        else ""
+    )
+    owed = say("screens.owed", untold=node.untold) if node.untold >= FEW_ENTRIES else ""
     return was_set or wrong or waits or place or owed or node.role
 
 
@@ -355,9 +362,9 @@ def _load_line(canvas: Canvas, inside: Rect, node: NodeView, busiest: int, groun
     waits = f"q{node.waiting} " if node.waiting else ""
     width = min(8, inside.width - width_of(rate) - 1 - width_of(waits))
     was_set = _word(node, small=False)
-    if was_set in SET and not _fits(was_set, node, inside):  # a narrow chip says it here
-        canvas.put(inside.x, y, was_set, hue_of(canvas, node), ground)
-        if width < width_of(was_set):
+    if was_set in SET and not _fits(term(was_set), node, inside):  # a narrow chip says it here
+        canvas.put(inside.x, y, term(was_set), hue_of(canvas, node), ground)
+        if width < width_of(term(was_set)):
             return
     elif width > 0:
         bars = spark(node.load, busiest, width)
@@ -463,9 +470,9 @@ def pain_of(canvas: Canvas, group: GroupView) -> str:
 
 def _in_three_rows(canvas: Canvas, rect: Rect, group: GroupView, left: bool) -> None:
     paint = canvas.palette
-    asks = [Span("asks ", paint.muted), Span(clip(group.asks, rect.width // 2), paint.text)]
+    asks = [Span(say("screens.asks") + " ", paint.muted), Span(clip(group.asks, rect.width // 2), paint.text)]
     if group.cut_off:
-        asks = [Span("cut off ✕", paint.fault, bold=True)]
+        asks = [Span(say("screens.cut-off-mark"), paint.fault, bold=True)]
     rate = Span(f"⌂ {group.per_second:g}/s", paint.text, bold=True)
     room = rect.width - measure(asks) - width_of(rate.text) - (2 if left else 3)
     canvas.spans(rect.x, rect.y, rate, _who(canvas, group, room))
@@ -476,19 +483,25 @@ def _in_three_rows(canvas: Canvas, rect: Rect, group: GroupView, left: bool) -> 
     numbers = _numbers(canvas, group, rect.width)
     end = canvas.spans(rect.x, rect.y + 2, *numbers)
     if sum(counts_of(group)) and end + 8 <= rect.right:
-        canvas.put(end, rect.y + 2, "  in 2 s", paint.muted)
+        canvas.put(end, rect.y + 2, "  " + say("screens.in-2s"), paint.muted)
 
 
 def _who(canvas: Canvas, group: GroupView, room: int) -> Span:
     """Who they are, or how many of them are turned away, as far as there is room."""
-    words: tuple[str, ...] = (" customers",)
+    words: tuple[str, ...] = (" " + say("screens.customers"),)
     if group.shed:
-        words = (f" {group.shed}% shed by you", f" {group.shed}% shed", f" -{group.shed}%")
+        words = (
+            " " + say("screens.shed-by-you", shed=group.shed),
+            " " + say("screens.shed", shed=group.shed),
+            f" -{group.shed}%",
+        )
         return Span(next((text for text in words if width_of(text) <= room), ""), canvas.palette.unanswered, bold=True)
     if group.workers:
-        hold = f", {group.holding} at work" if group.holding else ""
-        out = f", {group.stopped} out" if group.stopped else ""
-        words = tuple(f" {group.workers} workers{more}" for more in (hold + out, out or hold, ""))
+        hold = say("screens.workers-holding", holding=group.holding) if group.holding else ""
+        out = say("screens.workers-out", stopped=group.stopped) if group.stopped else ""
+        words = tuple(
+            " " + say("screens.workers", workers=group.workers, more=more) for more in (hold + out, out or hold, "")
+        )
     return Span(next((text for text in words if width_of(text) <= room), ""), canvas.palette.muted)
 
 
@@ -504,7 +517,7 @@ def _numbers(canvas: Canvas, group: GroupView, room: int) -> list[Span]:
     """What happened, in numbers and words; in numbers and marks where there is no room for words."""
     paint = canvas.palette
     if not sum(counts_of(group)):
-        return [Span(clip("nobody asks just now", room), paint.muted)]
+        return [Span(clip(say("screens.nobody-asks"), room), paint.muted)]
     hues = (paint.ok, paint.unanswered, paint.unanswered, paint.unanswered, paint.muted, paint.wrong)
     for apart, wordy in ((2, True), (1, True), (1, False)):
         spans: list[Span] = []
@@ -512,7 +525,7 @@ def _numbers(canvas: Canvas, group: GroupView, room: int) -> list[Span]:
             if not count:
                 continue
             blank = " " * apart if spans else ""
-            spans += [Span(f"{blank}{count}", hue, bold=True), Span(f" {word}" if wordy else mark, paint.muted)]
+            spans += [Span(f"{blank}{count}", hue, bold=True), Span(f" {term(word)}" if wordy else mark, paint.muted)]
         if measure(spans) <= room:
             return spans
     return []

@@ -18,6 +18,7 @@ from capgame.draw.cells import width_of
 from capgame.draw.look import Dot, Look
 from capgame.draw.regions import Places, pain_of
 from capgame.telling.shift_view import CutView, ShiftView
+from capgame.words import say
 
 Point = tuple[int, int]
 
@@ -237,13 +238,19 @@ def draw_labels(canvas: Canvas, view: ShiftView, where: Places) -> None:
     for cut in view.cuts:
         spot = _label_spot(where, cut, taken)
         if spot is not None:
-            _label(canvas, spot, cut, "✕ FLAP" if cut.flapping else "✕ CUT", canvas.palette.fault)
+            _label(
+                canvas,
+                spot,
+                cut,
+                say("screens.wall-flap") if cut.flapping else say("screens.wall-cut"),
+                canvas.palette.fault,
+            )
         elif cut.kind != "ring" and not cut.open:
             _link_marks(canvas, where, cut, "╳", canvas.palette.fault)
     for noise in view.noise:
         spot = _label_spot(where, noise, taken)
         if spot is not None:
-            _label(canvas, spot, noise, "≈ LINK", canvas.palette.unanswered)
+            _label(canvas, spot, noise, say("screens.wall-link"), canvas.palette.unanswered)
         else:
             _link_marks(canvas, where, noise, "≈", canvas.palette.unanswered)
 

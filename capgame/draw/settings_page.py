@@ -23,6 +23,7 @@ from capgame.telling.shift_view import (
     RegionView,
     ShiftView,
 )
+from capgame.words import say
 
 _TITLES, _VALUES = 17, 18  # columns
 
@@ -40,12 +41,12 @@ class SettingRow:
 
 def draw_settings(size: tuple[int, int], rows: Sequence[SettingRow], here: int, said: str, look: Look) -> Canvas:
     """The whole screen. `here` is the marked row; `said` answers what the player did last."""
-    return draw_page(size, "Settings", look, lambda canvas: _list(canvas, rows, here, said, look))
+    return draw_page(size, say("settings.title"), look, lambda canvas: _list(canvas, rows, here, said, look))
 
 
 def _list(canvas: Canvas, rows: Sequence[SettingRow], here: int, said: str, look: Look) -> None:
     paint, wide = canvas.palette, canvas.width >= WIDE
-    canvas.right(canvas.width - 2, 0, Span("kept with your progress", paint.muted), bg=paint.panel)
+    canvas.right(canvas.width - 2, 0, Span(say("settings.kept"), paint.muted), bg=paint.panel)
     width = canvas.width * 5 // 9
     shown = canvas.height - 4
     first = max(0, min(here - shown // 2, len(rows) - shown))
@@ -82,9 +83,11 @@ def _more(canvas: Canvas, width: int, first: int, last: int) -> None:
     """That there are rows above, or below."""
     paint = canvas.palette
     if first > 0:
-        canvas.right(width, 1, Span(" ↑ more", paint.you, True, None, ("scroll", "-8")))
+        canvas.right(width, 1, Span(" " + say("screens.more-above"), paint.you, True, None, ("scroll", "-8")))
     if first < last:
-        canvas.right(width, canvas.height - 3, Span(" ↓ more", paint.you, True, None, ("scroll", "8")))
+        canvas.right(
+            width, canvas.height - 3, Span(" " + say("screens.more-below"), paint.you, True, None, ("scroll", "8"))
+        )
 
 
 # ── A small cluster in trouble, to see what a theme and an ink do: somebody leads, is served, late, refused or wrong.
@@ -127,10 +130,17 @@ def draw_sample(canvas: Canvas, rect: Rect, look: Look) -> None:
     draw_map(part, SAMPLE, replace(look, folded=True))
     canvas.paste(rect.x, rect.y, part)
     paint, y = canvas.palette, rect.bottom - BARS + 1
-    for row, (name, sin, left) in enumerate((("uptime", paint.unanswered, 570_000), ("truth", paint.wrong, 800_000))):
+    for row, (name, sin, left) in enumerate(
+        ((say("screens.uptime"), paint.unanswered, 570_000), (say("screens.truth"), paint.wrong, 800_000))
+    ):
         canvas.put(rect.x + 1, y + row, name, paint.text, bold=True)
         health_bar(canvas, rect.x + 8, y + row, rect.width - 9, left, sin, 120_000)
     canvas.spans(
-        rect.x + 1, y + 2, Span(" trouble ", paint.background, True, paint.fault), " ",
-        Span(" you ", paint.background, True, paint.you), Span("  words", paint.text), Span("  asides", paint.muted),
-    )  # fmt: skip
+        rect.x + 1,
+        y + 2,
+        Span(" " + say("settings.sample-trouble") + " ", paint.background, True, paint.fault),
+        " ",
+        Span(" " + say("settings.sample-you") + " ", paint.background, True, paint.you),
+        Span("  " + say("settings.sample-words"), paint.text),
+        Span("  " + say("settings.sample-asides"), paint.muted),
+    )

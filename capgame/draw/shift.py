@@ -22,6 +22,7 @@ from capgame.draw.top import draw_top
 from capgame.moves.attention import FREE
 from capgame.nemesis.words import FAULTS
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView
+from capgame.words import later, say, without_last_sentence
 
 LEAST_WIDTH, LEAST_HEIGHT = 80, 24
 WIDE, TALL = 100, 32
@@ -122,9 +123,9 @@ def draw_shift(size: tuple[int, int], view: ShiftView, look: Look) -> Canvas:
 
 def draw_too_small(canvas: Canvas) -> None:
     lines = [
-        f"capgame needs {LEAST_WIDTH}x{LEAST_HEIGHT}",
-        f"this is {canvas.width}x{canvas.height}",
-        "make the window larger",
+        say("screens.needs-size", least_width=LEAST_WIDTH, least_height=LEAST_HEIGHT),
+        say("screens.this-size", width=canvas.width, height=canvas.height),
+        say("screens.enlarge"),
     ]
     top = max(0, (canvas.height - len(lines)) // 2)
     for place, line in enumerate(lines):
@@ -146,7 +147,7 @@ def _drawer(area: Rect, view: ShiftView, look: Look) -> Rect:
 # a line break begins a row of its own, under the tag: of a question, what would follow of the answer that is marked.
 # The keys to answer it stand beside the question then.
 
-YOU_CAN = "you can  "
+YOU_CAN = later("screens.you-can")
 
 
 class _Line(NamedTuple):
@@ -202,7 +203,7 @@ def _tag(headline: Headline, width: int) -> str:
 def _lines(headline: Headline, width: int) -> list[_Line]:
     """The sentence beside the tag; what comes behind a line break has the whole width, and a row if one will do."""
     x = 1 + width_of(_tag(headline, width)) + 1
-    first, *more = headline.sentence.split("\n")
+    first, *more = str(headline.sentence).split("\n")
     lines = [_Line(x, line) for line in wrap(first, max(1, width - x - 2)) or [""]]
     return lines + [_Line(1, line) for part in more for line in wrap(_whole_sentences(part, width - 2), width - 2)]
 
@@ -227,8 +228,8 @@ def _fitted(lines: list[_Line], rows: int) -> list[_Line]:
 
 def _whole_sentences(text: str, room: int) -> str:
     """As many whole sentences as there is room for, and the first in any case."""
-    while width_of(text) > room and ". " in text:
-        text = text.rpartition(". ")[0] + "."
+    while width_of(text) > room and (shorter := without_last_sentence(text)) != text:
+        text = shorter
     return text
 
 
@@ -269,7 +270,7 @@ def draw_moves(canvas: Canvas, view: ShiftView, look: Look) -> None:
         canvas.right(
             canvas.width - 2,
             0,
-            Span("with this strategy there is nothing to do by hand", paint.muted),
+            Span(say("screens.no-verbs"), paint.muted),
             bg=paint.surface,
         )
     plan = _plan(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
@@ -324,24 +325,24 @@ def _flow(view: ShiftView, width: int, x: int, y: int, apart: int, *, helps: boo
 def _attention(paint: Palette, view: ShiftView) -> list[Span]:
     attention = view.attention
     if attention.most >= FREE:
-        return [Span("MEND ", paint.you, bold=True), Span("free here", paint.muted)]
+        return [Span(say("screens.mend") + " ", paint.you, bold=True), Span(say("screens.free-here"), paint.muted)]
     if not attention.most:  # it is only watched
         return []
     lacking = max(0, attention.most - attention.have)
     spans = [
-        Span("ATTENTION ", paint.you, bold=True),
+        Span(say("screens.attention-head") + " ", paint.you, bold=True),
         Span("◆" * attention.have, paint.you, bold=True),
         Span("◇" * lacking, paint.dim),
     ]
     if lacking and attention.refill_in_us is not None:
-        spans.append(Span(f" +1 in {-(-attention.refill_in_us // 1_000_000)}s", paint.muted))
+        spans.append(Span(" " + say("screens.refill-in", seconds=-(-attention.refill_in_us // 1000000)), paint.muted))
     return spans
 
 
 def _verb(paint: Palette, verb: VerbView, *, helps: bool) -> list[Span]:
     """Its cap, its name and its price."""
     meta, name = ("verb", verb.verb), f"{verb.verb} ({verb.of})" if verb.of else verb.verb
-    new = [Span(" new", paint.ok, True, paint.surface, meta)] if verb.new else []
+    new = [Span(" " + say("screens.new"), paint.ok, True, paint.surface, meta)] if verb.new else []
     does = [Span(f" {verb.help} ", paint.muted, False, paint.surface, meta)] if helps else []
     if not verb.affordable:
         return [
@@ -362,14 +363,14 @@ def _verb(paint: Palette, verb: VerbView, *, helps: bool) -> list[Span]:
 
 # ── What the playground may break: a key and a name for every fault, in red, above the moves that mend.
 
-ANY = ("F", "any fault")  # the sheet that has them all
+ANY = ("F", later("screens.any-fault"))  # the sheet that has them all
 
 
 def draw_breaks(canvas: Canvas, view: ShiftView, look: Look) -> None:  # noqa: ARG001 (every part is called alike)
     """As many as there is room for, and the one that leads to all."""
     paint = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, paint.surface)
-    x = canvas.spans(1, 0, Span("BREAK ", paint.fault, bold=True), bg=paint.surface)
+    x = canvas.spans(1, 0, Span(say("screens.break") + " ", paint.fault, bold=True), bg=paint.surface)
     last = _cap(canvas, *ANY)
     room = canvas.width - measure(last) - 1
     for word in FAULTS.values():
@@ -387,7 +388,7 @@ def _cap(canvas: Canvas, key: str, name: str) -> tuple[Span, ...]:
 
 # ── The command line: what the keys have spelt so far, what would complete it, and what it costs.
 
-INVITATION = "type a move, or press its key and then its target"
+INVITATION = later("screens.invitation")
 
 
 def draw_command(canvas: Canvas, view: ShiftView, look: Look) -> None:  # noqa: ARG001 (every part is called alike)

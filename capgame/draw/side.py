@@ -14,6 +14,7 @@ from capgame.game.judge import LogLine
 from capgame.telling.shift_view import KnobView, NodeView, ShiftView
 from capgame.values.log import parting
 from capgame.values.units import MILLISECOND_US, show_seconds
+from capgame.words import later, listed, say, term
 
 _MARKS = {"fault": "✕", "late": "–", "wrong": "≠", "you": "▸", "info": "·"}
 _KNOBS = 7  # rows; whatever may be turned has one in any case
@@ -56,13 +57,13 @@ def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> in
     y = draw_copies(canvas, x, y + bool(copies and view.things), width, view.nodes)
     if knobs:
         more = len(view.knobs) - len(shown)
-        title = f"KNOBS OF {view.product.upper()}" if view.product else "KNOBS"
-        canvas.rule(x, y + 1, width, title, f"and {more} more" if more else "")
+        title = say("screens.knobs-of", product=view.product.upper()) if view.product else say("screens.knobs")
+        canvas.rule(x, y + 1, width, title, say("screens.and-more", count=more) if more else "")
         for place, knob in enumerate(shown):
             fg = canvas.palette.text if knob.live else canvas.palette.muted
             mark = Span("t " if knob.live else "  ", canvas.palette.you, bold=True)
             name = Span(f"{pad(knob.name, 16)} ", canvas.palette.muted)
-            new = Span(" new" if knob.new else "", canvas.palette.ok, bold=True)
+            new = Span(" " + say("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
             canvas.spans(x, y + 2 + place, mark, name, Span(knob.value, fg, bold=knob.live), new)
     return top
 
@@ -76,7 +77,7 @@ def _worth_a_row(knobs: tuple[KnobView, ...]) -> tuple[KnobView, ...]:
 def _pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[LogLine, ...]) -> None:
     """Newest first, one plain sentence each; a sentence that would be cut is left out, unless it is the only one."""
     paint = canvas.palette
-    canvas.rule(x, 0, width, "PAGER")
+    canvas.rule(x, 0, width, say("screens.pager"))
     hues = {"fault": paint.fault, "late": paint.unanswered, "wrong": paint.wrong, "you": paint.you, "info": paint.muted}
     y = 1
     digits = max([4, *(len(_when(line)) for line in log[:1])])  # the newest has most of them
@@ -98,7 +99,7 @@ def _when(line: LogLine) -> str:
 # ── The inspector: one node, as far as an operator could know it.
 
 INSPECTOR_ROWS = 16
-DISKS = {"full": "is full: it takes no update", "lies": "says that it has saved, and has not"}
+DISKS = {"full": later("screens.disk-full"), "lies": later("screens.disk-lies")}
 _LABEL = 9
 
 
@@ -108,14 +109,14 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     if node is None:
         return
     x, y, width = rect.x, rect.y, rect.width
-    canvas.rule(x, y, width, " ".join(filter(None, (node.name, node.region, view.product))), "tab next")
+    canvas.rule(x, y, width, " ".join(filter(None, (node.name, node.region, view.product))), say("screens.tab-next"))
     for label, parts in _facts(canvas, view, node):
         y += 1
         _fact(canvas, x, y, width, label, parts)
     y = _logs(canvas, x, y + 2, width, view, node) if node.tail else y + 1
     room = rect.bottom - y - 2
     if node.notes and room > 0:
-        canvas.rule(x, y + 1, width, "NOTES")
+        canvas.rule(x, y + 1, width, say("screens.notes"))
         for line in [line for note in node.notes for line in wrap(note, width)][:room]:
             canvas.put(x, y + 2, line, canvas.palette.data)
             y += 1
@@ -126,29 +127,33 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     busiest = max((count for other in view.nodes for count in other.load), default=0)
     others = [other.name for other in view.nodes if other.name != node.name and other.role != "resource"]
     deaf = [name for name in others if name not in node.hears]
-    epoch = f"  {'term' if node.epoch_letter == 't' else 'epoch'} {node.epoch}" if node.epoch_letter else ""
+    epoch = f"  {term('term' if node.epoch_letter == 't' else 'epoch')} {node.epoch}" if node.epoch_letter else ""
     facts = [
-        ("role", [Span(f"{glyph_of(node)} {node.role}", paint.text, bold=True), Span(epoch, paint.muted)]),
-        ("hears", [
-            Span(" ".join(node.hears) or "nobody", paint.ok if node.hears else paint.fault),
-            Span(f", not {' '.join(deaf)}" if deaf and node.hears else "", paint.fault),
+        (say("screens.role"), [Span(f"{glyph_of(node)} {term(node.role)}", paint.text, bold=True), Span(epoch, paint.muted)]),
+        (say("screens.hears"), [
+            Span(" ".join(node.hears) or say("screens.nobody"), paint.ok if node.hears else paint.fault),
+            Span(say("screens.hears-not", deaf=' '.join(deaf)) if deaf and node.hears else "", paint.fault),
         ]),
-        ("load", [
+        (say("screens.load"), [
             Span(spark(node.load, busiest, 8), hue_of(canvas, node)), Span(f"  {node.per_second}/s", paint.muted),
-            Span(f"  {node.waiting} wait" if node.waiting else "", paint.unanswered),
+            Span("  " + say("screens.queued", waiting=node.waiting) if node.waiting else "", paint.unanswered),
         ]),
     ]  # fmt: skip
     if not view.fog and node.state != "down":
-        facts.append(("clock", [_clock(canvas, node)]))
+        facts.append((say("terms.clock"), [_clock(canvas, node)]))
     if node.disk:
-        facts.append(("disk", [Span(DISKS[node.disk], paint.fault)]))
+        facts.append((say("terms.disk"), [Span(DISKS[node.disk], paint.fault)]))
     if node.state != "ok":
-        facts.append(("state", [Span(node.state, hue_of(canvas, node), bold=True)]))
+        facts.append((say("screens.state"), [Span(term(node.state), hue_of(canvas, node), bold=True)]))
     if node.flags:
-        facts.append(("you set", [Span(", ".join(map(_flag, node.flags)), paint.unanswered)]))
+        facts.append(
+            (say("screens.you-set"), [Span(listed([_flag(flag) for flag in node.flags], ""), paint.unanswered)])
+        )
     held = [text for text in (node.holds, node.meter) if text]
     if held or (node.newest and not node.tail):  # without a log, how much it has heard of
-        facts.append(("holds", [Span(", ".join(held) or f"{node.newest:,} updates", paint.text)]))
+        facts.append(
+            (say("screens.holds"), [Span(", ".join(held) or say("screens.updates", count=node.newest), paint.text)])
+        )
     return facts
 
 
@@ -156,12 +161,15 @@ def _clock(canvas: Canvas, node: NodeView) -> Span:
     """How wrong its wall clock is."""
     off = abs(node.clock_us)
     if off < MILLISECOND_US:
-        return Span("right", canvas.palette.muted)
-    return Span(f"{show_seconds(off)} {'ahead' if node.clock_us > 0 else 'behind'}", canvas.palette.unanswered)
+        return Span(say("screens.clock-right"), canvas.palette.muted)
+    return Span(
+        say("screens.clock-ahead" if node.clock_us > 0 else "screens.clock-behind", by=show_seconds(off)),
+        canvas.palette.unanswered,
+    )
 
 
 def _flag(flag: str) -> str:
-    return f"{flag} reads" if flag in ("stale", "strong") else flag
+    return say(f"screens.reads-{flag}") if flag in ("stale", "strong") else term(flag)
 
 
 def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Span]) -> None:
@@ -177,7 +185,7 @@ def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Sp
 
 def _logs(canvas: Canvas, x: int, y: int, width: int, view: ShiftView, node: NodeView) -> int:
     """The positions it holds, above those of the leader it should agree with; gives the row after."""
-    canvas.rule(x, y, width, "LOG", "newest right")
+    canvas.rule(x, y, width, say("screens.log"), say("screens.newest-right"))
     leaders = [other for other in view.nodes if other.leads and other.name != node.name]
     leader = max(leaders, key=lambda other: (not other.forked, other.epoch), default=None)
     parted = None if leader is None else fork_between(node, leader)
@@ -189,9 +197,17 @@ def _logs(canvas: Canvas, x: int, y: int, width: int, view: ShiftView, node: Nod
         _fact(canvas, x, y, width, f"  {shown.name}", _positions(canvas, shown, parted, hue, width - _LABEL))
     if parted is not None:
         y += 1
-        _fact(canvas, x, y, width, "", [
-            Span(f"same up to {parted}, ", canvas.palette.muted), Span("then not", canvas.palette.wrong),
-        ])  # fmt: skip
+        _fact(
+            canvas,
+            x,
+            y,
+            width,
+            "",
+            [
+                Span(say("screens.same-up-to", parted=parted) + " ", canvas.palette.muted),
+                Span(say("screens.then-not"), canvas.palette.wrong),
+            ],
+        )
     return y + 1
 
 
@@ -201,7 +217,7 @@ def _positions(canvas: Canvas, node: NodeView, parted: int | None, hue: str, roo
     first = max(node.tail_from, (parted if parted is not None else end - 5) - 2)
     held = range(first, end)
     if not held:
-        return [Span("nothing" if end == 0 else f"up to {end}", paint.muted)]
+        return [Span(say("screens.log-empty") if end == 0 else say("screens.up-to", end=end), paint.muted)]
     words = [str(at + 1) for at in held[: room // 2]]  # there is no room for more
     if len(words) < len(held):
         words += ["…", str(end)]
@@ -240,7 +256,7 @@ def draw_copies(canvas: Canvas, x: int, y: int, width: int, nodes: tuple[NodeVie
     nodes = holders(nodes)
     if not nodes:
         return y
-    canvas.rule(x, y, width, "COPIES", "who holds what")
+    canvas.rule(x, y, width, say("screens.copies"), say("screens.who-holds"))
     fork = find_fork(nodes)
     start, scale = _window(nodes, fork, max(1, width - 9))
     by_name = {node.name: node for node in nodes}
@@ -333,7 +349,12 @@ def _caption(
     paint, stays = canvas.palette, by_name[fork.stays]
     kept = max(0, end_of(stays) - fork.position)
     dying = max((end_of(node) - fork.position for node in nodes if fork_between(node, stays) is not None), default=0)
-    lost = Span(" will be dropped", paint.muted)
+    lost = Span(" " + say("screens.dropped"), paint.muted)
     if fork.settled:
         return [Span(f"╳ {dying}", paint.wrong), lost]
-    return [Span(f"▓ {kept}", paint.ok), Span(" or ", paint.muted), Span(f"╳ {dying}", paint.wrong), lost]
+    return [
+        Span(f"▓ {kept}", paint.ok),
+        Span(" " + say("screens.or") + " ", paint.muted),
+        Span(f"╳ {dying}", paint.wrong),
+        lost,
+    ]

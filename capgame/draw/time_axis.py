@@ -25,6 +25,7 @@ from capgame.telling.causes import CauseView
 from capgame.telling.postmortem_view import PostmortemView
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock, show_rate
+from capgame.words import each, say
 
 LABEL = 8  # cells at least from one time to the next
 _APART = " · "  # between moves that share a label
@@ -91,7 +92,7 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     coming = [column_of(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
     newest = lasting[-1]
-    label = " and ".join(fault.label for fault in lasting)
+    label = each([fault.label for fault in lasting])
     label = label if width_of(label) <= room_after else newest.label
     room_before = now - column_of(view, canvas.width, newest.begins) - 2
     if width_of(label) <= room_after:
@@ -301,7 +302,7 @@ def draw_course(canvas: Canvas, rect: Rect, report: PostmortemView, selected: Ca
     """The section; more rows than it needs stay empty."""
     if rect.height < ROWS_LEAST or rect.width < 24 or not report.seconds:
         return
-    canvas.rule(rect.x, rect.y, rect.width, "THE SHIFT", "served, second by second")
+    canvas.rule(rect.x, rect.y, rect.width, say("screens.the-shift"), say("screens.served-each-second"))
     bars = min(BARS_MOST, rect.height - ROWS_LEAST + 1)
     _course_faults(canvas, rect, rect.y + 1, report)
     for x in range(rect.width):
@@ -398,7 +399,7 @@ def _course_moves(canvas: Canvas, rect: Rect, axis: int, report: PostmortemView)
 def _that_fit(names: list[str], room: int) -> list[str]:
     """As many as there is room for, whole, and how many others there are."""
     for shown in range(len(names), 0, -1):
-        said = [*names[:shown], *([f"{len(names) - shown} more"] if shown < len(names) else [])]
+        said = [*names[:shown], *([say("screens.more", count=len(names) - shown)] if shown < len(names) else [])]
         if width_of(APART.join(said)) <= room:
             return said
     return []
@@ -451,7 +452,13 @@ def draw_script(canvas: Canvas, x: int, y: int, width: int, level: Level, at: in
     paint, part = canvas.palette, canvas.copy()
     asking = [region for region in level.cluster.regions if region.clients]
     rates = [_rate(region, at) for region in asking]
-    canvas.rule(x, y, width, "WHAT HAPPENS", f"{show_rate(sum(rates))} asked at {clock(at, tenths=False)}")
+    canvas.rule(
+        x,
+        y,
+        width,
+        say("screens.what-happens"),
+        say("screens.asked-at", rates=show_rate(sum(rates)), at=clock(at, tenths=False)),
+    )
     part = Canvas(width, script_rows(level) - 1, paint, canvas.ink)
     most = max((step.milli for region in asking for step in region.clients), default=1)
     for row, region in enumerate(asking):
@@ -464,7 +471,7 @@ def draw_script(canvas: Canvas, x: int, y: int, width: int, level: Level, at: in
             _script_fault(part, row, level, place)
         row += 1
     if left := sum(map(len, lanes[LANES_MOST:])):
-        part.right(width - 1, row - 1, Span(f" and {left} more", paint.muted))
+        part.right(width - 1, row - 1, Span(" " + say("screens.and-more", count=left), paint.muted))
     _script_axis(part, row, level.duration_us)
     head = column_at(level.duration_us, width, at)
     for lane_row in range(len(asking), row):

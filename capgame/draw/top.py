@@ -11,10 +11,10 @@ from capgame.draw.canvas import Canvas, Span, measure
 from capgame.draw.cells import clip, width_of
 from capgame.draw.look import Look
 from capgame.telling.shift_view import BudgetView, ProductView, ShiftView
-from capgame.values.units import clock, show_count, show_share
-from capgame.words import say
+from capgame.values.units import clock, show_share
+from capgame.words import later, say
 
-WAITING = "What this would come to is being worked out."
+WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
 _ROOM_FOR_LEFT = len("100% left") + 2  # so that a bar keeps its length
 _SOON_US = 15_000_000  # when "gone in 9s" appears
@@ -56,7 +56,7 @@ def percent(ppm: int) -> str:
 def left_text(budget: BudgetView) -> str:
     """What is left of a budget: 62%, or SPENT 140% of what it was."""
     if budget.left_ppm < 0:
-        return f"SPENT {(1_000_000 - budget.left_ppm) // 10_000}%"
+        return say("screens.budget-spent", percent=(1_000_000 - budget.left_ppm) // 10_000)
     # A rest that rounds to nothing is still a rest.
     return f"{max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0)}%"
 
@@ -97,7 +97,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     room = max(0, middle - width_of(title) - width_of(view.place) - 5)
     strategy = clip(f"  {shown}{view.strategy}", room)
     strategy = "" if small and strategy.endswith("…") else strategy
-    night = f"  night {view.seed}"
+    night = "  " + say("screens.night", night=view.seed)
     if not small and width_of(strategy) + width_of(night) <= room:
         strategy += night
     place = f"  {view.place}" if view.place else ""
@@ -107,7 +107,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
     worst = min(view.products, key=lambda product: product.score).name if told else ""
-    word = "about" if look.waiting else "score"
+    word = say("screens.about") if look.waiting else say("screens.score")
     score = [
         Span(f"{word} ({say('verdict.worse-product', product=worst)}) " if worst else f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.text, bold=True),
@@ -134,12 +134,12 @@ def _ahead(view: ShiftView, look: Look) -> list[Span]:
         return []
     points = view.score - look.rival.sample.score
     if not points:
-        return [Span(f"even with {look.rival.name}  ", look.palette.muted)]
+        return [Span(say("screens.even-with", name=look.rival.name) + "  ", look.palette.muted)]
     hue = look.palette.ok if points > 0 else look.palette.unanswered
-    where = "ahead of" if points > 0 else "behind"
+    where = say("screens.ahead-of" if points > 0 else "screens.behind", name=look.rival.name)
     return [
-        Span(show_count(abs(points), "point"), hue, bold=True),
-        Span(f" {where} {look.rival.name}  ", look.palette.muted),
+        Span(say("screens.count-points", count=abs(points)), hue, bold=True),
+        Span(f" {where}  ", look.palette.muted),
     ]  # fmt: skip
 
 
@@ -152,11 +152,11 @@ def _budget_words(canvas: Canvas, x: int, y: int, width: int, budget: BudgetView
         Span(left_text(budget), sin if over else paint.text, bold=True),
     ]
     if not over:
-        whole = measure([*name, *left]) + len(" of budget left") + 2 <= width
-        left.append(Span(" of budget left" if whole else " left", paint.muted))
-    promise = Span(f"  promised {show_share(budget.slo_ppm)}", paint.muted)
+        whole = measure([*name, *left]) + width_of(say("screens.of-budget-left")) + 3 <= width
+        left.append(Span(" " + say("screens.of-budget-left") if whole else " " + say("screens.left"), paint.muted))
+    promise = Span("  " + say("screens.promised", share=show_share(budget.slo_ppm)), paint.muted)
     if budget.as_of is not None:
-        promise = Span(f"  as of {clock(budget.as_of, tenths=False)}", paint.unanswered)
+        promise = Span("  " + say("screens.as-of", as_of=clock(budget.as_of, tenths=False)), paint.unanswered)
     if measure([*name, promise, *left]) + 2 <= width:
         name.append(promise)
     count = Span(f"   {budget.left_count}", paint.muted)
@@ -169,7 +169,7 @@ def _budget_words(canvas: Canvas, x: int, y: int, width: int, budget: BudgetView
 def _soon(budget: BudgetView) -> str:
     if budget.gone_in_us is None or budget.gone_in_us >= _SOON_US or budget.left_ppm <= 0:
         return ""
-    return f"gone in {max(1, budget.gone_in_us // 1_000_000)}s"
+    return say("screens.gone-in", seconds=max(1, budget.gone_in_us // 1000000))
 
 
 def _budget_in_one_row(
@@ -179,7 +179,7 @@ def _budget_in_one_row(
     over = budget.left_ppm < 0
     left = [
         Span(left_text(budget), sin if over or _soon(budget) else paint.text, bold=True),
-        Span("" if over else " left", paint.muted),
+        Span("" if over else " " + say("screens.left"), paint.muted),
     ]
     then = "" if budget.as_of is None else f" {clock(budget.as_of, tenths=False)}"
     name = Span(budget.name, paint.text, bold=True)
@@ -221,14 +221,17 @@ def _product(canvas: Canvas, place: int, product: ProductView, wordy: int, *, of
     budgets = [
         span
         for word, left, sin in (
-            ("uptime", product.uptime_left_ppm, paint.unanswered),
-            ("truth", product.truth_left_ppm, paint.wrong),
+            (say("screens.uptime"), product.uptime_left_ppm, paint.unanswered),
+            (say("screens.truth"), product.truth_left_ppm, paint.wrong),
         )
         for span in (
             Span(f" {word} " if wordy > 2 else f" {word[0].upper()} ", paint.muted),
-            Span("none" if left < 0 else f"{max(left // 10_000, int(left > 0))}%", sin if left < 0 else paint.text),
+            Span(
+                say("screens.none-left") if left < 0 else f"{max(left // 10_000, int(left > 0))}%",
+                sin if left < 0 else paint.text,
+            ),
         )
     ]
-    left_of = Span("  left:" if wordy > 2 else "", paint.muted)
+    left_of = Span("  " + say("screens.left-colon") if wordy > 2 else "", paint.muted)
     shown = (left_of, *budgets) if wordy or product.shown else ()
     return [cap, name, offer, hurt, score, *shown, Span("    " if wordy > 1 else "  ")]

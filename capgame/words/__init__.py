@@ -12,7 +12,19 @@ Rules:
 
 from capgame.words._catalogues import ENGLISH, FOLDER, MADE_UP, PROSE, catalogue, languages, names_in, translation
 from capgame.words._choice import VARIABLE, language_named, language_of_locale, own_name
-from capgame.words._speech import each, joined, later, listed, prose, say, speak, speaking, spoken
+from capgame.words._speech import (
+    each,
+    joined,
+    later,
+    listed,
+    prose,
+    say,
+    speak,
+    speaking,
+    spoken,
+    term,
+    without_last_sentence,
+)
 
 __all__ = [
     "ENGLISH",
@@ -35,5 +47,7 @@ __all__ = [
     "speak",
     "speaking",
     "spoken",
+    "term",
     "translation",
+    "without_last_sentence",
 ]

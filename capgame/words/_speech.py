@@ -84,6 +84,18 @@ def prose(text: str) -> str:
     return translation(_language, PROSE).get(" ".join(text.split()), (text,))[0]
 
 
+def term(word: str) -> str:
+    """A word that is an id in code and is shown as well: a role, a state, a kind of operation. Somebody's own strategy
+    may bring others, and those stay as they are."""
+    return say(f"terms.{word}") if f"terms.{word}" in catalogue("terms") else word
+
+
+def without_last_sentence(text: str) -> str:
+    """For where there is no room for all; the only one stays."""
+    ends = [found.end() for found in re.finditer(r"\.(?= )|。(?=.)", text)]
+    return text[: ends[-1]] if ends else text
+
+
 def joined(*sentences: str) -> str:
     """Sentences one after the other; empty ones are left out."""
     found = [str(sentence) for sentence in sentences if sentence]
