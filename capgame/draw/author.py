@@ -19,7 +19,8 @@ from capgame.draw.time_axis import draw_script, draw_served, script_rows
 from capgame.levels.guide import Help, Mistake
 from capgame.lint.tries import Finding
 from capgame.telling.author_view import Alone, AuthorView, LintView
-from capgame.values.units import clock, show_count
+from capgame.values.units import clock
+from capgame.words import say
 
 MAP_LEAST, MAP_MOST = 8, 20  # rows
 ALONE_ROWS = 8  # what was served, how it ended, who could have served the rest
@@ -32,7 +33,7 @@ def draw_author(size: tuple[int, int], view: AuthorView, look: Look) -> Canvas:
         y = _mistakes(canvas, y, view.mistakes, canvas.height // (3 if view.level else 1))
     if view.level is None:
         if not view.mistakes:
-            canvas.put(0, 0, "reading …", canvas.palette.muted)
+            canvas.put(0, 0, say("editor.reading"), canvas.palette.muted)
         return canvas
     script, lint = script_rows(view.level), _lint_lines(canvas, view.lint)
     free = canvas.height - y - script - ALONE_ROWS - len(lint) - 1
@@ -48,7 +49,7 @@ def draw_author(size: tuple[int, int], view: AuthorView, look: Look) -> Canvas:
     y = draw_script(canvas, 0, y, width, view.level, view.at)
     y = _alone(canvas, y + 2, view.alone)
     if lint:
-        canvas.rule(0, y, width, "LINT", "of an earlier text" if view.lint.stale else view.lint.says)
+        canvas.rule(0, y, width, say("editor.lint"), say("editor.lint-stale") if view.lint.stale else view.lint.says)
     for row, spans in enumerate(lint[1:], y + 1):
         canvas.spans(0, row, *spans)
     return canvas
@@ -56,14 +57,14 @@ def draw_author(size: tuple[int, int], view: AuthorView, look: Look) -> Canvas:
 
 def _mistakes(canvas: Canvas, y: int, mistakes: tuple[Mistake, ...], most: int) -> int:
     paint = canvas.palette
-    canvas.rule(0, y, canvas.width, "WHAT IS WRONG", show_count(len(mistakes), "mistake"))
+    canvas.rule(0, y, canvas.width, say("editor.mistakes-head"), say("editor.mistakes", count=len(mistakes)))
     y += 1
     for place, mistake in enumerate(mistakes):
         meta: Meta = ("line", f"{mistake.line}:{mistake.column}")
         advice = f" — {mistake.advice}" if mistake.advice else ""
         lines = wrap(f"{mistake.thing} {mistake.says}{advice}", canvas.width - 6, 3)
         if place and y + len(lines) > most:
-            canvas.put(6, y, f"and {len(mistakes) - place} more", paint.muted)
+            canvas.put(6, y, say("screens.and-more", count=len(mistakes) - place), paint.muted)
             return y + 2
         canvas.right(4, y, Span(f"{mistake.line}", paint.fault, bold=True, meta=meta))
         for line in lines:
@@ -75,9 +76,9 @@ def _mistakes(canvas: Canvas, y: int, mistakes: tuple[Mistake, ...], most: int) 
 def _map(canvas: Canvas, y: int, rows: int, view: AuthorView, look: Look) -> int:
     """As it is at the instant of the cursor; until that is known there is room for it."""
     when = clock(view.at, tenths=False)
-    canvas.rule(0, y, canvas.width, f"AT {when}", f"left alone with {view.offer}")
+    canvas.rule(0, y, canvas.width, say("editor.at", when=when), say("editor.alone-with", offer=view.offer))
     if view.scene is None:
-        canvas.put(1, y + 1, "the shift is played, to look at it …", canvas.palette.muted)
+        canvas.put(1, y + 1, say("editor.scene-waiting"), canvas.palette.muted)
     else:
         part = look.canvas(canvas.width, rows)
         draw_map(part, view.scene, look)
@@ -89,7 +90,7 @@ def _alone(canvas: Canvas, y: int, alone: Alone | None) -> int:
     if alone is None:
         return y
     paint = canvas.palette
-    says = f"left alone with {alone.offer}: {alone.says}"
+    says = say("editor.alone-says", offer=alone.offer, says=alone.says)
     for line in wrap(says, canvas.width - 2, 2):
         canvas.put(1, y, line, paint.ok if alone.won else paint.data)
         y += 1
@@ -132,15 +133,19 @@ def draw_title(width: int, title: Title, look: Look) -> Canvas:
     canvas = look.canvas(width, 1)
     paint = canvas.palette
     canvas.fill(0, 0, width, 1, paint.panel)
-    state = Span("  not saved", paint.unanswered) if title.changed else Span("  new" if title.new else "", paint.muted)
-    other = Span("  ctrl+t the other text" if title.another else "", paint.you, meta=("key", "ctrl+t"))
+    state = (
+        Span("  " + say("editor.not-saved"), paint.unanswered)
+        if title.changed
+        else Span("  " + say("screens.new") if title.new else "", paint.muted)
+    )
+    other = Span("  " + say("editor.other-text") if title.another else "", paint.you, meta=("key", "ctrl+t"))
     canvas.spans(0, 0, Span(f" {clip(title.name, width // 3)}", paint.text, bold=True), state, other, bg=paint.panel)
     if title.mistakes is None:
-        says = Span("reading … ", paint.muted)
+        says = Span(say("editor.reading") + " ", paint.muted)
     elif title.mistakes:
-        says = Span(f"{title.mistakes} wrong ", paint.fault, bold=True)
+        says = Span(say("editor.mistakes", count=title.mistakes) + " ", paint.fault, bold=True)
     else:
-        says = Span("a level ", paint.ok)
+        says = Span(say("editor.valid") + " ", paint.ok)
     canvas.right(width - 1, 0, says, bg=paint.panel)
     return canvas
 
@@ -184,7 +189,7 @@ def draw_foot(width: int, foot: Foot, look: Look) -> Canvas:
                 break
             x = canvas.put(x, 2, shown, paint.text, meta=("word", word)) + 2
         if foot.help.like:
-            canvas.put(x, 2, "for example", paint.muted)
+            canvas.put(x, 2, say("editor.for-example"), paint.muted)
     keys = look.canvas(width, 1)
     draw_keys(keys, look.keys)
     canvas.paste(0, ROWS - 1, keys)

@@ -25,7 +25,7 @@ from capgame.draw.page import draw_page
 from capgame.draw.shift import TALL, WIDE
 from capgame.telling.chair_view import STEP_US, ChairView, Lane, Outcome, PuzzleView, Survivor, TrackView
 from capgame.values.units import SECOND_US, clock
-from capgame.words import say
+from capgame.words import joined, say
 
 LEFT, RIGHT = 14, 3  # columns beside the timeline
 SAYS = 4  # rows at least for what became of the night
@@ -82,7 +82,7 @@ def _claim(canvas: Canvas, y: int, view: ChairView) -> int:
         canvas.put(x, y, line, paint.text, bold=True)
         y += 1
     tall = canvas.height >= TALL
-    for line in wrap(" ".join((view.story, view.runs[0]) if tall else view.runs), canvas.width - 3, 4 if tall else 2):
+    for line in wrap(joined(*((view.story, view.runs[0]) if tall else view.runs)), canvas.width - 3, 4 if tall else 2):
         canvas.put(1, y, line, paint.data)
         y += 1
     return y

@@ -296,7 +296,7 @@ def names_width(labels: Iterable[str]) -> int:
 def _good_day_bar(canvas: Canvas, rect: Rect, y: int, day: GoodDayView, most: int, names: int) -> None:
     paint = canvas.palette
     x, width = rect.x + names, max(1, rect.width - names - _TIMES)
-    canvas.put(rect.x + 1, y, f"{clip(day.group, names - 3 - width_of(day.f))} {day.f}", paint.muted)
+    canvas.put(rect.x + 1, y, f"{clip(day.group, names - 3 - width_of(term(day.f)))} {term(day.f)}", paint.muted)
     canvas.put(x, y, "·" * width, paint.faint)
     road = max(1, day.day.road_us * width // most) if day.day.road_us else 0
     whole = max(road + (day.day.agreement_us > 0), day.day.total_us * width // most)

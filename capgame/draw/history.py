@@ -12,6 +12,7 @@ from capgame.checkers.picture import Bar, Fate, Happening, Lane, Slice
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, width_of
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 NAME_MAX = 14
 MARKS = {Fate.OK: "✓", Fate.LATE: "~", Fate.REFUSED: "–", Fate.UNKNOWN: "?", Fate.WRONG: "≠"}
@@ -41,7 +42,7 @@ def draw_slice(canvas: Canvas, rect: Rect, view: Slice, spacing: int = 1) -> Non
     for row, happening in enumerate(view.happenings[:HAPPENINGS_MAX], y + 2):
         _happening(canvas, left, row, happening, layout)
     if len(view.happenings) > HAPPENINGS_MAX:
-        more = f"and {len(view.happenings) - HAPPENINGS_MAX} more"
+        more = say("screens.and-more", count=len(view.happenings) - HAPPENINGS_MAX)
         canvas.put(left, y + 2 + HAPPENINGS_MAX, more, canvas.palette.muted)
 
 
@@ -243,7 +244,7 @@ def _axis(canvas: Canvas, rect: Rect, left: int, y: int, layout: Layout) -> None
         canvas.put(rect.x, y + 1, "s", paint.muted)
         _ticks(canvas, left, y, layout)
     else:
-        canvas.put(left, y + 1, "in the order of events: the source tells no times", paint.muted)
+        canvas.put(left, y + 1, say("report.untimed"), paint.muted)
     about = next((bar for bar in layout.view.bars if _is_it(bar, layout.view)), None)
     if about is not None:
         hue = paint.wrong if about.fate is Fate.WRONG else paint.unanswered
@@ -255,7 +256,7 @@ def _is_it(bar: Bar, view: Slice) -> bool:
 
 
 def _missing(layout: Layout) -> str:
-    return f"{layout.missing} more, no room" if layout.missing else ""
+    return say("report.no-room", missing=layout.missing) if layout.missing else ""
 
 
 def _ticks(canvas: Canvas, left: int, y: int, layout: Layout) -> None:

@@ -29,7 +29,7 @@ from capgame.draw.space_time import STEPS_US, draw_space_time
 from capgame.moments import causal_past
 from capgame.nodes import Finding, Line, Moment, Op, Playback, Report, Trail, seconds
 from capgame.telling import diagram
-from capgame.words import say
+from capgame.words import joined, say, term
 
 PAGES = ("map", "space-time", "messages", "stderr", "why", "verdict")
 RING_MAX = 9  # more nodes stand in a grid
@@ -111,14 +111,25 @@ def _title(canvas: Canvas, scene: Scene, moment: Moment) -> None:
     left = canvas.right(canvas.width - 2, 0, held, Span(phase, paint.muted), clock, bg=paint.panel)
     verdict = scene.report.verdict if scene.report else "test"
     ran = say("nodes.ran", workload=plan.workload, count=len(plan.nodes), seed=plan.seed)
-    x = canvas.spans(1, 0, Span(f"{verdict}  ", _hue(paint, verdict), bold=True), Span(ran), bg=paint.panel)
+    x = canvas.spans(1, 0, Span(f"{term(verdict)}  ", _hue(paint, verdict), bold=True), Span(ran), bg=paint.panel)
     program = " ".join(word.rpartition("/")[2] for word in plan.command)
     canvas.put(x + 2, 0, clip(program, max(0, left - x - 4)), paint.muted)
     x = 1
     for number, page in enumerate(PAGES, 1):
         chosen, key = page == scene.page, ("key", str(number))
         x = canvas.put(x, 1, f"{number} ", paint.you, bold=True, meta=key)
-        x = canvas.put(x, 1, page, paint.text if chosen else paint.muted, bold=chosen, underline=chosen, meta=key) + 3
+        x = (
+            canvas.put(
+                x,
+                1,
+                say(f"screens.page-{page}"),
+                paint.text if chosen else paint.muted,
+                bold=chosen,
+                underline=chosen,
+                meta=key,
+            )
+            + 3
+        )
 
 
 def _headline(canvas: Canvas, scene: Scene, moment: Moment) -> int:
@@ -129,7 +140,7 @@ def _headline(canvas: Canvas, scene: Scene, moment: Moment) -> int:
     if scene.remark:
         said, tone = scene.remark, "note"
     elif report is not None and finding is not None:
-        said, tone = f"{finding.sentence} {scene.trail.because}", "wrong"
+        said, tone = joined(finding.sentence, scene.trail.because), "wrong"
         if len(report.findings) > 1:
             said = f"{say('nodes.one-of', place=scene.place + 1, count=len(report.findings))} {said}"
     elif report is not None:
@@ -247,7 +258,7 @@ def _chip(canvas: Canvas, rect: Rect, name: str, scene: Scene, moment: Moment) -
     after = canvas.put(
         x, y, clip(f"{'▸' if chosen else ' '}{name}", width), paint.you if chosen else paint.text, bold=True
     )
-    state = f"{marks} {word}" if after + len(marks) + len(word) + 2 <= x + width else marks
+    state = f"{marks} {word}" if after + len(marks) + width_of(word) + 2 <= x + width else marks
     canvas.right(x + width - 1, y, Span(state if marks else "", paint.fault, bold=True))
     _, text, good = moment.holdings[name]
     text = text if width_of(text) <= width else text.replace(" of ", "/")

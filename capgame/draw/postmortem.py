@@ -29,7 +29,7 @@ from capgame.game.refusals import Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, HalfView, PostmortemView
 from capgame.values.units import seconds, show_share
-from capgame.words import say
+from capgame.words import say, term
 
 COURSE_ROWS = 9
 GAP = 1
@@ -50,7 +50,7 @@ def draw_postmortem(
         _large(canvas, report, place)
     else:
         _small(canvas, report, place)
-    draw_offer_row(canvas, 1, canvas.height - 2, "again with", report.offers)
+    draw_offer_row(canvas, 1, canvas.height - 2, say("report.again-with"), report.offers)
     draw_footer(canvas, look)
     return canvas
 
@@ -58,7 +58,7 @@ def draw_postmortem(
 def _large(canvas: Canvas, report: PostmortemView, place: int) -> None:
     draw_ending_large(canvas, 2, report)
     y = 3 + BIG_ROWS
-    canvas.rule(1, y, canvas.width - 2, "SERVED, AND WHO COULD HAVE SERVED THE REST", within_reach(report.ceilings))
+    canvas.rule(1, y, canvas.width - 2, say("report.served"), within_reach(report.ceilings))
     draw_ceilings(canvas, 1, y + 1, canvas.width - 2, report.bar, rows=2)
     left, right = _columns(canvas, y + 5, canvas.height - 2)
     _lists(canvas, left, report, place)
@@ -108,7 +108,7 @@ def _frontier(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
     note = report.frontier_note
     if width_of(note) > rect.width - 24:  # without it where there is no room: half a note only puzzles
         note = ""
-    canvas.rule(rect.x, rect.y, rect.width, "UPTIME AGAINST TRUTH", note)
+    canvas.rule(rect.x, rect.y, rect.width, say("report.frontier"), note)
     promised = (show_share(report.uptime.slo_ppm), show_share(report.truth.slo_ppm))
     plot = Rect(rect.x, rect.y + 1, rect.width, rect.height - 1)
     draw_frontier(canvas, plot, report.frontier, report.stars_at, promised)
@@ -162,7 +162,7 @@ def draw_causes(canvas: Canvas, rect: Rect, report: PostmortemView, selected: in
         first += 1
     hidden = sum(block.cause is not None for block in blocks[first:])
     if hidden:
-        more = f" {hidden} more ↓ "
+        more = " " + say("report.more", hidden=hidden) + " "
         canvas.put(rect.right - width_of(more), rect.bottom - 1, more, canvas.palette.background, canvas.palette.you)
 
 
@@ -177,7 +177,13 @@ def _blocks(report: PostmortemView, width: int, selected: int, room: int) -> lis
 
 
 def _blocks_with(report: PostmortemView, width: int, selected: int, others: int) -> list[CauseBlock]:
-    blocks = [CauseBlock(None, title="WRONG ANSWERS" if width >= ROOMY else "WRONG", note=_charged(report, width))]
+    blocks = [
+        CauseBlock(
+            None,
+            title=say("report.wrong-answers") if width >= ROOMY else say("report.wrong"),
+            note=_charged(report, width),
+        )
+    ]
     for place, cause in enumerate(report.causes):
         if place == len(report.wrong):
             blocks.append(_unanswered_head(report, width))
@@ -190,22 +196,28 @@ def _blocks_with(report: PostmortemView, width: int, selected: int, others: int)
 
 def _sentences(told: str, width: int, most: int) -> tuple[str, ...]:
     """As many of them as have room whole; the first is cut where even that has not."""
-    while len(wrap(told, width)) > most and ". " in told:
-        told = told.rpartition(". ")[0] + "."
+    while len(wrap(told, width)) > most and (shorter := without_last_sentence(told)) != told:
+        told = shorter
     return tuple(wrap(told, width, most))
 
 
 def _unanswered_head(report: PostmortemView, width: int) -> CauseBlock:
     count = sum(cause.count for cause in report.unanswered)
-    note = f"{count:,} of {report.offered:,}, −{1000 - report.uptime.points} points" if width >= ROOMY else f"{count:,}"
-    return CauseBlock(None, title="NOT SERVED", note=note if count else "none")
+    note = (
+        say("report.unserved-note", count=count, offered=report.offered, points=1000 - report.uptime.points)
+        if width >= ROOMY
+        else f"{count:,}"
+    )
+    return CauseBlock(None, title=say("report.not-served"), note=note if count else say("report.none"))
 
 
 def _charged(report: PostmortemView, width: int) -> str:
     count = sum(cause.count for cause in report.wrong)
     if not count:
-        return "none"
-    return f"{count:,} charged, −{1000 - report.truth.points} points" if width >= ROOMY else f"{count:,}"
+        return say("report.none")
+    return (
+        say("report.charged-note", count=count, points=1000 - report.truth.points) if width >= ROOMY else f"{count:,}"
+    )
 
 
 def _scroll(blocks: list[CauseBlock], selected: int, room: int) -> int:
@@ -279,30 +291,33 @@ def count_rows(report: PostmortemView) -> int:
 def draw_count(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
     """The section, one line for the fates, one for each half, and one for the contracts of levels that have any."""
     paint = canvas.palette
-    canvas.rule(rect.x, rect.y, rect.width, "COUNTED", f"{report.offered:,} asked")
+    canvas.rule(rect.x, rect.y, rect.width, say("report.counted"), say("report.asked", offered=report.offered))
     x = rect.x + 2
     for fate, count in report.counts:
         hue = paint.ok if fate is Fate.IN_TIME else paint.unanswered if count else paint.muted
-        x = canvas.spans(x, rect.y + 1, Span(f"{fate.value} ", paint.muted), Span(f"{count:,}", hue, bold=True)) + 3
+        x = (
+            canvas.spans(x, rect.y + 1, Span(f"{term(fate.value)} ", paint.muted), Span(f"{count:,}", hue, bold=True))
+            + 3
+        )
     missed = sum(count for fate, count in report.counts if fate is not Fate.IN_TIME)
-    unserved = "unserved" if missed == report.uptime.spent else "unserved, by what each counts"
+    unserved = say("report.unserved") if missed == report.uptime.spent else say("report.unserved-weighted")
     _half(canvas, rect, rect.y + 2, report.uptime, unserved, paint.unanswered)
-    _half(canvas, rect, rect.y + 3, report.truth, "spent on wrong answers", paint.wrong)
+    _half(canvas, rect, rect.y + 3, report.truth, say("report.spent-on-wrong"), paint.wrong)
     x = rect.x + 2
     for name, kept in report.contracts:
         x = canvas.spans(
             x, rect.y + 4, Span(f"{name} ", paint.muted),
-            Span("✓ kept" if kept else "≠ broken", paint.ok if kept else paint.wrong, bold=True),
+            Span(say("report.kept") if kept else say("report.broken"), paint.ok if kept else paint.wrong, bold=True),
         ) + 3  # fmt: skip
 
 
 def _half(canvas: Canvas, rect: Rect, y: int, half: HalfView, what: str, sin: str) -> None:
     paint = canvas.palette
     canvas.spans(
-        rect.x + 2, y, Span(f"{half.name.lower():<8}", paint.muted),
+        rect.x + 2, y, Span(pad(str(half.name).lower(), 8), paint.muted),
         Span(_amount(half.spent), paint.text if half.kept else sin, bold=True),
-        Span(f" {what}, ", paint.muted), Span(_amount(half.budget), paint.text, bold=True),
-        Span(" could be spared", paint.muted),
+        Span(f" {what} ", paint.muted), Span(_amount(half.budget), paint.text, bold=True),
+        Span(" " + say("report.spare"), paint.muted),
     )  # fmt: skip
 
 
@@ -339,8 +354,9 @@ def draw_ceilings(
 
 
 def within_reach(ceilings: tuple[tuple[str, int], ...]) -> str:
-    """What each way to serve could have reached: "in reach of a majority 98.9%, of any copy 100%"."""
-    return "in reach " + ", ".join(f"of {word} {_decimal(ppm // 1_000)}%" for word, ppm in ceilings) if ceilings else ""
+    """What each way to serve could have reached: "within reach: a majority 98.9%, any copy 100%"."""
+    shares = [f"{who} {_decimal(ppm // 1_000)}%" for who, ppm in ceilings]
+    return say("report.reach", shares=listed(shares, "")) if shares else ""
 
 
 def _hues(canvas: Canvas, who: Ceiling | None) -> tuple[str, str | None]:

@@ -30,16 +30,16 @@ from capgame.telling.comparison import BothView
 from capgame.telling.other_nights import WithCause
 from capgame.telling.postmortem_view import HalfView, OfferView, PostmortemView
 from capgame.values.units import clock, show_share
-from capgame.words import say
+from capgame.words import later, listed, say
 
 Keys = tuple[tuple[str, str], ...]
 
 COLUMNS_MOST = 88  # of a line: what an eye finds its way back from
 COURSE_MOST = 8  # rows
-DEED, DEEDS_TOLD = "WORTH TELLING", 2
+DEED, DEEDS_TOLD = later("report.deed"), 2
 KEEP_MOST = 8  # rows of a thought for which others make way
 KEEP_LEAST = 3  # rows that a thought takes
-WAITING = "working it out, from the night played again"
+WAITING = later("report.waiting")
 
 
 class SummaryLine(NamedTuple):
@@ -48,6 +48,7 @@ class SummaryLine(NamedTuple):
     head: str
     text: str
     rank: int
+    own: bool = False  # what the player has asked for, or earned
 
 
 def draw_summary(
@@ -73,7 +74,7 @@ def draw_summary(
         below = _keep(canvas, Rect(x, below + 1, width, foot - 2 - below), report)
     rows = min(COURSE_MOST, foot - 2 - below)  # rather than half a page of nothing, and always at the foot of it
     draw_course(canvas, Rect(x, foot - 1 - rows, width, rows), report, None)
-    draw_offer_row(canvas, 1, canvas.height - 3, "again with", report.offers)
+    draw_offer_row(canvas, 1, canvas.height - 3, say("report.again-with"), report.offers)
     for y, keys in ((canvas.height - 2, choices), (canvas.height - 1, look.keys)):
         row = look.canvas(canvas.width, 1)
         draw_keys(row, keys)
@@ -85,55 +86,58 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0) -> list[Summ
     """The lines in the order in which they are read, and the hints that were asked for."""
     first = report.lines
     if first is None:
-        counted = f"{_how_it_was_played(report)}{report.lead} {report.sentence}"
+        counted = joined(_how_it_was_played(report), report.lead, report.sentence)
         found = [
-            SummaryLine("WHAT HAPPENED", counted, 0),
-            SummaryLine("WHAT LED TO IT", f"{WAITING} {'·' * (waited % 4)}", 1),
+            SummaryLine(say("report.happened"), counted, 0),
+            SummaryLine(say("report.led-to-it"), f"{WAITING} {'·' * (waited % 4)}", 1),
         ]
     else:
-        happened = f"{_how_it_was_played(report)}{first.happened}"
+        happened = joined(_how_it_was_played(report), first.happened)
         found = [
-            SummaryLine("WHAT HAPPENED", happened, 1),
-            SummaryLine("WHAT YOU PREVENTED", first.prevented, 6),
-            SummaryLine("WHAT IT COST", first.cost, 9),
+            SummaryLine(say("report.happened"), happened, 1),
+            SummaryLine(say("report.prevented"), first.prevented, 6),
+            SummaryLine(say("report.cost"), first.cost, 9),
             SummaryLine(
-                "WHAT IS MISSING" if report.outcome == "won" else "WHAT TO TRY",
+                say("report.missing") if report.outcome == "won" else say("report.to-try"),
                 _to_try(report, first.next, hints),
                 8 if report.stars > 2 or report.outcome != "won" else 5,
             ),
         ]
     if report.was:
-        was = f"{report.was} {say('verdict.other-causes', count=report.other_causes)}"
+        was = joined(report.was, say("verdict.other-causes", count=report.other_causes))
         found.insert(0, SummaryLine(say("verdict.really-was"), was, 3))
     if report.deeds:
-        found.append(SummaryLine(DEED, _deeds(report.deeds), 4))
+        found.append(SummaryLine(DEED, _deeds(report.deeds), 4, own=True))
     asked, many = min(hints, len(report.hints)), len(report.hints)
-    found += [SummaryLine(f"HINT {n} OF {many}", report.hints[n - 1], 2 + asked - n) for n in range(1, asked + 1)]
+    found += [
+        SummaryLine(say("screens.hint-of", number=n, most=many), report.hints[n - 1], 2 + asked - n, own=True)
+        for n in range(1, asked + 1)
+    ]
     return [block for block in found if block.text]
 
 
 def _deeds(deeds: Sequence[tuple[str, str]]) -> str:
     """The first two with what they were; of more their names."""
-    told = [f"{name}: you {what}." for name, what in deeds[:DEEDS_TOLD]]
-    more = ", ".join(name for name, _ in deeds[DEEDS_TOLD:])
-    return " ".join([*told, *([f"And {more}."] if more else [])])
+    told = [say("report.deed-told", name=name, what=what) for name, what in deeds[:DEEDS_TOLD]]
+    more = listed([name for name, _ in deeds[DEEDS_TOLD:]], "")
+    return joined(*told, say("report.deeds-more", more=more) if more else "")
 
 
 def _to_try(report: PostmortemView, found: str, hints: int) -> str:
     """Where nothing was found, there may still be a hint."""
     if report.went_back and report.outcome == "won":
-        return f"{say('verdict.hollow-stars')} {found}".strip()
+        return joined(say("verdict.hollow-stars"), found)
     if found or report.outcome != "lost" or hints >= len(report.hints):
         return found
-    return f"Press h for {'another' if hints else 'a'} hint."
+    return say("report.another-hint" if hints else "report.a-hint")
 
 
 def _how_it_was_played(report: PostmortemView) -> str:
     """What must be known before anything else is said, if there is such a thing."""
     if report.left_at is not None:
         left = clock(report.left_at, tenths=False)
-        return f"You left at {left}. Had everything healed then, the shift would have come to this. "
-    return "Left alone, it came to this. " if report.watched else ""
+        return say("report.you-left", left=left)
+    return say("report.left-alone") if report.watched else ""
 
 
 def causes_page(found: Sequence[WithCause] | None, width: int, look: Look) -> Canvas:
@@ -168,8 +172,8 @@ def _head_large(canvas: Canvas, x: int, report: PostmortemView) -> None:
     draw_stars(canvas, after, 2, report)
     for y, (half, hue) in enumerate(_halves(canvas, report), 3):
         canvas.spans(
-            after + 18, y, Span(f"{half.name:<7}", paint.muted), Span(percent(half.value_ppm), hue, bold=True),
-            Span(f"  promised {show_share(half.slo_ppm)}", paint.muted),
+            after + 18, y, Span(pad(half.name, 7), paint.muted), Span(percent(half.value_ppm), hue, bold=True),
+            Span("  " + say("screens.promised", share=show_share(half.slo_ppm)), paint.muted),
         )  # fmt: skip
     canvas.put(after + 18, 2, _ended(report), lead_hue(canvas, report), bold=True)
 
@@ -180,7 +184,7 @@ def _head_small(canvas: Canvas, x: int, report: PostmortemView) -> None:
     for half, hue in _halves(canvas, report):
         parts += [
             Span(f"   {half.name} ", paint.muted), Span(percent(half.value_ppm), hue, bold=True),
-            Span(f" promised {show_share(half.slo_ppm)}", paint.muted),
+            Span(" " + say("screens.promised", share=show_share(half.slo_ppm)), paint.muted),
         ]  # fmt: skip
     canvas.spans(x, 2, *parts)
 
@@ -195,7 +199,7 @@ def _halves(canvas: Canvas, report: PostmortemView) -> tuple[tuple[HalfView, str
 
 
 def _ended(report: PostmortemView) -> str:
-    return {"won": "Won", "lost": "Lost"}.get(report.outcome, "Left early")
+    return {"won": say("report.won"), "lost": say("report.lost")}.get(report.outcome, say("report.left-early"))
 
 
 # ── the lines
@@ -210,9 +214,7 @@ def _blocks(canvas: Canvas, rect: Rect, every: Sequence[SummaryLine], gap: int) 
         shown.remove(max(shown, key=lambda block: block.rank))
     paint, y = canvas.palette, rect.y
     for place, block in enumerate(shown):
-        canvas.put(
-            rect.x, y, block.head, paint.you if block.head.startswith(("HINT", DEED)) else paint.muted, bold=True
-        )
+        canvas.put(rect.x, y, block.head, paint.you if block.own else paint.muted, bold=True)
         for row, line in enumerate(wrap(block.text, rect.width), y + 1):
             canvas.put(rect.x, row, line, paint.text, bold=not place)
         y += 1 + len(wrap(block.text, rect.width)) + gap
@@ -293,7 +295,7 @@ def draw_offer_row(canvas: Canvas, x: int, y: int, words: str, offers: Sequence[
         x = canvas.spans(
             x, y, Span(f" {offer.key} ", paint.background, True, paint.you, meta),
             Span(f" {name}", paint.text if offer.chosen else paint.data, offer.chosen, None, meta),
-            Span("new" if offer.fresh else "", paint.you, bold=True),
+            Span(say("screens.new") if offer.fresh else "", paint.you, bold=True),
         ) + 2  # fmt: skip
 
 
@@ -311,7 +313,7 @@ def _names(offers: Sequence[OfferView], width: int) -> list[str]:
 
 # ── BOTH RUNS: the course of the old one over that of the new one, and what the difference came to.
 
-OTHER_WAITING, OTHER_MISSING = "The other run is played to its end.", "The other run cannot be played again here."
+OTHER_WAITING, OTHER_MISSING = later("report.other-waiting"), later("report.other-missing")
 ROWS_MOST = 11  # of a course with its head
 
 
@@ -324,12 +326,12 @@ def draw_both(size: tuple[int, int], view: BothView | None, look: Look, *, ready
         else:
             _courses(canvas, view)
 
-    return draw_page(size, "Both runs", look, draw)
+    return draw_page(size, say("report.both"), look, draw)
 
 
 def _courses(canvas: Canvas, view: BothView) -> None:
     paint = canvas.palette
-    canvas.put(12, 0, f"{view.new.title}  night {view.new.seed}", paint.muted, paint.panel)
+    canvas.put(12, 0, f"{view.new.title}  {say('screens.night', night=view.new.seed)}", paint.muted, paint.panel)
     width, gap = canvas.width - 4, int(canvas.height >= TALL)
     told = [line for sentence in view.changed for line in wrap(sentence, width)]
     y = 1 + gap
@@ -337,7 +339,7 @@ def _courses(canvas: Canvas, view: BothView) -> None:
         canvas.put(2, y, line, paint.text)
         y += 1
     rows = min(ROWS_MOST, (canvas.height - 1 - y - 2 * gap) // 2)
-    for name, report in ((view.name.upper(), view.old), ("THIS RUN", view.new)):
+    for name, report in ((view.name.upper(), view.old), (say("report.this-run"), view.new)):
         y += gap
         draw_course(canvas, Rect(2, y, width, rows), report, None)
         _head(canvas, y, width, name, report)
@@ -350,7 +352,14 @@ def _head(canvas: Canvas, y: int, width: int, name: str, report: PostmortemView)
     canvas.fill(2, y, width, 1, paint.background)
     hue = paint.ok if report.outcome == "won" else paint.unanswered
     canvas.spans(
-        2, y, Span(f"{name}  ", paint.text, bold=True), Span(f"{report.score} ", hue, bold=True),
+        2,
+        y,
+        Span(f"{name}  ", paint.text, bold=True),
+        Span(f"{report.score} ", hue, bold=True),
         Span("★" * report.stars + "☆" * (3 - report.stars), paint.text),
-        Span(f"   uptime {percent(report.uptime.value_ppm)}   truth {percent(report.truth.value_ppm)}", paint.muted),
-    )  # fmt: skip
+        Span(
+            "   "
+            + say("report.both-halves", uptime=percent(report.uptime.value_ppm), truth=percent(report.truth.value_ppm)),
+            paint.muted,
+        ),
+    )

@@ -24,6 +24,7 @@ from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.telling.causes import CauseView
 from capgame.telling.diagram import Hop, SequenceView, Step, instants
 from capgame.telling.postmortem_view import PostmortemView
+from capgame.words import later, say
 
 NAME_MOST = 12
 MARKS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
@@ -129,8 +130,8 @@ def step_hue(canvas: Canvas, step: Step) -> str:
 # Reading order: what it is of, the diagram, a sentence for each of its steps, and the whole shift under it.
 
 COURSE_ROWS = 9
-WAITING = "The shift is played again, to see what happened."
-MISSING = "No operation of this one is left to show: it concerns a whole key at the end of the run."
+WAITING = later("report.sequence-waiting")
+MISSING = later("report.sequence-missing")
 
 
 def draw_sequence_page(
@@ -160,12 +161,12 @@ def _title_row(canvas: Canvas, report: PostmortemView, cause: CauseView, view: S
     paint = canvas.palette
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
     hue = paint.wrong if cause.charged else paint.unanswered
-    of = f"one of {cause.count:,}" if cause.count > 1 else "the only one"
-    right = f"key {clip(view.key, 12)}" if view else ""
+    of = say("report.one-of", count=cause.count) if cause.count > 1 else say("report.only-one")
+    right = say("report.key", key=clip(view.key, 12)) if view else ""
     title = clip(report.title, 24)
     room = canvas.width - width_of(right) - width_of(title) - 16
     canvas.spans(
-        1, 0, Span("Show me", paint.text, bold=True), Span(f"  {title}", paint.text),
+        1, 0, Span(say("report.show-me"), paint.text, bold=True), Span(f"  {title}", paint.text),
         Span(clip(f"  {cause.what}: {of}", max(0, room)), hue), bg=paint.panel,
     )  # fmt: skip
     canvas.right(canvas.width - 2, 0, Span(right, paint.muted), bg=paint.panel)

@@ -128,11 +128,12 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     others = [other.name for other in view.nodes if other.name != node.name and other.role != "resource"]
     deaf = [name for name in others if name not in node.hears]
     epoch = f"  {term('term' if node.epoch_letter == 't' else 'epoch')} {node.epoch}" if node.epoch_letter else ""
+    role = f"{glyph_of(node)} {term(node.role)}"
     facts = [
-        (say("screens.role"), [Span(f"{glyph_of(node)} {term(node.role)}", paint.text, bold=True), Span(epoch, paint.muted)]),
+        (say("screens.role"), [Span(role, paint.text, bold=True), Span(epoch, paint.muted)]),
         (say("screens.hears"), [
             Span(" ".join(node.hears) or say("screens.nobody"), paint.ok if node.hears else paint.fault),
-            Span(say("screens.hears-not", deaf=' '.join(deaf)) if deaf and node.hears else "", paint.fault),
+            Span(say("screens.hears-not", deaf=" ".join(deaf)) if deaf and node.hears else "", paint.fault),
         ]),
         (say("screens.load"), [
             Span(spark(node.load, busiest, 8), hue_of(canvas, node)), Span(f"  {node.per_second}/s", paint.muted),

@@ -15,6 +15,7 @@ from capgame.draw.cells import clip, clip_middle, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.moments.causal_past import WRONG, Call, Message, SpaceTime
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 STEPS_US = (1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000)  # of a row
 TIMES = 9  # cells of the instants
@@ -23,7 +24,9 @@ TIMES = 9  # cells of the instants
 def draw_space_time(canvas: Canvas, rect: Rect, view: SpaceTime, look: Look, step_us: int, only: str = "") -> None:
     """The last row is the moment itself. `only`: messages from and to this one."""
     said = (
-        [*wrap(f"{WRONG} {view.wrong}", rect.width)[:2], clip("; ".join(view.proof), rect.width)] if view.wrong else []
+        [*wrap(f"{WRONG} {view.wrong}", rect.width)[:2], clip(say("screens.semicolon").join(view.proof), rect.width)]
+        if view.wrong
+        else []
     )
     for row, line in enumerate(said):
         canvas.put(rect.x, rect.y + row, line, canvas.palette.text if row + 1 == len(said) else canvas.palette.wrong)
