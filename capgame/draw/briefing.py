@@ -17,7 +17,7 @@ from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_span
 from capgame.strategies.knob import Risk, Sin
 from capgame.telling.briefing_view import BriefingView
 from capgame.telling.plan import OfferCard, Outlook, PaperView, PlanKnob
-from capgame.words import say
+from capgame.words import later, say
 
 STORY, PLAN = 0, 1  # the pages of a small canvas
 
@@ -160,7 +160,7 @@ def _title_row(canvas: Canvas, brief: BriefingView, eyes: BriefingLook, *, pages
         ]
         if brief.best.kept:
             told = right[1:] if pages and not brief.night else right  # that it is a new one makes way for the key
-            right = [*told, Span("  "), *key_spans(canvas, "y", "share")]
+            right = [*told, Span("  "), *key_spans(canvas, "y", later("keys.share"))]
     canvas.right(canvas.width - 2, 0, *right, bg=paint.panel)
     room = canvas.width - measure(right) - 4
     x = canvas.put(1, 0, clip(brief.title, max(1, room - 26)), paint.text, paint.panel, bold=True)

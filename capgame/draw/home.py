@@ -205,7 +205,7 @@ def _record(canvas: Canvas, home: HomeView) -> list[list[Span]]:
     if best.in_one_go is not None:
         rows[0].insert(4, Span(f"  {say('verdict.best-in-one-go', score=best.in_one_go)}", paint.data))
     if best.kept:
-        rows[0] += [Span("   "), *key_spans(canvas, "y", "share")]
+        rows[0] += [Span("   "), *key_spans(canvas, "y", later("keys.share"))]
     halves = [
         Span("   " + say("screens.uptime") + " ", paint.muted), Span(f"{best.uptime}", paint.unanswered, bold=True),
         Span(say("screens.and-truth") + " ", paint.muted), Span(f"{best.truth}", paint.wrong, bold=True),

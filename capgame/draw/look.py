@@ -14,11 +14,17 @@ from capgame.draw.canvas import ENTER, Canvas, Ink
 from capgame.draw.palette import NIGHT, Palette
 from capgame.moments.race import Rival
 from capgame.telling.shift_view import FlightView, Headline, ShiftView
+from capgame.words import later
 
 SHIFT_KEYS = (
-    ("space", "pause"), ("- +", "speed"), ("tab", "focus"), (":", "command"), ("i", "inspect"), ("?", "help"),
-    ("esc", "leave"),
-)  # fmt: skip
+    ("space", later("keys.pause")),
+    ("- +", later("keys.speed")),
+    ("tab", later("keys.focus")),
+    (":", later("keys.command")),
+    ("i", later("keys.inspect")),
+    ("?", later("keys.help")),
+    ("esc", later("keys.leave")),
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -56,23 +56,37 @@ from capgame.tui.projector import KeeperGone, KeeperProcess
 from capgame.tui.settings import Keys
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock, show_count
+from capgame.words import later
 
 WIDE = 100  # columns: with fewer the text and what it means take turns
 WAIT, NOT_YET = "The text is read first …", "It is no level yet: f8 goes to what is wrong."
 LEAVING = "Not saved: ctrl+s saves. ctrl+q once more leaves, and the text is offered next time."
 FOLLOWING = "What it means follows the file. Write in any editor; ctrl+g opens $EDITOR here."
-_PLAY: Keys = (("f5", "play from here"), ("f9", "other strategy"), ("f4", "lint"))
+_PLAY: Keys = (("f5", later("keys.play-from-here")), ("f9", later("keys.other-strategy")), ("f4", later("keys.lint")))
 KEYS: Keys = (
-    ("ctrl+s", "save"), *_PLAY, ("f8", "next mistake"), ("ctrl+g", "$EDITOR"), ("ctrl+q", "leave"),
-)  # fmt: skip
+    ("ctrl+s", later("keys.save")),
+    *_PLAY,
+    ("f8", later("keys.next-mistake")),
+    ("ctrl+g", "$EDITOR"),
+    ("ctrl+q", later("keys.leave")),
+)
 NARROW_KEYS: Keys = (
-    ("f2", "map"), ("ctrl+s", "save"), ("f5", "play here"), ("f4", "lint"), ("f8", "mistake"), ("ctrl+q", "leave"),
-)  # fmt: skip
-TURNED_KEYS: Keys = (("f2", "text"), *_PLAY, ("ctrl+q", "leave"))
+    ("f2", later("keys.map")),
+    ("ctrl+s", later("keys.save")),
+    ("f5", later("keys.play-here")),
+    ("f4", later("keys.lint")),
+    ("f8", later("keys.mistake")),
+    ("ctrl+q", later("keys.leave")),
+)
+TURNED_KEYS: Keys = (("f2", later("keys.text")), *_PLAY, ("ctrl+q", later("keys.leave")))
 FOLLOWING_KEYS: Keys = (
-    ("f3", "write"), ("f5", "play here"), ("f9", "strategy"), ("f4", "lint"), ("ctrl+g", "$EDITOR"),
-    ("ctrl+q", "leave"),
-)  # fmt: skip
+    ("f3", later("keys.write")),
+    ("f5", later("keys.play-here")),
+    ("f9", later("keys.strategy")),
+    ("f4", later("keys.lint")),
+    ("ctrl+g", "$EDITOR"),
+    ("ctrl+q", later("keys.leave")),
+)
 
 
 class AuthorScreen(GameScreen, inherit_bindings=False):
@@ -81,15 +95,15 @@ class AuthorScreen(GameScreen, inherit_bindings=False):
 
     AUTO_FOCUS = "#text"
     BINDINGS = [
-        Binding("ctrl+s", "file('save')", "save", id="author.save"),
-        Binding("f5", "play", "play from here", id="author.play"),
-        Binding("f9", "offer", "the next strategy", id="author.offer"),
-        Binding("f4", "lint", "lint", id="author.lint"),
-        Binding("f2", "show('other')", "the other page", id="author.turn"),
-        Binding("f3", "show('file')", "follow the file", id="author.follow"),
-        Binding("ctrl+g", "elsewhere", "open $EDITOR", id="author.elsewhere"),
-        Binding("ctrl+t", "file('take')", "take the other text", id="author.take"),
-        Binding("ctrl+q,ctrl+c", "leave", "leave", id="author.leave"),
+        Binding("ctrl+s", "file('save')", later("keys.save"), id="author.save"),
+        Binding("f5", "play", later("keys.play-from-here"), id="author.play"),
+        Binding("f9", "offer", later("keys.next-strategy"), id="author.offer"),
+        Binding("f4", "lint", later("keys.lint"), id="author.lint"),
+        Binding("f2", "show('other')", later("keys.the-other-page"), id="author.turn"),
+        Binding("f3", "show('file')", later("keys.follow-the-file"), id="author.follow"),
+        Binding("ctrl+g", "elsewhere", later("keys.open-editor"), id="author.elsewhere"),
+        Binding("ctrl+t", "file('take')", later("keys.take-the-other-version"), id="author.take"),
+        Binding("ctrl+q,ctrl+c", "leave", later("keys.leave"), id="author.leave"),
     ]
 
     def __init__(

@@ -18,31 +18,32 @@ from capgame.tui.events import GoHome, Play
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, Keys
 from capgame.values.units import show_count
+from capgame.words import later
 
-LAST: Keys = (("w", "watch, hands off"), HELP_KEY, HOME_KEY)
-LAST_SHORT: Keys = (("w", "watch"), HOME_KEY)
-PAPER: Keys = (("p", "back to the plan"), ("b", "a cluster of it, to break"), BACK_KEY)
+LAST: Keys = (("w", later("keys.watch-hands-off")), HELP_KEY, HOME_KEY)
+LAST_SHORT: Keys = (("w", later("keys.watch")), HOME_KEY)
+PAPER: Keys = (("p", later("keys.back-to-the-plan")), ("b", later("keys.break-it-in-the-playground")), BACK_KEY)
 
 
 class BriefingScreen(PageScreen, inherit_bindings=False):
     """The briefing of the campaign's level. Posts `Play` with the plan, or `GoHome`."""
 
     BINDINGS = [
-        Binding("enter", "start", "start", id="plan.start"),
+        Binding("enter", "start", later("keys.start"), id="plan.start"),
         *(Binding(str(n), f"offer({n})", f"strategy {n}", id=f"plan.offer{n}") for n in range(1, 10)),
-        Binding("up,k", "mark(-1)", "knob before", id="plan.up"),
-        Binding("down,j", "mark(1)", "next knob", id="plan.down"),
-        Binding("left,h", "turn(-1)", "turn down", id="plan.left"),
-        Binding("right,l", "turn(1)", "turn up", id="plan.right"),
-        Binding("tab,shift+tab", "page", "story or plan", id="plan.page"),
-        Binding("s", "same", "the same night again", id="plan.same"),
-        Binding("p", "paper", "how the strategy works", id="plan.paper"),
-        Binding("b", "build", "a cluster of it, to break", id="plan.build"),
-        Binding("i", "hint", "hint", id="plan.hint"),
-        Binding("w", "watch", "watch it left alone", id="plan.watch"),
-        Binding("y", "share", "share your best run", id="plan.share"),
-        Binding("question_mark", "app.help", "help", id="plan.help"),
-        Binding("escape", "back", "home", id="plan.back"),
+        Binding("up,k", "mark(-1)", later("keys.previous-knob"), id="plan.up"),
+        Binding("down,j", "mark(1)", later("keys.next-knob"), id="plan.down"),
+        Binding("left,h", "turn(-1)", later("keys.turn-down"), id="plan.left"),
+        Binding("right,l", "turn(1)", later("keys.turn-up"), id="plan.right"),
+        Binding("tab,shift+tab", "page", later("keys.story-or-plan"), id="plan.page"),
+        Binding("s", "same", later("keys.the-same-night-again"), id="plan.same"),
+        Binding("p", "paper", later("keys.how-the-strategy-works"), id="plan.paper"),
+        Binding("b", "build", later("keys.break-it-in-the-playground"), id="plan.build"),
+        Binding("i", "hint", later("keys.hint"), id="plan.hint"),
+        Binding("w", "watch", later("keys.watch-it-left-alone"), id="plan.watch"),
+        Binding("y", "share", later("keys.share-your-best-run"), id="plan.share"),
+        Binding("question_mark", "app.help", later("keys.help"), id="plan.help"),
+        Binding("escape", "back", later("keys.home"), id="plan.back"),
     ]
 
     def __init__(self, campaign: Campaign) -> None:
@@ -72,7 +73,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         page = (("tab", "story" if self._state.page == PLAN else "plan"),) if pages else ()
         many = len(brief.offers)
         offers = (("1 2" if many == 2 else f"1–{many}", "strategy"),) if many > 1 else ()
-        knobs = (("↑↓ ←→", "knobs"),) if brief.knobs else ()
+        knobs = (("↑↓ ←→", later("keys.knobs")),) if brief.knobs else ()
         hints = (("i", show_count(len(brief.hints), "hint")),) if brief.hints else ()
         same = (("s", "same night" if pages else f"night {brief.last} again"),) if brief.last else ()
         return (*start, *same, *page, *offers, *knobs, *hints, *(LAST_SHORT if pages else LAST))

@@ -39,39 +39,52 @@ from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHOW_KEY, Keys
 from capgame.tui.survivors_screen import survivors_screen
 from capgame.values.units import SECOND_US
-from capgame.words import say
+from capgame.words import later, say
 
 T = TypeVar("T")
 
 FINE_US, COARSE_US = 2 * GRID_US, SECOND_US
 HELP: Keys = (
-    ("1 2 3", "put a fault there"),
-    ("↑ ↓", "choose a fault"),
-    ("← →", "earlier, later"),
-    ("< >", "by a whole second"),
-    ("- +", "shorter, longer"),
-    ("tab", "at another machine"),
-    ("del", "take it out"),
-    ("ctrl+z", "undo a change"),
-    ("v", "how the lie came about"),
-    ("w", "who else survives it"),
-    ("y", "dare a friend to defend it"),
-    ("ctrl+r", "your best script again"),
-    ("b", "sit through it, live"),
-    ("h", "a hint"),
-    ("H", "no script can break it"),
-    ("n", "next puzzle"),
-    ("mouse", "pull a fault, or its end"),
-    ("esc", "back to all puzzles"),
+    ("1 2 3", later("keys.add-a-fault")),
+    ("↑ ↓", later("keys.choose-a-fault")),
+    ("← →", later("keys.earlier-later")),
+    ("< >", later("keys.by-a-whole-second")),
+    ("- +", later("keys.shorter-longer")),
+    ("tab", later("keys.on-another-machine")),
+    ("del", later("keys.remove-it")),
+    ("ctrl+z", later("keys.undo-a-change")),
+    ("v", later("keys.how-the-lie-came-about")),
+    ("w", later("keys.who-else-survives-it")),
+    ("y", later("keys.dare-a-friend-to-defend-it")),
+    ("ctrl+r", later("keys.your-best-script-again")),
+    ("b", later("keys.sit-through-it-live")),
+    ("h", later("keys.a-hint")),
+    ("H", later("keys.no-script-can-break-it")),
+    ("n", later("keys.next-puzzle")),
+    ("mouse", later("keys.drag-a-fault-or-its-end")),
+    ("esc", later("keys.back-to-all-puzzles")),
 )
 KEYS: Keys = (
-    ("←→", "move"), ("-+", "length"), ("tab", "machine"), ("del", "out"), ("H", "it holds"), ("h", "hint"),
-    HELP_KEY, BACK_KEY,
-)  # fmt: skip
+    ("←→", later("keys.move")),
+    ("-+", later("keys.length")),
+    ("tab", later("keys.machine")),
+    ("del", later("keys.out")),
+    ("H", later("keys.it-holds")),
+    ("h", later("keys.hint")),
+    HELP_KEY,
+    BACK_KEY,
+)
 BROKEN_KEYS: Keys = (
-    SHOW_KEY, ("w", "others"), ("y", "share"), ("n", "next"), ("←→", "move"), ("-+", "length"), ("tab", "machine"),
-    HELP_KEY, BACK_KEY,
-)  # fmt: skip
+    SHOW_KEY,
+    ("w", later("keys.others")),
+    ("y", later("keys.share")),
+    ("n", later("keys.next")),
+    ("←→", later("keys.move")),
+    ("-+", later("keys.length")),
+    ("tab", later("keys.machine")),
+    HELP_KEY,
+    BACK_KEY,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,28 +100,28 @@ class ChairScreen(PageScreen, inherit_bindings=False):
 
     BINDINGS = [
         *(Binding(str(n), f"put({n})", f"fault {n}", id=f"chair.put{n}") for n in range(1, 10)),
-        Binding("up,k", "choose(-1)", "fault before", id="chair.up"),
-        Binding("down,j", "choose(1)", "next fault", id="chair.down"),
-        Binding("left", f"move({-FINE_US})", "earlier", id="chair.earlier"),
-        Binding("right", f"move({FINE_US})", "later", id="chair.later"),
-        Binding("less_than_sign", f"move({-COARSE_US})", "a second earlier", id="chair.second_earlier"),
-        Binding("greater_than_sign", f"move({COARSE_US})", "a second later", id="chair.second_later"),
-        Binding("minus", f"stretch({-COARSE_US // 2})", "shorter", id="chair.shorter"),
-        Binding("plus,equals_sign", f"stretch({COARSE_US // 2})", "longer", id="chair.longer"),
-        Binding("tab", "turn(1)", "next machine", id="chair.next_machine"),
-        Binding("shift+tab", "turn(-1)", "machine before", id="chair.last_machine"),
-        Binding("delete,backspace", "drop", "take the fault out", id="chair.drop"),
-        Binding("ctrl+z", "undo", "undo", id="chair.undo"),
-        Binding("H", "holds", "it holds", id="chair.holds"),
-        Binding("h", "hint", "a hint", id="chair.hint"),
-        Binding("v", "show", "show me", id="chair.show"),
-        Binding("w", "survivors", "who survives it", id="chair.survivors"),
-        Binding("y", "share", "share the attack", id="chair.share"),
-        Binding("ctrl+r", "best", "your best script", id="chair.best"),
-        Binding("b", "live", "live, in the playground", id="chair.live"),
-        Binding("n", "next", "next puzzle", id="chair.next"),
-        Binding("question_mark", "help", "help", id="chair.help"),
-        Binding("escape,q", "back", "all puzzles", id="chair.back"),
+        Binding("up,k", "choose(-1)", later("keys.previous-fault"), id="chair.up"),
+        Binding("down,j", "choose(1)", later("keys.next-fault"), id="chair.down"),
+        Binding("left", f"move({-FINE_US})", later("keys.earlier"), id="chair.earlier"),
+        Binding("right", f"move({FINE_US})", later("keys.later"), id="chair.later"),
+        Binding("less_than_sign", f"move({-COARSE_US})", later("keys.a-second-earlier"), id="chair.second_earlier"),
+        Binding("greater_than_sign", f"move({COARSE_US})", later("keys.a-second-later"), id="chair.second_later"),
+        Binding("minus", f"stretch({-COARSE_US // 2})", later("keys.shorter"), id="chair.shorter"),
+        Binding("plus,equals_sign", f"stretch({COARSE_US // 2})", later("keys.longer"), id="chair.longer"),
+        Binding("tab", "turn(1)", later("keys.next-machine"), id="chair.next_machine"),
+        Binding("shift+tab", "turn(-1)", later("keys.previous-machine"), id="chair.last_machine"),
+        Binding("delete,backspace", "drop", later("keys.remove-the-fault"), id="chair.drop"),
+        Binding("ctrl+z", "undo", later("keys.undo"), id="chair.undo"),
+        Binding("H", "holds", later("keys.it-holds"), id="chair.holds"),
+        Binding("h", "hint", later("keys.a-hint"), id="chair.hint"),
+        Binding("v", "show", later("keys.show-me"), id="chair.show"),
+        Binding("w", "survivors", later("keys.who-survives-it"), id="chair.survivors"),
+        Binding("y", "share", later("keys.share-the-attack"), id="chair.share"),
+        Binding("ctrl+r", "best", later("keys.your-best-script"), id="chair.best"),
+        Binding("b", "live", later("keys.live-in-the-playground"), id="chair.live"),
+        Binding("n", "next", later("keys.next-puzzle"), id="chair.next"),
+        Binding("question_mark", "help", later("keys.help"), id="chair.help"),
+        Binding("escape,q", "back", later("keys.all-puzzles"), id="chair.back"),
     ]
 
     def __init__(self, level: Level) -> None:
@@ -366,18 +379,18 @@ class Nights:
 
 # ── The road: all puzzles, opened by the acts that one has met, and by those before them.
 
-ROAD_KEYS: Keys = (("↵", "play"), ("↑↓", "puzzle"), HELP_KEY, HOME_KEY)
+ROAD_KEYS: Keys = (("↵", later("keys.play")), ("↑↓", later("keys.puzzle")), HELP_KEY, HOME_KEY)
 
 
 class RoadScreen(PageScreen, inherit_bindings=False):
     """Where one chooses a puzzle, beginning at the one `after` which one comes; who `goes_on` is led to the next."""
 
     BINDINGS = [
-        Binding("enter,p", "play", "play", id="road.play"),
-        Binding("up,k", "mark(-1)", "puzzle before", id="road.up"),
-        Binding("down,j", "mark(1)", "next puzzle", id="road.down"),
-        Binding("question_mark", "help", "help", id="road.help"),
-        Binding("escape,o,q", "back", "home", id="road.back"),
+        Binding("enter,p", "play", later("keys.play"), id="road.play"),
+        Binding("up,k", "mark(-1)", later("keys.previous-puzzle"), id="road.up"),
+        Binding("down,j", "mark(1)", later("keys.next-puzzle"), id="road.down"),
+        Binding("question_mark", "help", later("keys.help"), id="road.help"),
+        Binding("escape,o,q", "back", later("keys.home"), id="road.back"),
     ]
 
     def __init__(self, after: str = "", *, goes_on: bool = False) -> None:

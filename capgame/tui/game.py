@@ -45,7 +45,7 @@ from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, crashed
 from capgame.tui.theme import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
-from capgame.words import ENGLISH, say, speak, spoken
+from capgame.words import ENGLISH, later, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys
 # of the screen do, found by a few letters.
@@ -134,11 +134,11 @@ class CapgameApp(App[int], inherit_bindings=False):
 
     COMMANDS = {CommandsProvider}
     BINDINGS = [
-        Binding("ctrl+p", "command_palette", "palette", show=False, priority=True, id="app.palette"),
-        Binding("ctrl+q", "quit", "quit", show=False, id="app.quit"),
-        Binding("ctrl+c", "interrupt", "quit", show=False, priority=True, id="app.interrupt"),
-        Binding("ctrl+v", "paste", "paste a code", show=False, id="app.paste"),
-        Binding("ctrl+o", "settings", "settings", show=False, priority=True, id="app.settings"),
+        Binding("ctrl+p", "command_palette", later("keys.palette"), show=False, priority=True, id="app.palette"),
+        Binding("ctrl+q", "quit", later("keys.quit"), show=False, id="app.quit"),
+        Binding("ctrl+c", "interrupt", later("keys.quit"), show=False, priority=True, id="app.interrupt"),
+        Binding("ctrl+v", "paste", later("keys.paste-a-code"), show=False, id="app.paste"),
+        Binding("ctrl+o", "settings", later("keys.settings"), show=False, priority=True, id="app.settings"),
     ]
 
     def __init__(

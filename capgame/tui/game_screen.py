@@ -29,6 +29,7 @@ from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import BACK_KEY, Keys, Options, named
 from capgame.tui.theme import Appearance
+from capgame.words import later
 
 
 class Game(Protocol):
@@ -111,7 +112,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
 Size = tuple[int, int]
 FIRST = 2  # screens that there are when the first of ours is on
-LONG_KEYS: Keys = (("↑↓", "scroll"), BACK_KEY)
+LONG_KEYS: Keys = (("↑↓", later("keys.scroll")), BACK_KEY)
 
 
 class PageScreen(GameScreen, inherit_bindings=False):
@@ -161,14 +162,14 @@ class LongPageScreen(PageScreen, inherit_bindings=False):
     another in its place."""
 
     BINDINGS = [
-        Binding("escape,enter,space,q,question_mark", "dismiss", "close", id="page.close"),
-        Binding("v", "take_up", "look at it", id="page.take_up"),
-        Binding("up,k", "scroll_by(-1)", "up", id="page.up"),
-        Binding("down,j", "scroll_by(1)", "down", id="page.down"),
-        Binding("pageup", "scroll_by(-10)", "page up", id="page.page_up"),
-        Binding("pagedown", "scroll_by(10)", "page down", id="page.page_down"),
-        Binding("home", "scroll_by(-1000)", "to the top", id="page.top"),
-        Binding("end", "scroll_by(1000)", "to the end", id="page.end"),
+        Binding("escape,enter,space,q,question_mark", "dismiss", later("keys.close"), id="page.close"),
+        Binding("v", "take_up", later("keys.look-at-it"), id="page.take_up"),
+        Binding("up,k", "scroll_by(-1)", later("keys.up"), id="page.up"),
+        Binding("down,j", "scroll_by(1)", later("keys.down"), id="page.down"),
+        Binding("pageup", "scroll_by(-10)", later("keys.page-up"), id="page.page_up"),
+        Binding("pagedown", "scroll_by(10)", later("keys.page-down"), id="page.page_down"),
+        Binding("home", "scroll_by(-1000)", later("keys.to-the-top"), id="page.top"),
+        Binding("end", "scroll_by(1000)", later("keys.to-the-end"), id="page.end"),
     ]
 
     def __init__(
@@ -225,58 +226,58 @@ class LongPageScreen(PageScreen, inherit_bindings=False):
 
 HELP = "help"  # the screen's name
 KEYS = (
-    ("space . - +", "run · step · speed"),
-    ("← backspace", "any moment · last stop"),
-    ("[] () {} <>", "event page wrong move"),
-    ("ctrl+r", "again, another night"),
-    ("r t z f p x", "move, then its target"),
-    ("tab ↵ esc", "mark · take · one back"),
-    (":", "type a move, tab helps"),
-    ("ctrl+p", "find any command"),
-    ("mouse", "verb, target · a node"),
-    ("ctrl+o", "settings, keys too"),
-    ("i g h", "inspect · pager · hint"),
-    ("a s", "again: new, same night"),
-    ("p i w", "plan: how, hint, watch"),
-    ("v y", "cause · share run, best"),
-    ("ctrl+v", "check a pasted run"),
-    ("ctrl+c", "quit"),
+    ("space . - +", later("keys.run-step-speed")),
+    ("← backspace", later("keys.any-moment-last-stop")),
+    ("[] () {} <>", later("keys.event-page-wrong-move")),
+    ("ctrl+r", later("keys.again-another-night")),
+    ("r t z f p x", later("keys.move-then-its-target")),
+    ("tab ↵ esc", later("keys.mark-confirm-back")),
+    (":", later("keys.type-a-move-tab-helps")),
+    ("ctrl+p", later("keys.find-any-command")),
+    ("mouse", later("keys.verb-target-a-node")),
+    ("ctrl+o", later("keys.settings-and-keys")),
+    ("i g h", later("keys.inspect-pager-hint")),
+    ("a s", later("keys.again-new-same-night")),
+    ("p i w", later("keys.plan-how-hint-watch")),
+    ("v y", later("keys.cause-share-run-best")),
+    ("ctrl+v", later("keys.check-a-pasted-run")),
+    ("ctrl+c", later("keys.quit")),
 )
 
 
 # In the playground.
 BUILDING = (
-    ("space . - +", "run · step · speed"),
-    ("C L X .. F", "break it: any fault"),
-    ("r t z f p x", "mend it: any move"),
-    ("↑ ↓", "choose a fault"),
-    ("< >", "a second to and fro"),
-    ("↵ del", "change it · take it out"),
-    ("W f3", "another cluster · who survives"),
-    ("ctrl+s f5 f2 f4", "save · play · edit · lint"),
-    ("ctrl+z", "undo a change"),
-    ("ctrl+r", "again from 0:00"),
-    ("←", "any moment of it"),
-    ("esc", "home: it is kept"),
-    ("mouse", "caps, map, timeline"),
-    ("i g :", "inspect · pager · type"),
-    ("ctrl+o", "settings, keys too"),
-    ("ctrl+c", "quit"),
+    ("space . - +", later("keys.run-step-speed")),
+    ("C L X .. F", later("keys.break-it-any-fault")),
+    ("r t z f p x", later("keys.fix-it-any-move")),
+    ("↑ ↓", later("keys.choose-a-fault")),
+    ("< >", later("keys.a-second-earlier-later")),
+    ("↵ del", later("keys.change-it-remove-it")),
+    ("W f3", later("keys.another-cluster-who-survives")),
+    ("ctrl+s f5 f2 f4", later("keys.save-play-edit-lint")),
+    ("ctrl+z", later("keys.undo-a-change")),
+    ("ctrl+r", later("keys.again-from-0-00")),
+    ("←", later("keys.look-at-any-moment")),
+    ("esc", later("keys.home-nothing-is-lost")),
+    ("mouse", later("keys.keys-map-timeline")),
+    ("i g :", later("keys.inspect-pager-type")),
+    ("ctrl+o", later("keys.settings-and-keys")),
+    ("ctrl+c", later("keys.quit")),
 )
 
 
 # Over a judged history.
 HISTORY = (
-    ("{} p n", "wrong answer before, after"),
-    ("o", "only its operations"),
-    ("k , .", "only one key · the others"),
-    ("tab", "only one node, or session"),
-    ("← →", "other sessions"),
-    ("↑ ↓", "earlier, later"),
-    ("- +", "more, fewer events a row"),
-    ("home end", "the beginning, the end"),
-    ("ctrl+o", "settings, keys too"),
-    ("esc", "leave"),
+    ("{} p n", later("keys.previous-next-wrong-answer")),
+    ("o", later("keys.only-its-operations")),
+    ("k , .", later("keys.only-one-key-the-others")),
+    ("tab", later("keys.only-one-node-or-session")),
+    ("← →", later("keys.other-sessions")),
+    ("↑ ↓", later("keys.earlier-later")),
+    ("- +", later("keys.more-fewer-events-per-row")),
+    ("home end", later("keys.the-beginning-the-end")),
+    ("ctrl+o", later("keys.settings-and-keys")),
+    ("esc", later("keys.leave")),
 )
 
 
@@ -292,7 +293,7 @@ def help_screen(table: Keys = KEYS) -> LongPageScreen:
 
 # ── QUIT?: asked before a running shift is thrown away, over whatever is on. Being covered, the shift waits.
 
-QUIT_KEYS = (("↵", "quit"), ("esc", "play on"))
+QUIT_KEYS = (("↵", later("keys.quit")), ("esc", later("keys.keep-playing")))
 TEXT = "The shift is not over. Nothing of it would be kept."
 
 
@@ -301,8 +302,8 @@ class QuitScreen(GameScreen, inherit_bindings=False):
 
     CSS = "QuitScreen { background: transparent; }"
     BINDINGS = [
-        Binding("enter", "app.quit", "quit", id="quit.yes"),
-        Binding("escape,space", "dismiss", "play on", id="quit.no"),
+        Binding("enter", "app.quit", later("keys.quit"), id="quit.yes"),
+        Binding("escape,space", "dismiss", later("keys.keep-playing"), id="quit.no"),
     ]
 
     def __init__(self) -> None:

@@ -12,15 +12,22 @@ from capgame.tui.campaign import Campaign
 from capgame.tui.events import Brief
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, QUIT_KEY, SETTINGS_KEY, Keys
+from capgame.words import later
 
 KEYS = (
-    ("↵", "play"), ("o", "other chair"), ("b", "build"), ("m", "yours"), ("d", "deeds"), SETTINGS_KEY, HELP_KEY,
+    ("↵", later("keys.play")),
+    ("o", later("keys.other-chair")),
+    ("b", later("keys.build")),
+    ("m", later("keys.yours")),
+    ("d", later("keys.deeds")),
+    SETTINGS_KEY,
+    HELP_KEY,
     QUIT_KEY,
-)  # fmt: skip
-WIDE_KEYS = (KEYS[0], ("↑↓←→", "level"), *KEYS[1:])
-ALL_KEYS, ROOM = (*WIDE_KEYS, ("ctrl+v", "paste a code")), 115  # columns that they take
+)
+WIDE_KEYS = (KEYS[0], ("↑↓←→", later("keys.level")), *KEYS[1:])
+ALL_KEYS, ROOM = (*WIDE_KEYS, ("ctrl+v", later("keys.paste-a-code"))), 115  # columns that they take
 
-DEEDS_KEYS = (("d", "back"), HELP_KEY, QUIT_KEY)
+DEEDS_KEYS = (("d", later("keys.back")), HELP_KEY, QUIT_KEY)
 
 
 def keys_at(width: int) -> Keys:
@@ -31,7 +38,7 @@ def keys_at(width: int) -> Keys:
 class OpeningScreen(PageScreen, inherit_bindings=False):
     """The name of the game, as long as the levels are being read."""
 
-    BINDINGS = [Binding("q", "app.quit", "quit", id="opening.quit")]
+    BINDINGS = [Binding("q", "app.quit", later("keys.quit"), id="opening.quit")]
 
     def paint(self, size: Size) -> Canvas:
         return draw_opening(size, self.look())
@@ -41,20 +48,20 @@ class HomeScreen(PageScreen, inherit_bindings=False):
     """The start. Posts `Brief` for the level that is to be played."""
 
     BINDINGS = [
-        Binding("enter,p", "play", "play", id="home.play"),
-        Binding("left,h", "act(-1)", "act before", id="home.previous"),
-        Binding("right,l", "act(1)", "next act", id="home.next"),
-        Binding("up,k", "turn(-1)", "level before", id="home.up"),
-        Binding("down,j", "turn(1)", "next level", id="home.down"),
-        Binding("b", "build", "playground", id="home.build"),
-        Binding("o", "other_chair", "the other chair", id="home.other_chair"),
-        Binding("t", "tonight", "a week on call", id="home.tonight"),
-        Binding("m", "own", "your levels", id="home.own"),
-        Binding("d", "deeds", "deeds", id="home.deeds"),
-        Binding("y", "share", "share your best run", id="home.share"),
-        Binding("escape", "back", "back", id="home.back"),
-        Binding("question_mark", "app.help", "help", id="home.help"),
-        Binding("q", "app.quit", "quit", id="home.quit"),
+        Binding("enter,p", "play", later("keys.play"), id="home.play"),
+        Binding("left,h", "act(-1)", later("keys.previous-act"), id="home.previous"),
+        Binding("right,l", "act(1)", later("keys.next-act"), id="home.next"),
+        Binding("up,k", "turn(-1)", later("keys.previous-level"), id="home.up"),
+        Binding("down,j", "turn(1)", later("keys.next-level"), id="home.down"),
+        Binding("b", "build", later("keys.playground"), id="home.build"),
+        Binding("o", "other_chair", later("keys.the-other-chair"), id="home.other_chair"),
+        Binding("t", "tonight", later("keys.a-week-on-call"), id="home.tonight"),
+        Binding("m", "own", later("keys.your-levels"), id="home.own"),
+        Binding("d", "deeds", later("keys.deeds"), id="home.deeds"),
+        Binding("y", "share", later("keys.share-your-best-run"), id="home.share"),
+        Binding("escape", "back", later("keys.back"), id="home.back"),
+        Binding("question_mark", "app.help", later("keys.help"), id="home.help"),
+        Binding("q", "app.quit", later("keys.quit"), id="home.quit"),
     ]
 
     def __init__(self, campaign: Campaign) -> None:

@@ -25,6 +25,7 @@ from capgame.errors import BadInput, plain
 from capgame.levels.guide import Mistake
 from capgame.levels.open_file import STAND_INS, Manuscript, OpenFile
 from capgame.tui.theme import Appearance
+from capgame.words import later
 
 INDENT = 2
 KEPT = 2_000  # painted lines
@@ -47,11 +48,11 @@ class LevelText(TextArea, inherit_bindings=True):
     LevelText:focus { border: none; }
     """
     BINDINGS = [
-        Binding("tab", "complete", "the next word that fits", id="author.complete"),
-        Binding("shift+tab", "step_out", "the lines a step out", id="author.step_out"),
-        Binding("f8", "mistake", "next mistake", id="author.mistake"),
-        Binding("ctrl+home", "go_to(1)", "to the top", id="author.top"),
-        Binding("ctrl+end", "go_to(20000)", "to the end", id="author.end"),
+        Binding("tab", "complete", later("keys.complete-the-word"), id="author.complete"),
+        Binding("shift+tab", "step_out", later("keys.unindent-the-lines"), id="author.step_out"),
+        Binding("f8", "mistake", later("keys.next-mistake"), id="author.mistake"),
+        Binding("ctrl+home", "go_to(1)", later("keys.to-the-top"), id="author.top"),
+        Binding("ctrl+end", "go_to(20000)", later("keys.to-the-end"), id="author.end"),
     ]
 
     class Touched(Message):

@@ -28,7 +28,7 @@ from capgame.tui.game import CapgameApp
 from capgame.tui.game_screen import HELP, LongPageScreen, PageScreen, Size
 from capgame.tui.settings import HELP_KEY, Keys, options_of
 from capgame.tui.terminal import crashed, heard
-from capgame.words import say
+from capgame.words import later, say
 
 BEHIND_US = 300_000  # at most, behind a run that is recorded tick by tick
 
@@ -80,34 +80,34 @@ class NodesScreen(PageScreen, inherit_bindings=False):
     """It is the first and last screen: whoever leaves it is back at the shell, with the verdict."""
 
     BINDINGS = [
-        Binding("space", "hold", "stop everything, or go on", id="nodes.hold"),
-        Binding("left", "go(-1)", "earlier", id="nodes.earlier"),
-        Binding("right", "go(1)", "later", id="nodes.later"),
-        Binding("home", "go(-1000000000)", "to the beginning", id="nodes.first"),
-        Binding("end", "go(1000000000)", "to the end", id="nodes.last"),
-        Binding("left_square_bracket", "step(-1)", "the step before", id="nodes.last_step"),
-        Binding("right_square_bracket", "step(1)", "the next step", id="nodes.next_step"),
-        Binding("left_curly_bracket", "finding(-1)", "last wrong answer", id="nodes.last_wrong"),
-        Binding("right_curly_bracket", "finding(1)", "next wrong answer", id="nodes.next_wrong"),
-        Binding("up", "scroll_by(-1)", "up", id="nodes.up"),
-        Binding("down", "scroll_by(1)", "down", id="nodes.down"),
-        Binding("pageup", "scroll_by(-15)", "page up", id="nodes.page_up"),
-        Binding("pagedown", "scroll_by(15)", "page down", id="nodes.page_down"),
-        Binding("minus", "zoom(1)", "more time", id="nodes.out"),
-        Binding("plus,equals_sign", "zoom(-1)", "less time", id="nodes.in"),
-        Binding("tab", "choose(1)", "the next node", id="nodes.next_node"),
-        Binding("shift+tab", "choose(-1)", "the node before", id="nodes.previous_node"),
+        Binding("space", "hold", later("keys.hold-everything-or-resume"), id="nodes.hold"),
+        Binding("left", "go(-1)", later("keys.earlier"), id="nodes.earlier"),
+        Binding("right", "go(1)", later("keys.later"), id="nodes.later"),
+        Binding("home", "go(-1000000000)", later("keys.to-the-beginning"), id="nodes.first"),
+        Binding("end", "go(1000000000)", later("keys.to-the-end"), id="nodes.last"),
+        Binding("left_square_bracket", "step(-1)", later("keys.previous-step"), id="nodes.last_step"),
+        Binding("right_square_bracket", "step(1)", later("keys.next-step"), id="nodes.next_step"),
+        Binding("left_curly_bracket", "finding(-1)", later("keys.previous-wrong-answer"), id="nodes.last_wrong"),
+        Binding("right_curly_bracket", "finding(1)", later("keys.next-wrong-answer"), id="nodes.next_wrong"),
+        Binding("up", "scroll_by(-1)", later("keys.up"), id="nodes.up"),
+        Binding("down", "scroll_by(1)", later("keys.down"), id="nodes.down"),
+        Binding("pageup", "scroll_by(-15)", later("keys.page-up"), id="nodes.page_up"),
+        Binding("pagedown", "scroll_by(15)", later("keys.page-down"), id="nodes.page_down"),
+        Binding("minus", "zoom(1)", later("keys.more-time"), id="nodes.out"),
+        Binding("plus,equals_sign", "zoom(-1)", later("keys.less-time"), id="nodes.in"),
+        Binding("tab", "choose(1)", later("keys.next-node"), id="nodes.next_node"),
+        Binding("shift+tab", "choose(-1)", later("keys.previous-node"), id="nodes.previous_node"),
         *(Binding(str(it), f"page('{page}')", page, id=f"nodes.page{it}") for it, page in enumerate(PAGES, 1)),
-        Binding("i", "page('stderr')", "stderr of the node", id="nodes.inspect"),
-        Binding("C", "inflict('cut')", "cut the node off, or take it back", id="nodes.cut"),
-        Binding("X", "inflict('kill')", "kill the node, or start it again", id="nodes.kill"),
-        Binding("B", "inflict('restart')", "restart the node", id="nodes.restart"),
-        Binding("P", "inflict('pause')", "pause the node, or resume it", id="nodes.pause"),
-        Binding("S", "inflict('slow')", "slow the node, or no longer", id="nodes.slow"),
-        Binding("H", f"inflict('{nodes.MEND}')", "heal everything", id="nodes.heal"),
-        Binding("E", f"inflict('{nodes.FINISH}')", "end the load now", id="nodes.finish"),
-        Binding("question_mark", "help", "help", id="nodes.help"),
-        Binding("escape,q,ctrl+c", "leave", "leave", id="nodes.leave"),
+        Binding("i", "page('stderr')", later("keys.the-node-s-stderr"), id="nodes.inspect"),
+        Binding("C", "inflict('cut')", later("keys.cut-the-node-off-or-reconnect-it"), id="nodes.cut"),
+        Binding("X", "inflict('kill')", later("keys.kill-the-node-or-start-it-again"), id="nodes.kill"),
+        Binding("B", "inflict('restart')", later("keys.restart-the-node"), id="nodes.restart"),
+        Binding("P", "inflict('pause')", later("keys.pause-the-node-or-resume-it"), id="nodes.pause"),
+        Binding("S", "inflict('slow')", later("keys.slow-the-node-down-or-stop-doing-so"), id="nodes.slow"),
+        Binding("H", f"inflict('{nodes.MEND}')", later("keys.heal-everything"), id="nodes.heal"),
+        Binding("E", f"inflict('{nodes.FINISH}')", later("keys.end-the-load-now"), id="nodes.finish"),
+        Binding("question_mark", "help", later("keys.help"), id="nodes.help"),
+        Binding("escape,q,ctrl+c", "leave", later("keys.leave"), id="nodes.leave"),
     ]
 
     def __init__(self, recording: Recording, runner: Runner | None = None, report: Report | None = None) -> None:

@@ -30,7 +30,7 @@ from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
 from capgame.values.units import SECOND_US, show_seconds
-from capgame.words import say
+from capgame.words import later, say
 
 NOTE_US = 5_000_000  # of real time that an answer stays
 TARGETS = {Argument.GROUP: {"group", "region"}, Argument.PLACE: {"node", "region"}}  # what is clicked; else a node
@@ -260,10 +260,10 @@ class CommandLine(Input, inherit_bindings=True):
     CommandLine.-open { display: block; }
     """
     BINDINGS = [
-        Binding("tab", "complete", "complete", show=False, id="command.complete"),
-        Binding("escape", "close", "close", show=False, id="command.close"),
-        Binding("up", "recall(-1)", "earlier", show=False, id="command.earlier"),
-        Binding("down", "recall(1)", "later", show=False, id="command.later"),
+        Binding("tab", "complete", later("keys.complete"), show=False, id="command.complete"),
+        Binding("escape", "close", later("keys.close"), show=False, id="command.close"),
+        Binding("up", "recall(-1)", later("keys.earlier"), show=False, id="command.earlier"),
+        Binding("down", "recall(1)", later("keys.later"), show=False, id="command.later"),
     ]
 
     def __init__(

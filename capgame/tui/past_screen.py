@@ -31,6 +31,7 @@ from capgame.tui.projector import KeeperGone, Pictures
 from capgame.tui.settings import BACK_KEY, HELP_KEY, Keys
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock
+from capgame.words import later
 
 WAITING, GONE = "The run is played again, to look at it.", "there are no pictures: esc"
 # Whoever looks back can still win it.
@@ -39,14 +40,27 @@ RESTS_S = 0.25  # whoever stays so long with a moment may want to go on from the
 STAYS_S = 0.7  # and so long, to read its figures: the exact ones keep the next picture waiting
 SLICE_S = 0.03  # of every frame, to make that ready
 KEYS: Keys = (
-    ("←→", "second"), (",.", "step"), ("[]", "event"), ("()", "page"), ("{}", "wrong answer"), ("<>", "move"),
-    ("tab", "messages"),
-    ("↵", "go on here"), BACK_KEY, HELP_KEY,
-)  # fmt: skip
-KEYS_BRIEF: Keys = (
-    ("←→", "1 s"), ("[]", "event"), ("()", "page"), ("{}", "wrong"), ("tab", "messages"), ("↵", "go on"), BACK_KEY,
+    ("←→", later("keys.second")),
+    (",.", later("keys.step")),
+    ("[]", later("keys.event")),
+    ("()", later("keys.page")),
+    ("{}", later("keys.wrong-answer")),
+    ("<>", later("keys.move")),
+    ("tab", later("keys.messages")),
+    ("↵", later("keys.play-on-from-here")),
+    BACK_KEY,
     HELP_KEY,
-)  # fmt: skip
+)
+KEYS_BRIEF: Keys = (
+    ("←→", "1 s"),
+    ("[]", later("keys.event")),
+    ("()", later("keys.page")),
+    ("{}", later("keys.wrong")),
+    ("tab", later("keys.messages")),
+    ("↵", later("keys.resume")),
+    BACK_KEY,
+    HELP_KEY,
+)
 _PAIRS = {
     Sort.EVENT: ("left_square_bracket,up", "right_square_bracket,down"),
     Sort.PAGE: ("left_parenthesis", "right_parenthesis"),
@@ -67,24 +81,24 @@ class PastScreen(PageScreen, inherit_bindings=False):
     and says whether there is more to do; `whole` is the picture of the last moment, where it is known."""
 
     BINDINGS = [
-        Binding("left", "second(-1)", "a second back", id="past.back"),
-        Binding("right", "second(1)", "a second on", id="past.on"),
-        Binding("pageup", "second(-10)", "ten seconds back", id="past.ten_back"),
-        Binding("pagedown", "second(10)", "ten seconds on", id="past.ten_on"),
-        Binding("home", "second(-100000)", "to the beginning", id="past.first"),
-        Binding("end", "second(100000)", "to the end", id="past.last"),
+        Binding("left", "second(-1)", later("keys.a-second-back"), id="past.back"),
+        Binding("right", "second(1)", later("keys.a-second-forward"), id="past.on"),
+        Binding("pageup", "second(-10)", later("keys.ten-seconds-back"), id="past.ten_back"),
+        Binding("pagedown", "second(10)", later("keys.ten-seconds-forward"), id="past.ten_on"),
+        Binding("home", "second(-100000)", later("keys.to-the-beginning"), id="past.first"),
+        Binding("end", "second(100000)", later("keys.to-the-end"), id="past.last"),
         *(
             Binding(key, f"mark('{sort.name}', {by})", f"{word} {sort.value}", id=f"past.{word}_{sort.name.lower()}")
             for sort, keys in _PAIRS.items()
             for key, by, word in zip(keys, (-1, 1), ("last", "next"), strict=True)
         ),
         *(Binding(str(n), f"product({n})", f"product {n}", id=f"past.product{n}") for n in range(1, 10)),
-        Binding("comma", "seen(-1)", "the last thing that one could see", id="past.last_seen"),
-        Binding("full_stop", "seen(1)", "the next thing that one can see", id="past.next_seen"),
-        Binding("tab", "messages", "the messages before it", id="past.messages"),
-        Binding("enter", "take_over", "go on from here", id="past.take_over"),
-        Binding("question_mark", "app.help", "help", id="past.help"),
-        Binding("escape", "dismiss", "back", id="past.close"),
+        Binding("comma", "seen(-1)", later("keys.previous-visible-change"), id="past.last_seen"),
+        Binding("full_stop", "seen(1)", later("keys.next-visible-change"), id="past.next_seen"),
+        Binding("tab", "messages", later("keys.the-messages-before-it"), id="past.messages"),
+        Binding("enter", "take_over", later("keys.play-on-from-here"), id="past.take_over"),
+        Binding("question_mark", "app.help", later("keys.help"), id="past.help"),
+        Binding("escape", "dismiss", later("keys.back"), id="past.close"),
     ]
 
     def __init__(

@@ -29,7 +29,7 @@ from capgame.tui.game_screen import LongPageScreen, PageScreen, Size
 from capgame.tui.past_screen import Played
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, Keys
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.game.headless import Frontier
@@ -41,11 +41,11 @@ if TYPE_CHECKING:
 
 WAITS_S = 0.4  # between two dots of what is being worked out
 
-SUMMARY_KEYS = (SHOW_KEY, ("d", "details"), ("h", "hint"), SHARE_KEY, HELP_KEY, HOME_KEY)
-BUILD_KEYS = (SHOW_KEY, ("d", "details"), HELP_KEY, ("esc", "build on"))
+SUMMARY_KEYS = (SHOW_KEY, ("d", later("keys.details")), ("h", later("keys.hint")), SHARE_KEY, HELP_KEY, HOME_KEY)
+BUILD_KEYS = (SHOW_KEY, ("d", later("keys.details")), HELP_KEY, ("esc", later("keys.build-on")))
 OF_LEVELS = frozenset({"again", "brief", "hint", "look_back", "both", "share"})
-BOTH_KEY = ("b", "both runs")
-DETAILS_KEYS = (("↑↓", "cause"), SHOW_KEY, ("d", "back"), SHARE_KEY, HELP_KEY)
+BOTH_KEY = ("b", later("keys.both-runs"))
+DETAILS_KEYS = (("↑↓", later("keys.cause")), SHOW_KEY, ("d", later("keys.back")), SHARE_KEY, HELP_KEY)
 
 
 class PostmortemScreen(PageScreen, inherit_bindings=False):
@@ -53,23 +53,23 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
     `planned`. After a night in the playground one `builds` on: there is no level yet to be tried again."""
 
     BINDINGS = [
-        Binding("enter", "go_on", "go on", id="postmortem.go_on"),
-        Binding("a", "again", "again, another night", id="postmortem.again"),
-        Binding("s", "again(0, True)", "the same night again", id="postmortem.same_night"),
-        Binding("n", "brief(True)", "next level", id="postmortem.next"),
-        Binding("p", "brief(False)", "plan", id="postmortem.plan"),
-        Binding("h", "hint", "a hint", id="postmortem.hint"),
-        Binding("d,tab", "details", "details", id="postmortem.details"),
-        Binding("up,k", "select(-1)", "cause before", id="postmortem.up"),
-        Binding("down,j", "select(1)", "next cause", id="postmortem.down"),
+        Binding("enter", "go_on", later("keys.resume"), id="postmortem.go_on"),
+        Binding("a", "again", later("keys.again-another-night"), id="postmortem.again"),
+        Binding("s", "again(0, True)", later("keys.the-same-night-again"), id="postmortem.same_night"),
+        Binding("n", "brief(True)", later("keys.next-level"), id="postmortem.next"),
+        Binding("p", "brief(False)", later("keys.plan"), id="postmortem.plan"),
+        Binding("h", "hint", later("keys.a-hint"), id="postmortem.hint"),
+        Binding("d,tab", "details", later("keys.details"), id="postmortem.details"),
+        Binding("up,k", "select(-1)", later("keys.previous-cause"), id="postmortem.up"),
+        Binding("down,j", "select(1)", later("keys.next-cause"), id="postmortem.down"),
         *(Binding(str(n), f"again({n})", f"with strategy {n}", id=f"postmortem.offer{n}") for n in range(1, 10)),
-        Binding("left", "look_back", "go back into it", id="postmortem.look_back"),
-        Binding("b", "both", "beside the old run", id="postmortem.both"),
-        Binding("v", "show", "show me", id="postmortem.show"),
-        Binding("c", "causes", "other causes", id="postmortem.causes"),
-        Binding("y", "share", "share", id="postmortem.share"),
-        Binding("question_mark", "app.help", "help", id="postmortem.help"),
-        Binding("escape", "back", "back", id="postmortem.back"),
+        Binding("left", "look_back", later("keys.go-back-into-it"), id="postmortem.look_back"),
+        Binding("b", "both", later("keys.compare-with-the-old-run"), id="postmortem.both"),
+        Binding("v", "show", later("keys.show-me"), id="postmortem.show"),
+        Binding("c", "causes", later("keys.other-causes"), id="postmortem.causes"),
+        Binding("y", "share", later("keys.share"), id="postmortem.share"),
+        Binding("question_mark", "app.help", later("keys.help"), id="postmortem.help"),
+        Binding("escape", "back", later("keys.back"), id="postmortem.back"),
     ]
 
     def __init__(
@@ -122,14 +122,14 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
     def _choices(self) -> Keys:
         """What one may do next, the obvious thing first."""
         if self._builds:
-            return (("↵", "build on"),)
-        same, plan = ("s", "the same night"), (("p", "plan"),) if self._planned else ()
-        back = () if self._played is None else (("←", "go back into it"),)
-        on = (("n", "next level"),) if self._following else ()
+            return (("↵", later("keys.build-on")),)
+        same, plan = ("s", later("keys.the-same-night")), (("p", later("keys.plan")),) if self._planned else ()
+        back = () if self._played is None else (("←", later("keys.go-back-into-it")),)
+        on = (("n", later("keys.next-level")),) if self._following else ()
         if not self._result.won:
             return (("↵", "play it" if self._findings.watched else "again"), *back, same, *plan, *on)
         first = ("↵", "next level" if self._following else "what is left")
-        return (first, ("a", "again"), *back, same, *plan)
+        return (first, ("a", later("keys.again")), *back, same, *plan)
 
     @property
     def _hints_left(self) -> bool:
@@ -329,8 +329,8 @@ class BothScreen(PageScreen, inherit_bindings=False):
     """`ask` has the old run played to its end; None where that cannot be done."""
 
     BINDINGS = [
-        Binding("question_mark", "app.help", "help", id="both.help"),
-        Binding("escape,enter,b,q", "dismiss", "back", id="both.close"),
+        Binding("question_mark", "app.help", later("keys.help"), id="both.help"),
+        Binding("escape,enter,b,q", "dismiss", later("keys.back"), id="both.close"),
     ]
 
     def __init__(self, ask: Callable[[], Awaitable[BothView | None]]) -> None:
@@ -355,17 +355,17 @@ class BothScreen(PageScreen, inherit_bindings=False):
 #
 # A worker process plays the run again to see it: nothing else moves while this screen is on.
 
-KEYS = (("←→", "another cause"), HELP_KEY, BACK_KEY)
+KEYS = (("←→", later("keys.another-cause")), HELP_KEY, BACK_KEY)
 
 
 class SequenceScreen(PageScreen, inherit_bindings=False):
     """One cause of a report. `ask` plays the run again; None where that cannot be done."""
 
     BINDINGS = [
-        Binding("left_curly_bracket,up,k,left", "select(-1)", "cause before", id="sequence.before"),
-        Binding("right_curly_bracket,down,j,right", "select(1)", "next cause", id="sequence.next"),
-        Binding("question_mark", "app.help", "help", id="sequence.help"),
-        Binding("escape,enter,v,q", "close", "back", id="sequence.close"),
+        Binding("left_curly_bracket,up,k,left", "select(-1)", later("keys.previous-cause"), id="sequence.before"),
+        Binding("right_curly_bracket,down,j,right", "select(1)", later("keys.next-cause"), id="sequence.next"),
+        Binding("question_mark", "app.help", later("keys.help"), id="sequence.help"),
+        Binding("escape,enter,v,q", "close", later("keys.back"), id="sequence.close"),
     ]
 
     def __init__(self, report: PostmortemView, place: int, ask: Callable[[], Awaitable[SequencesView | None]]) -> None:

@@ -30,6 +30,7 @@ from capgame.tui.game_screen import HISTORY, LongPageScreen, PageScreen, Size, h
 from capgame.tui.open_game import run
 from capgame.tui.settings import HELP_KEY, Keys, options_of
 from capgame.values.units import show_count
+from capgame.words import later
 
 
 def run_screen(replay: Replay, result: Result) -> LongPageScreen:
@@ -62,38 +63,51 @@ EACH = (1, 2, 5, 10, 50)  # events a row
 ROOM = 18  # rows that any terminal has
 SAID = 2  # rows of an anomaly's sentence
 KEYS: Keys = (
-    ("↑↓", "scroll"), ("{}", "wrong answer"), ("o", "it alone"), ("k", "one key"), ("tab", "one node"),
-    ("←→", "sessions"), ("- +", "zoom"), ("esc", "leave"), HELP_KEY,
-)  # fmt: skip
+    ("↑↓", later("keys.scroll")),
+    ("{}", later("keys.wrong-answer")),
+    ("o", later("keys.only-this")),
+    ("k", later("keys.one-key")),
+    ("tab", later("keys.one-node")),
+    ("←→", later("keys.sessions")),
+    ("- +", later("keys.zoom")),
+    ("esc", later("keys.leave")),
+    HELP_KEY,
+)
 KEYS_BRIEF: Keys = (
-    ("↑↓", "scroll"), ("{}", "wrong"), ("o", "it alone"), ("k", "one key"), ("- +", "zoom"), ("esc", "leave"), HELP_KEY,
-)  # fmt: skip
+    ("↑↓", later("keys.scroll")),
+    ("{}", later("keys.wrong")),
+    ("o", later("keys.only-this")),
+    ("k", later("keys.one-key")),
+    ("- +", later("keys.zoom")),
+    ("esc", later("keys.leave")),
+    HELP_KEY,
+)
 
 
 class HistoryScreen(PageScreen, inherit_bindings=False):
     """It is the first and last screen: whoever leaves it is back at the shell."""
 
     BINDINGS = [
-        Binding("up", "scroll_by(-1)", "up", id="history.up"),
-        Binding("down", "scroll_by(1)", "down", id="history.down"),
-        Binding("pageup", "scroll_by(-20)", "page up", id="history.page_up"),
-        Binding("pagedown", "scroll_by(20)", "page down", id="history.page_down"),
-        Binding("home", "scroll_by(-1000000000)", "to the beginning", id="history.first"),
-        Binding("end", "scroll_by(1000000000)", "to the end", id="history.last"),
-        Binding("left_curly_bracket,p", "anomaly(-1)", "last wrong answer", id="history.last_wrong"),
-        Binding("right_curly_bracket,n", "anomaly(1)", "next wrong answer", id="history.next_wrong"),
-        Binding("o", "alone", "the operations of the wrong answer alone, or all", id="history.alone"),
-        Binding("k", "key", "one key of the data, or all", id="history.key"),
-        Binding("full_stop", "other_key(1)", "only the next key", id="history.next_key"),
-        Binding("comma", "other_key(-1)", "only the key before", id="history.previous_key"),
-        Binding("tab", "only(1)", "only the next node", id="history.next_node"),
-        Binding("shift+tab", "only(-1)", "only the node before", id="history.previous_node"),
-        Binding("left", "sessions(-1)", "sessions to the left", id="history.left"),
-        Binding("right", "sessions(1)", "sessions to the right", id="history.right"),
-        Binding("minus", "zoom(1)", "more events a row", id="history.out"),
-        Binding("plus,equals_sign", "zoom(-1)", "fewer events a row", id="history.in"),
-        Binding("question_mark", "help", "help", id="history.help"),
-        Binding("escape,q", "leave", "leave", id="history.leave"),
+        Binding("up", "scroll_by(-1)", later("keys.up"), id="history.up"),
+        Binding("down", "scroll_by(1)", later("keys.down"), id="history.down"),
+        Binding("pageup", "scroll_by(-20)", later("keys.page-up"), id="history.page_up"),
+        Binding("pagedown", "scroll_by(20)", later("keys.page-down"), id="history.page_down"),
+        Binding("home", "scroll_by(-1000000000)", later("keys.to-the-beginning"), id="history.first"),
+        Binding("end", "scroll_by(1000000000)", later("keys.to-the-end"), id="history.last"),
+        Binding("left_curly_bracket,p", "anomaly(-1)", later("keys.previous-wrong-answer"), id="history.last_wrong"),
+        Binding("right_curly_bracket,n", "anomaly(1)", later("keys.next-wrong-answer"), id="history.next_wrong"),
+        Binding("o", "alone", later("keys.only-the-wrong-answer-s-operations-or-all"), id="history.alone"),
+        Binding("k", "key", later("keys.one-key-of-the-data-or-all"), id="history.key"),
+        Binding("full_stop", "other_key(1)", later("keys.only-the-next-key"), id="history.next_key"),
+        Binding("comma", "other_key(-1)", later("keys.only-the-previous-key"), id="history.previous_key"),
+        Binding("tab", "only(1)", later("keys.only-the-next-node"), id="history.next_node"),
+        Binding("shift+tab", "only(-1)", later("keys.only-the-previous-node"), id="history.previous_node"),
+        Binding("left", "sessions(-1)", later("keys.sessions-to-the-left"), id="history.left"),
+        Binding("right", "sessions(1)", later("keys.sessions-to-the-right"), id="history.right"),
+        Binding("minus", "zoom(1)", later("keys.more-events-per-row"), id="history.out"),
+        Binding("plus,equals_sign", "zoom(-1)", later("keys.fewer-events-per-row"), id="history.in"),
+        Binding("question_mark", "help", later("keys.help"), id="history.help"),
+        Binding("escape,q", "leave", later("keys.leave"), id="history.leave"),
     ]
 
     def __init__(self, name: str, model: Model, judged: VerdictResult, recorded: Recorded) -> None:

@@ -147,10 +147,10 @@ def cap(key: str) -> str:
 
 Keys = tuple[tuple[str, str], ...]
 
-HELP_KEY, QUIT_KEY = ("?", "help"), ("q", "quit")
-HOME_KEY, BACK_KEY = ("esc", "home"), ("esc", "back")
-SHOW_KEY, SHARE_KEY = ("v", "show me"), ("y", "share")
-SETTINGS_KEY = ("ctrl+o", "settings")
+HELP_KEY, QUIT_KEY = ("?", later("keys.help")), ("q", later("keys.quit"))
+HOME_KEY, BACK_KEY = ("esc", later("keys.home")), ("esc", later("keys.back"))
+SHOW_KEY, SHARE_KEY = ("v", later("keys.show-me")), ("y", later("keys.share"))
+SETTINGS_KEY = ("ctrl+o", later("keys.settings"))
 
 # How a cap on the screen is called by Textual.
 NAMES = {"esc": "escape", "↵": "enter", "←": "left", "→": "right", "↑": "up", "↓": "down", "del": "delete"}

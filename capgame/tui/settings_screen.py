@@ -18,11 +18,18 @@ from capgame.draw.settings_page import SettingRow, draw_settings
 from capgame.tui.game_screen import GameScreen, PageScreen, Size
 from capgame.tui.settings import BACK_KEY, CLOCK, HELP_KEY, LOOK, Keys, Setting, Settings, cap, movable
 from capgame.tui.theme import DAY, NIGHT
+from capgame.words import later
 
 SETTINGS = "settings"  # the screen's name
-KEYS: Keys = (("↑↓", "choose"), ("←→", "change"), BACK_KEY, HELP_KEY)
-ON_A_KEY: Keys = (("↑↓", "choose"), ("↵", "another key"), ("backspace", "as it was"), BACK_KEY, HELP_KEY)
-ASKING: Keys = (("esc", "leave it"),)
+KEYS: Keys = (("↑↓", later("keys.choose")), ("←→", later("keys.change")), BACK_KEY, HELP_KEY)
+ON_A_KEY: Keys = (
+    ("↑↓", later("keys.choose")),
+    ("↵", later("keys.another-key")),
+    ("backspace", later("keys.reset")),
+    BACK_KEY,
+    HELP_KEY,
+)
+ASKING: Keys = (("esc", later("keys.cancel")),)
 THEME_HELP = "Whatever the theme, its five hues can be told apart by everybody."
 
 
@@ -39,18 +46,18 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
     """One list; the marked row is changed."""
 
     BINDINGS = [
-        Binding("up,k", "mark(-1)", "setting before", id="settings.up"),
-        Binding("down,j", "mark(1)", "next setting", id="settings.down"),
-        Binding("pageup", "mark(-10)", "ten up", id="settings.page_up"),
-        Binding("pagedown", "mark(10)", "ten down", id="settings.page_down"),
-        Binding("home", "mark(-1000)", "the first", id="settings.first"),
-        Binding("end", "mark(1000)", "the last", id="settings.last"),
-        Binding("left,h", "turn(-1)", "value before", id="settings.left"),
-        Binding("right,l", "turn(1)", "next value", id="settings.right"),
-        Binding("enter,space", "take", "change", id="settings.take"),
-        Binding("backspace,delete", "put_back", "as it was", id="settings.put_back"),
-        Binding("question_mark", "app.help", "help", id="settings.help"),
-        Binding("escape,q", "dismiss", "back", id="settings.close"),
+        Binding("up,k", "mark(-1)", later("keys.previous-setting"), id="settings.up"),
+        Binding("down,j", "mark(1)", later("keys.next-setting"), id="settings.down"),
+        Binding("pageup", "mark(-10)", later("keys.ten-up"), id="settings.page_up"),
+        Binding("pagedown", "mark(10)", later("keys.ten-down"), id="settings.page_down"),
+        Binding("home", "mark(-1000)", later("keys.the-first"), id="settings.first"),
+        Binding("end", "mark(1000)", later("keys.the-last"), id="settings.last"),
+        Binding("left,h", "turn(-1)", later("keys.previous-value"), id="settings.left"),
+        Binding("right,l", "turn(1)", later("keys.next-value"), id="settings.right"),
+        Binding("enter,space", "take", later("keys.change"), id="settings.take"),
+        Binding("backspace,delete", "put_back", later("keys.reset"), id="settings.put_back"),
+        Binding("question_mark", "app.help", later("keys.help"), id="settings.help"),
+        Binding("escape,q", "dismiss", later("keys.back"), id="settings.close"),
     ]
 
     def __init__(self, settings: Settings) -> None:

@@ -38,7 +38,7 @@ from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.settings import HELP_KEY, Keys
 from capgame.tui.stops import Stop
 from capgame.tui.theme import Appearance
-from capgame.words import say
+from capgame.words import later, say
 
 PARTS = ("top", "map", "side", "headline", "timeline", "breaks", "moves", "command", "keys", "small")
 _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
@@ -46,34 +46,71 @@ _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
     "breaks": draw_breaks, "moves": draw_moves, "command": draw_command,
 }  # fmt: skip
 
-BACK, AGAIN, HINT = ("backspace", "back"), ("ctrl+r", "again"), ("h", "hint")
-LOOK_BACK = ("←", "go back")
-LAST = (HELP_KEY, ("esc", "leave"))
+BACK, AGAIN, HINT = ("backspace", later("keys.back")), ("ctrl+r", later("keys.again")), ("h", later("keys.hint"))
+LOOK_BACK = ("←", later("keys.go-back"))
+LAST = (HELP_KEY, ("esc", later("keys.leave")))
 # As many as there is room for; the rest is in the help.
 NOTHING = (
-    ("space", "pause"), ("- +", "speed"), ("tab", "focus"), (":", "command"), ("i", "inspect"), LOOK_BACK, AGAIN, *LAST,
-    (".", "step"),
-)  # fmt: skip
+    ("space", later("keys.pause")),
+    ("- +", later("keys.speed")),
+    ("tab", later("keys.focus")),
+    (":", later("keys.command")),
+    ("i", later("keys.inspect")),
+    LOOK_BACK,
+    AGAIN,
+    *LAST,
+    (".", later("keys.step")),
+)
 FOLDED = (
-    ("space", "pause"), ("-+", "speed"), ("←", "back"), (":", "type"), ("i", "inspect"), ("g", "pager"), *LAST
-)  # fmt: skip
-LOST = (("space", "pause"), BACK, AGAIN, HINT, (":", "type"), *LAST)
-PICKING = (("↵", "take"), ("tab", "next"), ("esc", "take back"), HELP_KEY)
-PICKING_LIST = (("↵", "that is all"), ("space", "take"), *PICKING[1:])
-WRITING = (("↵", "take"), ("tab", "an example"), *PICKING[2:])
-TYPING = (("↵", "run"), ("tab", "complete"), ("↑↓", "earlier"), ("esc", "close"))
+    ("space", later("keys.pause")),
+    ("-+", later("keys.speed")),
+    ("←", later("keys.back")),
+    (":", later("keys.type")),
+    ("i", later("keys.inspect")),
+    ("g", later("keys.pager")),
+    *LAST,
+)
+LOST = (("space", later("keys.pause")), BACK, AGAIN, HINT, (":", later("keys.type")), *LAST)
+PICKING = (("↵", later("keys.confirm")), ("tab", later("keys.next")), ("esc", later("keys.take-back")), HELP_KEY)
+PICKING_LIST = (("↵", later("keys.done")), ("space", later("keys.confirm")), *PICKING[1:])
+WRITING = (("↵", later("keys.confirm")), ("tab", later("keys.an-example")), *PICKING[2:])
+TYPING = (
+    ("↵", later("keys.run")),
+    ("tab", later("keys.complete")),
+    ("↑↓", later("keys.earlier")),
+    ("esc", later("keys.close")),
+)
 TYPED_LEAST = 24  # cells that the input takes
-LEAVING = (("y", "leave"), ("esc", "stay"))
+LEAVING = (("y", later("keys.leave")), ("esc", later("keys.stay")))
 QUIET = Headline("A QUIET NIGHT", "calm", "Everybody is served, and it goes by quickly. Any key slows it down.")
 BUILDING = (
-    ("space", "pause"), ("F", "break it"), ("↑↓", "a fault"), ("W", "the cluster"), ("ctrl+s", "save"),
-    ("ctrl+z", "undo"), ("←", "go back"), HELP_KEY, ("esc", "home"),
-)  # fmt: skip
+    ("space", later("keys.pause")),
+    ("F", later("keys.break-it")),
+    ("↑↓", later("keys.a-fault")),
+    ("W", later("keys.the-cluster")),
+    ("ctrl+s", later("keys.save")),
+    ("ctrl+z", later("keys.undo")),
+    ("←", later("keys.go-back")),
+    HELP_KEY,
+    ("esc", later("keys.home")),
+)
 BUILDING_BRIEF = (
-    ("space", "pause"), ("↑↓", "fault"), ("W", "cluster"), ("ctrl+s", "save"), ("ctrl+z", "undo"), HELP_KEY,
-    ("esc", "home"),
-)  # fmt: skip
-WATCHING = (("space", "pause"), ("-+", "speed"), ("tab", "focus"), ("i", "inspect"), HELP_KEY, ("esc", "plan"))
+    ("space", later("keys.pause")),
+    ("↑↓", later("keys.fault")),
+    ("W", later("keys.cluster")),
+    ("ctrl+s", later("keys.save")),
+    ("ctrl+z", later("keys.undo")),
+    HELP_KEY,
+    ("esc", later("keys.home")),
+)
+WATCHING = (
+    ("space", later("keys.pause")),
+    ("-+", later("keys.speed")),
+    ("tab", later("keys.focus")),
+    ("i", later("keys.inspect")),
+    HELP_KEY,
+    ("esc", later("keys.plan")),
+)
 
 
 @dataclass(slots=True)
@@ -205,7 +242,7 @@ class ShiftPicture:
             keys: Keys = BUILDING_BRIEF if self.folded else BUILDING
         else:
             keys = WATCHING if state.watching else LOST if gone(view) else FOLDED if self.folded else NOTHING
-        return keys if running else (("space", "go on"), *keys[1:])
+        return keys if running else (("space", later("keys.resume")), *keys[1:])
 
 
 def _why(stop: Stop | None, view: ShiftView) -> str:
@@ -239,7 +276,7 @@ def _picking_keys(picking: Picking | None) -> tuple[tuple[str, str], ...]:
     if picking is not None and picking.may_end and not picking.whole:
         return PICKING_LIST
     keys = WRITING if picking is not None and picking.written else PICKING
-    return (("↵", "go on"), *keys[1:]) if picking is not None and picking.goes_on else keys
+    return (("↵", later("keys.resume")), *keys[1:]) if picking is not None and picking.goes_on else keys
 
 
 def _command(orders: Orders, at_risk: str) -> CommandLine:

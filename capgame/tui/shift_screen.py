@@ -44,6 +44,7 @@ from capgame.tui.settings import Options
 from capgame.tui.shift_picture import INSPECT, TYPED_LEAST, ScreenState, ShiftPicture
 from capgame.tui.theme import Appearance
 from capgame.values.units import SECOND_US
+from capgame.words import later
 
 # ── How the player goes through a shift: on and off, fast and slow, step by step, and back.
 #
@@ -200,24 +201,24 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     """
 
     BINDINGS = [
-        Binding("space", "clock('pause')", "pause", id="shift.pause"),
-        Binding("enter", "clock('start')", "start", id="shift.confirm"),
-        Binding("minus", "clock('slower')", "slower", id="shift.slower"),
-        Binding("plus,equals_sign", "clock('faster')", "faster", id="shift.faster"),
-        Binding("full_stop", "clock('step')", "step", id="shift.step"),
-        Binding("backspace", "clock('take_back')", "back to the last stop", id="shift.take_back"),
-        Binding("left", "look('past')", "look back", id="shift.look_back"),
-        Binding("tab", "look('next')", "focus", id="shift.next"),
-        Binding("shift+tab", "look('previous')", "focus back", id="shift.previous"),
-        Binding("i", "look('node')", "inspect", id="shift.inspect"),
-        Binding("g", "look('pager')", "pager", id="shift.pager"),
-        Binding("colon", "move", "command", id="shift.command"),
+        Binding("space", "clock('pause')", later("keys.pause"), id="shift.pause"),
+        Binding("enter", "clock('start')", later("keys.start"), id="shift.confirm"),
+        Binding("minus", "clock('slower')", later("keys.slower"), id="shift.slower"),
+        Binding("plus,equals_sign", "clock('faster')", later("keys.faster"), id="shift.faster"),
+        Binding("full_stop", "clock('step')", later("keys.step"), id="shift.step"),
+        Binding("backspace", "clock('take_back')", later("keys.back-to-the-last-stop"), id="shift.take_back"),
+        Binding("left", "look('past')", later("keys.look-back"), id="shift.look_back"),
+        Binding("tab", "look('next')", later("keys.focus"), id="shift.next"),
+        Binding("shift+tab", "look('previous')", later("keys.previous-focus"), id="shift.previous"),
+        Binding("i", "look('node')", later("keys.inspect"), id="shift.inspect"),
+        Binding("g", "look('pager')", later("keys.pager"), id="shift.pager"),
+        Binding("colon", "move", later("keys.command"), id="shift.command"),
         *(Binding(verb.key, f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}") for verb in _OWN_VERBS),
         *(Binding(str(n), f"product({n})", f"product {n}", id=f"shift.product{n}") for n in range(1, 10)),
-        Binding("ctrl+r", "again", "again, another night", id="shift.again"),
-        Binding("h", "hint", "hint", id="shift.hint"),
-        Binding("question_mark", "app.help", "help", id="shift.help"),
-        Binding("escape", "back", "leave", id="shift.back"),
+        Binding("ctrl+r", "again", later("keys.again-another-night"), id="shift.again"),
+        Binding("h", "hint", later("keys.hint"), id="shift.hint"),
+        Binding("question_mark", "app.help", later("keys.help"), id="shift.help"),
+        Binding("escape", "back", later("keys.leave"), id="shift.back"),
     ]
     is_saved = False  # all along, so that nothing is lost when it is left
 

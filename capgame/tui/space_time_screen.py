@@ -16,15 +16,30 @@ from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.projector import KeeperGone, Pictures
 from capgame.tui.settings import BACK_KEY, HELP_KEY, Keys
 from capgame.values.units import SECOND_US
+from capgame.words import later
 
 KEYS: Keys = (
-    ("↑↓", "earlier, later"), ("{}", "wrong answer"), ("- +", "zoom"), ("tab", "one column"), ("k", "one key"),
-    BACK_KEY, HELP_KEY,
-)  # fmt: skip
+    ("↑↓", later("keys.earlier-later")),
+    ("{}", later("keys.wrong-answer")),
+    ("- +", later("keys.zoom")),
+    ("tab", later("keys.one-column")),
+    ("k", later("keys.one-key")),
+    BACK_KEY,
+    HELP_KEY,
+)
 KEYS_BRIEF: Keys = (
-    ("↑↓", "time"), ("{}", "wrong"), ("- +", "zoom"), ("tab", "column"), ("k", "one key"), BACK_KEY, HELP_KEY,
-)  # fmt: skip
-ONE_KEY: Keys = (("k", "all keys"), (",.", "another key"))  # in place of that, while one is shown alone
+    ("↑↓", later("keys.time")),
+    ("{}", later("keys.wrong")),
+    ("- +", later("keys.zoom")),
+    ("tab", later("keys.column")),
+    ("k", later("keys.one-key")),
+    BACK_KEY,
+    HELP_KEY,
+)
+ONE_KEY: Keys = (
+    ("k", later("keys.all-keys")),
+    (",.", later("keys.another-key")),
+)  # in place of that, while one is shown alone
 HEADS = 6  # rows beside the diagram's
 WAITING, GONE = "The messages are being fetched.", "The messages cannot be fetched."
 
@@ -33,19 +48,19 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
     """`moment` is the one at the foot of the diagram."""
 
     BINDINGS = [
-        Binding("up,left", "turn(-1)", "earlier", id="space_time.earlier"),
-        Binding("down,right", "turn(1)", "later", id="space_time.later"),
-        Binding("minus", "zoom(1)", "more time", id="space_time.out"),
-        Binding("plus,equals_sign", "zoom(-1)", "less time", id="space_time.in"),
-        Binding("tab", "only(1)", "only the next column", id="space_time.next"),
-        Binding("shift+tab", "only(-1)", "only the one before", id="space_time.previous"),
-        Binding("k", "key", "one key of the data, or all", id="space_time.key"),
-        Binding("full_stop", "other_key(1)", "only the next key", id="space_time.next_key"),
-        Binding("comma", "other_key(-1)", "only the key before", id="space_time.previous_key"),
-        Binding("left_curly_bracket", "wrong(-1)", "last wrong answer", id="space_time.last_wrong"),
-        Binding("right_curly_bracket", "wrong(1)", "next wrong answer", id="space_time.next_wrong"),
-        Binding("question_mark", "app.help", "help", id="space_time.help"),
-        Binding("escape,enter,q", "dismiss", "back", id="space_time.close"),
+        Binding("up,left", "turn(-1)", later("keys.earlier"), id="space_time.earlier"),
+        Binding("down,right", "turn(1)", later("keys.later"), id="space_time.later"),
+        Binding("minus", "zoom(1)", later("keys.more-time"), id="space_time.out"),
+        Binding("plus,equals_sign", "zoom(-1)", later("keys.less-time"), id="space_time.in"),
+        Binding("tab", "only(1)", later("keys.only-the-next-column"), id="space_time.next"),
+        Binding("shift+tab", "only(-1)", later("keys.only-the-previous-column"), id="space_time.previous"),
+        Binding("k", "key", later("keys.one-key-of-the-data-or-all"), id="space_time.key"),
+        Binding("full_stop", "other_key(1)", later("keys.only-the-next-key"), id="space_time.next_key"),
+        Binding("comma", "other_key(-1)", later("keys.only-the-previous-key"), id="space_time.previous_key"),
+        Binding("left_curly_bracket", "wrong(-1)", later("keys.previous-wrong-answer"), id="space_time.last_wrong"),
+        Binding("right_curly_bracket", "wrong(1)", later("keys.next-wrong-answer"), id="space_time.next_wrong"),
+        Binding("question_mark", "app.help", later("keys.help"), id="space_time.help"),
+        Binding("escape,enter,q", "dismiss", later("keys.back"), id="space_time.close"),
     ]
 
     def __init__(self, pictures: Pictures, moment: Moment) -> None:

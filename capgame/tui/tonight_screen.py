@@ -20,25 +20,26 @@ from capgame.tui.clipboard import send
 from capgame.tui.events import GoHome, PlayTonight
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
+from capgame.words import later
 
 SHOWN = 14  # days at once: today, and thirteen in a row
-KEYS: Keys = (("↵", "play"), ("↑↓", "another day"), SHARE_KEY, HOME_KEY, HELP_KEY)
+KEYS: Keys = (("↵", later("keys.play")), ("↑↓", later("keys.another-day")), SHARE_KEY, HOME_KEY, HELP_KEY)
 
 
 class TonightScreen(PageScreen, inherit_bindings=False):
     """Posts `PlayTonight` with the date that is marked, or `GoHome`."""
 
     BINDINGS = [
-        Binding("enter,p", "play", "play", id="tonight.play"),
-        Binding("up,k", "mark(-1)", "the day after", id="tonight.up"),
-        Binding("down,j", "mark(1)", "the day before", id="tonight.down"),
-        Binding("pageup", "mark(-7)", "a week on", id="tonight.page_up"),
-        Binding("pagedown", "mark(7)", "a week back", id="tonight.page_down"),
-        Binding("home", "mark(-1000000)", "today", id="tonight.first"),
-        Binding("end", "mark(1000000)", "the first day", id="tonight.last"),
-        Binding("y", "share", "share", id="tonight.share"),
-        Binding("question_mark", "app.help", "help", id="tonight.help"),
-        Binding("escape,t,q", "back", "home", id="tonight.back"),
+        Binding("enter,p", "play", later("keys.play"), id="tonight.play"),
+        Binding("up,k", "mark(-1)", later("keys.the-day-after"), id="tonight.up"),
+        Binding("down,j", "mark(1)", later("keys.the-day-before"), id="tonight.down"),
+        Binding("pageup", "mark(-7)", later("keys.a-week-forward"), id="tonight.page_up"),
+        Binding("pagedown", "mark(7)", later("keys.a-week-back"), id="tonight.page_down"),
+        Binding("home", "mark(-1000000)", later("keys.today"), id="tonight.first"),
+        Binding("end", "mark(1000000)", later("keys.the-first-day"), id="tonight.last"),
+        Binding("y", "share", later("keys.share"), id="tonight.share"),
+        Binding("question_mark", "app.help", later("keys.help"), id="tonight.help"),
+        Binding("escape,t,q", "back", later("keys.home"), id="tonight.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:

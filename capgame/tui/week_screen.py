@@ -152,16 +152,16 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
     """The week of the date, a new one, the player's own, and those of earlier dates."""
 
     BINDINGS = [
-        Binding("enter,p", "play", "play", id="weeks.play"),
-        Binding("up,k", "turn(-1)", "the week above", id="weeks.up"),
-        Binding("down,j", "turn(1)", "the week below", id="weeks.down"),
-        Binding("pageup", "turn(-10)", "page up", id="weeks.page_up"),
-        Binding("pagedown", "turn(10)", "page down", id="weeks.page_down"),
-        Binding("a", "practise", "again, as practice", id="weeks.practise"),
-        Binding("y", "share", "share", id="weeks.share"),
-        Binding("o", "old", "single shifts of earlier days", id="weeks.old"),
-        Binding("question_mark", "app.help", "help", id="weeks.help"),
-        Binding("escape,t,q", "back", "home", id="weeks.back"),
+        Binding("enter,p", "play", later("keys.play"), id="weeks.play"),
+        Binding("up,k", "turn(-1)", later("keys.the-week-above"), id="weeks.up"),
+        Binding("down,j", "turn(1)", later("keys.the-week-below"), id="weeks.down"),
+        Binding("pageup", "turn(-10)", later("keys.page-up"), id="weeks.page_up"),
+        Binding("pagedown", "turn(10)", later("keys.page-down"), id="weeks.page_down"),
+        Binding("a", "practise", later("keys.again-as-practice"), id="weeks.practise"),
+        Binding("y", "share", later("keys.share"), id="weeks.share"),
+        Binding("o", "old", later("keys.single-shifts-of-earlier-days"), id="weeks.old"),
+        Binding("question_mark", "app.help", later("keys.help"), id="weeks.help"),
+        Binding("escape,t,q", "back", later("keys.home"), id="weeks.back"),
     ]
 
     def __init__(self, progress: Progress, name: str = "") -> None:
@@ -176,7 +176,7 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
     def paint(self, size: Size) -> Canvas:
         played = self._rows[self._here].record is not None
         more = (("a", say("week.key.practice")), SHARE_KEY) if played else ()
-        keys = (("↵", "play"), ("↑↓", say("week.key.week")), *more, ("o", say("week.key.old")), HOME_KEY)
+        keys = (("↵", later("keys.play")), ("↑↓", say("week.key.week")), *more, ("o", say("week.key.old")), HOME_KEY)
         page, below = list_page(size, self._rows, self._here, self.look())
         return _framed(self, size, say("week.name"), page, keys, below)
 
@@ -239,16 +239,16 @@ class DayScreen(PageScreen, inherit_bindings=False):
     """Monday's briefing; then after each night its dawn, and the morning, the wait for the next day, or the story."""
 
     BINDINGS = [
-        Binding("enter", "go_on", "go on", id="day.go_on"),
-        Binding("up,k", "turn(-1)", "up", id="day.up"),
-        Binding("down,j", "turn(1)", "down", id="day.down"),
+        Binding("enter", "go_on", later("keys.resume"), id="day.go_on"),
+        Binding("up,k", "turn(-1)", later("keys.up"), id="day.up"),
+        Binding("down,j", "turn(1)", later("keys.down"), id="day.down"),
         *(Binding(str(n), f"mark({n - 1})", f"choice {n}", id=f"day.choice{n}") for n in range(1, 5)),
-        Binding("left,backspace", "dawn", "last night", id="day.dawn"),
-        Binding("c", "coffee", "coffee: last night again", id="day.coffee"),
-        Binding("h", "runbook", "runbook", id="day.runbook"),
-        Binding("y", "share", "share", id="day.share"),
-        Binding("question_mark", "app.help", "help", id="day.help"),
-        Binding("escape", "back", "the list of weeks", id="day.back"),
+        Binding("left,backspace", "dawn", later("keys.last-night"), id="day.dawn"),
+        Binding("c", "coffee", later("keys.coffee-last-night-again"), id="day.coffee"),
+        Binding("h", "runbook", later("keys.runbook"), id="day.runbook"),
+        Binding("y", "share", later("keys.share"), id="day.share"),
+        Binding("question_mark", "app.help", later("keys.help"), id="day.help"),
+        Binding("escape", "back", later("keys.the-list-of-weeks"), id="day.back"),
     ]
 
     def __init__(self, go: Go, *, fresh: bool = False) -> None:
@@ -290,10 +290,10 @@ class DayScreen(PageScreen, inherit_bindings=False):
         back = ("←", say("week.key.last-night"))
         if self._dawn and self._course is not None:
             coffee = (("c", say("week.key.coffee")),) * (record.coffee is None)
-            keys: Keys = (("↵", "go on"), *coffee, runbook, leave)
+            keys: Keys = (("↵", later("keys.resume")), *coffee, runbook, leave)
             return _framed(self, size, title, dawn_page(size, week, record, self._course, look), keys)
         if week.over:
-            keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", "scroll"), back, leave)
+            keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", later("keys.scroll")), back, leave)
             return _framed(self, size, title, story_page(size, week, record, self._savings, look), keys)
         if not self._is_open:
             keys = (("↵", say("week.key.another")), SHARE_KEY, back, leave)
@@ -468,16 +468,25 @@ class NightPicture(ShiftPicture):
         if console.doing is not Doing.NOTHING:
             return super()._keys(view, console, state, running=running)
         return (
-            ("space", "pause" if running else "go on"), ("h", say("week.key.runbook")), ("l", say("week.key.loan")),
-            ("i", "inspect"), *((("g", "pager"),) if self.folded else (("tab", "focus"), (":", "command"))),
-            ("esc", "leave" if self.folded else say("week.key.leave")), ("-+", "speed"), HELP_KEY,
-        )  # fmt: skip
+            ("space", "pause" if running else "go on"),
+            ("h", say("week.key.runbook")),
+            ("l", say("week.key.loan")),
+            ("i", later("keys.inspect")),
+            *(
+                (("g", later("keys.pager")),)
+                if self.folded
+                else (("tab", later("keys.focus")), (":", later("keys.command")))
+            ),
+            ("esc", "leave" if self.folded else say("week.key.leave")),
+            ("-+", later("keys.speed")),
+            HELP_KEY,
+        )
 
 
 class NightScreen(ShiftScreen):
     """One night of a week. Leaving it loses nothing."""
 
-    BINDINGS = [Binding("l", "loan", "borrow attention", id="night.loan")]
+    BINDINGS = [Binding("l", "loan", later("keys.borrow-attention"), id="night.loan")]
     is_saved = True
 
     def __init__(self, go: Go) -> None:

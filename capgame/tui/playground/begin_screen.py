@@ -30,6 +30,7 @@ from capgame.tui.settings import HELP_KEY, HOME_KEY, Keys
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, TENTH_US, clock, show_count
+from capgame.words import later
 
 BEGIN, NEW = "begin", "with a new cluster"
 
@@ -134,21 +135,21 @@ class PlaygroundScreen(ShiftScreen):
 
     BINDINGS = [
         *(Binding(word.key, f"build('fault', '{word.word}')", word.word, id=f"build.{word.word}") for word in _WORDS),
-        Binding("up", "build('before')", "fault before", id="build.before"),
-        Binding("down", "build('next')", "next fault", id="build.next"),
-        Binding("less_than_sign", "build('earlier')", "a second earlier", id="build.earlier"),
-        Binding("greater_than_sign", "build('later')", "a second later", id="build.later"),
-        Binding("delete", "build('drop')", "take it out", id="build.drop"),
-        Binding("F", "build('fault')", "a fault", id="build.fault"),
-        Binding("W", "build('setup')", "the cluster", id="build.setup"),
-        Binding("ctrl+s", "build('save')", "save", id="build.save"),
-        Binding("f3", "build('survivors')", "who else survives it", id="build.survivors"),
-        Binding("f5", "build('play')", "play what was saved", id="build.play"),
-        Binding("f2", "build('edit')", "edit what was saved", id="build.edit"),
-        Binding("f4", "build('lint')", "lint what was saved", id="build.lint"),
-        Binding("ctrl+z", "build('undo')", "undo", id="build.undo"),
-        Binding("ctrl+y", "build('redo')", "redo", id="build.redo"),
-        Binding("question_mark", "build('help')", "help", id="build.help"),
+        Binding("up", "build('before')", later("keys.previous-fault"), id="build.before"),
+        Binding("down", "build('next')", later("keys.next-fault"), id="build.next"),
+        Binding("less_than_sign", "build('earlier')", later("keys.a-second-earlier"), id="build.earlier"),
+        Binding("greater_than_sign", "build('later')", later("keys.a-second-later"), id="build.later"),
+        Binding("delete", "build('drop')", later("keys.remove-it"), id="build.drop"),
+        Binding("F", "build('fault')", later("keys.a-fault"), id="build.fault"),
+        Binding("W", "build('setup')", later("keys.the-cluster"), id="build.setup"),
+        Binding("ctrl+s", "build('save')", later("keys.save"), id="build.save"),
+        Binding("f3", "build('survivors')", later("keys.who-else-survives-it"), id="build.survivors"),
+        Binding("f5", "build('play')", later("keys.play-what-was-saved"), id="build.play"),
+        Binding("f2", "build('edit')", later("keys.edit-what-was-saved"), id="build.edit"),
+        Binding("f4", "build('lint')", later("keys.lint-what-was-saved"), id="build.lint"),
+        Binding("ctrl+z", "build('undo')", later("keys.undo"), id="build.undo"),
+        Binding("ctrl+y", "build('redo')", later("keys.redo"), id="build.redo"),
+        Binding("question_mark", "build('help')", later("keys.help"), id="build.help"),
     ]
 
     def __init__(self, workshop: Workshop, start: Start) -> None:
@@ -223,8 +224,13 @@ class PlaygroundScreen(ShiftScreen):
 # ── YOUR LEVELS: to play, to edit, to lint and to build on what one has written.
 
 WAYS: Keys = (
-    ("↵", "play"), ("↑↓", "another"), ("e", "edit"), ("f4", "lint"), ("b", "build on"), ("del", "unlist"),
-)  # fmt: skip
+    ("↵", later("keys.play")),
+    ("↑↓", later("keys.another")),
+    ("e", later("keys.edit")),
+    ("f4", later("keys.lint")),
+    ("b", later("keys.build-on")),
+    ("del", later("keys.unlist")),
+)
 AT_SERVERS = ("e", "f4")  # nobody edits a server's files in a browser
 
 
@@ -232,15 +238,15 @@ class OwnScreen(PageScreen, inherit_bindings=False):
     """Posts what is to be done with the marked level, or `GoHome`."""
 
     BINDINGS = [
-        Binding("enter,p,f5", "play", "play", id="own.play"),
-        Binding("e,f2", "write(False)", "edit", id="own.edit"),
-        Binding("f4", "write(True)", "lint", id="own.lint"),
-        Binding("b", "build", "build on", id="own.build"),
-        Binding("delete", "drop", "off the list", id="own.drop"),
-        Binding("up,k", "mark(-1)", "level before", id="own.up"),
-        Binding("down,j", "mark(1)", "next level", id="own.down"),
-        Binding("question_mark", "app.help", "help", id="own.help"),
-        Binding("escape,m,q", "back", "home", id="own.back"),
+        Binding("enter,p,f5", "play", later("keys.play"), id="own.play"),
+        Binding("e,f2", "write(False)", later("keys.edit"), id="own.edit"),
+        Binding("f4", "write(True)", later("keys.lint"), id="own.lint"),
+        Binding("b", "build", later("keys.build-on"), id="own.build"),
+        Binding("delete", "drop", later("keys.remove-from-the-list"), id="own.drop"),
+        Binding("up,k", "mark(-1)", later("keys.previous-level"), id="own.up"),
+        Binding("down,j", "mark(1)", later("keys.next-level"), id="own.down"),
+        Binding("question_mark", "app.help", later("keys.help"), id="own.help"),
+        Binding("escape,m,q", "back", later("keys.home"), id="own.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:
@@ -254,7 +260,7 @@ class OwnScreen(PageScreen, inherit_bindings=False):
 
     def paint(self, size: Size) -> Canvas:
         marked, desktop = self._marked, self.game.platform.desktop
-        ways = WAYS if marked else (("b", "build one"),)
+        ways = WAYS if marked else (("b", later("keys.build-one")),)
         keys = tuple(way for way in ways if desktop or way[0] not in AT_SERVERS)
         where = "" if marked is None else str(marked.file) if desktop else marked.file.name
         return draw_own(size, self._levels, self._here, where, self.look((*keys, HOME_KEY, HELP_KEY)))

@@ -31,6 +31,7 @@ from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.playground.sheet import Row
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.values.units import SECOND_US, TENTH_US, clock, show_count, show_duration
+from capgame.words import later
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
@@ -268,7 +269,7 @@ def _wrong(kind: str) -> str:
 
 # ── What the headline says to whoever builds: each has the keys that lead on.
 
-GO_ON = ("space", "go on")
+GO_ON = ("space", later("keys.resume"))
 LESS = "LESS"
 
 
@@ -282,7 +283,7 @@ def as_it_stood(at: int) -> Headline:
 
 def less(lost: str) -> Headline | None:
     """Of plays that went with what they answered, if any did."""
-    return _headline(LESS, f"{lost}.", ("ctrl+z", "undo"), GO_ON) if lost else None
+    return _headline(LESS, f"{lost}.", ("ctrl+z", later("keys.undo")), GO_ON) if lost else None
 
 
 def is_less(told: Headline | None) -> bool:
@@ -291,15 +292,22 @@ def is_less(told: Headline | None) -> bool:
 
 def over(result: Result) -> Headline:
     came = f"{show_count(sum(result.counts.values()), 'wrong answer')}, {result.uptime.value:.1%} answered in time."
-    again, more = ("ctrl+r", "again"), ("F", "break more")
-    return _headline("THE NIGHT IS OVER", came, ("←", "go back into it"), again, more, ("ctrl+s", "save it as a level"))
+    again, more = ("ctrl+r", later("keys.again")), ("F", later("keys.break-more"))
+    return _headline(
+        "THE NIGHT IS OVER",
+        came,
+        ("←", later("keys.go-back-into-it")),
+        again,
+        more,
+        ("ctrl+s", later("keys.save-it-as-a-level")),
+    )
 
 
 def saved(file: Path, found: str, *, web: bool) -> Headline:
     """Where it is, and what it can promise. Where a browser's game is kept is its server's business, and so are
     editors there."""
-    edits = () if web else (("f2", "edit it"), ("f4", "lint it"))
-    return _headline("SAVED", f"{file.name if web else file}\n{found}", ("f5", "play it"), *edits, GO_ON)
+    edits = () if web else (("f2", later("keys.edit-it")), ("f4", later("keys.lint-it")))
+    return _headline("SAVED", f"{file.name if web else file}\n{found}", ("f5", later("keys.play-it")), *edits, GO_ON)
 
 
 def _headline(tag: str, sentence: str, *ways: tuple[str, str]) -> Headline:

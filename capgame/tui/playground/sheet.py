@@ -18,6 +18,7 @@ from capgame.draw.page import SheetRow, SheetView, draw_sheet, sheet_rows
 from capgame.draw.shift import WIDE, draw_footer, draw_too_small, too_small
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, Keys
+from capgame.words import later
 
 
 class Row(NamedTuple):
@@ -129,7 +130,13 @@ class Sheet:
 
 # ── A sheet over the playground, or before it: by keys alone, or by clicks alone.
 
-KEYS: Keys = (("↑↓", "row"), ("←→", "another value"), ("a–z", "type it"), ("↵", "take it"), ("esc", "back"))
+KEYS: Keys = (
+    ("↑↓", later("keys.row")),
+    ("←→", later("keys.another-value")),
+    ("a–z", "type it"),
+    ("↵", later("keys.confirm")),
+    ("esc", later("keys.back")),
+)
 WIDTH = 62
 LOOKS_AFTER_S = 0.15  # whether what was said makes sense
 
@@ -138,14 +145,14 @@ class SheetScreen(PageScreen, inherit_bindings=False):
     """`take` gets what was said, row by row; `leave` is for whoever does not want it after all."""
 
     BINDINGS = [
-        Binding("up,shift+tab", "go(-1)", "row before", id="sheet.up"),
-        Binding("down,tab", "go(1)", "next row", id="sheet.down"),
-        Binding("left", "turn(-1)", "value before", id="sheet.previous"),
-        Binding("right", "turn(1)", "next value", id="sheet.next"),
-        Binding("backspace", "erase", "erase", id="sheet.erase"),
-        Binding("enter", "take", "take it", id="sheet.take"),
-        Binding("question_mark,f1", "app.help", "help", id="sheet.help"),
-        Binding("escape", "close", "back", id="sheet.close"),
+        Binding("up,shift+tab", "go(-1)", later("keys.previous-row"), id="sheet.up"),
+        Binding("down,tab", "go(1)", later("keys.next-row"), id="sheet.down"),
+        Binding("left", "turn(-1)", later("keys.previous-value"), id="sheet.previous"),
+        Binding("right", "turn(1)", later("keys.next-value"), id="sheet.next"),
+        Binding("backspace", "erase", later("keys.erase"), id="sheet.erase"),
+        Binding("enter", "take", later("keys.confirm"), id="sheet.take"),
+        Binding("question_mark,f1", "app.help", later("keys.help"), id="sheet.help"),
+        Binding("escape", "close", later("keys.back"), id="sheet.close"),
     ]
 
     def __init__(
@@ -161,7 +168,7 @@ class SheetScreen(PageScreen, inherit_bindings=False):
 
     def paint(self, size: Size) -> Canvas:
         """At the right, so that most of the map can be seen, and clicked."""
-        look = self.look((*KEYS, HELP_KEY if self.sheet.row.steps else ("f1", "help")))
+        look = self.look((*KEYS, HELP_KEY if self.sheet.row.steps else ("f1", later("keys.help"))))
         if too_small(*size):
             canvas = look.canvas(*size)
             draw_too_small(canvas)

@@ -41,7 +41,7 @@ from capgame.tui.shift_picture import ScreenState
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import say
+from capgame.words import later, say
 
 BY_US = {"earlier": -SECOND_US, "later": SECOND_US}
 
@@ -462,7 +462,13 @@ class SaveForm:
 
 # ── The faults of what is built, and the one that keys move about: no Textual in here.
 
-WAYS = (("↵", "change it"), ("<", "earlier"), (">", "later"), ("del", "take it out"), ("esc", "leave it"))
+WAYS = (
+    ("↵", later("keys.change-it")),
+    ("<", later("keys.earlier")),
+    (">", later("keys.later")),
+    ("del", later("keys.remove-it")),
+    ("esc", later("keys.cancel")),
+)
 
 
 def planned(level: Level, chosen: int | None) -> tuple[Planned, ...]:
