@@ -10,7 +10,7 @@ from capgame.draw.cells import chop, clip, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
 from capgame.telling.shared_code import CodeState, CodeView
-from capgame.words import say
+from capgame.words import catalogue, say
 
 
 def draw_page(size: tuple[int, int], title: str, look: Look, draw: Callable[[Canvas], None]) -> Canvas:
@@ -92,7 +92,7 @@ def _sentences(page: Canvas, y: int, view: CodeView) -> int:
     """The tag, and after it what is to be said."""
     paint = page.palette
     hue = getattr(paint, HUES.get(view.standing, "muted"))
-    x = page.put(LEFT, y, f" {view.standing.value} ", paint.background, hue, bold=True) + 2
+    x = page.put(LEFT, y, " " + say(f"shared.tag-{view.standing.value}") + " ", paint.background, hue, bold=True) + 2
     for sentence in view.sentences:
         for line in wrap(sentence, page.width - x - LEFT):
             page.put(x, y, line, paint.text)
@@ -172,7 +172,7 @@ def draw_sheet(width: int, height: int, sheet: SheetView, look: Look) -> Canvas:
     canvas.box(0, 0, canvas.width, canvas.height, paint.you)
     canvas.put(2, 0, f" {sheet.title} ", paint.background, paint.you, bold=True)
     room = canvas.height - SAYS - 3
-    label = max(width_of(row.name) for row in sheet.rows) + 1
+    label = max(width_of(_called(row)) for row in sheet.rows) + 1
     first = max(0, min(sheet.place - room // 2, len(sheet.rows) - room))
     for y, place in enumerate(range(first, min(first + room, len(sheet.rows))), 1):
         _row(canvas, y, sheet.rows[place], label, here=place == sheet.place)
@@ -188,17 +188,22 @@ def draw_sheet(width: int, height: int, sheet: SheetView, look: Look) -> Canvas:
     return canvas
 
 
+def _called(row: SheetRow) -> str:
+    """Knobs and options are called as they are typed."""
+    return say(f"sandbox.row-{row.name}") if f"sandbox.row-{row.name}" in catalogue("sandbox") else row.name
+
+
 def _row(canvas: Canvas, y: int, row: SheetRow, label: int, *, here: bool) -> None:
     paint, meta = canvas.palette, ("row", row.name)
     text = clip(row.text, canvas.width - label - 8)
     if not here:
         blank = " " * (canvas.width - 4 - label - width_of(text))
         canvas.spans(
-            2, y, Span(pad(row.name, label), paint.muted, meta=meta), Span(f"  {text}", paint.text, meta=meta),
+            2, y, Span(pad(_called(row), label), paint.muted, meta=meta), Span(f"  {text}", paint.text, meta=meta),
             Span(blank[2:], meta=meta),
         )  # fmt: skip
         return
-    canvas.put(2, y, pad(row.name, label), paint.you, bold=True)
+    canvas.put(2, y, pad(_called(row), label), paint.you, bold=True)
     less, more = (Span("‹ ", paint.you, True, None, ("turn", "-1")), Span(" ›", paint.you, True, None, ("turn", "1")))
     x = canvas.spans(2 + label, y, less if row.turns else "  ", Span(f"{text}", paint.background, True, paint.you))
     x = canvas.put(x, y, " ", paint.background, paint.you) if not row.turns else x

@@ -77,7 +77,7 @@ def _standing(sheet: Sheet, week: Week, record: WeekRecord) -> None:
     sheet.canvas.right(LEFT + sheet.width - 1, sheet.y, *score, coffee)
     sheet.row(*days)
     tally, half = week.session.tally, sheet.width // 2
-    halves = (("UPTIME", tally.uptime, paint.unanswered), ("TRUTH", tally.truth, paint.wrong))
+    halves = ((say("common.uptime"), tally.uptime, paint.unanswered), (say("common.truth"), tally.truth, paint.wrong))
     for place, (name, budget, sin) in enumerate(halves):
         x, over = LEFT + place * (half + 1), int(budget.spent) - int(budget.size)
         told = say("week.over-by", over=over) if over > 0 else say("week.left", left=-over, size=int(budget.size))

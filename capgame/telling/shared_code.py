@@ -17,7 +17,7 @@ from capgame.records.code import codes_in, encode
 from capgame.records.homepage import homepage
 from capgame.records.links import Link
 from capgame.values.units import show_duration
-from capgame.words import say
+from capgame.words import prose, say
 
 MOVES_SHOWN = 6
 PASTED = "code"  # how messages call it
@@ -26,12 +26,12 @@ PASTED = "code"  # how messages call it
 class CodeState(Enum):
     """How it stands with a code; the value is what a screen says."""
 
-    SHARED = "YOURS"
-    PLAYING = "PLAYING IT AGAIN"
-    VERIFIED = "VERIFIED"
-    REFUSED = "NOT VERIFIED"
-    NONE = "NOT A RUN"
-    UNDECIDED = "NOT JUDGED"
+    SHARED = "shared"
+    PLAYING = "playing"
+    VERIFIED = "verified"
+    REFUSED = "refused"
+    NONE = "none"
+    UNDECIDED = "undecided"
 
 
 STANDINGS = {0: CodeState.VERIFIED, 1: CodeState.REFUSED, 2: CodeState.NONE, 3: CodeState.UNDECIDED}  # by exit code
@@ -65,15 +65,15 @@ def shared(
         line, sentences = "", (str(bad),)
     if _is_attack(level, result):
         return CodeView(say("chair.share-title"), CodeState.SHARED, sentences, _facts_of_attack(level, result), line)
-    return CodeView("Share this run", CodeState.SHARED, sentences, facts_of(result, went_back), line)
+    return CodeView(say("shared.title"), CodeState.SHARED, sentences, facts_of(result, went_back), line)
 
 
 def claimed(replay: Replay) -> CodeView:
     """The page of a code that is being played again. What it claims is not yet so."""
     claims = replay.claims
-    what = f"{replay.level} with {replay.offer}, night {replay.seed}"
-    says = f"{what}: {came(claims['outcome'], int(claims['stars']), claims['score'])} of 1000"
-    return CodeView("A pasted code", CodeState.PLAYING, (f"It claims {says}.",))
+    what = say("shared.run", level=replay.level, offer=replay.offer, seed=replay.seed)
+    says = say("shared.claim", what=what, claims=came(claims["outcome"], int(claims["stars"]), claims["score"]))
+    return CodeView(say("shared.pasted"), CodeState.PLAYING, (say("shared.claims", says=says),))
 
 
 def judged(text: str) -> CodeView:
@@ -91,7 +91,7 @@ def judged(text: str) -> CodeView:
         dare = (say("chair.dare"), *(() if shipped_puzzle(run.level) else (say("chair.own-puzzle"),)))
         facts = _facts_of_attack(run.level, run.result)[:-1]
         return CodeView(say("chair.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
-    own = f"the level {run.level.id} is not a shipped one: the replay brought its own"
+    own = say("shared.own-level", id=run.level.id)
     view = verdict(0, run.result, "" if run.level.shipped else own)
     return replace(view, facts=facts_of(run.result, replay.went_back))
 
@@ -102,8 +102,8 @@ def verdict(exit_code: int, result: Result | None, said: str) -> CodeView:
     lines = (line.strip() for line in said.splitlines())
     sentences = tuple(line for line in lines if line not in {"", "not verified"})  # the tag says that
     if standing is CodeState.VERIFIED:
-        sentences = ("Played again here, it came to all that it claims.", *sentences)
-    return CodeView("A pasted code", standing, sentences, facts_of(result) if result else (), result=result)
+        sentences = (say("shared.verified"), *sentences)
+    return CodeView(say("shared.pasted"), standing, sentences, facts_of(result) if result else (), result=result)
 
 
 def _is_attack(level: Level, result: Result) -> bool:
@@ -125,12 +125,15 @@ def _facts_of_attack(level: Level, result: Result) -> tuple[tuple[str, str], ...
 def facts_of(result: Result, went_back: bool | None = None) -> tuple[tuple[str, str], ...]:
     how = say("verdict.went-back") if went_back else say("verdict.in-one-go")
     done = [move.told for move in result.moves_done]
-    more = [f"and {len(done) - MOVES_SHOWN} more"] if len(done) > MOVES_SHOWN else []
+    more = [say("screens.and-more", count=len(done) - MOVES_SHOWN)] if len(done) > MOVES_SHOWN else []
     return (
-        ("level", f"{result.level.title} ({result.level.id})"),
-        ("came to", f"{came(result.outcome, result.stars, result.score, went_back=bool(went_back))} of 1000"),
+        (say("shared.level"), f"{prose(result.level.title)} ({result.level.id})"),
+        (
+            say("shared.result"),
+            say("shared.of-1000", outcome=came(result.outcome, result.stars, result.score, went_back=bool(went_back))),
+        ),
         *([] if went_back is None else [(say("verdict.fact-how"), how)]),
-        ("halves", f"uptime {result.uptime.points}, truth {result.truth.points}"),
-        ("with", f"{result.offer}, night {result.seed}"),
-        ("moves", " · ".join([*done[:MOVES_SHOWN], *more]) or "none"),
+        (say("shared.points"), say("shared.halves", points=result.uptime.points, points2=result.truth.points)),
+        (say("shared.with"), say("shared.offer-night", offer=result.offer, seed=result.seed)),
+        (say("screens.moves-row"), " · ".join([*done[:MOVES_SHOWN], *more]) or say("report.none")),
     )

@@ -27,6 +27,7 @@ from capgame.tui.bridge import Bridge, LiveRun
 from capgame.tui.settings import Options
 from capgame.tui.stops import Stops
 from capgame.values.units import clock
+from capgame.words import say
 
 if TYPE_CHECKING:
     from capgame.game.result import Result
@@ -332,7 +333,7 @@ class Attempt:
         """Ask for a move now; the clock stands while it is given, so one can come back to before it."""
         await self.live.idle()
         if not self.live.open:
-            return Answer(False, "the shift is over")
+            return Answer(False, say("game.shift-over"))
         before = self._present
         answer = self.live.session.operator.submit(move)
         if answer.accepted:
@@ -344,7 +345,7 @@ class Attempt:
         """Back to the last stop of the clock, or to before the last move that was given at this one; what that was."""
         await self.live.idle()
         stand = self.rewind.before(self._present)
-        return "nothing to take back: the shift begins here" if stand is None else await self._go_back(stand)
+        return say("game.nothing-to-take-back") if stand is None else await self._go_back(stand)
 
     async def go_back(self, moment: Moment, *, for_a_move: bool = False) -> str:
         """Go on from any moment of the past; what that took back. `for_a_move`: until one is given there, the run as it
@@ -398,6 +399,6 @@ class Attempt:
 def _told(at: int, undone: Sequence[str]) -> str:
     """Where one is now, and which moves are no more."""
     if not undone:
-        return f"back to {clock(at, tenths=False)}; no move was given since"
-    others = f" and {len(undone) - 1} more" if len(undone) > 1 else ""
-    return f"back to {clock(at, tenths=False)}, before {undone[0]}{others}"
+        return say("game.back-to", at=clock(at, tenths=False))
+    others = " " + say("game.and-more", count=len(undone) - 1) if len(undone) > 1 else ""
+    return say("game.back-before", at=clock(at, tenths=False), undone=undone[0], others=others)

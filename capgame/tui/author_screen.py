@@ -55,13 +55,13 @@ from capgame.tui.past_screen import Played, TakeOver
 from capgame.tui.projector import KeeperGone, KeeperProcess
 from capgame.tui.settings import Keys
 from capgame.tui.stops import Stops
-from capgame.values.units import SECOND_US, clock, show_count
-from capgame.words import later
+from capgame.values.units import SECOND_US, clock
+from capgame.words import later, say
 
 WIDE = 100  # columns: with fewer the text and what it means take turns
-WAIT, NOT_YET = "The text is read first …", "It is no level yet: f8 goes to what is wrong."
-LEAVING = "Not saved: ctrl+s saves. ctrl+q once more leaves, and the text is offered next time."
-FOLLOWING = "What it means follows the file. Write in any editor; ctrl+g opens $EDITOR here."
+WAIT, NOT_YET = later("editor.wait"), later("editor.not-yet")
+LEAVING = later("editor.leaving")
+FOLLOWING = later("editor.following")
 _PLAY: Keys = (("f5", later("keys.play-from-here")), ("f9", later("keys.other-strategy")), ("f4", later("keys.lint")))
 KEYS: Keys = (
     ("ctrl+s", later("keys.save")),
@@ -277,7 +277,7 @@ class AuthorScreen(GameScreen, inherit_bindings=False):
                 self.post_message(await from_here(self.game, level, self._preview.offer(level), at))
                 self._say("")
 
-            self._say(f"It is played up to {clock(at, tenths=False)}: there you take over …")
+            self._say(say("editor.playing-to", at=clock(at, tenths=False)))
             self._on_the_way = self.run_worker(go())
 
     def action_offer(self) -> None:
@@ -450,11 +450,11 @@ class Reading:
                 reading = partial(proof, self._file.manuscript.spelled(text), str(self._file.path))
                 found = await asyncio.wrap_future(self._reader.submit(reading))
             except Lost as error:  # it is the text, and the next one may be read
-                self.trouble = f"This text cannot be read here: {error}"
+                self.trouble = say("editor.text-unreadable", error=error)
                 self._changed()
                 continue
             except (OSError, RuntimeError) as error:
-                self.trouble = f"Nothing can be read here: {error}"
+                self.trouble = say("editor.unreadable", error=error)
                 self._changed()
                 return
             self.found, self._of, self.trouble = found, text, ""
@@ -483,7 +483,7 @@ class Linting:
     def begin(self, text: str) -> None:
         """What was under way is not wanted any more."""
         self.stop()
-        self._of, self.view = text, LintView(says="the level is played …")
+        self._of, self.view = text, LintView(says=say("editor.linting"))
         self._task = asyncio.create_task(self._lint(text))
         self._changed()
 
@@ -497,12 +497,12 @@ class Linting:
         try:
             ended = await run_python(["-m", "capgame", "lint", "-", "--json", "--jobs", str(half)], text, LIMIT_S)
             if ended is None:
-                raise OSError(f"it takes more than {LIMIT_S // 60} minutes")
+                raise OSError(say("editor.too-long", minutes=LIMIT_S // 60))
             if not ended.answer:
                 raise OSError(plain(ended.said.decode("utf-8", "replace").strip().rpartition("\n")[2]))
             self.view = replace(_view(ended.answer), stale=self.view.stale)
         except (OSError, ValueError, LookupError) as error:
-            self.view = LintView(says=f"it could not be linted: {error}")
+            self.view = LintView(says=say("editor.lint-failed", error=error))
         self._changed()
 
     def stop(self) -> None:
@@ -515,8 +515,8 @@ def _view(answer: bytes) -> LintView:
     (level,) = json.loads(answer)["levels"]
     found = [Finding(**each) for each in level["findings"]]
     notes = [Finding(**each, note=True) for each in level["notes"]]
-    verdict = "clean" if level["clean"] else show_count(len(found), "finding")
-    return LintView((*found, *notes), f"{verdict}, {level['runs']} runs")
+    verdict = say("editor.clean") if level["clean"] else say("editor.findings", count=len(found))
+    return LintView((*found, *notes), say("editor.linted", verdict=verdict, runs=level["runs"]))
 
 
 # ── Words that fit where the cursor is, and the key that takes one after the other.
@@ -574,13 +574,13 @@ def edit_elsewhere(app: App[int], path: Path, environment: Mapping[str, str] = o
     """Wait for it; why that could not be."""
     command = next((environment[name] for name in VARIABLES if environment.get(name, "").strip()), "")
     if not command:
-        return "$EDITOR does not say which editor is yours: export EDITOR=vim, for example."
+        return say("editor.no-editor")
     try:
         with app.suspend(), _deaf():
             code = subprocess.run([*shlex.split(command), str(path)], check=False).returncode
     except (OSError, ValueError, SuspendNotSupported) as error:
-        return f"$EDITOR, {command!r}, cannot be run here: {error}"
-    return f"{command!r} ended with {code}." if code else ""
+        return say("editor.editor-failed", command=repr(command), error=error)
+    return say("editor.editor-ended", command=repr(command), code=code) if code else ""
 
 
 @contextmanager

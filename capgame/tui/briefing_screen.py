@@ -17,8 +17,7 @@ from capgame.tui.campaign import Campaign
 from capgame.tui.events import GoHome, Play
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, Keys
-from capgame.values.units import show_count
-from capgame.words import later
+from capgame.words import later, say
 
 LAST: Keys = (("w", later("keys.watch-hands-off")), HELP_KEY, HOME_KEY)
 LAST_SHORT: Keys = (("w", later("keys.watch")), HOME_KEY)
@@ -30,7 +29,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
 
     BINDINGS = [
         Binding("enter", "start", later("keys.start"), id="plan.start"),
-        *(Binding(str(n), f"offer({n})", f"strategy {n}", id=f"plan.offer{n}") for n in range(1, 10)),
+        *(Binding(str(n), f"offer({n})", later("game.strategy-n", n=n), id=f"plan.offer{n}") for n in range(1, 10)),
         Binding("up,k", "mark(-1)", later("keys.previous-knob"), id="plan.up"),
         Binding("down,j", "mark(1)", later("keys.next-knob"), id="plan.down"),
         Binding("left,h", "turn(-1)", later("keys.turn-down"), id="plan.left"),
@@ -69,13 +68,17 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         if self._reading:
             return PAPER
         pages, brief = in_pages(*self.size), self._plan.brief
-        start = (("↵", "start" if pages else "start the shift"),)
-        page = (("tab", "story" if self._state.page == PLAN else "plan"),) if pages else ()
+        start = (("↵", say("keys.start") if pages else say("game.start-shift")),)
+        page = (("tab", say("screens.story") if self._state.page == PLAN else say("screens.plan")),) if pages else ()
         many = len(brief.offers)
-        offers = (("1 2" if many == 2 else f"1–{many}", "strategy"),) if many > 1 else ()
+        offers = (("1 2" if many == 2 else f"1–{many}", say("keys.strategy")),) if many > 1 else ()
         knobs = (("↑↓ ←→", later("keys.knobs")),) if brief.knobs else ()
-        hints = (("i", show_count(len(brief.hints), "hint")),) if brief.hints else ()
-        same = (("s", "same night" if pages else f"night {brief.last} again"),) if brief.last else ()
+        hints = (("i", say("game.hints", count=len(brief.hints))),) if brief.hints else ()
+        same = (
+            (("s", say("game.same-night") if pages else say("game.night-again", last=brief.last)),)
+            if brief.last
+            else ()
+        )
         return (*start, *same, *page, *offers, *knobs, *hints, *(LAST_SHORT if pages else LAST))
 
     def _show(self, page: int) -> None:

@@ -19,6 +19,7 @@ from capgame.levels.level import Level
 from capgame.moments.race import BEST, Race, Sample, read, read_moves, show
 from capgame.records.progress import Progress
 from capgame.values.seed import sayable
+from capgame.words import prose
 
 if TYPE_CHECKING:
     from capgame.game.result import Result
@@ -194,7 +195,7 @@ class Campaign:
         """All deeds, with the levels in which they were done."""
         from capgame.telling.home_view import deed_views
 
-        titles = {level.id: level.title for level in self.levels}
+        titles = {level.id: prose(level.title) for level in self.levels}
         return deed_views({deed: titles.get(level, level) for deed, level in self.progress.deeds.items()})
 
     def keep(self, result: Result, course: Sequence[Sample] | None, *, went_back: bool = False) -> tuple[Deed, ...]:

@@ -99,7 +99,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
     """One puzzle."""
 
     BINDINGS = [
-        *(Binding(str(n), f"put({n})", f"fault {n}", id=f"chair.put{n}") for n in range(1, 10)),
+        *(Binding(str(n), f"put({n})", later("game.fault-n", n=n), id=f"chair.put{n}") for n in range(1, 10)),
         Binding("up,k", "choose(-1)", later("keys.previous-fault"), id="chair.up"),
         Binding("down,j", "choose(1)", later("keys.next-fault"), id="chair.down"),
         Binding("left", f"move({-FINE_US})", later("keys.earlier"), id="chair.earlier"),

@@ -31,14 +31,14 @@ from capgame.tui.past_screen import Played
 from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.stops import Stops
-from capgame.words import say
+from capgame.words import later, say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names
 TOLD_S = 10  # for which a verdict stands over the run that it is of
-SENDING = "on its way to the clipboard"
-SENT = "Sent to the clipboard. If it is not there, mark the line below; most terminals want shift held for that."
-NOT_KEPT = "The moves of your best run were not kept: the next one that is as good can be shared."
-NOT_SENT = "There is no clipboard to send it to: mark the line below; most terminals want shift held for that."
+SENDING = later("game.sending")
+SENT = later("game.sent")
+NOT_KEPT = later("game.best-not-kept")
+NOT_SENT = later("game.not-sent")
 
 
 def _page(view: CodeView, width: int, look: Look) -> Canvas:
@@ -71,7 +71,7 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
     level, best = campaign.level, campaign.best_run
     if best is None:
         played = campaign.progress.best(level.id).played
-        screen.notify(NOT_KEPT if played else "There is nothing to share yet: play it first.", markup=False)
+        screen.notify(NOT_KEPT if played else say("game.nothing-to-share"), markup=False)
         return
 
     async def play_it(page: LongPageScreen) -> None:
@@ -82,12 +82,16 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
         if result is not None and result.score == best.score:
             await _send(page, level, result, campaign.progress.best_went_back(level.id))
             return
-        today = "It cannot be played now" if result is None else f"It comes to {result.score} now, not {best.score}"
-        says = f"{today}: level or rules have changed."
+        today = (
+            say("game.unplayable") if result is None else say("game.other-score", score=result.score, score2=best.score)
+        )
+        says = say("game.rules-changed", today=today)
         page.show(title, partial(_page, CodeView(title, CodeState.REFUSED, (says,))))
 
-    title = "Share your best run"
-    begins = CodeView(title, CodeState.PLAYING, (f"It came to {best.score}, with {best.offer}, night {best.night}.",))
+    title = say("game.share-best")
+    begins = CodeView(
+        title, CodeState.PLAYING, (say("game.best-was", score=best.score, offer=best.offer, night=best.night),)
+    )
     screen.app.push_screen(LongPageScreen(SHARED, title, partial(_page, begins), play_it))
 
 
@@ -127,7 +131,7 @@ def verdict_screen(text: str, *, plays: bool = False) -> LongPageScreen:
             defend = TryOut(level_of(decode(text)), view.result)
             screen.offer(say("chair.defend-it"), partial(_post, screen, defend))
         elif view.standing is CodeState.VERIFIED:
-            screen.offer("look at it", partial(look_at, screen, decode(text), view.result))
+            screen.offer(say("keys.look-at-it"), partial(look_at, screen, decode(text), view.result))
         screen.show(view.title, partial(_page, view))
         if plays and view.result is not None and not view.is_attack and screen.is_active:
             look_at(screen, decode(text), view.result)
@@ -161,7 +165,7 @@ async def judge(
         with platform.worker() as worker:
             return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(by, text))), limit_s)
     except TimeoutError:
-        why = f"It is not played in {limit_s:g} s. capgame replay CODE takes its time."
+        why = say("game.too-slow", limit_s=limit_s)
     except Exception as error:  # also a bug that the code has found: it ends that process, and not the game
-        why = f"It could not be played here: {plain(str(error))}."
+        why = say("game.not-played", error=plain(str(error)))
     return verdict(Undecided.exit_code, None, why)

@@ -45,7 +45,7 @@ from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, crashed
 from capgame.tui.theme import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
-from capgame.words import ENGLISH, later, say, speak, spoken
+from capgame.words import ENGLISH, joined, later, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys
 # of the screen do, found by a few letters.
@@ -75,16 +75,18 @@ class CommandsProvider(Provider):
             console = screen.orders.console
             for move in legal_every(console.board):
                 fact = console.preview(move.verb, move.args)
-                says = fact.says if fact is not None and fact.says else f"{move.row.help}."
-                price = f"Costs {'◆' * move.cost or 'nothing'}."
-                yield Command(move.text, f"{says} {price}", partial(screen.orders.give, move))
+                says = fact.says if fact is not None and fact.says else say("game.sentence", words=move.row.help)
+                price = say("game.costs", price="◆" * move.cost or say("game.nothing"))
+                yield Command(move.text, joined(says, price), partial(screen.orders.give, move))
         if isinstance(screen, GameScreen):
             pressed, seen = screen.game.options.keyboard.pressed, set(STAY)
             for key, (_, binding, _, _) in screen.active_bindings.items():
                 own = binding.id and not binding.id.startswith("app.") and not binding.action.startswith(LISTED)
                 if own and not seen & {key, binding.id}:
                     yield Command(
-                        binding.description, f"Key {cap(pressed(key))}", partial(self.app.simulate_key, pressed(key))
+                        str(binding.description),
+                        say("game.key", key=cap(pressed(key))),
+                        partial(self.app.simulate_key, pressed(key)),
                     )
                 seen.add(binding.id)
         for name, told, run, _ in self.app.get_system_commands(screen):
@@ -153,7 +155,7 @@ class CapgameApp(App[int], inherit_bindings=False):
             self.exit(Crashed.exit_code)
 
         def postmortems_died(error: Exception) -> None:
-            told = crashed(error, self.progress.folder, "", "what plays runs again")
+            told = crashed(error, self.progress.folder, "", say("game.worker"))
             self.notify(plain(str(told)), severity="warning", markup=False)
 
         if not os.environ.get("NO_COLOR"):
@@ -315,9 +317,9 @@ class CapgameApp(App[int], inherit_bindings=False):
         elif link := link_in(event.text):
             self.post_message(Follow(link))
         elif event.text.strip():
-            self.notify(f"What was pasted is not the code of a run: one begins with {PREFIX}", markup=False)
+            self.notify(say("game.no-code", prefix=PREFIX), markup=False)
         else:  # over ssh the clipboard is on another machine
-            self.notify("There is no text on a clipboard here: paste as your terminal does it elsewhere.", markup=False)
+            self.notify(say("game.no-clipboard-text"), markup=False)
 
     async def on_code_pasted(self, message: CodePasted) -> None:
         """Play it again; a later code takes the place of the one before."""
@@ -361,7 +363,7 @@ class CapgameApp(App[int], inherit_bindings=False):
 
     def action_command_palette(self) -> None:
         if not any(isinstance(screen, MovesPalette) for screen in self.screen_stack):
-            self.push_screen(MovesPalette(id="--command-palette"))
+            self.push_screen(MovesPalette(placeholder=say("game.search"), id="--command-palette"))
 
     def action_help(self) -> None:
         from capgame.tui.game_screen import HELP, help_screen
@@ -383,8 +385,8 @@ class CapgameApp(App[int], inherit_bindings=False):
         return [*filters, *[IN_ONE_INK] * (not ink.coloured), *[IN_ASCII] * (ink is Ink.ASCII)]
 
     def get_system_commands(self, screen: Screen[Any]) -> Iterable[SystemCommand]:  # noqa: ARG002 (the same on all)
-        yield SystemCommand("Settings", "Theme, ink, motion, the clock and the keys", self.action_settings)
-        yield SystemCommand("Theme", "Change the colours", self.action_settings)
+        yield SystemCommand(say("settings.title"), say("game.settings-help"), self.action_settings)
+        yield SystemCommand(say("game.theme"), say("game.theme-help"), self.action_settings)
         if self.platform.site:
             yield SystemCommand(say("site.copy-link"), say("site.copy-link-help"), self.action_copy_link)
-        yield SystemCommand("Quit", "Leave the game", self.action_interrupt)
+        yield SystemCommand(say("game.quit"), say("game.quit-help"), self.action_interrupt)

@@ -29,7 +29,7 @@ from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import BACK_KEY, Keys, Options, named
 from capgame.tui.theme import Appearance
-from capgame.words import later
+from capgame.words import later, say
 
 
 class Game(Protocol):
@@ -288,13 +288,13 @@ def help_screen(table: Keys = KEYS) -> LongPageScreen:
         )
         return help_page(width, keys, look)
 
-    return LongPageScreen(HELP, "Help", page)
+    return LongPageScreen(HELP, later("game.help"), page)
 
 
 # ── QUIT?: asked before a running shift is thrown away, over whatever is on. Being covered, the shift waits.
 
 QUIT_KEYS = (("↵", later("keys.quit")), ("esc", later("keys.keep-playing")))
-TEXT = "The shift is not over. Nothing of it would be kept."
+TEXT = later("game.quit-text")
 
 
 class QuitScreen(GameScreen, inherit_bindings=False):
@@ -317,6 +317,6 @@ class QuitScreen(GameScreen, inherit_bindings=False):
         width, height = event.size
         appearance = self.game.appearance
         look = Look(appearance.palette, appearance.ink, appearance.caps, keys=QUIT_KEYS)
-        box = draw_question(width, "QUIT CAPGAME?", TEXT, look)
+        box = draw_question(width, say("game.quit-question"), TEXT, look)
         self._box.place((width - box.width) // 2, max(0, (height - box.height) // 2), box.width, box.height)
         self._box.show(box)

@@ -18,16 +18,21 @@ from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Sugge
 from capgame.tui.bridge import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.projector import Projector
+from capgame.words import joined, say
 
-BACK, AGAIN, HINT = Suggestion("←", "go back"), Suggestion("ctrl+r", "again"), Suggestion("h", "hint")
+BACK, AGAIN, HINT = (
+    Suggestion("←", later("keys.go-back")),
+    Suggestion("ctrl+r", later("keys.again")),
+    Suggestion("h", later("keys.hint")),
+)
 _MOST_CAPS = 5
 ON_THE_MAP = (Argument.GROUP, Argument.WAY, Argument.NODE, Argument.NODES, Argument.PLACE)  # their caps stand there
 TELLING = (Argument.KNOB, Argument.VALUE, Argument.PERCENT)  # what these are now is worth a word
 
 SETTLING = Headline(
-    "SHIFT OVER",
+    later("game.over"),
     "you",
-    "everything heals, what is under way comes to rest, and every replica is read. No more load.",
+    later("game.settling"),
 )
 
 
@@ -36,13 +41,18 @@ def headline(
 ) -> Headline | None:
     """What to say; None: what the shift itself says. `brief` leaves the map as many rows as it can."""
     if run.error is not None:
-        return Headline("THE STRATEGY BROKE", "trouble", f"{run.error}. esc leaves.", (Suggestion("esc", "leave"),))
+        return Headline(
+            say("game.broke"),
+            "trouble",
+            say("game.broke-why", error=run.error),
+            (Suggestion("esc", say("keys.leave")),),
+        )
     if settling:
         return SETTLING
     if console.doing is Doing.LEAVING:
         return _leaving(view)
     if console.doing is Doing.TYPING and console.refused:
-        return Headline("REFUSED", "you", console.note)
+        return Headline(say("game.refused"), "you", console.note)
     if console.spelt is not None:
         return _spelt(console.spelt, console)
     if console.picking is not None:
@@ -50,35 +60,35 @@ def headline(
     if coach and view.now == 0:
         return _coach(view)
     if run.paused and view.now == 0:
-        return view.headline._replace(suggestions=(Suggestion("space", "start the clock"),))
+        return view.headline._replace(suggestions=(Suggestion("space", say("game.start-clock")),))
     return _stopped(view, run, brief=brief) if run.paused else None
 
 
 def _leaving(view: ShiftView) -> Headline:
-    caps = (Suggestion("y", "yes, leave"), Suggestion("esc", "stay"))
-    ends = "the shift ends here, and you see what it would have come to." if view.now else "nothing has happened yet."
-    return Headline("LEAVE THE SHIFT?", "you", ends, caps)
+    caps = (Suggestion("y", say("game.yes-leave")), Suggestion("esc", say("keys.stay")))
+    ends = say("game.leave-ends") if view.now else say("game.leave-nothing")
+    return Headline(say("game.leave-question"), "you", ends, caps)
 
 
 def _coach(view: ShiftView) -> Headline:
     """The first thing that a player ever reads."""
     copies = sum(node.role not in HOLD_NOTHING for node in view.nodes)
-    sentence = f"{copies} copies of one database. Keep their customers answered, and right."
-    caps = [Suggestion("space", "starts the clock")]
-    caps += [Suggestion(verb.key, "when it hurts") for verb in view.verbs[:1]]
-    return Headline("YOU ARE ON CALL", "you", sentence, tuple(caps))
+    sentence = say("game.coach", copies=copies)
+    caps = [Suggestion("space", say("game.coach-start"))]
+    caps += [Suggestion(verb.key, say("game.coach-move")) for verb in view.verbs[:1]]
+    return Headline(say("game.on-call"), "you", sentence, tuple(caps))
 
 
 def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """The clock stands: what the pager says, with what is so where there is room; who has fallen, or the shift's own
     words; and how to go on."""
     told, stop = view.headline, run.stop
-    caps = (Suggestion("space", "go on"),)
+    caps = (Suggestion("space", say("keys.resume")),)
     if stop is not None and stop.kind == "page":
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
-        return Headline("PAGE", "trouble", stop.say + so, caps)
+        return Headline(say("game.page"), "trouble", stop.say + so, caps)
     if stop is not None and stop.kind == "fall" and told.mood != "trouble":
-        return Headline("UNDER HALF", "trouble", f"{stop.say}: fewer than half are served.", caps)
+        return Headline(say("game.under-half"), "trouble", say("game.under-half-told", who=stop.say), caps)
     return told._replace(suggestions=caps)
 
 
@@ -88,14 +98,14 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
     whose = f"{product}: " if product else ""
     tag = f"{whose}{' '.join((picking.meant.name, *picking.args))}".upper()
     if picking.argument is None:
-        caps = (Suggestion("↵", "do it"), Suggestion("esc", "take back"))
-        return Headline(tag, "you", f"This costs {picking.verb.cost} of your attention.{_follows(console)}", caps)
+        caps = (Suggestion("↵", say("game.do-it")), Suggestion("esc", say("keys.take-back")))
+        return Headline(tag, "you", say("game.this-costs", cost=picking.verb.cost) + _follows(console), caps)
     question = picking.verb.question(len(picking.args))
     if not picking.args and not brief:
-        question = f"{_sentence(picking.meant.help)} {question}"
+        question = joined(_sentence(picking.meant.help), question)
     if not picking.args and view.products and not picking.verb.protocol and picking.argument is not Argument.KNOB:
-        question += " It goes for all products."
-    return Headline(tag, "you", question + _follows(console), _caps(picking, console))
+        question = joined(question, say("game.all-products"))
+    return Headline(tag, "you", str(question) + _follows(console), _caps(picking, console))
 
 
 def _spelt(move: Move, console: Console) -> Headline:
@@ -104,7 +114,8 @@ def _spelt(move: Move, console: Console) -> Headline:
 
 
 def _sentence(words: str) -> str:
-    return f"{words[:1].upper()}{words[1:]}."
+    words = str(words)
+    return say("game.sentence", words=words[:1].upper() + words[1:])
 
 
 def _follows(console: Console) -> str:
@@ -125,7 +136,7 @@ def _caps(picking: Picking, console: Console) -> tuple[Suggestion, ...]:
 def _label(name: str, picking: Picking, console: Console) -> str:
     """The answer, and what stands for it now."""
     fact = console.targets[name].consequence if name in console.targets and picking.argument in TELLING else ""
-    return "back home" if name == HOME else f"{name}: {fact}" if fact else name
+    return say("game.back-home") if name == HOME else f"{name}: {fact}" if fact else name
 
 
 # ── what is lost as it stands
@@ -135,18 +146,20 @@ def gone(view: ShiftView) -> str:
     """What is gone if it ends as it stands: a budget, or a contract; nothing, while it would be won."""
     if view.stars:
         return ""
-    budgets = [("uptime", view.uptime.left_ppm), ("truth", view.truth.left_ppm)]
+    budgets = [(say("screens.uptime"), view.uptime.left_ppm), (say("screens.truth"), view.truth.left_ppm)]
     for product in view.products:
-        budgets += [(f"{product.name}’s uptime", product.uptime_left_ppm)]
-        budgets += [(f"{product.name}’s truth", product.truth_left_ppm)]
-    return next((f"{name} budget gone" for name, left in budgets if left < 0), "contract broken")
+        budgets += [(say("game.uptime-of", name=product.name), product.uptime_left_ppm)]
+        budgets += [(say("game.truth-of", name=product.name), product.truth_left_ppm)]
+    return next((say("game.budget-gone", name=name) for name, left in budgets if left < 0), say("game.contract-broken"))
 
 
 def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
     ahead = any(budget.left_ppm < 0 <= budget.left_ppm + budget.at_risk_ppm for budget in (view.uptime, view.truth))
-    chance = "If it ended now, this shift would be lost." if ahead else "This shift cannot be won any more."
-    return Headline(gone(view).upper(), "trouble", chance, (BACK, AGAIN, HINT, Suggestion("space", "watch on")))
+    chance = say("game.would-lose") if ahead else say("game.cannot-win")
+    return Headline(
+        gone(view).upper(), "trouble", chance, (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))
+    )
 
 
 # ── What the screen shows of a run: a view, renewed as often as it is painted, and how the run stands as it is.
@@ -212,6 +225,9 @@ class LiveView:
             knobs = tuple(knob._replace(new=knob.name in new) for knob in seen.knobs)
             return replace(seen, verbs=verbs, knobs=knobs)
         return replace(
-            seen, title=f"Watching {seen.title}", strategy=f"{seen.strategy}, left alone", verbs=(),
+            seen,
+            title=say("game.watching", title=seen.title),
+            strategy=say("game.left-alone", strategy=seen.strategy),
+            verbs=(),
             attention=AttentionView(0, 0, None),
-        )  # fmt: skip
+        )

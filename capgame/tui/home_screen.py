@@ -12,7 +12,7 @@ from capgame.tui.campaign import Campaign
 from capgame.tui.events import Brief
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, QUIT_KEY, SETTINGS_KEY, Keys
-from capgame.words import later
+from capgame.words import later, say
 
 KEYS = (
     ("↵", later("keys.play")),
@@ -75,6 +75,9 @@ class HomeScreen(PageScreen, inherit_bindings=False):
             return draw_deeds(size, self._campaign.deeds(), self.look(DEEDS_KEYS))
         return draw_home(size, self._home, self.look(keys_at(size[0])))
 
+    def retell(self) -> None:
+        self._choose(self._campaign.level.id)
+
     def _choose(self, level: str) -> None:
         self._campaign.choose(level)
         self._home = self._campaign.home()
@@ -87,7 +90,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         if self._telling:
             self.action_deeds()
         elif self._home.locked:
-            self.notify(f"This level opens once you win {self._home.locked}.", markup=False)
+            self.notify(say("game.locked", locked=self._home.locked), markup=False)
         else:
             self.post_message(Brief(self._campaign.level.id))  # named: keys that come after this one may mark another
 

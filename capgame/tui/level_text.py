@@ -25,7 +25,7 @@ from capgame.errors import BadInput, plain
 from capgame.levels.guide import Mistake
 from capgame.levels.open_file import STAND_INS, Manuscript, OpenFile
 from capgame.tui.theme import Appearance
-from capgame.words import later
+from capgame.words import joined, later, say
 
 INDENT = 2
 KEPT = 2_000  # painted lines
@@ -263,8 +263,8 @@ def _plainly(found: re.Match[str]) -> str:
 # Disks may be slow, so what happens by itself is done on a thread; only the author's own ctrl+s is waited for.
 
 LOOK_EVERY_S, DRAFT_AFTER_S = 0.3, 1.0
-OLD_DRAFT = "Text of yours was never saved: ctrl+t takes it, ctrl+z brings this one back."
-THEIRS = "Somebody else has changed the file. ctrl+t takes theirs; ctrl+s saves yours, and keeps theirs beside it."
+OLD_DRAFT = later("editor.old-draft")
+THEIRS = later("editor.theirs")
 
 
 class Saving:
@@ -283,7 +283,7 @@ class Saving:
         if self._offered is not None:
             self._say(OLD_DRAFT)
         elif why := self._file.why_not:
-            self._say(f"{self._file.path.name} is {why}: what you write here cannot be saved there.")
+            self._say(say("editor.unwritable", name=self._file.path.name, why=why))
 
     @property
     def offers(self) -> bool:
@@ -326,7 +326,7 @@ class Saving:
         try:
             self._file.keep_draft(text)
         except OSError as error:
-            return f"No draft can be kept ({(error.strerror or str(error)).lower()}): save before you leave."
+            return say("editor.no-draft", why=(error.strerror or str(error)).lower())
         return ""
 
     def _tell_of(self, theirs: bytes) -> None:
@@ -352,8 +352,8 @@ class Saving:
             self._say(plain(str(error)))
             return False
         self._drafted, self._offered, self._theirs = True, None, self._file.known
-        told = f" What somebody else had written there is in {kept.name}." if kept else ""
+        told = " " + say("editor.theirs-kept", name=kept.name) if kept else ""
         if self._file.manuscript.encoding != before:
-            told += f" It is {self._file.manuscript.encoding.upper()} now: {before} lacks some of its characters."
-        self._say(f"Saved.{told}")
+            told += " " + say("editor.encoding", encoding=self._file.manuscript.encoding.upper(), before=before)
+        self._say(joined(say("editor.saved"), told.strip()))
         return True

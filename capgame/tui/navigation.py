@@ -27,14 +27,14 @@ from capgame.tui.campaign import FIRST, Campaign
 from capgame.tui.events import Brief, CodePasted, Edit, GoOn, Play, PlayTonight, ShiftOver, TryOut
 from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.records.deeds import Deed
     from capgame.records.links import Link
 
 READ_S = 20  # for which a link that leads nowhere is told of: whoever clicked it may not be looking yet
-STILL_ON = "Your own shift is still on: finish it or leave it first."
+STILL_ON = later("game.still-on")
 
 
 class Navigation:
@@ -98,7 +98,7 @@ class Navigation:
             app.post_message(CodePasted(code, plays=True))
         self._warn()
         if (opponent := self._own.opponent) is not None and not opponent.level.is_attack:
-            app.notify(f"Their run stands beside yours: {opponent.told}.", markup=False)
+            app.notify(say("game.beside-yours", told=opponent.told), markup=False)
 
     async def _come_home(self, code: str) -> None:
         """Where the player left off, as soon as all levels were read."""
@@ -257,7 +257,7 @@ class Navigation:
         else:
             await self._go(shift)
         if self._borrowed and self.desk is None:
-            self._app.notify("It began in a pasted run, so it is not kept.", markup=False)
+            self._app.notify(say("game.borrowed"), markup=False)
         if message.taken.key:
             self._app.simulate_key(message.taken.key)
 

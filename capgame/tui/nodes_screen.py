@@ -97,7 +97,10 @@ class NodesScreen(PageScreen, inherit_bindings=False):
         Binding("plus,equals_sign", "zoom(-1)", later("keys.less-time"), id="nodes.in"),
         Binding("tab", "choose(1)", later("keys.next-node"), id="nodes.next_node"),
         Binding("shift+tab", "choose(-1)", later("keys.previous-node"), id="nodes.previous_node"),
-        *(Binding(str(it), f"page('{page}')", page, id=f"nodes.page{it}") for it, page in enumerate(PAGES, 1)),
+        *(
+            Binding(str(it), f"page('{page}')", later(f"screens.page-{page}"), id=f"nodes.page{it}")
+            for it, page in enumerate(PAGES, 1)
+        ),
         Binding("i", "page('stderr')", later("keys.the-node-s-stderr"), id="nodes.inspect"),
         Binding("C", "inflict('cut')", later("keys.cut-the-node-off-or-reconnect-it"), id="nodes.cut"),
         Binding("X", "inflict('kill')", later("keys.kill-the-node-or-start-it-again"), id="nodes.kill"),
@@ -263,7 +266,9 @@ class NodesScreen(PageScreen, inherit_bindings=False):
             runner.order(order, *named)
 
     def action_help(self) -> None:
-        self.app.push_screen(LongPageScreen(HELP, "Help", lambda width, look: draw_help(width, _help(), look)))
+        self.app.push_screen(
+            LongPageScreen(HELP, say("game.help"), lambda width, look: draw_help(width, _help(), look))
+        )
 
     def action_leave(self) -> None:
         self.app.exit(0)
@@ -302,7 +307,7 @@ def _keys(scene: Scene, *, live: bool) -> Keys:
 def _help() -> Keys:
     return (
         ("space", say("nodes.help-space")), ("← → home end", say("nodes.help-time")),
-        ("1 to 6", say("nodes.help-pages")),
+        ("1–6", say("nodes.help-pages")),
         ("tab", say("nodes.help-node")), ("i", say("nodes.help-stderr")), ("C", say("nodes.help-cut")),
         ("X B", say("nodes.help-kill")), ("P", say("nodes.help-pause")), ("S", say("nodes.help-slow")),
         ("H", say("nodes.help-heal")), ("E", say("nodes.help-end")), ("{ }", say("nodes.help-wrong")),

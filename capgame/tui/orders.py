@@ -156,7 +156,7 @@ class Orders:
     def shut(self) -> None:
         self.console.clear()
         if self._attempt.aside is not None:
-            self.say("esc leads back to the run as it was")
+            self.say(say("game.esc-back"))
         self.line.shut()
         self.hold()
 
@@ -184,8 +184,8 @@ class Orders:
         if answer.accepted and self._attempt.live.paused and not answer.why:
             self.say(say("evidence.accepted-standing", move=move.text))
         elif answer.accepted:
-            caution = f"; {answer.why}" if answer.why else ""
-            self.say(f"{move.text}: accepted, takes {move.row.takes_us / SECOND_US:g} s{caution}")
+            caution = say("screens.semicolon") + answer.why if answer.why else ""
+            self.say(say("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
         else:
             self.say(answer.why, refused=True)
         self.hold()
@@ -224,8 +224,8 @@ def _too_dear(name: str, view: ShiftView) -> str:
     if known is None or known.affordable or name in _undoable(view):
         return ""
     purse = view.attention
-    wait = "" if purse.refill_in_us is None else f": one more in {show_seconds(purse.refill_in_us)}"
-    return f"{name} costs {known.cost} and {purse.have} {'is' if purse.have == 1 else 'are'} left{wait}"
+    wait = "" if purse.refill_in_us is None else say("game.one-more-in", wait=show_seconds(purse.refill_in_us))
+    return say("game.too-dear", name=name, cost=known.cost, have=purse.have, wait=wait)
 
 
 def _undoable(view: ShiftView) -> tuple[str, ...]:
@@ -297,7 +297,9 @@ class CommandLine(Input, inherit_bindings=True):
         """The legal next words; of a whole move, its price."""
         move = spelt(self.value, self.board)
         if move is not None:
-            return f"costs {'◆' * move.cost or 'nothing'}   takes {move.row.takes_us / SECOND_US:g} s"
+            return say(
+                "game.price", price="◆" * move.cost or say("game.nothing"), seconds=move.row.takes_us / SECOND_US
+            )
         return " · ".join(line.rpartition(" ")[2] for line in complete(self.value, self.board))
 
     async def on_key(self, event: events.Key) -> None:

@@ -31,11 +31,11 @@ from capgame.tui.projector import KeeperGone, Pictures
 from capgame.tui.settings import BACK_KEY, HELP_KEY, Keys
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock
-from capgame.words import later
+from capgame.words import later, say
 
-WAITING, GONE = "The run is played again, to look at it.", "there are no pictures: esc"
+WAITING, GONE = later("game.past-waiting"), later("game.past-gone")
 # Whoever looks back can still win it.
-LOST = Headline("LOST FROM HERE", "trouble", "Go back further: ( to the page before, and on from there.")
+LOST = Headline(later("game.lost-from-here"), "trouble", later("game.go-back-further"))
 RESTS_S = 0.25  # whoever stays so long with a moment may want to go on from there
 STAYS_S = 0.7  # and so long, to read its figures: the exact ones keep the next picture waiting
 SLICE_S = 0.03  # of every frame, to make that ready
@@ -88,11 +88,16 @@ class PastScreen(PageScreen, inherit_bindings=False):
         Binding("home", "second(-100000)", later("keys.to-the-beginning"), id="past.first"),
         Binding("end", "second(100000)", later("keys.to-the-end"), id="past.last"),
         *(
-            Binding(key, f"mark('{sort.name}', {by})", f"{word} {sort.value}", id=f"past.{word}_{sort.name.lower()}")
+            Binding(
+                key,
+                f"mark('{sort.name}', {by})",
+                later(f"game.{word}-{sort.name.lower()}-mark"),
+                id=f"past.{word}_{sort.name.lower()}",
+            )
             for sort, keys in _PAIRS.items()
             for key, by, word in zip(keys, (-1, 1), ("last", "next"), strict=True)
         ),
-        *(Binding(str(n), f"product({n})", f"product {n}", id=f"past.product{n}") for n in range(1, 10)),
+        *(Binding(str(n), f"product({n})", later("game.product-n", n=n), id=f"past.product{n}") for n in range(1, 10)),
         Binding("comma", "seen(-1)", later("keys.previous-visible-change"), id="past.last_seen"),
         Binding("full_stop", "seen(1)", later("keys.next-visible-change"), id="past.next_seen"),
         Binding("tab", "messages", later("keys.the-messages-before-it"), id="past.messages"),
@@ -159,8 +164,8 @@ class PastScreen(PageScreen, inherit_bindings=False):
             draw_keys(footer, (BACK_KEY,))
             canvas.paste(0, canvas.height - 1, footer)
             return canvas
-        on_its_way = f"going to {clock(self.moment.at)}" if self.view.now != self.moment.at else ""
-        stopped = GONE if self._gone else on_its_way or "looking back"
+        on_its_way = say("game.going-to", at=clock(self.moment.at)) if self.view.now != self.moment.at else ""
+        stopped = GONE if self._gone else on_its_way or say("game.looking-back")
         keys = KEYS if size[0] >= 110 else KEYS_BRIEF
         look = replace(
             self.look(tuple(key for key in keys if key[0] != "↵" or self._goes_on)),

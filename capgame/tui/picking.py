@@ -26,6 +26,7 @@ from capgame.moves.move import Move, MoveFate
 from capgame.moves.verbs import HOME, VERBS, Argument, Verb
 from capgame.telling.preview import Fact
 from capgame.telling.shift_view import ShiftView
+from capgame.words import say
 
 ASK_FROM = 3  # attention: from here on a move is asked for once more
 NUMBERS = (Argument.PERCENT, Argument.COUNT)
@@ -354,7 +355,7 @@ class Console:
         failed = [record for record in records if record.fate is MoveFate.FAILED]
         news, self.failed = len(failed) > self.failed, len(failed)
         if news and self.doing is Doing.NOTHING:
-            self.say(f"{failed[-1].move.text} came to nothing: {failed[-1].why}", refused=True)
+            self.say(say("game.came-to-nothing", why=failed[-1].why, move=failed[-1].move.text), refused=True)
         return news
 
     def say(self, note: str, *, refused: bool = False) -> None:

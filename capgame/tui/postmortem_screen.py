@@ -62,7 +62,10 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         Binding("d,tab", "details", later("keys.details"), id="postmortem.details"),
         Binding("up,k", "select(-1)", later("keys.previous-cause"), id="postmortem.up"),
         Binding("down,j", "select(1)", later("keys.next-cause"), id="postmortem.down"),
-        *(Binding(str(n), f"again({n})", f"with strategy {n}", id=f"postmortem.offer{n}") for n in range(1, 10)),
+        *(
+            Binding(str(n), f"again({n})", later("game.with-strategy-n", n=n), id=f"postmortem.offer{n}")
+            for n in range(1, 10)
+        ),
         Binding("left", "look_back", later("keys.go-back-into-it"), id="postmortem.look_back"),
         Binding("b", "both", later("keys.compare-with-the-old-run"), id="postmortem.both"),
         Binding("v", "show", later("keys.show-me"), id="postmortem.show"),
@@ -127,8 +130,14 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         back = () if self._played is None else (("←", later("keys.go-back-into-it")),)
         on = (("n", later("keys.next-level")),) if self._following else ()
         if not self._result.won:
-            return (("↵", "play it" if self._findings.watched else "again"), *back, same, *plan, *on)
-        first = ("↵", "next level" if self._following else "what is left")
+            return (
+                ("↵", say("keys.play-it") if self._findings.watched else say("keys.again")),
+                *back,
+                same,
+                *plan,
+                *on,
+            )
+        first = ("↵", say("keys.next-level") if self._following else say("game.what-is-left"))
         return (first, ("a", later("keys.again")), *back, same, *plan)
 
     @property

@@ -29,8 +29,7 @@ from capgame.tui.game import CapgameApp
 from capgame.tui.game_screen import HISTORY, LongPageScreen, PageScreen, Size, help_screen
 from capgame.tui.open_game import run
 from capgame.tui.settings import HELP_KEY, Keys, options_of
-from capgame.values.units import show_count
-from capgame.words import later
+from capgame.words import later, say
 
 
 def run_screen(replay: Replay, result: Result) -> LongPageScreen:
@@ -38,10 +37,10 @@ def run_screen(replay: Replay, result: Result) -> LongPageScreen:
     view = verdict(0, result, "")
 
     async def open_it(screen: LongPageScreen) -> None:
-        screen.offer("look at it", partial(look_at, screen, replay, result))
+        screen.offer(say("keys.look-at-it"), partial(look_at, screen, replay, result))
         screen.action_take_up()
 
-    return LongPageScreen("run", "A recorded run", lambda width, look: code_page(width, view, look), open_it)
+    return LongPageScreen("run", say("game.recorded"), lambda width, look: code_page(width, view, look), open_it)
 
 
 def _open(screen: Screen[None]) -> int:
@@ -134,15 +133,19 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
             return canvas
         paint = canvas.palette
         canvas.fill(0, 0, canvas.width, 1, paint.panel)
-        count = show_count(len(self._reel.recorded.operations), "operation")
-        shown = "what is wrong together" if self._alone else self._key or self._node
-        only = f"   only {shown}" if shown else ""
+        count = say("game.operations", count=len(self._reel.recorded.operations))
+        shown = say("game.wrong-together") if self._alone else self._key or self._node
+        only = "   " + say("game.only", shown=shown) if shown else ""
         canvas.spans(
             1, 0, Span(f"{self._judged.verdict.value}  ", paint.wrong if wrong else paint.ok, bold=True),
             Span(clip(self._title, canvas.width // 3), paint.text, bold=True),
             Span(f"  {self._model.id}   {count}", paint.muted), Span(only, paint.you), bg=paint.panel,
         )  # fmt: skip
-        told = f"{self._place + 1} of {len(self._judged.anomalies):,}  {wrong.sentence}" if wrong else self._judged.why
+        told = (
+            say("game.nth-wrong", place=self._place + 1, count=len(self._judged.anomalies), sentence=wrong.sentence)
+            if wrong
+            else self._judged.why
+        )
         for row, line in enumerate(wrap(told, canvas.width - 2, SAID), 1):
             canvas.put(1, row, line, paint.wrong if wrong else paint.muted)
         area = Rect(1, 1 + SAID, canvas.width - 2, canvas.height - 2 - SAID)

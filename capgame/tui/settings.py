@@ -18,10 +18,10 @@ from textual.keys import _character_to_key, format_key
 
 from capgame.draw.canvas import Ink
 from capgame.records.progress import Progress
-from capgame.words import languages, later, own_name, spoken
+from capgame.words import languages, later, own_name, say, spoken
 
 KEPT, KEYS = "settings", "keys"  # in the save
-YES_OR_NO = ((True, "yes"), (False, "no"))
+YES_OR_NO = ((True, later("settings.yes")), (False, later("settings.no")))
 
 
 class Setting(NamedTuple):
@@ -34,19 +34,36 @@ class Setting(NamedTuple):
 
 
 LOOK = (
-    Setting("language", later("settings.language"), tuple((one, own_name(one)) for one in languages()),
-            later("settings.language-help")),
-    Setting("ink", "ink", ((None, "what suits"), ("full", "colour"), ("line", "lines"), ("ascii", "ascii")),
-            "Colour needs 256 of them; lines and ascii do without."),
-    Setting("reduced_motion", "reduced motion", YES_OR_NO, "No dots on the map: a link is as bright as it is busy."),
-    Setting("map_fps", "map rate", tuple((rate, f"{rate} a second") for rate in (4, 8, 15, 30)),
-            "Less is kinder to a slow line. Over ssh it is 8 until you set it."),
-)  # fmt: skip
+    Setting(
+        "language",
+        later("settings.language"),
+        tuple((one, own_name(one)) for one in languages()),
+        later("settings.language-help"),
+    ),
+    Setting(
+        "ink",
+        later("settings.ink"),
+        (
+            (None, later("settings.auto")),
+            ("full", later("settings.colour")),
+            ("line", later("settings.lines")),
+            ("ascii", "ascii"),
+        ),
+        later("settings.ink-help"),
+    ),
+    Setting("reduced_motion", later("settings.motion"), YES_OR_NO, later("settings.motion-help")),
+    Setting(
+        "map_fps",
+        later("settings.rate"),
+        tuple((rate, later("settings.per-second", rate=rate)) for rate in (4, 8, 15, 30)),
+        later("settings.rate-help"),
+    ),
+)
 CLOCK = (
-    Setting("stop_at_pages", "for a page", YES_OR_NO, "Whenever the pager has something to say."),
-    Setting("stop_at_falls", "for a fall", YES_OR_NO, "When fewer than half of a group's customers are served."),
-    Setting("stop_at_losses", "when it is lost", YES_OR_NO, "And when two are in charge."),
-    Setting("stop_while_typing", "for a move", YES_OR_NO, "While one is put together."),
+    Setting("stop_at_pages", later("settings.stop-page"), YES_OR_NO, later("settings.stop-page-help")),
+    Setting("stop_at_falls", later("settings.stop-fall"), YES_OR_NO, later("settings.stop-fall-help")),
+    Setting("stop_at_losses", later("settings.stop-loss"), YES_OR_NO, later("settings.stop-loss-help")),
+    Setting("stop_while_typing", later("settings.stop-move"), YES_OR_NO, later("settings.stop-move-help")),
 )  # fmt: skip
 
 
@@ -90,7 +107,7 @@ class Settings:
     def turn(self, setting: Setting, by: int) -> str:
         """The next choice, from now on and in later games; why not, where it is decided elsewhere."""
         if setting.name in self.outside:
-            return f"{self.outside[setting.name]} decides that for this run."
+            return say("settings.outside", outside=self.outside[setting.name])
         said = [str(said) for _, said in setting.choices]
         here = said.index(self.said(setting)) if self.said(setting) in said else 0
         value = setting.choices[(here + by) % len(said)][0]
@@ -106,16 +123,16 @@ class Settings:
         keyboard = self.options.keyboard
         there = keyboard.meant(own)
         if not movable(own):
-            return f"{cap(own)} stays where it is: it is needed on every screen."
+            return say("settings.key-fixed", own=cap(own))
         if there != key and there in uses:
-            return f"{cap(own)} is taken: {uses[there].partition(' · ')[0]}. {self.free(uses)}"
+            return say("settings.key-taken", own=cap(own), does=uses[there].partition(" · ")[0], free=self.free(uses))
         self._keep_keys({**keyboard.moved, key: own})
         return ""
 
     def free(self, uses: Mapping[str, str]) -> str:
         """The letters on which there is nothing."""
         meant = self.options.keyboard.meant
-        return f"Free: {' '.join(own for own in ascii_letters if meant(own) not in uses)}"
+        return say("settings.keys-free", keys=" ".join(own for own in ascii_letters if meant(own) not in uses))
 
     def put_back(self, key: str, uses: Mapping[str, str]) -> str:
         """The key as the game has it."""

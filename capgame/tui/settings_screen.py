@@ -18,7 +18,7 @@ from capgame.draw.settings_page import SettingRow, draw_settings
 from capgame.tui.game_screen import GameScreen, PageScreen, Size
 from capgame.tui.settings import BACK_KEY, CLOCK, HELP_KEY, LOOK, Keys, Setting, Settings, cap, movable
 from capgame.tui.theme import DAY, NIGHT
-from capgame.words import later
+from capgame.words import catalogue, later, listed, say, spoken
 
 SETTINGS = "settings"  # the screen's name
 KEYS: Keys = (("↑↓", later("keys.choose")), ("←→", later("keys.change")), BACK_KEY, HELP_KEY)
@@ -30,7 +30,7 @@ ON_A_KEY: Keys = (
     HELP_KEY,
 )
 ASKING: Keys = (("esc", later("keys.cancel")),)
-THEME_HELP = "Whatever the theme, its five hues can be told apart by everybody."
+THEME_HELP = later("settings.theme-help")
 
 
 class _Line(NamedTuple):
@@ -70,21 +70,21 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
 
     def _lines(self) -> list[_Line]:
         keyboard, heads = self._settings.options.keyboard, SettingRow
-        back = SettingRow("all keys", "as they were", "Enter puts every key back.", turns=False)
+        back = SettingRow(say("settings.all-keys"), say("settings.reset"), say("settings.reset-help"), turns=False)
         return [
-            _Line(heads("HOW IT LOOKS")),
-            _Line(SettingRow("theme", self.app.theme, THEME_HELP), self._turn_theme),
+            _Line(heads(say("settings.looks"))),
+            _Line(SettingRow(say("settings.theme"), self.app.theme, THEME_HELP), self._turn_theme),
             *map(self._line, LOOK),
-            _Line(heads("THE CLOCK STOPS BY ITSELF")),
+            _Line(heads(say("settings.clock"))),
             *map(self._line, CLOCK),
-            _Line(heads("KEYS, ON EVERY SCREEN")),
+            _Line(heads(say("settings.keys"))),
             _Line(back, does=self._put_all_back),
             *(_Line(_key_row(key, does, keyboard.pressed(key)), key=key) for key, does in key_uses().items()),
         ]  # fmt: skip
 
     def _line(self, setting: Setting) -> _Line:
         outside = self._settings.outside.get(setting.name)
-        about = f"Decided by {outside} for this run." if outside else setting.help
+        about = say("settings.outside", outside=outside) if outside else setting.help
         row = SettingRow(setting.title, self._settings.said(setting), about, turns=not outside)
         return _Line(row, partial(self._settings.turn, setting))
 
@@ -94,7 +94,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
         said = self._said
         if self._asking:
             does = lines[self._here].row.title.partition(" · ")[0]
-            said = f"Press the key for: {does}. {self._settings.free(key_uses())}"
+            said = say("settings.press-key", does=does, free=self._settings.free(key_uses()))
         return draw_settings(size, [line.row for line in lines], self._here, said, self.look(keys))
 
     # ── what is done
@@ -106,7 +106,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
 
     def _put_all_back(self) -> str:
         self._settings.put_all_back()
-        return "Every key is as the game has it."
+        return say("settings.was-reset")
 
     def action_mark(self, by: int) -> None:
         """Another row; heads are passed over."""
@@ -176,18 +176,22 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
 
 def _key_row(key: str, does: str, own: str) -> SettingRow:
     whole = does if " · " in does else ""  # the row may be too short for it
-    return SettingRow(does, cap(own), whole if key == own else f"It was {cap(key)}. {whole}", key=True)
+    return SettingRow(
+        does, cap(own), whole if key == own else say("settings.key-was", key=cap(key), whole=whole), key=True
+    )
 
 
 # ── What every key does, on whichever screen: asked of the screens themselves, so that no list of it can go stale.
 
-CALLED = {"build": "playground", "past": "look back", "sequence": "show me", "space_time": "space-time"}  # by its ids
 
-
-@cache
 def key_uses() -> dict[str, str]:
     """What each key that may be moved does, by its name; those of a running shift first, all others with their
     screen."""
+    return _key_uses(spoken())
+
+
+@cache
+def _key_uses(_language: str) -> dict[str, str]:
     for module in pkgutil.walk_packages(capgame.tui.__path__, "capgame.tui."):
         if module.name.endswith("screen"):
             import_module(module.name)
@@ -200,12 +204,15 @@ def key_uses() -> dict[str, str]:
             key = binding.key.partition(",")[0]  # the others are there for hands that are used to them
             if movable(key):
                 screen_id = str(binding.id).partition(".")[0]
-                uses.setdefault(key, {}).setdefault(binding.description, []).append(CALLED.get(screen_id, screen_id))
+                uses.setdefault(key, {}).setdefault(str(binding.description), []).append(screen_id)
     return {key: " · ".join(starmap(_said, does.items())) for key, does in uses.items()}
 
 
 def _said(does: str, screens: list[str]) -> str:
-    return does if "shift" in screens else f"{does} ({', '.join(screens)})"
+    called = [
+        say(f"settings.screen-{one}") if f"settings.screen-{one}" in catalogue("settings") else one for one in screens
+    ]
+    return does if "shift" in screens else say("settings.key-on", does=does, screens=listed(called, ""))
 
 
 def _below(kind: type[GameScreen]) -> Iterator[type[GameScreen]]:

@@ -82,7 +82,7 @@ TYPING = (
 )
 TYPED_LEAST = 24  # cells that the input takes
 LEAVING = (("y", later("keys.leave")), ("esc", later("keys.stay")))
-QUIET = Headline("A QUIET NIGHT", "calm", "Everybody is served, and it goes by quickly. Any key slows it down.")
+QUIET = Headline(later("game.quiet"), "calm", later("game.quiet-told"))
 BUILDING = (
     ("space", later("keys.pause")),
     ("F", later("keys.break-it")),
@@ -251,7 +251,7 @@ def _why(stop: Stop | None, view: ShiftView) -> str:
 
 
 LAST_NIGHT_US = 7_000_000
-START = Suggestion("space", "start the clock")
+START = Suggestion("space", later("game.start-clock"))
 
 
 def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenState, *, brief: bool) -> Headline | None:
@@ -294,11 +294,11 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
 def picked(console: Console, picking: Picking) -> CommandLine:
     """What the keys spell, and what it costs."""
     price = (
-        "nothing"
+        say("game.nothing")
         if picking.words.startswith("shed ") and picking.guess == "0"
-        else "◆" * picking.meant.cost or "nothing"
+        else "◆" * picking.meant.cost or say("game.nothing")
     )
-    note = f"costs {price}   takes {picking.verb.takes_us / 1_000_000:g} s"
+    note = say("game.price", price=price, seconds=picking.verb.takes_us / 1_000_000)
     fact = console.preview(picking.verb.name, picking.args) if picking.whole and picking.args else None
     if fact is not None and not fact.good:  # a dear move is asked for once more, and this is why
         note = f"{fact.text}   {note}"

@@ -44,7 +44,7 @@ from capgame.tui.settings import Options
 from capgame.tui.shift_picture import INSPECT, TYPED_LEAST, ScreenState, ShiftPicture
 from capgame.tui.theme import Appearance
 from capgame.values.units import SECOND_US
-from capgame.words import later
+from capgame.words import later, prose, say
 
 # ── How the player goes through a shift: on and off, fast and slow, step by step, and back.
 #
@@ -175,7 +175,7 @@ def is_probed(session: Session) -> bool:
 
 # ── shift screen
 
-WATCHING = "left alone: no moves, nothing is kept · esc goes back to the plan"
+WATCHING = later("game.only-watching")
 # Of a frame, from its beginning: until when it may make ready what the player may come back to.
 RUNNING_S, STANDING_S = 0.030, 0.045
 _LEAVES = "y"  # no key that a player presses by habit
@@ -214,7 +214,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("g", "look('pager')", later("keys.pager"), id="shift.pager"),
         Binding("colon", "move", later("keys.command"), id="shift.command"),
         *(Binding(verb.key, f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}") for verb in _OWN_VERBS),
-        *(Binding(str(n), f"product({n})", f"product {n}", id=f"shift.product{n}") for n in range(1, 10)),
+        *(Binding(str(n), f"product({n})", later("game.product-n", n=n), id=f"shift.product{n}") for n in range(1, 10)),
         Binding("ctrl+r", "again", later("keys.again-another-night"), id="shift.again"),
         Binding("h", "hint", later("keys.hint"), id="shift.hint"),
         Binding("question_mark", "app.help", later("keys.help"), id="shift.help"),
@@ -566,8 +566,8 @@ class ShiftRenderer:
 
 # ── The hints of a level, one after the other, in the headline's place; only once a budget is gone.
 
-TOO_EARLY = "hints come once a budget is gone"
-NONE = "this level has no hints"
+TOO_EARLY = later("game.hints-later")
+NONE = later("game.no-hints")
 
 
 @dataclass(slots=True)
@@ -587,6 +587,6 @@ class Hints:
         """After the last comes the first again."""
         place = self.seen % len(self.texts)
         self.seen += 1
-        more = (Suggestion("h", "next hint"),) if len(self.texts) > 1 else ()
-        tag = f"HINT {place + 1} OF {len(self.texts)}"
-        return Headline(tag, "you", self.texts[place], (*more, Suggestion("space", "go on")))
+        more = (Suggestion("h", say("game.next-hint")),) if len(self.texts) > 1 else ()
+        tag = say("screens.hint-of", number=place + 1, most=len(self.texts))
+        return Headline(tag, "you", prose(self.texts[place]), (*more, Suggestion("space", say("keys.resume"))))

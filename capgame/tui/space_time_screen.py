@@ -16,7 +16,7 @@ from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.projector import KeeperGone, Pictures
 from capgame.tui.settings import BACK_KEY, HELP_KEY, Keys
 from capgame.values.units import SECOND_US
-from capgame.words import later
+from capgame.words import later, say
 
 KEYS: Keys = (
     ("↑↓", later("keys.earlier-later")),
@@ -41,7 +41,7 @@ ONE_KEY: Keys = (
     (",.", later("keys.another-key")),
 )  # in place of that, while one is shown alone
 HEADS = 6  # rows beside the diagram's
-WAITING, GONE = "The messages are being fetched.", "The messages cannot be fetched."
+WAITING, GONE = later("game.fetching"), later("game.not-fetched")
 
 
 class SpaceTimeScreen(PageScreen, inherit_bindings=False):
@@ -104,11 +104,19 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
             return canvas
         paint = canvas.palette
         canvas.fill(0, 0, canvas.width, 1, paint.panel)
-        step, until = f"{STEPS_US[self._zoom] // 1000} ms a row", f"until {self.moment.at / SECOND_US:.3f} s   "
+        step, until = (
+            say("game.per-row", ms=STEPS_US[self._zoom] // 1000),
+            say("game.until", at=self.moment.at / SECOND_US) + "   ",
+        )
         canvas.spans(
-            1, 0, Span("Space-time  ", paint.text, bold=True), Span(until, paint.text),
-            Span(step, paint.muted), Span(f"   only {self._key}" if self._key else "", paint.you), bg=paint.panel,
-        )  # fmt: skip
+            1,
+            0,
+            Span(say("game.space-time") + "  ", paint.text, bold=True),
+            Span(until, paint.text),
+            Span(step, paint.muted),
+            Span("   " + say("game.only", shown=self._key) if self._key else "", paint.you),
+            bg=paint.panel,
+        )
         footer, keys = self.look().canvas(canvas.width, 1), KEYS if canvas.width >= WIDE else KEYS_BRIEF
         draw_keys(footer, tuple(key for one in keys for key in (ONE_KEY if self._key and one[0] == "k" else (one,))))
         canvas.paste(0, canvas.height - 1, footer)

@@ -19,6 +19,7 @@ from dataclasses import dataclass, field, replace
 
 from capgame.game.session import Session
 from capgame.tui.settings import Options
+from capgame.words import joined, say
 
 HOLD_OFF_US = 5_000_000
 SOON_US = 2_500_000  # a fault that is felt at once pages 2 s after it began
@@ -40,7 +41,9 @@ class Stop:
     @property
     def why(self) -> str:
         """In a few words."""
-        return {"page": "page", "fall": f"{self.say} under half"}.get(self.kind, self.say.replace(" budget", ""))
+        if self.kind == "fall":
+            return say("game.stop-fall", who=self.say)
+        return say(f"game.stop-{self.kind}") if self.kind in {"page", "loss"} else self.say
 
 
 @dataclass(slots=True)
@@ -75,7 +78,7 @@ class Stops:
         for group in {**self._told, **dict.fromkeys(self._down)}:
             if just_fell or group in self._down:
                 self._told[group] = _turn(session)
-        return self._stop(session, Stop("page", page.at, " ".join(session.read(page))))
+        return self._stop(session, Stop("page", page.at, joined(*session.read(page))))
 
     def stop_for_fall(self, session: Session) -> Stop | None:
         """Whether somebody has fallen who is worth a stop now. To be asked again and again."""
@@ -140,7 +143,7 @@ def under_half(session: Session) -> dict[str, int]:
     several = len(session.services) > 1
     lately = [
         (
-            f"{group} of {service.name}" if several else group,
+            say("game.group-of", group=group, product=service.name) if several else group,
             place,
             service.judge.meters.group_window(group, session.now),
         )

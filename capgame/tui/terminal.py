@@ -25,6 +25,7 @@ from capgame import __version__
 from capgame.errors import Crashed, shorten
 from capgame.files import replace
 from capgame.game.session import Session
+from capgame.words import say
 
 REST_S = 0.1
 
@@ -124,8 +125,8 @@ def crashed(error: BaseException, folder: Path, command: str, who: str = "capgam
         with suppress(OSError):
             place.mkdir(parents=True, exist_ok=True)
             replace(place / FILE, report)
-            return Crashed(f"{who} has crashed, which is a bug of ours: {what} — the report is {place / FILE}")
-    return Crashed(f"{who} has crashed, which is a bug of ours:\n{report}")
+            return Crashed(say("game.crashed", who=who, what=what, place=place / FILE))
+    return Crashed(say("game.crashed-report", who=who, report=report))
 
 
 def crash_report(error: BaseException, command: str) -> str:

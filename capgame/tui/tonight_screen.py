@@ -20,7 +20,7 @@ from capgame.tui.clipboard import send
 from capgame.tui.events import GoHome, PlayTonight
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
-from capgame.words import later
+from capgame.words import later, say
 
 SHOWN = 14  # days at once: today, and thirteen in a row
 KEYS: Keys = (("↵", later("keys.play")), ("↑↓", later("keys.another-day")), SHARE_KEY, HOME_KEY, HELP_KEY)
@@ -71,11 +71,11 @@ class TonightScreen(PageScreen, inherit_bindings=False):
         day = self._dates[self._here]
         best = kept(self._progress, day)
         if best is None:
-            self.notify("There is nothing to share yet: play it first.", markup=False)
+            self.notify(say("game.nothing-to-share"), markup=False)
             return
         told = line(day, best)
         sent = await send(self.app, told)
-        self.notify(told, title="Sent to the clipboard" if sent else "To copy", timeout=15, markup=False)
+        self.notify(told, title=say("game.copied") if sent else say("game.to-copy"), timeout=15, markup=False)
 
     def action_back(self) -> None:
         self.post_message(GoHome())

@@ -242,7 +242,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         Binding("enter", "go_on", later("keys.resume"), id="day.go_on"),
         Binding("up,k", "turn(-1)", later("keys.up"), id="day.up"),
         Binding("down,j", "turn(1)", later("keys.down"), id="day.down"),
-        *(Binding(str(n), f"mark({n - 1})", f"choice {n}", id=f"day.choice{n}") for n in range(1, 5)),
+        *(Binding(str(n), f"mark({n - 1})", later("game.choice-n", n=n), id=f"day.choice{n}") for n in range(1, 5)),
         Binding("left,backspace", "dawn", later("keys.last-night"), id="day.dawn"),
         Binding("c", "coffee", later("keys.coffee-last-night-again"), id="day.coffee"),
         Binding("h", "runbook", later("keys.runbook"), id="day.runbook"),
@@ -468,7 +468,7 @@ class NightPicture(ShiftPicture):
         if console.doing is not Doing.NOTHING:
             return super()._keys(view, console, state, running=running)
         return (
-            ("space", "pause" if running else "go on"),
+            ("space", say("keys.pause") if running else say("keys.resume")),
             ("h", say("week.key.runbook")),
             ("l", say("week.key.loan")),
             ("i", later("keys.inspect")),

@@ -29,10 +29,10 @@ from capgame.tui.playground.workshop import Workshop, edit_file, play_file
 from capgame.tui.settings import HELP_KEY, HOME_KEY, Keys
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.stops import Stops
-from capgame.values.units import SECOND_US, TENTH_US, clock, show_count
-from capgame.words import later
+from capgame.values.units import SECOND_US, TENTH_US, clock
+from capgame.words import later, say
 
-BEGIN, NEW = "begin", "with a new cluster"
+BEGIN, NEW = "begin", later("sandbox.new-cluster")
 
 
 class BeginForm(SetupForm):
@@ -40,12 +40,12 @@ class BeginForm(SetupForm):
 
     def __init__(self, text: str, drafts: Mapping[str, tuple[Stage, int]]) -> None:
         self.before = form_of(Stage(text).level)
-        super().__init__(text, self.before, title="PLAYGROUND", does="let it live")
+        super().__init__(text, self.before, title=say("sandbox.title"), does=say("sandbox.start"))
         self._drafts = drafts
 
     def rows(self, said: Mapping[str, str]) -> tuple[Row, ...]:
         steps = (*self._drafts, NEW)
-        row = Row(BEGIN, "What was built goes on where it stood; ← leads to a new one.", steps[0], steps, only=True)
+        row = Row(BEGIN, say("sandbox.begin-help"), steps[0], steps, only=True)
         if said.get(BEGIN, steps[0]) != NEW:
             return (row,)
         return (row, *super().rows(said)) if self._drafts else super().rows(said)
@@ -65,7 +65,7 @@ class BeginForm(SetupForm):
 def _called(number: int, stage: Stage) -> str:
     """Two may have all of it in common but their number."""
     level = stage.level
-    faults = show_count(len(level.faults), "fault")
+    faults = say("sandbox.faults", count=len(level.faults))
     return f"{number}. {level.title}: {level.offers[0].strategy}, {faults}, {clock(stage.at)}"
 
 
@@ -112,7 +112,7 @@ def begin_screen(game: Game) -> Screen[None]:
         if known is None:
             screen.app.switch_screen(playground(game, Stage(begin(said))))
         else:
-            screen.wait(f"The night is played again, up to {clock(known[0].at)} …")
+            screen.wait(say("sandbox.replaying-to", at=clock(known[0].at)))
             screen.run_worker(go_on(*known))
 
     screen = SheetScreen(Sheet(form, dict(form.before)), take, lambda: screen.post_message(GoHome()))

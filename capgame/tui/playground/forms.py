@@ -30,12 +30,12 @@ from capgame.strategies import STRATEGIES
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.playground.sheet import Row
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.values.units import SECOND_US, TENTH_US, clock, show_count, show_duration
-from capgame.words import later
+from capgame.values.units import SECOND_US, TENTH_US, clock, show_duration
+from capgame.words import later, say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
-NO, TO_THE_END, EVERY = "no", "to the end", " every "
+NO, TO_THE_END, EVERY = "no", later("sandbox.to-the-end"), " every "
 LENGTHS = ("1s", "2s", "5s", "10s", "20s", "30s", TO_THE_END)
 FLAPS = (NO, "1s every 2s", "1s every 4s", "2s every 5s", "5s every 10s")
 NOT_ASKED = ("warn", "page")  # of any fault: they stay as they are
@@ -47,13 +47,13 @@ class FaultForm:
     """`leads` is what a script calls whoever is in charge, if anybody is; `focus` whom the player looks at. With
     `locks` somebody may hold one. To change a fault that there is, `place` says which."""
 
-    does = "let it happen"
+    does = later("sandbox.do-it")
 
     def __init__(
         self, text: str, topology: Topology, now: str, *, leads: str, focus: str = "", locks: bool = False,
         place: int | None = None,
     ) -> None:  # fmt: skip
-        self.title = "A FAULT" if place is None else "CHANGE A FAULT"
+        self.title = say("sandbox.fault") if place is None else say("sandbox.change-fault")
         self._text, self._topology, self._now, self._place = text, topology, now, place
         self._leads, self._focus, self._locks = leads, focus, locks
 
@@ -62,15 +62,23 @@ class FaultForm:
     def rows(self, said: Mapping[str, str]) -> tuple[Row, ...]:
         word = FAULTS[said.get("fault", "cut")]
         targets = tuple(dict.fromkeys(self._targets(word)))
-        rows = [Row("fault", f"{word.help[:1].upper()}{word.help[1:]}.", word.word, tuple(FAULTS), only=True)]
+        rows = [
+            Row(
+                "fault",
+                say("game.sentence", words=str(word.help)[:1].upper() + str(word.help)[1:]),
+                word.word,
+                tuple(FAULTS),
+                only=True,
+            )
+        ]
         rows.append(Row("where", WHERE[word.target], targets[0], targets))
-        rows.append(Row("at", "When: now, or any time of the shift; a click on the timeline says it too.", self._now))
+        rows.append(Row("at", say("sandbox.at-help"), self._now))
         if word.lasts:
-            rows.append(Row("for", "How long it holds.", "10s", LENGTHS))
+            rows.append(Row("for", say("sandbox.for-help"), "10s", LENGTHS))
         rows += [_option(word, option, first=not place) for place, option in enumerate(word.options)]
         if word.may_flap:
-            rows.append(Row("flaps", "It comes and goes: down for so long, again and again.", NO, FLAPS))
-        rows.append(Row("say", "What the pager reads of it; empty: the plain fact.", ""))
+            rows.append(Row("flaps", say("sandbox.flaps-help"), NO, FLAPS))
+        rows.append(Row("say", say("sandbox.say-help"), ""))
         return tuple(rows)
 
     def _targets(self, word: FaultWord) -> Iterator[str]:
@@ -146,11 +154,11 @@ def fault_form(shift: ShiftScreen, text: str, focus: str, place: int | None = No
 
 
 WHERE = {
-    Target.CUT: "n1 | * cuts it off from all others, us | eu two regions. A region's name cuts its customers too.",
-    Target.LINK: "The way between two; -> is one direction.",
-    Target.MACHINES: "One machine or several, or whoever leads, or holds a lock, then; a click on the map names one.",
-    Target.NODE: "Which machine.",
-    Target.INSTANT: "How old the plan is: a time before the fault.",
+    Target.CUT: later("sandbox.cut-help"),
+    Target.LINK: later("sandbox.link-help"),
+    Target.MACHINES: later("sandbox.machines-help"),
+    Target.NODE: later("sandbox.node-help"),
+    Target.INSTANT: later("sandbox.instant-help"),
 }
 
 
@@ -210,11 +218,11 @@ SETUP_STEPS = {
     "length": ("30s", "45s", "1m", "1m30s", "2m", "3m", "5m"),
 }
 HELP = {
-    "machines": "How many in each region: 3+2 are three in one and two in the other.",
-    "apart": "The round trip between two regions; inside one it is 2 ms.",
-    "customers": "How often those of each region ask.",
-    "length": "How long the shift is.",
-    "night": "Its seed, up to five letters and digits: the same name is the same night.",
+    "machines": later("sandbox.count-help"),
+    "apart": later("sandbox.apart-help"),
+    "customers": later("sandbox.customers-help"),
+    "length": later("sandbox.length-help"),
+    "night": later("sandbox.night-help"),
 }
 
 
@@ -229,16 +237,26 @@ class SetupForm:
         name = said.get("strategy", DEFAULTS["strategy"])
         strategy, kinds = STRATEGIES[name], workloads_of(name)
         kind = said.get("workload", kinds[0])
-        rows = [Row("strategy", f"{strategy.promised(said)}; {strategy.fails}.", name, tuple(STRATEGIES), only=True)]
-        loses = "" if holds(name, kind) else f"Not for {name}: updates that meet are lost, with nothing broken. "
-        rows += [Row("workload", f"{loses}Wrong answers are: {_wrong(kind)}.", kinds[0], kinds, only=True)]
+        rows = [
+            Row(
+                "strategy",
+                say("sandbox.strategy-help", promises=strategy.promised(said), fails=strategy.fails),
+                name,
+                tuple(STRATEGIES),
+                only=True,
+            )
+        ]
+        loses = "" if holds(name, kind) else say("sandbox.not-for", name=name) + " "
+        rows += [
+            Row("workload", say("sandbox.workload-help", loses=loses, kind=_wrong(kind)), kinds[0], kinds, only=True)
+        ]
         rows += [Row(each, HELP[each], DEFAULTS[each], SETUP_STEPS.get(each, ())) for each in HELP]
         nodes = tuple(f"n{number}" for number in range(1, 4))
         for each, usual in knobs_of(name).items():
             knob = strategy.knobs[each]
             if knob.needs and not (knob.needs == "locks" and kind == LockWorkload.id):
                 continue  # it would mean nothing here
-            rows.append(Row(each, f"A knob: {knob.help}; {knob.takes}.", usual, knob.steps(nodes)))
+            rows.append(Row(each, say("sandbox.knob-help", help=knob.help, takes=knob.takes), usual, knob.steps(nodes)))
         return tuple(rows)
 
     def heard(self, said: dict[str, str], name: str) -> dict[str, str]:
@@ -270,15 +288,15 @@ def _wrong(kind: str) -> str:
 # ── What the headline says to whoever builds: each has the keys that lead on.
 
 GO_ON = ("space", later("keys.resume"))
-LESS = "LESS"
+LESS = later("sandbox.less")
 
 
 def wait(until: int) -> Headline:
-    return Headline("WAIT", "you", f"The night is played again, up to {clock(until)}.")
+    return Headline(say("sandbox.wait"), "you", say("sandbox.replaying", until=clock(until)))
 
 
 def as_it_stood(at: int) -> Headline:
-    return _headline("AS IT STOOD", f"At {clock(at)}.", GO_ON)
+    return _headline(say("sandbox.as-it-stood"), say("sandbox.at", at=clock(at)), GO_ON)
 
 
 def less(lost: str) -> Headline | None:
@@ -291,10 +309,10 @@ def is_less(told: Headline | None) -> bool:
 
 
 def over(result: Result) -> Headline:
-    came = f"{show_count(sum(result.counts.values()), 'wrong answer')}, {result.uptime.value:.1%} answered in time."
+    came = say("sandbox.came-to", value=result.uptime.value, count=sum(result.counts.values()))
     again, more = ("ctrl+r", later("keys.again")), ("F", later("keys.break-more"))
     return _headline(
-        "THE NIGHT IS OVER",
+        say("sandbox.over"),
         came,
         ("←", later("keys.go-back-into-it")),
         again,
@@ -307,7 +325,9 @@ def saved(file: Path, found: str, *, web: bool) -> Headline:
     """Where it is, and what it can promise. Where a browser's game is kept is its server's business, and so are
     editors there."""
     edits = () if web else (("f2", later("keys.edit-it")), ("f4", later("keys.lint-it")))
-    return _headline("SAVED", f"{file.name if web else file}\n{found}", ("f5", later("keys.play-it")), *edits, GO_ON)
+    return _headline(
+        say("sandbox.saved"), f"{file.name if web else file}\n{found}", ("f5", later("keys.play-it")), *edits, GO_ON
+    )
 
 
 def _headline(tag: str, sentence: str, *ways: tuple[str, str]) -> Headline:

@@ -133,7 +133,7 @@ class Sheet:
 KEYS: Keys = (
     ("↑↓", later("keys.row")),
     ("←→", later("keys.another-value")),
-    ("a–z", "type it"),
+    ("a–z", later("sandbox.type-it")),
     ("↵", later("keys.confirm")),
     ("esc", later("keys.back")),
 )

@@ -113,7 +113,7 @@ class Workshop:
                 self._ask(form, said, lambda said: self.go_on(form.changed(said)))
             case "setup":
                 before = form_of(self.stage.level)
-                setup = SetupForm(self._text, before, title="THE CLUSTER", does="play the same night with it")
+                setup = SetupForm(self._text, before, title=say("sandbox.cluster"), does=say("sandbox.same-night"))
                 self._ask(setup, before, lambda said: self.go_on(changed(self._text, before, said)))
             case "save":
                 self._ask(*self._saving.form(self.stage.level, web=not screen.game.platform.desktop), self._save)
@@ -177,7 +177,7 @@ class Workshop:
         try:
             load_text(text, "playground")
         except BadInput as bad:
-            self._say(f"it stays: {why(bad)}", refused=True)
+            self._say(say("sandbox.unchanged", bad=why(bad)), refused=True)
             return
         if since <= self._screen.live.session.now:
             await self.go_on(text)
@@ -258,7 +258,7 @@ class Workshop:
         """The file that was saved: as a level, or as a text."""
         screen, file = self._screen, self._saving.file
         if file is None:
-            self._say("nothing is saved yet: ctrl+s", refused=True)
+            self._say(say("sandbox.nothing-saved"), refused=True)
             screen.attempt.go(self._ran)
         elif what == "play":
             play_file(screen, file)
@@ -288,7 +288,7 @@ class Workshop:
         elif what == "redo" and after:
             await self._play(after[0], (*before, here), after[1:])
         else:
-            self._say(f"nothing to {what}")
+            self._say(say(f"sandbox.nothing-to-{what}"))
             self._screen.attempt.go(self._ran)
 
     async def _play(
@@ -355,8 +355,10 @@ class Saving:
             names = (path.with_name(f"{path.stem}-{number}{path.suffix}") for number in count(2))
             free = next(name for name in names if not name.exists())
             said["file"] = str(free)
-            told = f"{path.name} holds something else by now, and stays as it is: this goes to {free.name}."
-        return SaveForm(self._drafts.knows, "" if web else f", from {Path.cwd()}", told, folders=not web), said
+            told = say("sandbox.file-changed", name=path.name, name2=free.name)
+        return SaveForm(
+            self._drafts.knows, "" if web else say("sandbox.from", cwd=Path.cwd()), told, folders=not web
+        ), said
 
     def _is_taken(self, path: Path) -> bool:
         with suppress(OSError):  # the form says what is wrong with it
@@ -370,7 +372,7 @@ class Saving:
         named = {} if level.id == NAME else {"title": level.title, "file": f"{level.id}{SUFFIX}"}
         return named | {name: text for name, text in (("story", level.story), ("teaches", level.teaches)) if text}
 
-    async def save(self, stage: Stage, said: dict[str, str], say: Say) -> str:
+    async def save(self, stage: Stage, said: dict[str, str], tell: Say) -> str:
         """The text that is in the file by then, or the old one if it could not be written."""
         path, self._said, self.file = Path(said["file"]), said, None
         try:
@@ -378,14 +380,14 @@ class Saving:
             load_text(text, str(path))  # a title may be too long
             files.replace(path, text)
         except BadInput as bad:
-            say(f"not saved: {why(bad)}", refused=True)
+            tell(say("sandbox.not-saved", why=why(bad)), refused=True)
             return stage.text
         except OSError as error:
-            say(f"not saved: {path}: {(error.strerror or str(error)).lower()}", refused=True)
+            tell(say("sandbox.not-saved", why=f"{path}: {(error.strerror or str(error)).lower()}"), refused=True)
             return stage.text
         self.file = path.absolute()
         self._drafts.note(self.file, text.encode())
-        self.found = "It is being played, to see who wins it and what it can promise …"
+        self.found = say("sandbox.proving")
         proof = asyncio.create_task(self._prove(self.file, text))
         self._proofs.add(proof)
         proof.add_done_callback(self._proofs.discard)
@@ -400,7 +402,7 @@ class Saving:
                 files.replace(file, better)
                 self._drafts.note(file, better.encode())
         except (CapgameError, OSError, RuntimeError, ValueError) as error:
-            found = f"What it can promise was not found: {error}"
+            found = say("sandbox.not-proven", error=error)
         if self.file == file:
             self.found = found
             self._news()
@@ -415,7 +417,7 @@ class SaveForm:
     """A file that `owns` says was written here, and not changed since, may be written again; `here` says what a path
     begins from, and `told` what there is to know first."""
 
-    title, does = "SAVE IT AS A LEVEL", "save"
+    title, does = later("sandbox.save-title"), later("keys.save")
 
     def __init__(self, owns: Callable[[Path], bool], here: str, told: str = "", *, folders: bool = True) -> None:
         self._owns, self._here, self._told, self._folders = owns, here, told, folders
@@ -427,10 +429,10 @@ class SaveForm:
         title = said.get(TITLE, self._free)
         file = f"{name_of(title)}{SUFFIX}"
         return (
-            Row(TITLE, self._told or "Its name on the screen.", self._free),
-            Row("file", f"Where it goes{self._here}. Its name is the level's id.", file),
-            Row("story", "The briefing: who calls, and what is at stake. It can be written later, in the file.", ""),
-            Row("teaches", "The one sentence that is to stay.", ""),
+            Row(TITLE, self._told or say("sandbox.title-help"), self._free),
+            Row("file", say("sandbox.file-help", here=self._here), file),
+            Row("story", say("sandbox.story-help"), ""),
+            Row("teaches", say("sandbox.teaches-help"), ""),
         )
 
     def heard(self, said: dict[str, str], name: str) -> dict[str, str]:
@@ -440,21 +442,21 @@ class SaveForm:
     def wrong(self, said: Mapping[str, str]) -> str:
         path = Path(said["file"])
         if not said[TITLE].strip():
-            return "It needs a title."
+            return say("sandbox.needs-title")
         if not self._folders and len(path.parts) > 1:
             return say("site.no-folders", name=path.name)
         if path.suffix != SUFFIX:
-            return f"A level's file ends in {SUFFIX}."
+            return say("sandbox.suffix", suffix=SUFFIX)
         try:
             read_slug(path.stem)
         except BadInput:
-            return f"{path.stem} is to be its id: use small letters, digits and dashes."
+            return say("sandbox.bad-id", stem=path.stem)
         try:
             if path.exists() and not self._owns(path):
-                return f"{path} is there already, and stays as it is: choose another name."
-            return "" if path.absolute().parent.is_dir() else f"There is no folder {path.parent}."
+                return say("sandbox.exists", path=path)
+            return "" if path.absolute().parent.is_dir() else say("sandbox.no-folder", parent=path.parent)
         except OSError as error:  # a folder of somebody else, or a name that is too long
-            return f"It cannot go there: {(error.strerror or str(error)).lower()}."
+            return say("sandbox.cannot-save", strerror=(error.strerror or str(error)).lower())
 
     def pointed(self, said: Mapping[str, str], hit: Meta) -> tuple[str, str] | None:  # noqa: ARG002 (see above)
         return None
@@ -486,10 +488,13 @@ def _ends(fault: Fault) -> int | None:
 
 def script_told(fault: Planned) -> Headline:
     """The chosen one, and what can be done with it."""
-    until = "to the end" if fault.ends is None else f"to {clock(fault.ends)}"
-    return Headline(
-        fault.label.upper(), "you", f"{clock(fault.begins)} {until}.", tuple(Suggestion(*way) for way in WAYS)
+    begins, ends = clock(fault.begins), clock(fault.ends or 0)
+    told = (
+        say("sandbox.from-on", begins=begins)
+        if fault.ends is None
+        else say("sandbox.from-to", begins=begins, ends=ends)
     )
+    return Headline(fault.label.upper(), "you", told, tuple(Suggestion(*way) for way in WAYS))
 
 
 def turned(level: Level, chosen: int | None, by: int) -> int | None:
@@ -534,7 +539,7 @@ def play_file(screen: GameScreen, file: Path) -> None:
 def edit_file(screen: GameScreen, file: Path, *, lints: bool = False) -> None:
     """Open a file there, with its lint under way if that is what somebody wants to see."""
     if not screen.game.platform.desktop:
-        screen.notify("Files are not edited in a browser.", markup=False)
+        screen.notify(say("sandbox.no-editing"), markup=False)
         return
     from capgame.tui.author_screen import AuthorScreen  # most never open it
 
