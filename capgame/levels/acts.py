@@ -11,6 +11,7 @@ from capgame.levels.causes_key import moves_for
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS
 from capgame.strategies import STRATEGIES
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 
 
@@ -22,18 +23,14 @@ class Act(NamedTuple):
     trouble: str
 
 
-_ACTS = (
-    Act("I", "Copies", "Two copies, and one story too many."),
-    Act("II", "Majorities", "Somebody is outvoted, and has not heard."),
-    Act("III", "Always yes", "Nobody is refused. The bill comes later."),
-    Act("IV", "Numbers", "One seat is left, and two have it."),
-    Act("V", "Gray", "Nothing is down, and nothing works."),
-)
+_NUMERALS = ("I", "II", "III", "IV", "V")
 
 
 def act_of(number: int) -> Act:
     """An act by its number; a level of one's own may be in a later one, which has no name."""
-    return _ACTS[number - 1] if number <= len(_ACTS) else Act(str(number), f"Act {number}", "")
+    if number > len(_NUMERALS):
+        return Act(str(number), say("screens.act", number=number), "")
+    return Act(_NUMERALS[number - 1], say(f"screens.act-{number}-name"), say(f"screens.act-{number}-trouble"))
 
 
 # ── What is new in a level: the first level of the campaign that has a thing introduces it.

@@ -39,7 +39,7 @@ from capgame.telling.plan import (
     plan_knobs,
 )
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM
-from capgame.words import say
+from capgame.words import prose, say
 from capgame.workloads import WORKLOADS
 
 # ── What was promised, in numbers one can count: of so many requests so many may go unanswered, and so many be wrong.
@@ -210,10 +210,10 @@ def briefing_view(
     won = best is not None and best.stars > 0
     level = as_written(level)  # with the customers that `cluster` has: those of a cause would give it away
     return BriefingView(
-        title=level.title,
+        title=prose(level.title),
         place=place_of(level),
-        story=level.story.strip(),
-        learnt=level.teaches.strip() if won else "",
+        story=prose(level.story).strip(),
+        learnt=prose(level.teaches).strip() if won else "",
         new=() if won else _news(new),
         best=best,
         night=night,
@@ -236,7 +236,7 @@ def briefing_view(
         good_day=good_day(setting),
         outlooks=outlooks(setting) if tried else (),
         paper=paper_page(setting),
-        hints=tuple(hint.strip() for hint in level.hints),
+        hints=tuple(prose(hint).strip() for hint in level.hints),
         roles=(
             *((name, "witness") for name in level.cluster.witnesses),
             *((name, "resource") for name in level.cluster.resource),

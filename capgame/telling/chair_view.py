@@ -33,7 +33,7 @@ from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import say
+from capgame.words import prose, say
 
 STEP_US = SECOND_US // 4  # between two looks at who leads
 CUSTOMERS = re.compile(rf"\b{CLIENT}(\S+)")
@@ -202,10 +202,21 @@ def chair_view(attempt: Attempt, known: Known, stars: int) -> ChairView:
     tracks = (_track(attempt, place) for place in range(len(attempt.placed)))
     wrong = known.violation
     return ChairView(
-        puzzle.level.title, chair.claim, puzzle.level.story, runs(puzzle.level), tuple(words), tuple(tracks),
-        attempt.price, purse(chair), stars, puzzle.level.duration_us, _outcome(attempt, known),
-        known.course or _before(puzzle.level), wrong.at if wrong else None, known.waiting,
-    )  # fmt: skip
+        prose(puzzle.level.title),
+        prose(chair.claim),
+        prose(puzzle.level.story),
+        runs(puzzle.level),
+        tuple(words),
+        tuple(tracks),
+        attempt.price,
+        purse(chair),
+        stars,
+        puzzle.level.duration_us,
+        _outcome(attempt, known),
+        known.course or _before(puzzle.level),
+        wrong.at if wrong else None,
+        known.waiting,
+    )
 
 
 def _before(level: Level) -> Course:
@@ -258,7 +269,7 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
     chair, wrong = attempt.chair, known.violation
     if known.given_up == "right":
         tried = say("chair.tried-up-to", price=chair.holds)
-        return Outcome(say("chair.tag-holds"), "ok", (say("chair.it-holds"), tried, chair.afterwards))
+        return Outcome(say("chair.tag-holds"), "ok", (say("chair.it-holds"), tried, prose(chair.afterwards)))
     if wrong:
         return Outcome(say("chair.tag-broken"), "wrong", (f"{wrong.sentence.rstrip('.')}.", *_worth(attempt, known)))
     if known.asked:
@@ -267,7 +278,7 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
         return Outcome(say("chair.tag-breaks"), "you", (say("chair.it-breaks"),))
     if known.outcome is None:
         return Outcome(say("chair.tag-playing"), "", (say("chair.playing"),))
-    hints = [say("chair.hint", hint=hint.strip()) for hint in attempt.puzzle.level.hints[: known.hints][-1:]]
+    hints = [say("chair.hint", hint=prose(hint).strip()) for hint in attempt.puzzle.level.hints[: known.hints][-1:]]
     if not attempt.placed:
         return Outcome(say("chair.tag-quiet"), "", (say("chair.quiet"), *hints))
     return Outcome(say("chair.tag-true"), "ok", (" ".join(_instead(attempt, known)), *hints))
@@ -303,12 +314,12 @@ def _worth(attempt: Attempt, known: Known) -> tuple[str, ...]:
     if chair.holds:
         return (say("chair.unheard-of", price=price),)
     if price > chair.par:
-        return (say("chair.cheaper", price=price), chair.afterwards)
+        return (say("chair.cheaper", price=price), prose(chair.afterwards))
     broken = 1 + sum(known.nights)
     counted = len(known.nights) == len(NIGHTS)
     nights = say("chair.nights", broken=broken, nights=1 + len(NIGHTS)) if counted else say("chair.dawn")
     at_par = say("chair.below-par", price=price, par=chair.par) if price < chair.par else say("chair.par", price=price)
-    return (f"{at_par} {nights}", chair.afterwards)
+    return (f"{at_par} {nights}", prose(chair.afterwards))
 
 
 # ── the road
@@ -334,7 +345,9 @@ def road_view(levels: Sequence[Level], won: Mapping[str, int], met: Container[in
         return "" if is_open else say("chair.closed", act=level.act)
 
     return tuple(
-        PuzzleView(level.title, level.chair.claim, won.get(level.id, 0), level.story, closed(level))
+        PuzzleView(
+            prose(level.title), prose(level.chair.claim), won.get(level.id, 0), prose(level.story), closed(level)
+        )
         for level in levels
         if level.chair is not None
     )

@@ -15,7 +15,7 @@ from capgame.levels.level import Level
 from capgame.records.calendar import Tonight, kept, last_days, level_of, tonight
 from capgame.records.deeds import DEEDS
 from capgame.records.progress import Progress
-from capgame.words import listed, say
+from capgame.words import listed, prose, say
 
 # ── The shifts of the last dates, and what the player made of them.
 
@@ -46,7 +46,8 @@ def day_views(progress: Progress, count: int, until: date) -> tuple[DayView, ...
     views = []
     for day in last_days(count, until):
         drawn, best = tonight(day), kept(progress, day)
-        said = f"{day:%a} {day}", *_told(drawn)
+        title, seed, story = _told(drawn)
+        said = say(f"screens.weekday-{day.isoweekday()}", date=day), prose(title), seed, prose(story)
         views.append(DayView(*said) if best is None else DayView(*said, *best))
     return tuple(views)
 
@@ -131,17 +132,17 @@ def home_view(levels: Sequence[Level], records: Mapping[str, LevelRecord], past:
     return HomeView(
         first_run=chosen == levels[0].id and not records,
         stations=tuple(_station(one, levels, records, past, here=one.id == chosen) for one in levels),
-        title=level.title,
+        title=prose(level.title),
         place=place_of(level),
-        story=level.story.strip(),
-        learnt=level.teaches.strip() if best and best.stars else "",
+        story=prose(level.story).strip(),
+        learnt=prose(level.teaches).strip() if best and best.stars else "",
         duration=level.duration_us,
         verbs=len(level.moves.allow),
         best=best,
         par=par(level) if best and best.stars == STARS_MOST else None,
-        locked=key.title if key else "",
-        opens=next((one.title for one in levels if opened_by(one, levels, past) is level), ""),
-        unwon=tuple((one.title, names) for one in levels if (names := _unwon(one, records.get(one.id)))),
+        locked=prose(key.title) if key else "",
+        opens=next((prose(one.title) for one in levels if opened_by(one, levels, past) is level), ""),
+        unwon=tuple((prose(one.title), names) for one in levels if (names := _unwon(one, records.get(one.id)))),
     )
 
 
@@ -151,13 +152,13 @@ def what_next(levels: Sequence[Level], records: Mapping[str, LevelRecord], past:
     if past.stars.get(level.id):
         return ""
     if level.id != chosen.id:
-        return say("verdict.next-elsewhere", level=level.title)
+        return say("verdict.next-elsewhere", level=prose(level.title))
     if level.id in records:
         return say("verdict.next-unwon")
     new = [thing.name for thing in introduced(level, levels) if thing.sort in (NoveltyKind.SETTING, NoveltyKind.MOVE)]
     if new:
         return say("verdict.next-brings", things=listed(new[:2]))
-    opens = next((one.title for one in levels if opened_by(one, levels, past) is level), "")
+    opens = next((prose(one.title) for one in levels if opened_by(one, levels, past) is level), "")
     return say("verdict.next-opens", level=opens) if opens else say("verdict.next-plain")
 
 
@@ -176,7 +177,7 @@ def _station(
 ) -> StationView:  # fmt: skip
     record = records.get(level.id)
     return StationView(
-        level.id, level.title, level.act, place_of(level), record.stars if record else 0, here,
+        level.id, prose(level.title), level.act, place_of(level), record.stars if record else 0, here,
         open=not opened_by(level, levels, past), score=record.score if record else None,
         fewest=record.fewest if record else None, hollow=record.hollow if record else 0,
     )  # fmt: skip

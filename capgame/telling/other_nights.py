@@ -16,7 +16,7 @@ from capgame.levels.load import load_text
 from capgame.levels.night import as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.values.units import SECOND_US
-from capgame.words import say
+from capgame.words import prose, say
 
 # ── the same moves, another cause
 
@@ -41,7 +41,7 @@ def with_each_cause(source: str, name: str, result: Result) -> tuple[WithCause, 
         run = choices.run(as_if(level, cause.name), traced=False)
         came, worst = run.result, next(iter(impacts(run)), None)
         cost = f"{worst.said}." if worst else ""
-        found.append(WithCause(cause.was, cause == tonight, came.won, came.stars, came.score, cost))
+        found.append(WithCause(prose(cause.was), cause == tonight, came.won, came.stars, came.score, cost))
     return tuple(found)
 
 

@@ -25,7 +25,7 @@ from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_a
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
-from capgame.words import say
+from capgame.words import prose, say
 
 # ── The first three lines of a postmortem (`telling/summary.py` finds them out).
 
@@ -201,7 +201,7 @@ def postmortem_view(
     first_win = result.won and best is None and not watched
     offers = offer_views(level, result.offer, unlocked, fresh=first_win)
     return PostmortemView(
-        title=level.title,
+        title=prose(level.title),
         place=place_of(level),
         offer=result.offer,
         seed=result.seed,
@@ -227,18 +227,18 @@ def postmortem_view(
             result, frontier, [offer.name for offer in offers], say("postmortem.watched") if watched else "you"
         ),
         frontier_note=_frontier_note(result, frontier),
-        aha=level.debrief.aha.strip(),
-        ask=level.debrief.ask.strip(),
+        aha=prose(level.debrief.aha).strip(),
+        ask=prose(level.debrief.ask).strip(),
         source=next(iter(level.debrief.sources), "").strip(),
         duration=level.duration_us,
         seconds=tuple(_second(row) for row in result.timeline),
         faults=_faults(level),
         moves=tuple(MoveMark(m.at_us, m.text, True) for m in result.moves_done),
         offers=() if level.products else offers,  # pairs are chosen in the plan
-        hints=level.hints,
+        hints=tuple(map(prose, level.hints)),
         lines=lines,
         deeds=deeds,
-        was=cause_on(level, result.seed).was if level.causes else "",
+        was=prose(cause_on(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         went_back=went_back,
     )

@@ -53,7 +53,7 @@ from capgame.telling.things import held, things, untold
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
-from capgame.words import listed, say
+from capgame.words import listed, prose, say
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -164,7 +164,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         nodes, groups, cuts = through_fog(session, nodes), tuple(map(unjudged, groups)), ()
     return ShiftView(
         level=level.id,
-        title=level.title,
+        title=prose(level.title),
         place=place_of(level),
         strategy=session.service.setting.offer.name,
         seed=session.setting.seed,

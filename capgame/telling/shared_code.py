@@ -116,7 +116,7 @@ def _facts_of_attack(level: Level, result: Result) -> tuple[tuple[str, str], ...
     what, came_of_it = told_of(level, result)
     return (
         (say("chair.fact-what"), what),
-        (say("chair.fact-claim"), level.chair.claim),
+        (say("chair.fact-claim"), prose(level.chair.claim)),
         (say("chair.fact-alone"), came_of_it),
         (say("chair.fact-faults"), " · ".join(f"{show_duration(one.at)} {label(one)}" for one in level.faults)),
     )

@@ -34,7 +34,7 @@ from capgame.errors import plain
 from capgame.game.headless import ending
 from capgame.game.result import Result
 from capgame.game.setting import choose
-from capgame.levels.guide import Help, Proof, help_at, instant_at, place_of, proof
+from capgame.levels.guide import Help, Proof, proof
 from capgame.levels.level import Level
 from capgame.levels.open_file import OpenFile
 from capgame.lint.tries import Finding
@@ -49,7 +49,7 @@ from capgame.tui.attempt import Rewind, approach
 from capgame.tui.clipboard import run_python
 from capgame.tui.events import Edit, GoOn
 from capgame.tui.game_screen import Game, GameScreen
-from capgame.tui.level_text import INDENT, LevelText, Saving
+from capgame.tui.level_text import Completion, LevelText, Saving
 from capgame.tui.painting import Painting
 from capgame.tui.past_screen import Played, TakeOver
 from capgame.tui.projector import KeeperGone, KeeperProcess
@@ -197,7 +197,7 @@ class AuthorScreen(GameScreen, inherit_bindings=False):
                 self._means.show(draw_author(size, view, look))
 
     def _say(self, text: str) -> None:
-        self._said = text
+        self._said = str(text)
         self.look_anew()
 
     # ── the text and what it comes to
@@ -517,52 +517,6 @@ def _view(answer: bytes) -> LintView:
     notes = [Finding(**each, note=True) for each in level["notes"]]
     verdict = say("editor.clean") if level["clean"] else say("editor.findings", count=len(found))
     return LintView((*found, *notes), say("editor.linted", verdict=verdict, runs=level["runs"]))
-
-
-# ── Words that fit where the cursor is, and the key that takes one after the other.
-
-
-class Completion:
-    """`help` is about the cursor, as it was last looked at."""
-
-    def __init__(self, text: LevelText) -> None:
-        self._text = text
-        self.level: Level | None = None  # whose names are known
-        self.help = Help()
-        self.instant: int | None = None  # that is written there
-        self._typed = ""
-        self._taken: tuple[tuple[int, int], str, tuple[str, ...]] | None = None  # where it ended, it, all there were
-        text.complete = self.next
-
-    def look(self) -> None:
-        row, column = self._text.cursor_location
-        lines = self._text.document.lines
-        place = place_of("\n".join((*lines[:row], lines[row][:column])))
-        self.help, self._typed = help_at(place, self.level), place.typed
-        self.instant = instant_at(place.path, lines[row], column)
-
-    def next(self) -> None:
-        """The first word that fits; then, again and again, the next in its place. Before a line it moves that in."""
-        self.look()
-        row, column = self._text.cursor_location
-        if self._taken is not None and self._taken[0] == (row, column):
-            _, last, words = self._taken
-            self._put(words[(words.index(last) + 1) % len(words)], len(last), words)
-        elif not self._text.document.get_line(row)[:column].strip():
-            self._text.insert(" " * (INDENT - column % INDENT))
-        elif self.help.words:
-            self.take(self.help.words[0])
-
-    def take(self, word: str) -> None:
-        """This one, in the place of what was typed of it."""
-        self.look()
-        self._put(word, len(self._typed), self.help.words)
-
-    def _put(self, word: str, instead_of: int, words: tuple[str, ...]) -> None:
-        row, column = self._text.cursor_location
-        end = self._text.replace(word, (row, column - instead_of), (row, column)).end_location
-        self._text.move_cursor(end)
-        self._taken = end, word, words
 
 
 # ── The author's own editor, in the place of ours: it has the terminal until it ends.

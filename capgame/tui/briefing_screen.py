@@ -57,6 +57,10 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         """Whoever typed on while this was opened may have marked another level at home."""
         self._campaign.choose(self._level)
 
+    def retell(self) -> None:
+        self._plan.brief = self._campaign.briefing()
+        self.repaint()
+
     def paint(self, size: Size) -> Canvas:
         look = self.look(self._keys())
         if self._reading:

@@ -13,12 +13,13 @@ from capgame.game.session import Session
 from capgame.moments.race import Race
 from capgame.moves.move import Move
 from capgame.moves.verbs import HOME, Argument
-from capgame.telling.scene import later, view
+from capgame.telling.scene import later as moved_on
+from capgame.telling.scene import view
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion
 from capgame.tui.bridge import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.projector import Projector
-from capgame.words import joined, say
+from capgame.words import joined, later, say
 
 BACK, AGAIN, HINT = (
     Suggestion("←", later("keys.go-back")),
@@ -209,7 +210,7 @@ class LiveView:
 
     def renew(self, session: Session, *, everything: bool) -> None:
         """Look again: at all of it, or at what moves."""
-        self.view = self._whole(session) if everything else later(self.view, session)
+        self.view = self._whole(session) if everything else moved_on(self.view, session)
         if everything:
             self._before_a_move = self._projector.is_before_a_move(session)
             self.race.note(self.view, tuple((r.at, r.move) for r in session.operator.records if r.done or r.pending))

@@ -22,7 +22,8 @@ from textual.strip import Strip
 from textual.widgets import TextArea
 
 from capgame.errors import BadInput, plain
-from capgame.levels.guide import Mistake
+from capgame.levels.guide import Help, Mistake, help_at, instant_at, place_of
+from capgame.levels.level import Level
 from capgame.levels.open_file import STAND_INS, Manuscript, OpenFile
 from capgame.tui.theme import Appearance
 from capgame.words import joined, later, say
@@ -357,3 +358,49 @@ class Saving:
             told += " " + say("editor.encoding", encoding=self._file.manuscript.encoding.upper(), before=before)
         self._say(joined(say("editor.saved"), told.strip()))
         return True
+
+
+# ── Words that fit where the cursor is, and the key that takes one after the other.
+
+
+class Completion:
+    """`help` is about the cursor, as it was last looked at."""
+
+    def __init__(self, text: LevelText) -> None:
+        self._text = text
+        self.level: Level | None = None  # whose names are known
+        self.help = Help()
+        self.instant: int | None = None  # that is written there
+        self._typed = ""
+        self._taken: tuple[tuple[int, int], str, tuple[str, ...]] | None = None  # where it ended, it, all there were
+        text.complete = self.next
+
+    def look(self) -> None:
+        row, column = self._text.cursor_location
+        lines = self._text.document.lines
+        place = place_of("\n".join((*lines[:row], lines[row][:column])))
+        self.help, self._typed = help_at(place, self.level), place.typed
+        self.instant = instant_at(place.path, lines[row], column)
+
+    def next(self) -> None:
+        """The first word that fits; then, again and again, the next in its place. Before a line it moves that in."""
+        self.look()
+        row, column = self._text.cursor_location
+        if self._taken is not None and self._taken[0] == (row, column):
+            _, last, words = self._taken
+            self._put(words[(words.index(last) + 1) % len(words)], len(last), words)
+        elif not self._text.document.get_line(row)[:column].strip():
+            self._text.insert(" " * (INDENT - column % INDENT))
+        elif self.help.words:
+            self.take(self.help.words[0])
+
+    def take(self, word: str) -> None:
+        """This one, in the place of what was typed of it."""
+        self.look()
+        self._put(word, len(self._typed), self.help.words)
+
+    def _put(self, word: str, instead_of: int, words: tuple[str, ...]) -> None:
+        row, column = self._text.cursor_location
+        end = self._text.replace(word, (row, column - instead_of), (row, column)).end_location
+        self._text.move_cursor(end)
+        self._taken = end, word, words

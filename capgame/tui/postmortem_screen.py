@@ -110,6 +110,11 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
         self.run_worker(sum_up(), exit_on_error=False)
 
+    def retell(self) -> None:
+        """What the judges have said of the run stays as they said it."""
+        self._findings.retell()
+        self.on_mount()
+
     def paint(self, size: Size) -> Canvas:
         if self.details:
             return draw_postmortem(size, self.report, self.look((*self._choices()[:2], *DETAILS_KEYS)), self._selected)
@@ -302,6 +307,10 @@ class Findings:
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
             left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
         )  # fmt: skip
+
+    def retell(self) -> None:
+        self._lines = None
+        self.report = self._view()
 
     async def sum_up(self) -> None:
         self._lines = await self._worker.summary(self.level, self.result) or told_alone(self.result)

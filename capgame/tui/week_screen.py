@@ -39,7 +39,8 @@ from capgame.records.code import codes_in
 from capgame.records.links import Link
 from capgame.records.progress import Progress
 from capgame.telling.headline import NOT_TO_BE_WON
-from capgame.telling.scene import later, standing, unprojected
+from capgame.telling.scene import later as moved_on
+from capgame.telling.scene import standing, unprojected
 from capgame.telling.shared_code import CodeState, CodeView
 from capgame.telling.shift_view import Headline, ShiftView, Suggestion
 from capgame.tui.attempt import Attempt
@@ -59,7 +60,7 @@ from capgame.tui.stops import Stops
 from capgame.values.seed import sayable
 from capgame.values.units import SECOND_US
 from capgame.week import Saving, Week, WeekRecord, day_name
-from capgame.words import say
+from capgame.words import later, say
 
 CALM_US = 3 * SECOND_US  # for so long nothing has gone wrong, rung or been done: the night may hurry
 
@@ -414,7 +415,7 @@ class NightView(LiveView):
         if everything:
             self.view = self._whole(session)
         else:
-            self.view = weeks.from_dusk(later(self.view, session), self._week.day, whole=False)
+            self.view = weeks.from_dusk(moved_on(self.view, session), self._week.day, whole=False)
 
     def _whole(self, session: Session) -> ShiftView:
         week = self._week

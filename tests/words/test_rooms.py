@@ -13,7 +13,6 @@ import capgame
 
 TOP = Path(capgame.__file__).parent
 DONE = ("telling/*.py", "game/refusals.py")
-NOT_YET = ("telling/shared_code.py",)
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
 IDS = {"reads {} stale", "takes over", "in time", "no ", r" at [\d.]+ s"}
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
@@ -38,7 +37,7 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
 
 @pytest.mark.parametrize("room", DONE)
 def test_no_sentence_stands_outside_the_catalogues(room: str) -> None:
-    paths = [path for path in sorted(TOP.glob(room)) if not any(map(path.match, NOT_YET))]
+    paths = sorted(TOP.glob(room))
     assert paths
     found = [f"{path.name}:{line}: {text}" for path in paths for line, text in sentences(path.read_text("utf-8"))]
     assert not found, "capgame/words/README.md says how these get into a catalogue"
