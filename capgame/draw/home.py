@@ -140,7 +140,7 @@ def _opening(story: str) -> tuple[str, str]:
     time, rest = story[:5], story[6:].lstrip()
     return (
         (say("screens.on-call-at", time=time), rest)
-        if re.match(r"\d\d:\d\d[.,。，]", story)
+        if re.match(r"\d\d:\d\d[.,\u3002\uff0c]", story)
         else (say("screens.on-call"), story)
     )
 

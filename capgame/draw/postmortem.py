@@ -29,7 +29,7 @@ from capgame.game.refusals import Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, HalfView, PostmortemView
 from capgame.values.units import seconds, show_share
-from capgame.words import say, term
+from capgame.words import listed, say, term, without_last_sentence
 
 COURSE_ROWS = 9
 GAP = 1

@@ -30,7 +30,7 @@ from capgame.telling.comparison import BothView
 from capgame.telling.other_nights import WithCause
 from capgame.telling.postmortem_view import HalfView, OfferView, PostmortemView
 from capgame.values.units import clock, show_share
-from capgame.words import later, listed, say
+from capgame.words import joined, later, listed, say
 
 Keys = tuple[tuple[str, str], ...]
 

@@ -84,7 +84,7 @@ def play(visitor: Visitor) -> None:
 def main(folder: Path) -> None:
     with profile() as context, served(folder, Throttled) as address:
         first = Visitor(context, address)
-        print(f"first visit: {opened(first, 'YOU ARE ON CALL')}")
+        print(f"first visit: {opened(first, 'ON CALL')}")
         first.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
         print(f"{Throttled.sent / 1e6:.1f} MB were sent until all was kept")
         first.page.close()

@@ -75,7 +75,7 @@ def test_the_marked_knob_keeps_its_note_where_others_fold() -> None:
 def test_who_may_only_watch_is_told_no_price() -> None:
     view = brief()
     text = draw_briefing((120, 40), replace(view, purse=replace(view.purse, verbs=())), Look(), BriefingLook()).text()
-    assert "only watch" in text
+    assert "just watch" in text
     assert "pay with" not in text
 
 

@@ -21,7 +21,7 @@ def test_after_the_last_level_there_is_more_to_do(size: tuple[int, int]) -> None
     view = replace(home(), stations=stations, unwon=(("A Small Cut", ("pb-async",)),))
     text = draw_home(size, view, Look(ink=Ink.LINE)).text()
     for words in (
-        "EVERY LEVEL IS WON", "6 stars are left", "A Small Cut with pb-async",
+        "EVERY LEVEL WON", "6 stars to go", "A Small Cut with pb-async",
         "capgame new my-level.yaml", "capgame soak --seconds 2000", "capgame check history.edn --model register",
     ):  # fmt: skip
         assert words in text, text
@@ -46,6 +46,6 @@ def test_the_last_days_say_what_they_are_of_once_there_is_one(size: tuple[int, i
         draw_home(size, replace(home(), days=days), Look(ink=Ink.LINE)).text()
         for days in ((missed, missed), (missed, won))
     )
-    label = "stars of the last days " if size[0] == 120 else "tonight  stars "
+    label = "stars this week " if size[0] == 120 else "tonight  stars "
     assert f"{label}2·" in played
     assert label not in idle

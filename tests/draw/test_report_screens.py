@@ -198,7 +198,7 @@ def test_what_a_way_to_serve_reaches_is_told_only_above_what_was_served() -> Non
     lost = lost_by_uptime()
     ceilings = CeilingShares(majority=None, one_history=lost.uptime.value - 0.01, any_replica=1.0)
     seen = report(replace(lost, uptime=replace(lost.uptime, ceilings=ceilings)))
-    assert within_reach(seen.ceilings) == "in reach of any copy 100%"
+    assert within_reach(seen.ceilings) == "within reach: any copy 100%"
 
 
 def test_every_digit_is_three_by_three() -> None:

@@ -56,7 +56,7 @@ def test_no_sentence_is_cut(size: tuple[int, int]) -> None:
 
 def test_while_the_run_is_played_again_the_sentence_is_there_already() -> None:
     text = draw_sequence_page((120, 40), report(), 0, None, Look(), ready=False).text()
-    assert "The shift is played again" in text
+    assert "Replaying the shift" in text
     assert report().causes[0].sentence.split()[-1] in text
 
 

@@ -117,7 +117,7 @@ def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() ->
     assert workloads_of("majority")[:2] == ("register", "config")
     form = SetupForm("", {}, title="", does="")
     told = {kind: form.rows({"strategy": "majority", "workload": kind})[1].help for kind in ("register", "counter")}
-    assert ["updates that meet are lost" in said for said in told.values()] == [False, True]
+    assert ["concurrent updates get lost" in said for said in told.values()] == [False, True]
 
 
 def test_another_cluster_keeps_the_names_that_faults_speak_of() -> None:

@@ -42,7 +42,7 @@ def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
         async with playing(tmp_path, won=True) as player:
             await player.press("enter")
             assert screen_of(player) is BriefingScreen
-            for words in ("CHOOSE A STRATEGY", "120 may go unanswered", "ANSWER TIMES", "CLUSTER"):
+            for words in ("CHOOSE A STRATEGY", "120 may go unanswered", "RESPONSE TIMES", "CLUSTER"):
                 assert words in player.text, words
             await player.press("escape")
             assert screen_of(player) is HomeScreen
@@ -199,14 +199,14 @@ def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
         async with playing(tmp_path, won=True, size=(80, 24)) as player:
             await player.press("enter")
             assert "WHAT YOU PROMISED" in player.text
-            assert "ANSWER TIMES" not in player.text
+            assert "RESPONSE TIMES" not in player.text
             await player.press("tab")
-            assert "ANSWER TIMES" in player.text
+            assert "RESPONSE TIMES" in player.text
             assert "WHAT YOU PROMISED" not in player.text
             assert "esc home" in player.text
             await player.resize(120, 40)
             assert "WHAT YOU PROMISED" in player.text
-            assert "ANSWER TIMES" in player.text
+            assert "RESPONSE TIMES" in player.text
             await player.resize(30, 10)
             await player.resize(80, 24)
             await player.press("tab", "enter")
@@ -272,7 +272,7 @@ def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) -> None:
                 if shift.live.session.now > 7 * S:
                     break
             assert shift.live.running
-            for words in ("Watching Two Rooms", "left alone", "4×", "nothing is kept"):
+            for words in ("Watching Two Rooms", "left alone", "4×", "nothing is saved"):
                 assert words in player.text, words
             await player.press("r", "colon")
             await shift.orders.submit(parse_move("promote n2"))

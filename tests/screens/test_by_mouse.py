@@ -17,7 +17,7 @@ def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
     async def play():
         async with playing(tmp_path, size=(80, 24), won=True) as player:
             await player.click("b build")
-            await player.click("let it live")
+            await player.click("start it")
             await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc home" in player.text)
             await player.click("esc home")
             await player.until(lambda: isinstance(player.app.screen, HomeScreen))

@@ -83,8 +83,8 @@ def kept(sequence: str) -> str:
 
 
 def line_on(text: str) -> str:
-    """What a mouse would mark below THE LINE."""
-    rows = text.split("THE LINE")[1].splitlines()[1:-1]
+    """What a mouse would mark below THE CODE."""
+    rows = text.split("THE CODE")[1].splitlines()[1:-1]
     return "\n".join(rows)
 
 
@@ -169,7 +169,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
             assert said[0].endswith("one begins with cap1:")
             await paste(player, "")
             await until(player, lambda: said[1:])
-            assert "no text on a clipboard" in said[1]
+            assert "no text on this machine's clipboard" in said[1]
 
     asyncio.run(main())
 
@@ -177,7 +177,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
 def test_a_code_that_takes_too_long_is_let_go(result: Result) -> None:
     """Whoever made it chose how long it takes."""
     view = asyncio.run(code_screen.judge(encode(result, FIRST), Platform(), 0.01))
-    assert "It is not played in 0.01 s" in view.sentences[0]
+    assert "It didn't finish in 0.01 s" in view.sentences[0]
 
 
 def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, result: Result) -> None:

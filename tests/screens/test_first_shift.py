@@ -36,7 +36,7 @@ def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> N
         async with playing(tmp_path) as player:
             await player.frames(10)
             assert player.shift.live.session.now == 0
-            assert "YOU ARE ON CALL" in player.text
+            assert "YOU'RE ON CALL" in player.text
             assert "space  starts the clock" in player.text
             assert "r  when it hurts" in player.text
             assert "space go on " in player.text.splitlines()[-1]

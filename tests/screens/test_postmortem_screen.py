@@ -69,7 +69,7 @@ def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path
             await player.end_with(result, left=True)
             await player.until(lambda: "WHAT IT COST" in player.text)
             assert "You left at 0:06." in player.text
-            assert "Had everything healed then, the shift would have come to this." in " ".join(player.text.split())
+            assert "This is your score if everything had healed at that moment." in " ".join(player.text.split())
             first = player.text
             await player.press("d")
             for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):

@@ -188,7 +188,7 @@ def test_leaving_a_shift_whose_strategy_breaks_then_says_so(tmp_path: Path, monk
             monkeypatch.setattr(Session, "settle", breaks)
             await player.press("escape", "y")
             await player.frames(2)
-            assert "THE STRATEGY BROKE  n1: KeyError: 'lost'. esc leaves." in player.text
+            assert "THE STRATEGY CRASHED  n1: KeyError: 'lost'. Press esc to leave." in player.text
             await player.press("escape")
             await player.pilot.pause()
             assert isinstance(player.app.screen, HomeScreen)

@@ -52,7 +52,7 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
         context.on("console", lambda message: said.append(message.text))
         with served(site) as address:
             player = Visitor(context, address)
-            player.until("YOU ARE ON CALL")
+            player.until("YOU'RE ON CALL")
             widths = dict(zip(glyphs(), player.page.evaluate(WIDTHS, glyphs()), strict=True))
             assert {glyph for glyph, width in widths.items() if width != 60} == set()
             player.press("Space", "+", "+", "+", "+")
@@ -82,13 +82,13 @@ def test_every_reference_has_the_same_digest_there(site: Path) -> None:
     """A replay claims the digest of every second."""
     with profile() as context, served(site) as address:
         player = Visitor(context, address)
-        player.until("YOU ARE ON CALL")
+        player.until("YOU'RE ON CALL")
         for reference in sorted((ROOT / "saves" / "reference").glob("*.capreplay")):
             player.page.set_input_files("#drawer input", reference)
             assert player.until("NOT VERIFIED", "NOT JUDGED", "NOT A RUN", "VERIFIED") == "VERIFIED", player.text
             assert f"({reference.stem})" in player.text
             player.press("Escape")
-            player.until("YOU ARE ON CALL")
+            player.until("YOU'RE ON CALL")
 
 
 @pytest.mark.soak
@@ -98,10 +98,10 @@ def test_a_level_is_added_and_found_again_without_a_network(site: Path, tmp_path
     with profile() as context:
         with served(site) as address:
             player = Visitor(context, address)
-            player.until("YOU ARE ON CALL")
+            player.until("YOU'RE ON CALL")
             assert player.page.evaluate(KEPT)
         player.page.reload()
-        player.until("YOU ARE ON CALL")
+        player.until("YOU'RE ON CALL")
         player.page.set_input_files("#drawer input", tmp_path / "my-night.yaml")
         player.until("My night")
         player.page.wait_for_function("() => localStorage.getItem('capgame/my-night.yaml')")

@@ -53,7 +53,7 @@ def test_whoever_types_on_and_on_has_a_draft(tmp_path: Path, monkeypatch: pytest
     with pytest.raises(Over):
         asyncio.run(author.watch())
     assert len(kept) > 3
-    assert said == ["No draft can be kept (no space left on device): save before you leave."]
+    assert said == ["Can't keep a draft (no space left on device): save before you leave."]
 
 
 def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None:

@@ -176,7 +176,7 @@ def test_what_was_within_reach_is_the_document_s(case: Case) -> None:
     head = next(line for line in case.screen(120, 40).splitlines() if "WHO COULD HAVE SERVED THE REST" in line)
     served = case.document["uptime"]["in_time"] / case.document["uptime"]["offered"]
     for word, key in REACH.items():
-        shown, reached = re.search(rf"of {word} ([\d.]+)%", head), case.document["uptime"]["ceilings"][key]
+        shown, reached = re.search(rf"{word} ([\d.]+)%", head), case.document["uptime"]["ceilings"][key]
         assert bool(shown) == (reached is not None and reached > served)
         assert shown is None or 0 <= round(reached * 100, 4) - float(shown[1]) < 0.1
 
@@ -244,9 +244,9 @@ def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
     counted = found(r"in time ([\d,]+) +late ([\d,]+) +refused ([\d,]+) +unanswered ([\d,]+)", text)
     counts = [number(count) for count in counted.groups()]
     assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
-    assert sum(counts) == uptime["offered"] == number(found(r"COUNTED ─+ ([\d,]+) asked", text)[1])
-    assert f"uptime  {amount(uptime['spent'])} unserved, {amount(uptime['budget'])} could be spared" in text
-    assert f"truth   {amount(truth['spent'])} spent on wrong answers, {amount(truth['budget'])} could be spared" in text
+    assert sum(counts) == uptime["offered"] == number(found(r"COUNTED ─+ ([\d,]+) requests", text)[1])
+    assert f"uptime  {amount(uptime['spent'])} unserved, {amount(uptime['budget'])} allowed" in text
+    assert f"truth   {amount(truth['spent'])} spent on wrong answers, {amount(truth['budget'])} allowed" in text
 
 
 # ── the same in the game

@@ -99,7 +99,7 @@ def test_each_press_goes_back_one_stop() -> None:
     assert said == [
         "back to 0:43, before promote n2",
         "back to 0:17, before freeze n1 and 1 more",
-        "back to 0:00; no move was given since",
+        "back to 0:00; you made no move after that",
         "nothing to take back: the shift begins here",
         "nothing to take back: the shift begins here",
     ]

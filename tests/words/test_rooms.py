@@ -14,7 +14,7 @@ import capgame
 TOP = Path(capgame.__file__).parent
 DONE = ("telling/*.py", "game/refusals.py")
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
-IDS = {"reads {} stale", "takes over", "in time", "no ", r" at [\d.]+ s"}
+IDS = {"not verified", "reads {} stale", "takes over", "in time", "no ", r" at [\d.]+ s"}
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
 UNITS = {"ms"}
 
