@@ -172,7 +172,9 @@ class Tonight:
     def _bring(self, at: int, trouble: Trouble) -> None:
         absorbed = absorber(trouble.id, self._owned)
         lasts = SOON_US if absorbed else None if trouble.stays else OVER_US - at
-        self._add({key: self.aim.fill(text) for key, text in trouble.fault.items()}, at, lasts)
+        keys = {key: self.aim.fill(text) for key, text in trouble.fault.items()}
+        for each in [keys | {CLOCK: name} for name in keys.get(CLOCK, "").split()] or [keys]:  # each is set by itself
+            self._add(each, at, lasts)
         if trouble.deploys:
             self._at(at, partial(self._session.orders.cluster.turn, "replication", trouble.deploys))
         if trouble.deploys and "rollback" in self._owned:

@@ -147,7 +147,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
     cases = [
         (f"`{encode(result, FIRST)}`\n", "VERIFIED", "won ★★★ 861 of 1000"),
         (encode(result, FIRST)[:-9], "NOT A RUN", "its checksum does not fit"),
-        ("cap7:0000", "NOT JUDGED", "written in form 7"),
+        ("cap9:0000", "NOT JUDGED", "written in form 9"),
     ]
 
     monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer

@@ -1,9 +1,11 @@
 """A week on call, headless: what a seed brings, what carries over, what mornings and debts do, and its code."""
 
 import json
+import shutil
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
+from pathlib import Path
 
 import pytest
 
@@ -184,7 +186,22 @@ def test_a_code_that_claims_more_is_refused():
         weeks.verified(weeks.code_of(replace(record, score=record.score + 1)))
 
 
+def test_a_released_week_still_verifies_and_goes_on(tmp_path):
+    released = Path(__file__).parents[1] / "released"
+    assert run(["replay", str(released / "week-1.txt")]) == 0
+    shutil.copy(released / "week-1.json", tmp_path / "progress.json")
+    record = weeks.kept(Progress(tmp_path), "KIWI")
+    week, found = weeks.resume(record)
+    assert (found, week.day, week.by_night) == (record, 1, True)
+
+
 # ── dates and the save
+
+
+def test_the_seeds_of_dates_stay_and_differ():
+    seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
+    assert seeds[:4] == ["SATE9", "VIJE7", "NIWO6", "BOTE5"]
+    assert len(set(seeds)) == len(seeds)
 
 
 def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeypatch):

@@ -8,6 +8,7 @@ import pytest
 from players import playing
 
 from capgame import week as weeks
+from capgame.moves.move import parse_now
 from capgame.records import calendar
 from capgame.records.progress import Progress
 from capgame.tui.events import CodePasted, Follow
@@ -31,7 +32,7 @@ async def to_dawn(player, *, by_the_runbook=True):
     while week.by_night:
         if fixes and week.tonight.now in week.tonight.alerts:
             for move in fixes.pop(0):
-                await player.app.screen.orders.run(week.tonight.aim.fill(move))
+                await player.app.screen.orders.submit(parse_now(week.tonight.aim.fill(move)))
         player.app.screen.attempt.go(True)
         while week.by_night and player.app.screen.live.running:
             await player.app.clock.tick(FRAME_US)
