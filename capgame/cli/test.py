@@ -133,13 +133,14 @@ def _split(words: Sequence[str]) -> tuple[list[str], list[str]]:
     valued = {argument.name for argument in ARGUMENTS if argument.value}
     own: list[str] = []
     theirs: list[str] = []
-    for place, word in enumerate(words):
-        if word == "--":
-            return own, [*theirs, *words[place + 1 :]]
+    end = words.index("--") if "--" in words else len(words)
+    for word in words[:end]:
         if word.startswith(("–", "—")):  # as web pages print them, the Gossip Glomers' among them
             complain(say("nodes.dash", word=word, flag=(word := "--" + word.lstrip("–—-"))))
         (own if word.startswith("-") or (own and own[-1] in valued) else theirs).append(SHORT.get(word, word))
-    return own, theirs
+    if theirs:
+        complain(say("nodes.stray", words=shlex.join(theirs)))
+    return own, [*theirs, *words[end + 1 :]]
 
 
 def act(options: argparse.Namespace) -> int:
@@ -317,6 +318,8 @@ def _hooks(options: argparse.Namespace) -> nodes.Hooks:
 
 def _new_recording(options: argparse.Namespace, plan: Plan) -> Path:
     """An empty file: `--out`, or a new one in `store/`, where Maelstrom keeps its own."""
+    if options.out and options.history and os.path.realpath(options.out) == os.path.realpath(options.history):
+        raise BadInput(Problem("file", options.out, say("nodes.out-twice"), "choose another name"))
     for named in (options.out, options.history):
         _expect_writable(named, [options.again, plan.command[0], *options.args])
     try:

@@ -30,6 +30,7 @@ class Fault(NamedTuple):
     kind: str
     nodes: Sequence[str]  # of a ring, all of them in its order
     by_hand: bool = False
+    aimed: bool = False  # at whichever node led just then
 
 
 class Span(NamedTuple):

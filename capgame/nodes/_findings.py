@@ -81,13 +81,18 @@ def _why_unknown(result: Result) -> str:
 
 
 def _echo(recording: Recording) -> Judged:
-    found = Judged(untested="" if recording.ops else say("nodes.untested-nothing"))
+    found = Judged(untested="" if any(op.ok for op in recording.ops) else say("nodes.untested-nothing"))
+    stopped = [span for span in recording.spans() if span.fault.kind in ("kill", "pause")]
     for op in recording.ops:
         asked, at = shown(op.ask.value), seconds(op.ended)
         if op.ok and op.result != op.ask.value:
             said = say("nodes.echo-wrong", node=op.node, asked=asked, echoed=shown(op.result), at=at)
             found.findings.append(Finding("wrong-echo", said, [op]))
-        elif op.type and not op.ok:
+        elif (
+            op.type
+            and not op.ok
+            and not any(op.node in it.nodes and it.at < op.ended and op.at < until for it, until in stopped)
+        ):
             said = say("nodes.echo-none", node=op.node, asked=asked, error=op.error, at=seconds(op.at))
             found.findings.append(Finding("no-echo", said, [op]))
     return found
@@ -106,7 +111,9 @@ def _ids(recording: Recording) -> Judged:
 
 
 def _logs(recording: Recording) -> Judged:
-    found = _checked(recording)
+    _, result = _check(recording, recording.ops)
+    unpolled = say("nodes.untested-unpolled", count=count) if (count := result.facts.get("unseen")) else ""
+    found = Judged([_finding(recording, it) for it in result.anomalies], _why_unknown(result) or unpolled)
     for place, finding in enumerate(found.findings):
         if finding.kind == LogAnomaly.INCONSISTENT_OFFSETS and [op.ask.f for op in finding.ops] == ["send", "send"]:
             second, first = finding.ops
@@ -155,10 +162,12 @@ def _transactions(recording: Recording) -> Judged:
 
 
 def _unread(recording: Recording) -> str:
-    """Why the final reads do not speak for every node that has a worker."""
+    """Why the final reads do not speak for every node."""
     plan = recording.plan
+    if plan.workers < len(plan.nodes):
+        return say("nodes.untested-unasked", nodes=names(plan.nodes[plan.workers :]))
     read = {plan.node_of(op.worker) for op in recording.ops if op.ask.final and op.ok}
-    unread = [node for node in plan.nodes[: plan.workers] if node not in read]
+    unread = [node for node in plan.nodes if node not in read]
     return say("nodes.untested-final", nodes=names(unread)) if unread else ""
 
 

@@ -62,7 +62,7 @@ class Network:
         self._loop = asyncio.get_running_loop()
         streams = Streams(plan.seed)
         self._draw_of = cache(lambda src, dest: streams.draw(f"latency/{src}/{dest}"))
-        self._services = services(streams)
+        self._services = services(streams, recorder.stale)
         self._servers = frozenset((*plan.nodes, *self._services))
         self._ids = count()
         self._in_flight: list[tuple[float, Message]] = []

@@ -13,6 +13,7 @@ from __future__ import annotations
 import asyncio
 import errno
 import os
+import re
 import shlex
 import shutil
 import signal
@@ -31,20 +32,23 @@ MARK = "CAPGAME_TEST"  # in the environment of every program: the folder of its 
 CHUNK = 1 << 16
 LINE_MAX = 16 << 20
 STUCK_S = 2
+INTERPRETER = re.compile(r"(python|pypy|node|deno|bun|ruby|java|bb|perl|php|lua|(ba|z)?sh)[0-9.]*")
 INTERPRETERS = {".py": "python3", ".js": "node", ".mjs": "node", ".rb": "ruby", ".sh": "sh"}
 
 
 def command_of(program: str, arguments: Sequence[str]) -> tuple[str, ...]:
     """The words that start a node from any folder. Raises BadInput, with what would mend it.
 
-    A name that is no file here is looked for in PATH, and taken for an interpreter: its arguments that name files here
-    are made absolute."""
-    path = Path(os.path.expanduser(program))
-    if not os.path.isfile(path) and os.sep not in program and (found := shutil.which(program)):
-        return str(Path(found).absolute()), *(os.path.abspath(it) if os.path.isfile(it) else it for it in arguments)
-    if why := _unfit(path):
+    A name that is no file here is looked for in PATH. For such a program, or an interpreter, the first argument that
+    names a file here is its script, and is made absolute."""
+    path, words = Path(os.path.expanduser(program)), list(arguments)
+    found = None if os.path.isfile(path) or os.sep in program else shutil.which(program)
+    if found is None and (why := _unfit(path)):
         raise BadInput(Problem("--bin", program, say("nodes.bin-expected"), why))
-    return str(path.absolute()), *arguments
+    script = next((place for place, word in enumerate(words) if os.path.isfile(word)), None)
+    if script is not None and (found or INTERPRETER.fullmatch(path.name)):
+        words[script] = os.path.abspath(words[script])
+    return str(Path(found or path).absolute()), *words
 
 
 def _unfit(path: Path) -> str:

@@ -4,8 +4,9 @@
     ["invoke", at, process, worker, node, f, key, value, final]
     ["done", at, process, "ok" | "fail" | "info", value, node that answered, error]
     ["m", arrived, sent, src, dest, why it was lost, body]
-    ["fault", at, kind, nodes, by hand]
+    ["fault", at, kind, nodes, by hand, aimed at the leader]
     ["note", at, kind, sentence]                      something that a program should not do
+    ["stale", at, node, key, value, newest]           a read of seq-kv that was answered from an old state
     ["log", at, node, text]                           its stderr
     ["tick", at, between servers, with clients, lost, not recorded, storm]     messages so far, ten times a second
     ["end", at, "done" | "stopped" | "failed", how often each kind of note applied]
@@ -31,6 +32,7 @@ from capgame.words import say
 FORMAT = "capgame-test-1"
 TICK_S = 0.1
 LINK, LINKS, LOG = (40_000, 500_000), (3_000_000, 30_000_000), (100_000, 2_000_000)  # bytes a second, and at once
+STALE = (5_000, 50_000)
 LOG_TAIL = 2_000  # bytes of a tick that are kept whatever the allowance: the last words of a node that dies
 NOTES_MAX = 3  # of one kind
 
@@ -60,6 +62,7 @@ class Recorder:
         self.now, self._tell, self._path = now, tell, path
         self._lines = [spelt({"format": FORMAT, "capgame": __version__, "plan": asdict(plan)}) + "\n"]
         self._links: defaultdict[tuple[str, str], Allowance] = defaultdict(lambda: Allowance(*LINK))
+        self._stale: defaultdict[str, Allowance] = defaultdict(lambda: Allowance(*STALE))
         self._all_links = Allowance(*LINKS)
         self._logs: defaultdict[str, Allowance] = defaultdict(lambda: Allowance(*LOG))
         self._logged: defaultdict[str, bytearray] = defaultdict(bytearray)  # since the last tick
@@ -85,6 +88,10 @@ class Recorder:
             self._lines.append(f'["m",{at},{sent},{src},{dest},"{lost}",{body}]\n')
         else:
             self.unrecorded += 1
+
+    def stale(self, node: str, *values: str) -> None:
+        if self._stale[node].take(sum(map(len, values)) + 40, self.now()):
+            self.event("stale", node, *values)
 
     def note(self, kind: str, subject: str, sentence: Callable[[], str]) -> None:
         """Count it; say it if it is the first about this subject, and one of the first of its kind."""

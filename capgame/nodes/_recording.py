@@ -81,6 +81,16 @@ class Note(NamedTuple):
     sentence: str
 
 
+class StaleRead(NamedTuple):
+    """Of seq-kv."""
+
+    at: int
+    node: str
+    key: str
+    value: str
+    newest: str
+
+
 class Script(NamedTuple):
     """The load and the faults of a run, timed from the start of its load."""
 
@@ -97,6 +107,7 @@ class Recording:
         self.completed: list[Op] = []  # the same, in the order in which they ended
         self.faults: list[Fault] = []
         self.notes: list[Note] = []
+        self.stale: list[StaleRead] = []
         self.ticks = [Tick()]
         self.phases: dict[str, int] = {}
         self.counts: dict[str, int] = {}  # how often each kind of note applied
@@ -220,8 +231,10 @@ class Recording:
                 self.ticks.append(Tick(at, servers, clients, lost, unrecorded, storm and tuple(storm), self._offset))
             case "log", (str(node), str()):
                 self._logs[node].append((at, self._offset))
-            case "fault", (str(what), list(nodes), bool(by_hand)) if what in KINDS and {*nodes} <= {*self.plan.nodes}:
-                self.faults.append(Fault(at, what, nodes, by_hand))
+            case "fault", (str(what), list(nodes), *how) if what in KINDS and {*nodes} <= {*self.plan.nodes}:
+                self.faults.append(Fault(at, what, nodes, *map(bool, how)))
+            case "stale", (str(node), str(key), str(value), str(newest)):
+                self.stale.append(StaleRead(at, node, plain(key), plain(value), plain(newest)))
             case "note", (str(what), str(sentence)):
                 self.notes.append(Note(at, what, plain(sentence)))
             case "phase", ("load" | "rest" | "final" as phase,):

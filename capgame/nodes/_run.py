@@ -13,7 +13,7 @@ import json
 import os
 import signal
 import time
-from collections.abc import Callable, Coroutine, Iterable, Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -21,9 +21,9 @@ from pathlib import Path
 from typing import Any, cast
 
 from capgame.errors import BadInput, shorten
-from capgame.nodes._client import INIT, NO_REPLY, Client, Failed
+from capgame.nodes._client import INIT, NO_REPLY, TIMEOUT_S, Client, Failed
 from capgame.nodes._faults import Damage, Fault
-from capgame.nodes._nemesis import nemesis
+from capgame.nodes._nemesis import nemesis, repeat
 from capgame.nodes._network import Network, storm_told
 from capgame.nodes._plan import Plan
 from capgame.nodes._programs import Launcher, Program
@@ -123,27 +123,29 @@ class Test:
         plan, cluster, script = self._plan, self._cluster, self._script
         self._recorder.event("phase", "load")
         cluster.network.delays = self._loading = True
-        drivers: list[Coroutine[Any, Any, None]]
+        start, busy = cluster.tasks.create_task, cluster.network.busy
         if script is None:
             names = [name for name in plan.nemesis if name != "partition" or len(plan.nodes) > 1]
-            drivers = [
-                nemesis(name, plan, cluster.inflict, lambda: self._writes, cluster.network.busy) for name in names
-            ]
-            drivers += [self._generate()] if plan.rate else []
+            faults = [start(nemesis(name, plan, cluster.inflict, lambda: self._writes, busy)) for name in names]
+            load = [start(self._generate())] if plan.rate else []
         else:
-            drivers = [self._repeat_faults(script.faults), *(self._repeat(it, script) for it in self._workers)]
-        tasks = [cluster.tasks.create_task(driver) for driver in drivers]
+            faults = [start(repeat(script.faults, plan, cluster.inflict, busy))]
+            load = [start(self._repeat(worker, script)) for worker in self._workers]
         timer = self._loop.call_later(plan.time_limit, self._loaded.set)
         await self._loaded.wait()
         timer.cancel()
-        for task in tasks:
-            task.cancel()
         self._loading = False
+        for task in faults:
+            task.cancel()
+        self._recorder.event("phase", "rest")
+        cluster.mend(crashed=False)
+        if script is not None and self._loop.time() >= timer.when() - TICK_S:  # workers that are behind catch up
+            await asyncio.wait(load, timeout=TIMEOUT_S)
+        for task in load:
+            task.cancel()
 
     async def _recover(self) -> None:
         cluster = self._cluster
-        self._recorder.event("phase", "rest")
-        cluster.mend(crashed=False)
         for worker in self._workers:
             await worker.wait_idle()
         await cluster.wait_restarted()
@@ -176,12 +178,6 @@ class Test:
             await asyncio.sleep(begun + at / 1e6 - self._loop.time())
             worker.begin(ask)
             await worker.wait_idle()
-
-    async def _repeat_faults(self, faults: Iterable[Fault]) -> None:
-        begun = self._loop.time()
-        for fault in faults:
-            await asyncio.sleep(begun + fault.at / 1e6 - self._loop.time())
-            self._cluster.inflict(fault.kind, fault.nodes)
 
     # ── beside them
 
@@ -307,7 +303,7 @@ class Cluster:
         node, program = client.node, self.network.programs[client.node]
 
         def impatient() -> None:
-            if not (program.has_written or program.ended or node in self.damage.paused):
+            if not (program.has_written or program.ended):
                 self.recorder.note("slow-start", "", lambda: say("nodes.init-waiting", node=node, seconds=IMPATIENT_S))
 
         timer = asyncio.get_running_loop().call_later(IMPATIENT_S, impatient)
@@ -318,19 +314,23 @@ class Cluster:
 
     # ── faults
 
-    def inflict(self, kind: str, nodes: Sequence[str], *, by_hand: bool = False) -> None:
+    def inflict(self, kind: str, nodes: Sequence[str], *, by_hand: bool = False, aimed: bool = False) -> None:
         if kind == "restart":
             nodes = [node for node in nodes if node in self.damage.down]
-        elif kind in ("kill", "pause"):
-            nodes = [node for node in nodes if node not in self.damage.down]
+        elif kind == "resume":
+            nodes = [node for node in nodes if node in self.damage.paused]
+        elif kind in ("kill", "pause"):  # paused while it starts, a node would miss `init` through no fault of its own
+            spared = self.damage.down | (self.network.starting if kind == "pause" else set())
+            nodes = [node for node in nodes if node not in spared]
         if not nodes and not (kind == "heal" and self.damage.cut):
             return
-        self.recorder.event("fault", kind, nodes, by_hand)
+        self.recorder.event("fault", kind, nodes, by_hand, aimed)
         self.damage.apply(Fault(self.recorder.now(), kind, nodes))
         for node in nodes:
             if kind in ("kill", "died"):
                 self._kill(node)
             elif kind == "restart":
+                self.network.starting.add(node)
                 self._restarts[node] = self.tasks.create_task(self._restart(node))
             elif kind in ("pause", "resume") and not self._held:
                 self.network.programs[node].signal(signal.SIGSTOP if kind == "pause" else signal.SIGCONT)
@@ -355,10 +355,7 @@ class Cluster:
     async def _restart(self, node: str) -> None:
         """Until it is set up it hears no other node, and its workers wait: its first message is `init`, as ever."""
         self._crashed.discard(node)
-        self.network.starting.add(node)
         self._launch(node)
-        if node in self.damage.paused:
-            self.network.programs[node].signal(signal.SIGSTOP)
         if await self._greet(node, self._init):
             await self._greet(node, self.workload.set_up)
         self.network.starting.discard(node)

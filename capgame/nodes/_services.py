@@ -8,12 +8,15 @@ from __future__ import annotations
 
 import json
 from collections import deque
+from collections.abc import Callable
 from itertools import count
 from typing import Any, Protocol
 
+from capgame.errors import shorten
 from capgame.sim.streams import Draw, Streams, below
 
 Body = dict[str, Any]
+Stale = Callable[[str, str, str, str], None]  # hears of a stale read: client, key, what it got, the newest value
 SERVICES = ("lin-kv", "seq-kv", "lww-kv", "lin-tso")
 KEY_VALUE = ("read", "write", "cas")
 STATES = 32  # that a read of seq-kv may see
@@ -25,10 +28,10 @@ class Service(Protocol):
     def answer(self, client: str, request: Body, /) -> Body | None: ...
 
 
-def services(streams: Streams) -> dict[str, Service]:
+def services(streams: Streams, stale: Stale) -> dict[str, Service]:
     return {
         "lin-kv": Linearizable(),
-        "seq-kv": Sequential(streams.draw("seq-kv")),
+        "seq-kv": Sequential(streams.draw("seq-kv"), stale),
         "lww-kv": LastWriteWins(streams.draw("lww-kv")),
         "lin-tso": Timestamps(),
     }
@@ -65,8 +68,8 @@ class Sequential:
     """A request that changes nothing sees any of the last states, but never one older than its client has seen.
     A change happens to the newest."""
 
-    def __init__(self, draw: Draw) -> None:
-        self._draw = draw
+    def __init__(self, draw: Draw, stale: Stale) -> None:
+        self._draw, self._stale = draw, stale
         self._held: dict[str, str | None] = {}
         self._undo: deque[tuple[str, str | None]] = deque(maxlen=STATES - 1)  # key and old value of each change
         self._newest = 0
@@ -86,6 +89,8 @@ class Sequential:
             self._held[key], reply = _step(newest, request)
             self._undo.append((key, newest))
             self._newest += 1
+        elif old != newest and request["type"] == "read":
+            self._stale(client, *(shorten(it or "null", 40) for it in (key, old, newest)))
         self._seen[client] = self._newest - age
         return reply
 

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -21,7 +23,10 @@ from capgame.nodes._workloads import QUESTIONS
 from capgame.words import say
 
 OPS_MAX, FAULTS_MAX, MESSAGES_MAX = 4, 4, 4  # in a trail; of messages, for each operation
+LATE_US = 500_000  # a node passes a single element on sooner than this
 LOOKED_AT = 5_000  # messages, for each operation
+
+Field = tuple[str, str]  # the type of a message, and a name in its body
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,10 +61,11 @@ def trail(recording: Recording, finding: Finding) -> Trail:
     ops, wrong = finding.ops[:OPS_MAX], finding.ops[0]
     if finding.element is None:
         messages = [message for op in ops for message in _around(recording, op)]
-        because = finding.because or _state_of(recording, finding.ops)
+        because = finding.because or _stale(recording, wrong) or _state_of(recording, finding.ops)
     else:
-        carriers = list(islice(_carriers(recording, finding, "[^,]*", re.escape(json.dumps(wrong.node))), LOOKED_AT))
-        first_hop = islice(_carriers(recording, finding, re.escape(json.dumps(ops[1].node)), "[^,]*"), 1)
+        carrying = partial(_carriers, recording, finding, _counters(recording))
+        carriers = list(islice(carrying("[^,]*", re.escape(json.dumps(wrong.node))), LOOKED_AT))
+        first_hop = islice(carrying(re.escape(json.dumps(ops[1].node)), "[^,]*"), 1)
         messages = [*first_hop, *carriers[: MESSAGES_MAX - 2], *carriers[-1:]]
         because = _fate(recording, finding, carriers) if finding.kind == "lost-element" else ""
     steps = [
@@ -143,12 +149,40 @@ def _word(value: Any) -> str:
     return rf"(?<![0-9A-Za-z.]){re.escape(str(value))}(?![0-9A-Za-z.])"
 
 
-def _carriers(recording: Recording, finding: Finding, src: str, dest: str) -> Iterator[Message]:
+def _carriers(
+    recording: Recording, finding: Finding, counters: Collection[Field], src: str, dest: str
+) -> Iterator[Message]:
     """Messages between servers in which an element stands. `src` and `dest` are patterns."""
     word, servers = _word(finding.element), {*recording.plan.nodes, *SERVICES}
     pattern = re.compile(rf'^\["m",\d+,\d+,{src},{dest},"\w*",{{.*{word}'.encode())
-    found = recording.messages(finding.ops[1].at, finding.ops[0].ended, pattern)
-    return (it for it in found if {it.src, it.dest} <= servers and re.search(word, json.dumps(_content(it))))
+    for message in recording.messages(finding.ops[1].at, finding.ops[0].ended, pattern):
+        said = [value for field, value in _fields(message) if field not in counters]
+        if {message.src, message.dest} <= servers and re.search(word, json.dumps(said)):
+            yield message
+
+
+def _fields(message: Message) -> Iterator[tuple[Field, Any]]:
+    return (((str(message.body.get("type")), name), value) for name, value in _content(message).items())
+
+
+def _counters(recording: Recording) -> set[Field]:
+    """Fields whose numbers are no elements, though both count from 0: rounds, terms, versions. Such a field has a
+    number before any client sent it, or goes through all numbers, long after they were sent."""
+    added = {op.ask.value: op.at for op in recording.ops if op.ask.f != "read"}
+    nodes = set(recording.plan.nodes)
+    between = (it for it in recording.messages(0, recording.now) if it.src in nodes and it.dest in nodes)
+    firsts: defaultdict[Field, dict[int, int]] = defaultdict(dict)  # when each number was first sent in it
+    for message in islice(between, LOOKED_AT):
+        for field, value in _fields(message):
+            if type(value) is int:
+                firsts[field].setdefault(value, message.sent)
+    found = set()
+    for field, numbers in firsts.items():
+        lags = sorted(sent - added.get(number, recording.now + 1) for number, sent in numbers.items())
+        counts = min(numbers) <= 1 and max(numbers) - min(numbers) < len(numbers)
+        if lags[0] < 0 or (counts and lags[len(lags) // 2] > LATE_US):
+            found.add(field)
+    return found
 
 
 def _around(recording: Recording, op: Op) -> list[Message]:
@@ -167,7 +201,9 @@ def _around(recording: Recording, op: Op) -> list[Message]:
     after_us = 0 if op.ask.f in QUESTIONS else 20_000  # a write may be passed on after its reply
     sent = [it for it in near if it.src == op.node and op.at <= it.sent <= ended + after_us]
     sent = [it for it in sent if it.sent <= ended or likeness(it)[0] == len(words)]
-    best = sorted((it for it in sent if it.lost or likeness(it)[0]), key=likeness, reverse=True)[: MESSAGES_MAX // 2]
+    best = sorted((it for it in sent if it.lost or it.dest in SERVICES or likeness(it)[0]), key=likeness, reverse=True)[
+        : MESSAGES_MAX // 2
+    ]
     return [*best, *(reply for request in best for reply in islice(_replies(request, near), 1))]
 
 
@@ -220,6 +256,13 @@ def _fate(recording: Recording, finding: Finding, carriers: Sequence[Message]) -
     return say("nodes.because-lost", count=len(carriers), element=element, node=node, at=seconds(last.sent), how=how)
 
 
+def _stale(recording: Recording, op: Op) -> str:
+    for at, node, key, value, newest in recording.stale:
+        if node == op.node and op.at <= at <= op.ended:
+            return say("nodes.because-stale", node=node, key=key, at=seconds(at), value=value, newest=newest)
+    return ""
+
+
 def in_minority(recording: Recording, op: Op) -> list[str]:
     """Whom its node could not reach when it answered, if that was half of all or more."""
     nodes, away = recording.plan.nodes, recording.damage(op.ended).unreachable.get(op.node, frozenset())
@@ -234,7 +277,7 @@ def _state_of(recording: Recording, ops: Sequence[Op]) -> str:
             alone = say("nodes.because-alone", process=op.process, at=seconds(op.ended))
             return f"{said} {alone}" if _answered_alone(recording, op) else said
     node, at, since = ops[0].node, ops[0].ended or ops[0].at, min(op.at for op in ops)
-    for span in reversed(recording.spans()):
+    for span in reversed(recording.spans() if ops[0].ok else ()):
         if node in span.fault.nodes and span.fault.at < at and span.until > since:
             if span.fault.kind in ("kill", "died"):
                 return say("nodes.because-restarted", node=node, at=seconds(span.fault.at))

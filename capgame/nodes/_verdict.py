@@ -95,7 +95,7 @@ def judge(recording: Recording) -> Report:
     if recording.how == "failed":
         return Report(recording, (), say("nodes.untested-start"), figures, ())
     untested = say("nodes.untested-stopped") if recording.how != "done" else found.untested or unlucky
-    return Report(recording, findings, untested, figures, [*_otherwise(recording, findings, unlucky)])
+    return Report(recording, findings, untested, figures, [*_otherwise(recording, findings, found.untested, unlucky)])
 
 
 def _spread(times_us: Iterable[int]) -> Spread | None:
@@ -151,13 +151,13 @@ def _eased(recording: Recording) -> bool:
     return any(fault.by_hand for fault in recording.faults) or lasted < 0.99e6 * recording.plan.time_limit
 
 
-def _otherwise(recording: Recording, findings: Sequence[Finding], unlucky: str) -> Iterator[str]:
+def _otherwise(recording: Recording, findings: Sequence[Finding], untested: str, unlucky: str) -> Iterator[str]:
     plan, counts = recording.plan, recording.counts
     yield from (finding.maelstrom for finding in findings if finding.maelstrom)
     if any(finding.kind == "crash" for finding in findings):
         yield say("nodes.maelstrom-crash")
-    elif not findings and (unread := [op.node for op in recording.ops if op.ask.final and not op.ok]):
-        yield from [say("nodes.maelstrom-unread", node=unread[0])] * (plan.workload != "kafka")
+    elif not findings and untested and plan.workload != "kafka" and any(op.ask.final and op.ok for op in recording.ops):
+        yield say("nodes.maelstrom-unread")
     if unlucky:
         yield say("nodes.maelstrom-unlucky")
     if any(kind in counts for kind in FATAL):
@@ -243,17 +243,21 @@ def _hit(recording: Recording, span: Span) -> tuple[int, int, int]:
     return len(writes), sum(op.ok for op in writes), lost
 
 
+def _hit_told(recording: Recording, span: Span) -> str:
+    writes, acknowledged, lost = _hit(recording, span)
+    if not writes:
+        return say("nodes.hit-nothing")
+    hit = say("nodes.hit", count=writes, acknowledged=acknowledged)
+    if span.fault.kind not in ("cut", "ring"):
+        return hit
+    return say("nodes.hit-lost", hit=hit, count=lost) if lost else say("nodes.hit-no-message", hit=hit)
+
+
 def _faults(recording: Recording) -> Iterator[Line]:
-    spans = recording.spans()
+    spans = [span for span in recording.spans() if span.fault.kind != "died"]
     for span in spans[:FAULTS_MAX]:
-        writes, acknowledged, lost = _hit(recording, span)
-        hit = (
-            say("nodes.hit", count=writes, acknowledged=acknowledged, lost=lost) if writes else say("nodes.hit-nothing")
-        )
-        yield Line(
-            f"{seconds(span.fault.at):>7} to {seconds(span.until):>4} s  ",
-            f"{told(span.fault, recording.plan.nodes)}: {hit}",
-        )
+        when = f"{seconds(span.fault.at):>7} to {seconds(span.until):>4} s  "
+        yield Line(when, f"{told(span.fault, recording.plan.nodes)}: {_hit_told(recording, span)}")
     if len(spans) > FAULTS_MAX:
         yield Line("  ", say("nodes.more-faults", count=len(spans) - FAULTS_MAX), "muted")
     if recording.plan.nemesis and recording.ops and not spans:

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import asyncio
 import math
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from itertools import count
 from typing import Any, ClassVar, NamedTuple
 
-from capgame.nodes._client import DEFINITE, TIMEOUT_S, Client, Failed, Rpc
+from capgame.nodes._client import DEFINITE, Client, Failed, Rpc
 from capgame.nodes._plan import Plan
 from capgame.nodes._services import Body
 from capgame.sim.streams import Streams, below
@@ -370,13 +370,14 @@ class Kafka(Workload):
     )
     rpcs, model, converges = (SEND, POLL, COMMIT, COMMITTED), "kafka", True
     ASSIGNED = 8  # logs at a time, in the final reads
-    FINISH_S = 2 * TIMEOUT_S
+    FINISH_S, FINISH_MAX_S = 10, 30
 
     def __init__(self, plan: Plan) -> None:
         super().__init__(plan)
         self._keys = Keys(self)
         self._assigned: set[int] = set()  # workers
-        self._sent_to: dict[str, None] = {}
+        self._sent: defaultdict[str, set[int]] = defaultdict(set)  # by key, whether acknowledged or not
+        self._polled: defaultdict[str, set[int]] = defaultdict(set)
 
     @staticmethod
     def about() -> str:
@@ -402,7 +403,7 @@ class Kafka(Workload):
             return [["poll", await self._poll(client)]]
         if ask.f == "send":
             ((_, key, value),) = ask.value
-            self._sent_to[key] = None
+            self._sent[key].add(value)
             return [["send", key, [(await client.ask(self.SEND, {"key": key, "msg": value}))["offset"], value]]]
         begins = (
             {} if ask.final else (await client.ask(self.COMMITTED, {"keys": ask.value}))["offsets"] | client.offsets
@@ -417,21 +418,27 @@ class Kafka(Workload):
         seen = {key: max(offset for offset, _ in log) for key, log in logs.items() if log}
         if seen:
             await client.ask(self.COMMIT, {"offsets": seen})
+        for key in seen.keys() & self._sent.keys():
+            self._polled[key].update(value for _, value in logs[key] if type(value) is int)
         # only now: a poll that failed has shown nothing, and the next one would seem to skip
         client.offsets = {key: max(offset, seen.get(key, -1) + 1) for key, offset in client.offsets.items()}
         return logs
 
     async def finish(self, worker: int, do: Do) -> None:
-        keys, now = list(self._sent_to), asyncio.get_running_loop().time
-        first, until = len(keys) * worker // self.plan.workers, now() + self.FINISH_S
-        keys = keys[first:] + keys[:first]  # where there is no time for all, each worker reads others
-        for place in range(0, len(keys), self.ASSIGNED):
-            await do(Ask("assign", keys[place : place + self.ASSIGNED], final=True))
-            while (polled := await do(Ask("poll", [["poll"]], final=True))) and any(polled[0][1].values()):
-                if now() > until:
-                    return
-            if now() > until:
-                return
+        """All logs; when that takes long, only those with messages that nobody has polled, and for a while."""
+        keys, now = list(self._sent), asyncio.get_running_loop().time
+        first, begun = len(keys) * worker // self.plan.workers, now()
+        keys = keys[first:] + keys[:first]  # each worker begins elsewhere
+
+        def worth(assigned: list[str]) -> bool:
+            wanted = any(self._sent[key] - self._polled[key] for key in assigned)
+            return now() - begun < (self.FINISH_MAX_S if wanted else self.FINISH_S)
+
+        for assigned in filter(worth, (keys[it : it + self.ASSIGNED] for it in range(0, len(keys), self.ASSIGNED))):
+            await do(Ask("assign", assigned, final=True))
+            while worth(assigned) and (polled := await do(Ask("poll", [["poll"]], final=True))):
+                if not any(polled[0][1].values()):
+                    break
 
 
 WORKLOADS: dict[str, type[Workload]] = {

@@ -30,6 +30,7 @@ from capgame.tui.settings import HELP_KEY, Keys, options_of
 from capgame.tui.terminal import crashed, heard
 from capgame.words import later, say
 
+WIDE = 110
 BEHIND_US = 300_000  # at most, behind a run that is recorded tick by tick
 
 
@@ -116,7 +117,8 @@ class NodesScreen(PageScreen, inherit_bindings=False):
     def __init__(self, recording: Recording, runner: Runner | None = None, report: Report | None = None) -> None:
         super().__init__()
         self.scene = Scene(Playback(recording), at=recording.now, focus=recording.plan.nodes[0])
-        self.scene.zoom = min(len(STEPS_US) - 1, bisect(STEPS_US, max(2_000, 200 * recording.plan.latency_ms)))
+        row_us = max(2_000, 200 * recording.plan.latency_ms, 250_000 / max(1, recording.plan.rate))  # some of each
+        self.scene.zoom = min(len(STEPS_US) - 1, bisect(STEPS_US, row_us))
         self._recording, self._runner = recording, runner  # no runner: the run is over
         self._touched = False  # somebody has pressed a key, and will want to stay
         if report is not None:
@@ -126,7 +128,9 @@ class NodesScreen(PageScreen, inherit_bindings=False):
         self.game.clock.start(self, self._frame)
 
     def paint(self, size: Size) -> Canvas:
-        return draw_nodes(size, self.scene, self.look(_keys(self.scene, live=self._runner is not None)))
+        return draw_nodes(
+            size, self.scene, self.look(_keys(self.scene, live=self._runner is not None, wide=size[0] >= WIDE))
+        )
 
     # ── time
 
@@ -286,14 +290,15 @@ def _orders(kind: str, node: str, damage: nodes.Damage) -> list[tuple[str, ...]]
     return [(nodes.ENDED_BY[kind] if node in hit[kind] else kind, node)] if kind in hit else [(kind,)]
 
 
-def _keys(scene: Scene, *, live: bool) -> Keys:
+def _keys(scene: Scene, *, live: bool, wide: bool) -> Keys:
     leave, node = ("esc", say("nodes.key-leave")), ("tab", say("nodes.key-node"))
     if live and scene.page == "map":
-        return (
+        keys = (
             ("space", say("nodes.key-go") if scene.held else say("nodes.key-stop")), node, ("C", say("nodes.key-cut")),
             ("X", say("nodes.key-kill")), ("P", say("nodes.key-pause")), ("S", say("nodes.key-slow")),
             ("H", say("nodes.key-heal")), HELP_KEY, ("←", say("nodes.key-back")), leave,
         )  # fmt: skip
+        return tuple(key for key in keys if wide or key[0] not in ("S", "←"))
     if scene.page in ("why", "verdict"):
         own: Keys = (("↑↓", say("nodes.key-scroll")),)
     else:

@@ -19,7 +19,7 @@ from capgame.sim.streams import Streams
 
 
 def service(name: str):
-    found = services(Streams("MANGO"))[name]
+    found = services(Streams("MANGO"), print)[name]
     return lambda client, type_, **fields: found.answer(client, {"type": type_, **fields})
 
 
@@ -104,10 +104,12 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
     async def faults(first_write_at: float) -> list:
         now, done = asyncio.get_running_loop().time, []
         plan = nodes.Plan(nodes=nodes.numbered(3), time_limit=20, seed=seed)
-        acts = nemesis(
-            "partition", plan, lambda *fault: done.append((now(), *fault)), lambda: int(max(0, now() - first_write_at)),
-            lambda: {"n0": 10, "n1": 20, "n2": 10},
-        )  # fmt: skip
+
+        def inflict(kind: str, named: list[str], aimed: bool) -> None:
+            done.append((now(), kind, named))
+
+        busy = {"n0": 10, "n1": 20, "n2": 10}
+        acts = nemesis("partition", plan, inflict, lambda: int(max(0, now() - first_write_at)), lambda: busy)
         await asyncio.wait([asyncio.create_task(acts)], timeout=20)
         return done
 

@@ -50,9 +50,10 @@ def test_an_example_passes_and_its_twin_fails_the_same_run(mistake: str, tmp_pat
     assert mended.returncode == 0, mended.stdout
 
     before, after = (nodes.Recording(path).script() for path in (failed, tmp_path / "run.captest"))
-    assert [fault[1:3] for fault in after.faults] == [fault[1:3] for fault in before.faults]
-    for worker, asks in after.asks.items():
-        assert [ask for _, ask in asks] == [ask for _, ask in before.asks[worker]][: len(asks)]
+    assert [fault.kind for fault in after.faults] == [fault.kind for fault in before.faults]
+    assert all(one.aimed or one.nodes == two.nodes for one, two in zip(before.faults, after.faults, strict=True))
+    for worker, asks in before.asks.items():
+        assert [ask for _, ask in after.asks[worker]] == [ask for _, ask in asks]
     workload = flags.split()[1]
     reading = ["--workload", workload, *["--initial", "nil"] * (workload == "lin-kv")]
     assert capgame("check", str(tmp_path / "h.edn"), *reading).returncode == 0
@@ -219,3 +220,41 @@ def test_orders_by_hand_are_carried_out_also_while_all_is_held(tmp_path: Path) -
     recording = nodes.Recording(tmp_path / "run.captest")
     assert [fault.kind for fault in recording.faults] == ["cut", "slow", "kill", "heal", "hasten", "restart"]
     assert recording.how == "done"
+
+
+@pytest.mark.soak
+def test_a_run_again_finds_the_leader_wherever_it_is(tmp_path: Path) -> None:
+    name, flags, _ = TWINS["stale-leader"]
+    twin = example(name, tmp_path, "stale-leader")
+    assert run(tmp_path, flags, twin).returncode == 1
+    failed = (tmp_path / "run.captest").rename(tmp_path / "failed.captest")
+    assert sum(run(tmp_path, f"--again {failed}", twin).returncode == 1 for _ in range(10)) >= 9
+
+
+def test_an_interpreter_finds_its_script_and_other_words_stay(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name in ("node.py", "echo"):
+        Path(name).write_text("#!/bin/sh\n")
+        Path(name).chmod(0o755)
+    assert nodes.command_of(sys.executable, ["-u", "node.py", "echo"])[1:] == (
+        "-u",
+        str(Path.cwd() / "node.py"),
+        "echo",
+    )
+    assert nodes.command_of("node.py", ["echo"])[1:] == ("echo",)
+
+
+def test_on_a_terminal_it_is_live_and_leaving_prints_the_verdict(tmp_path: Path) -> None:
+    from terminals import Terminal
+
+    words = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "600", "--out", str(tmp_path / "run.captest")]
+    terminal = Terminal(tmp_path, *words, *script(tmp_path))
+    assert b"The load is on" in terminal.read(60, b"The load is on")
+    terminal.type(b"C")
+    assert b"is cut off from" in terminal.read(60, b"is cut off from")
+    terminal.type(b"E")
+    assert b"Figures" in terminal.read(60, b"Figures")
+    terminal.type(b"q")
+    code, said = terminal.ended()
+    assert (code, terminal.left_behind()) == (0, [])
+    assert b"valid: echo on 2 nodes" in said

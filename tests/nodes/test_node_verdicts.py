@@ -177,3 +177,58 @@ def test_a_released_recording_is_still_judged(path: Path) -> None:
     said = capgame("test", "--look", str(path))
     assert said.returncode == 1
     assert "and lost in the cut. Nobody sent it again." in said.stdout
+
+
+@pytest.mark.parametrize("early", [True, False], ids=["ahead of the elements", "behind them"])
+def test_a_round_number_is_not_taken_for_an_element(tmp_path: Path, early: bool) -> None:
+    story = Story(tmp_path, "broadcast")
+    for number in range(2 * early):
+        story.message("n2", "n1", type="ping", round=number)
+    for element in range(2):
+        story.op(0, "broadcast", element)
+        story.message("n0", "n1", "cut" * element, type="gossip", element=element)
+    story.now += 1_000_000
+    for number in range(2):
+        story.message("n2", "n1", type="ping", round=number)
+    story.finals([0, 1], [0], [0, 1])
+    assert "The only message to n1 that contained 1 was" in text(story.end())
+
+
+def test_a_stale_read_of_seq_kv_is_named_as_the_cause(tmp_path: Path) -> None:
+    story = Story(tmp_path, "g-counter")
+    story.op(0, "add", 4)
+    story.event("invoke", 0, 0, "n0", "read", None, None, True)
+    story.message("n0", "seq-kv", type="read", key="sum", msg_id=9)
+    story.event("stale", "n0", '"sum"', "0", "4")
+    story.message("seq-kv", "n0", type="read_ok", value=0, in_reply_to=9)
+    story.event("done", 0, "ok", 0, "n0", "")
+    said = text(story.end())
+    assert 'seq-kv had given n0 a stale value of "sum" at 0.5 s: 0, when it held 4.' in said
+    assert 'seq-kv → n0 {"type":"read_ok","value":0}' in said
+
+
+def test_a_log_whose_final_polls_fail_is_not_valid(tmp_path: Path) -> None:
+    story = Story(tmp_path, "kafka")
+    story.op(0, "assign", ["9"])
+    story.op(0, "send", [["send", "9", 1]], [["send", "9", [0, 1]]])
+    story.op(0, "poll", [["poll"]], [["poll", {"9": [[0, 1]]}]])
+    story.op(0, "send", [["send", "9", 2]], [["send", "9", [1, 2]]])
+    story.op(0, "assign", ["9"], final=True)
+    story.op(0, "poll", [["poll"]], final=True, ends="info", error="net-timeout")
+    assert story.end().untested.startswith("1 acknowledged message was never polled")
+
+
+@pytest.mark.parametrize(("killed", "verdict"), [("n1", "valid"), ("n2", "invalid")])
+def test_a_node_that_was_killed_need_not_echo(tmp_path: Path, killed: str, verdict: str) -> None:
+    story = Story(tmp_path, "echo")
+    story.op(0, "echo", "a")
+    story.fault("kill", killed)
+    story.op(1, "echo", "b", ends="info", error="net-timeout")
+    assert story.end().verdict == verdict
+
+
+def test_nodes_that_no_client_asks_leave_a_set_unknown(tmp_path: Path) -> None:
+    story = Story(tmp_path, plan=nodes.Plan("g-set", ("./node",), nodes.numbered(3), 1))
+    story.op(0, "add", 1)
+    story.finals([1])
+    assert story.end().untested.startswith("No client ever asked n1 and n2")
