@@ -18,13 +18,13 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from capgame.checkers import _linearizable as linearizable
-from capgame.checkers._impossible import by_key
 from capgame.checkers.model import (
     Begins,
     Model,
     ObjectType,
     Takes,
 )
+from capgame.checkers.referee import by_key
 from capgame.checkers.search import ILLEGAL, NEVER, Call, Search, Step
 from capgame.checkers.sentence import Context, by_node, explained, from_node, named, no_context, who
 from capgame.checkers.stats import answers

@@ -20,13 +20,13 @@ returned appeared.
 
 from __future__ import annotations
 
-import sys
 from bisect import bisect_left, bisect_right
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from capgame.checkers.referee import events
 from capgame.checkers.sentence import named
 from capgame.checkers.verdict import Budget
 from capgame.history.operation import Completion, Operation
@@ -391,24 +391,3 @@ def _telling(operations: Iterable[Operation], initial: Any) -> list[Operation]:
 def _returned(op: Operation) -> int:
     assert op.returned is not None
     return op.returned
-
-
-# ── The events of a history that is over, in their total order: as a referee would have been fed them.
-
-
-def events(operations: Iterable[Operation], until: int = sys.maxsize) -> Iterator[tuple[bool, Operation]]:
-    """Each invocation (True) and each completion (False) with its operation, as far as they come before `until`.
-
-    What never returned has only its invocation.
-    """
-    listed = list(operations)
-    span = 2 * len(listed)  # a number for each event, which sorts by its place: much faster than tuples
-    numbers = [op.called * span + 2 * index + 1 for index, op in enumerate(listed)]
-    numbers += [op.returned * span + 2 * index for index, op in enumerate(listed) if op.returned is not None]
-    numbers.sort()
-    last = until * span
-    for number in numbers:
-        if number >= last:
-            return
-        index, called = divmod(number % span, 2)
-        yield called == 1, listed[index]

@@ -3,7 +3,13 @@ registers that they are. What each asserts, its proof and its blemishes stand at
 
 from __future__ import annotations
 
-from capgame.checkers import cas_register, causal, feed_referee, register_referee, sequential_consistency
+from capgame.checkers import (
+    cas_register,
+    feed_referee,
+    register_referee,
+    sequential_consistency,
+)
+from capgame.checkers import causal_referee as causal
 from capgame.checkers.model import (
     ANYTHING,
     CAS_REGISTER,

@@ -18,7 +18,7 @@ from collections.abc import Callable, Container, Hashable, Iterable, Iterator, M
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from capgame.checkers.referee import happened, refuted
+from capgame.checkers.referee import by_key, happened, refuted
 from capgame.checkers.sentence import Context, by_node, did, explained, from_node, named, no_context, version, who
 from capgame.checkers.verdict import Anomaly, Kind, charge
 from capgame.history.operation import Completion, Operation
@@ -296,20 +296,6 @@ def telling(operations: Sequence[Operation], named: Container[int] = ()) -> list
     busy |= {op.process for op in operations if op.id in named}
     kept = [op for ops in by_key(operations).values() for op in without_idle(ops, busy)]
     return sorted(kept, key=lambda op: op.called)
-
-
-# ── The operations of each key, for models that judge key by key.
-
-
-def by_key(operations: Iterable[Operation]) -> dict[str, list[Operation]]:
-    """Keys in the order of their first operation."""
-    keys: dict[str, list[Operation]] = {}
-    for op in operations:
-        ops = keys.get(op.key)
-        if ops is None:
-            ops = keys[op.key] = []
-        ops.append(op)
-    return keys
 
 
 # ── A register history as steps of one interleaving: what each step must find in its key, and what it leaves there.

@@ -22,9 +22,10 @@ from dataclasses import dataclass, field, replace
 from itertools import islice, product
 from typing import Any, Final
 
-from capgame.checkers._impossible import by_key, new
+from capgame.checkers._impossible import new
 from capgame.checkers.feed_referee import is_feed
 from capgame.checkers.model import MODELS, Begins, Model
+from capgame.checkers.referee import by_key
 from capgame.checkers.sentence import listed, spelt
 from capgame.checkers.verdict import Budget, Result, Verdict
 from capgame.errors import BadInput, Problem, nearest

@@ -19,9 +19,8 @@ from typing import Any
 
 from capgame.checkers import _impossible as impossible
 from capgame.checkers import register_referee
-from capgame.checkers._causality import events
-from capgame.checkers._impossible import by_key
 from capgame.checkers._linearizable import unheard
+from capgame.checkers.referee import by_key, events
 from capgame.checkers.register_referee import makes, nature, needs, step
 from capgame.checkers.search import Nature, Root, Search, known
 from capgame.checkers.sentence import Context, no_context

@@ -28,10 +28,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from capgame.checkers import sentence as phrases
-from capgame.checkers._impossible import by_key
 from capgame.checkers.durability import Ending
 from capgame.checkers.model import NUMBER, Begins, Model, ObjectType, Takes
-from capgame.checkers.referee import happened, judge, refuted, unlimited
+from capgame.checkers.referee import by_key, happened, judge, refuted, unlimited
 from capgame.checkers.sentence import Context, from_node, named, no_context, spelt, who
 from capgame.checkers.stats import answers
 from capgame.checkers.sums import Broken, Kinds, Ledger, Mark, Posting, beginning, imbalance, in_decimals, is_number

@@ -14,7 +14,6 @@ import sys
 from collections.abc import Iterable, Iterator
 from typing import Protocol
 
-from capgame.checkers._causality import events
 from capgame.checkers.verdict import Anomaly, Budget, Result, Spent, Verdict
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
@@ -68,6 +67,35 @@ def _result(anomalies: list[Anomaly], stopped: str, unjudged: dict[str, str], re
     undecided = tuple(keys) if stopped else tuple(unjudged)
     verdict = Verdict.INVALID if anomalies else Verdict.UNKNOWN if stopped or unjudged else Verdict.VALID
     return Result(verdict, tuple(anomalies), stopped or "; ".join(unjudged.values()), decided, undecided)
+
+
+def events(operations: Iterable[Operation], until: int = sys.maxsize) -> Iterator[tuple[bool, Operation]]:
+    """Each invocation (True) and each completion (False) with its operation, as far as they come before `until`.
+
+    What never returned has only its invocation.
+    """
+    listed = list(operations)
+    span = 2 * len(listed)  # a number for each event, which sorts by its place: much faster than tuples
+    numbers = [op.called * span + 2 * index + 1 for index, op in enumerate(listed)]
+    numbers += [op.returned * span + 2 * index for index, op in enumerate(listed) if op.returned is not None]
+    numbers.sort()
+    last = until * span
+    for number in numbers:
+        if number >= last:
+            return
+        index, called = divmod(number % span, 2)
+        yield called == 1, listed[index]
+
+
+def by_key(operations: Iterable[Operation]) -> dict[str, list[Operation]]:
+    """Keys in the order of their first operation."""
+    keys: dict[str, list[Operation]] = {}
+    for op in operations:
+        ops = keys.get(op.key)
+        if ops is None:
+            ops = keys[op.key] = []
+        ops.append(op)
+    return keys
 
 
 def unlimited() -> Budget:

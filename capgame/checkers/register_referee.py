@@ -32,9 +32,9 @@ from typing import Any
 from capgame.checkers import _impossible as impossible
 from capgame.checkers import _linearizable as linearizable
 from capgame.checkers import sentence
-from capgame.checkers._impossible import by_key, without_idle
+from capgame.checkers._impossible import without_idle
 from capgame.checkers._linearizable import Searched
-from capgame.checkers.referee import charges, unlimited
+from capgame.checkers.referee import by_key, charges, unlimited
 from capgame.checkers.search import ILLEGAL, NOTHING, Call, Nature, Search
 from capgame.checkers.search import NEVER as CALLS_NEVER
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge

@@ -28,13 +28,12 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
 
-from capgame.checkers import causal as causal_convergence
+from capgame.checkers import causal_referee as causal_convergence
 from capgame.checkers import register_referee, sentence
 from capgame.checkers._impossible import (
     NOTHING,
     Step,
     Steps,
-    by_key,
     readers,
     steps_of,
     telling,
@@ -43,7 +42,8 @@ from capgame.checkers._impossible import (
     writers,
 )
 from capgame.checkers._linearizable import Rounds, unheard
-from capgame.checkers.causal import CausalReferee
+from capgame.checkers.causal_referee import CausalReferee
+from capgame.checkers.referee import by_key
 from capgame.checkers.register_referee import outlines
 from capgame.checkers.search import Search, known
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge, result

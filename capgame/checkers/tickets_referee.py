@@ -2,10 +2,10 @@
 
 Definition. A history is right if
 
-    1. never more tickets are reserved at once than there are seats, and none by two reservations (`_seats.py`: exact
-for        reservations and cancellations alone)
+    1. never more tickets are reserved at once than there are seats, and none by two reservations (`_seats.py`:
+       exact for reservations and cancellations alone)
     2. each ticket by itself is a flag, raised by its reservation and lowered by its cancellation, that lists read whole
-       and cancellations one by one ("absent" says it was down), and each flag is linearizable (`set.py`: exact)
+       and cancellations one by one ("absent" says it was down), and each flag is linearizable (`_flags.py`)
     3. "sold out" is only answered when every seat may have been gone at some moment of the asking (necessary only)
 
 Nothing is judged across these three. Seats are those of the parameter `seats`; without it only a ticket reserved twice
@@ -303,7 +303,7 @@ def _too_many(op: Operation, what: str, ending: Ending) -> Anomaly:
 
 # ── Tickets that are reserved again after their cancellation, as seats with numbers are, for a history that is over.
 #
-# A ticket is one flag and one holding (`set.py`, `_seats.py`), so each sale gets a name of its own. Sales are told
+# A ticket is one flag and one holding (`_flags.py`, `_seats.py`), so each sale gets a name of its own. Sales are told
 # apart where everything that was done to a ticket had ended, and it had been cancelled, before it was reserved again. A
 # list that shows it means the sale that it overlaps. Where one overlaps two, or the sales do, the names stay, and the
 # referee says what it cannot judge.

@@ -98,10 +98,10 @@ class ConfigWorkload(RegisterWorkload):
 REFEREES = {  # where each is, in the folder of the checkers: a run needs one of them
     "linearizable": "cas_register:CasRegisterReferee",
     "sequential": "sequential_consistency:SequentialReferee",
-    "causal": "causal:CausalReferee",
-    "transactional-causal": "causal:CausalReferee",  # of one read as several: checkers/feed_referee.py
-    "sessions": "causal:SessionsReferee",
-    "eventual": "causal:EventualReferee",
+    "causal": "causal_referee:CausalReferee",
+    "transactional-causal": "causal_referee:CausalReferee",  # of one read as several: checkers/feed_referee.py
+    "sessions": "causal_referee:SessionsReferee",
+    "eventual": "causal_referee:EventualReferee",
 }
 REAL_TIME = ("linearizable", "sequential")  # models under which a later write is the one that stays
 SETTLE_STEPS = 80_000  # what the order of a whole run may cost at its end: about a second

@@ -23,9 +23,9 @@ from typing import Any
 
 from yardstick import best, slowness
 
-from capgame.checkers._causality import events
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.models import MODELS
+from capgame.checkers.referee import events
 from capgame.checkers.register_referee import RegisterReferee
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.history.operation import Completion, Operation, Recorded

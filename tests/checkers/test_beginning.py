@@ -159,7 +159,7 @@ def test_nil_is_a_value_where_a_read_has_found_it():
 @pytest.mark.parametrize(
     ("beginnings", "model", "said"),
     [
-        (Beginnings({"z": 1}), "register", "--initial: 'z' is not a key of this history — choose from x"),
+        (Beginnings({"z": 1}), "register", "--initial: 'z' is not a key of this history — the only choice is x"),
         (Beginnings(unknown=True), "durability", "--initial: 'unknown' is not for durability"),
     ],
 )

@@ -7,7 +7,7 @@ from types import FrameType
 
 from recording import Recording
 
-from capgame.checkers.causal import CausalReferee
+from capgame.checkers.causal_referee import CausalReferee
 
 
 def lines_for_a_read(sessions: int) -> int:

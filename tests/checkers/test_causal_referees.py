@@ -12,10 +12,11 @@ from random_service import Service, register_question, scrambled
 from recording import Recording
 
 from capgame.checkers import _causality as causality
-from capgame.checkers import causal
-from capgame.checkers._causality import Causality, events
-from capgame.checkers.causal import CausalReferee, SessionsReferee
+from capgame.checkers import causal_referee as causal
+from capgame.checkers._causality import Causality
+from capgame.checkers.causal_referee import CausalReferee, SessionsReferee
 from capgame.checkers.models import MODELS
+from capgame.checkers.referee import events
 from capgame.checkers.sequential_consistency import SequentialReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
 from capgame.history.operation import Completion, Operation, Recorded

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from recording import Recording
 
-from capgame.checkers.causal import EventualReferee
+from capgame.checkers.causal_referee import EventualReferee
 
 
 def test_a_value_whose_first_write_was_refused_may_have_come_by_the_second():

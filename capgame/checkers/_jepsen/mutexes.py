@@ -23,7 +23,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from capgame.checkers import _linearizable as linearizable
-from capgame.checkers._impossible import by_key, without_order
+from capgame.checkers._impossible import without_order
 from capgame.checkers.model import (
     ANYTHING,
     WHOLE,
@@ -32,7 +32,7 @@ from capgame.checkers.model import (
     ObjectType,
 )
 from capgame.checkers.picture import describe
-from capgame.checkers.referee import happened
+from capgame.checkers.referee import by_key, happened
 from capgame.checkers.search import ILLEGAL, Call, Search, Step
 from capgame.checkers.sentence import by_node, from_node, named, who
 from capgame.checkers.stats import answers

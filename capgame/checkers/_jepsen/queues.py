@@ -13,7 +13,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from capgame.checkers._causality import events
 from capgame.checkers.model import (
     ANYTHING,
     Begins,
@@ -21,7 +20,7 @@ from capgame.checkers.model import (
     ObjectType,
 )
 from capgame.checkers.picture import describe
-from capgame.checkers.referee import happened
+from capgame.checkers.referee import events, happened
 from capgame.checkers.sentence import spelt
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge, result

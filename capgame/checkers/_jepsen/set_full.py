@@ -18,7 +18,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from capgame.checkers._causality import events
 from capgame.checkers.model import (
     ANYTHING,
     ELEMENTS,
@@ -26,7 +25,7 @@ from capgame.checkers.model import (
     ObjectType,
 )
 from capgame.checkers.picture import describe
-from capgame.checkers.referee import happened
+from capgame.checkers.referee import events, happened
 from capgame.checkers.sentence import from_node, spelt, who
 from capgame.checkers.set import repeated
 from capgame.checkers.stats import answers
