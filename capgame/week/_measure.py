@@ -65,13 +65,15 @@ def _checked(seed: str) -> Row:
 
 
 def _by_the_runbook(week: Week) -> None:
-    """Each trouble at its page; and before dawn the debts, as far as the attention goes."""
+    """Each trouble at its page; debts when one is called in, and before dawn, as far as the attention goes."""
     tonight = week.tonight
     for (_, trouble), at in zip(tonight.night.troubles, sorted(tonight.alerts), strict=False):
         week.play(tuple((at, tonight.aim.fill(move)) for move in trouble.fix))
-    week.advance(max(tonight.alerts))
-    for debt in week.debts:
-        week.submit(debt.fix)
+    week.advance(tonight.night.calls_at or 0)
+    for at in sorted(at for at, alert in tonight.alerts.items() if alert in ("debt", "last")):
+        week.advance(at)
+        for debt in week.debts:
+            week.submit(debt.fix)
 
 
 def _played(seed: str) -> Row:
