@@ -20,6 +20,7 @@ from capgame.levels.acts import act_of
 from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import STARS_MOST, DayView, DeedView, HomeView, StationView
 from capgame.values.units import SECOND_US
+from capgame.week import NIGHTS, WON
 from capgame.words import joined, later, say
 
 OWN_WIDTH = 44  # of the names of one's own levels
@@ -75,10 +76,10 @@ def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
         x = canvas.spans(x, 0, Span("╱", paint.fault, bold=True), Span("GAME", paint.text, bold=True))
         legend = [Span("▲", paint.you), Span(" " + say("screens.fewest-legend"), paint.muted)]
         x = canvas.spans(x + 2, 0, *(legend if home.stars else [Span(SHORT_TAGLINE, paint.muted)]))
-        if home.stars and home.days:
+        if home.stars:
             canvas.spans(x + 2, 0, *_tonight(canvas, home, title=False))
         return 1
-    if home.stars and home.days:
+    if home.stars:
         canvas.right(canvas.width - 3, 3, *_tonight(canvas, home, title=True))
     if home.own:
         canvas.right(canvas.width - 3, 4, *_own(canvas, home.own))
@@ -89,16 +90,13 @@ def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
 
 
 def _tonight(canvas: Canvas, home: HomeView, *, title: bool) -> list[Span]:
-    """The shift of the day, and how the last days went."""
+    """The week of the date, and how its nights went."""
     paint, meta = canvas.palette, ("key", canvas.caps.get("t", "t"))
-    name = " " + say("screens.tonight-title", title=home.days[0].title) if title else " " + say("screens.tonight")
+    name = say("week.home") if title else say("screens.tonight")
     cap = Span(f" {meta[1]} ", paint.background, True, paint.you, meta)
-    came = any(day.stars is not None for day in home.days)
-    week = [
-        Span("   " + say("screens.last-days") + " " if title else "  " + say("screens.stars") + " ", paint.muted),
-        *week_spans(canvas, home.days),
-    ]
-    return [cap, Span(name, paint.text, meta=meta), *(week if came else ())]
+    marks = [Span(mark, paint.ok if mark == WON else paint.unanswered, True) for mark in home.week]
+    rest = Span("·" * (NIGHTS - len(marks)), paint.dim)
+    return [cap, Span(f" {name}", paint.text, meta=meta), *((Span("  "), *marks, rest) if marks else ())]
 
 
 def _own(canvas: Canvas, titles: Sequence[str]) -> list[Span]:
@@ -411,15 +409,6 @@ def _day(canvas: Canvas, y: int, day: DayView, place: int, *, here: bool) -> Non
     tries = say("screens.first-try") if day.tries == 1 else say("screens.tries", count=day.tries)
     after = canvas.spans(x, y, *star_spans(canvas, day.stars), Span(f" {day.score:>4}", paint.text, bold=True))
     canvas.put(after, y, clip(f"  {moves}{say('screens.comma')}{tries}", canvas.width - after - 1), paint.muted)
-
-
-def week_spans(canvas: Canvas, days: Sequence[DayView]) -> list[Span]:
-    """The last days in a cell each, tonight's at the end: how many stars, ✕ where it was lost, · where nobody came."""
-    paint = canvas.palette
-    marks = {None: ("·", paint.dim), 0: ("✕", paint.unanswered)}
-    return [
-        Span(*marks.get(day.stars, (str(day.stars), paint.ok)), bold=day.stars is not None) for day in reversed(days)
-    ]
 
 
 # ── YOUR LEVELS: what the player has written, a level a row, and the file of the chosen one.

@@ -97,7 +97,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     room = max(0, middle - width_of(title) - width_of(view.place) - 5)
     strategy = clip(f"  {shown}{view.strategy}", room)
     strategy = "" if small and strategy.endswith("…") else strategy
-    night = "  " + say("screens.night", night=view.seed)
+    night = "  " + say("screens.night", night=view.seed) if view.seed else ""
     if not small and width_of(strategy) + width_of(night) <= room:
         strategy += night
     place = f"  {view.place}" if view.place else ""

@@ -31,7 +31,7 @@ from capgame.telling.trouble import (
     why_wrong,
     wrongly,
 )
-from capgame.words import each, joined, later, listed, say
+from capgame.words import each, joined, listed, say
 
 if TYPE_CHECKING:
     from capgame.game.score import Tally
@@ -43,7 +43,6 @@ FEW_S = 8  # where few ask, a primary may have nothing to do for so long
 ALIKE = 5  # times: the first group in the level's order is told, unless another fares so much worse
 WHOLLY = 2  # times: so much worse is it to have no right answer at all
 RARE = 6  # times: wrong answers are told before missing ones, and those before late ones, unless they are so much rarer
-NOT_TO_BE_WON = later("headline.tag-lost")
 PAST_US = 10_000_000  # what has lasted for so long, and nobody feels, is no news
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
 

@@ -108,7 +108,7 @@ class HomeView:
     opens: str = ""  # the level that a win of the chosen one opens
     unwon: tuple[tuple[str, tuple[str, ...]], ...] = ()  # what is left to try: a level, and offers that never won it
     deeds: tuple[int, int] = (0, 0)  # that were done, of how many
-    days: tuple[DayView, ...] = ()  # the shifts of the last dates, tonight's first
+    week: str = ""  # of the week of the date, a mark for each night that was played
     own: tuple[str, ...] = ()  # titles of what the player has written, the last one first
     advice: str = ""  # what to play next, and why
 

@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
 Knobs = Mapping[str, str]
 FIRST = "first-cut"  # the level of whoever has won nothing yet
-WEEK = 7  # days
 COURSES = "courses"  # in the save: how the best run of each level stood from instant to instant
 PLANS, LAST = "plans", "level"  # in the save: plans by level as they were last played; the level that was played last
 
@@ -227,14 +226,14 @@ class Campaign:
     def home(self) -> HomeView:
         """The start, with the chosen level marked."""
         from capgame.playground.drafts import own_titles
-        from capgame.records.calendar import today
-        from capgame.telling.home_view import day_views, home_view, what_next
+        from capgame.telling.home_view import home_view, what_next
+        from capgame.week import kept, this_week
 
         home, deeds = home_view(self.levels, self._records, self._past, chosen=self.level.id), self.deeds()
-        days = day_views(self.progress, WEEK, today())
+        week = kept(self.progress, this_week())
         done = sum(deed.done for deed in deeds)
         home = replace(home, advice=what_next(self.levels, self._records, self._past, self.level))
-        return replace(home, deeds=(done, len(deeds)), days=days, own=own_titles(self.progress))
+        return replace(home, deeds=(done, len(deeds)), week=week.marks if week else "", own=own_titles(self.progress))
 
     def briefing(self) -> BriefingView:
         """The level with its plan as it was left."""

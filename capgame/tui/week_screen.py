@@ -38,7 +38,6 @@ from capgame.moves.move import Move
 from capgame.records.code import codes_in
 from capgame.records.links import Link
 from capgame.records.progress import Progress
-from capgame.telling.headline import NOT_TO_BE_WON
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import standing, unprojected
 from capgame.telling.shared_code import CodeState, CodeView
@@ -421,7 +420,8 @@ class NightView(LiveView):
         week = self._week
         seen = weeks.from_dusk(super()._whole(session), week.day)
         cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
-        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), week.debts, " · ".join(_weather(week)))
+        debts = () if week.night.is_last and week.tonight.now > weeks.OVER_US else week.debts  # nobody calls them
+        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), debts, " · ".join(_weather(week)))
         return replace(seen, headline=self._headline(seen))
 
     def _headline(self, seen: ShiftView) -> Headline:
@@ -434,7 +434,7 @@ class NightView(LiveView):
                 *(say("week.dusk.sunday"),) * week.night.is_last,
             )
             return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
-        if seen.headline.tag == NOT_TO_BE_WON:
+        if seen.headline.hopeless:
             return Headline(say("week.spent"), "calm", say("week.half"))
         return seen.headline
 

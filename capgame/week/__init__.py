@@ -46,7 +46,7 @@ from capgame.week._story import (
     runbook,
     savings,
 )
-from capgame.week._troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, Aim
+from capgame.week._troubles import NIGHTS, ORDERS, OVER_US, PROFILES, SUNDAY, Aim
 from capgame.week._week import BORROW, Booking, Cost, Week, par_of
 
 __all__ = [
@@ -55,6 +55,7 @@ __all__ = [
     "EDITION",
     "NIGHTS",
     "ORDERS",
+    "OVER_US",
     "PAY",
     "PENDING",
     "PROFILES",

@@ -186,6 +186,7 @@ def from_dusk(seen: ShiftView, day: int, *, whole: bool = True) -> ShiftView:
         title=day_name(day),
         place=say("week.night-of", night=day + 1),
         strategy="",
+        seed="",  # who knows that of a date could try its nights beforehand
         duration=NIGHT_US,
         stars=1,  # a week goes on, whatever is gone
         uptime=replace(seen.uptime, as_of=as_of),

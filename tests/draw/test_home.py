@@ -11,7 +11,7 @@ from capgame.draw.canvas import Ink
 from capgame.draw.home import draw_deeds, draw_home
 from capgame.draw.look import Look
 from capgame.records.deeds import DEEDS
-from capgame.telling.home_view import DayView, deed_views
+from capgame.telling.home_view import deed_views
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
@@ -40,12 +40,8 @@ def test_every_deed_has_room(size: tuple[int, int]) -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_the_last_days_say_what_they_are_of_once_there_is_one(size: tuple[int, int]) -> None:
-    missed, won = DayView("Mon", "A Small Cut", "KIWI", ""), DayView("Sun", "Two Rooms", "MANGO", "", stars=2)
-    idle, played = (
-        draw_home(size, replace(home(), days=days), Look(ink=Ink.LINE)).text()
-        for days in ((missed, missed), (missed, won))
-    )
-    label = "stars this week " if size[0] == 120 else "tonight  stars "
-    assert f"{label}2·" in played
-    assert label not in idle
+def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int, int]) -> None:
+    idle, played = (draw_home(size, replace(home(), week=marks), Look(ink=Ink.LINE)).text() for marks in ("", "✓✗"))
+    assert "tonight" in idle
+    assert "✓✗·····" in played
+    assert "·····" not in idle
