@@ -47,15 +47,15 @@ lesson: {without: [route]}
 
 hints:
   - The replica in Europe is cut off. Are its customers?
-  - A group asks the node you send it to. Far is slower than near, and sooner than never.
-  - "Type `route eu n1`: 110 ms of ocean still fit into 400 ms."
+  - A group asks the node you send it to. Far is slower than near, but faster than never.
+  - "Type `route eu n1`: 110 ms of ocean still fits into 400 ms."
 
 debrief:
   aha: >
-    The theorem cuts replicas apart, not always customers. n3 alone could only wait or be wrong; its customers had
-    another way, and nobody had to choose. Play it with pb-async too: it is lost on almost
-    any night, and hardly anybody complains.
-  ask: Which of your own customers could reach a healthy region, if the one they ask had nobody to agree with?
+    A partition separates replicas, not necessarily customers. n3 alone could only wait or be wrong; its customers had
+    another way, and nobody had to choose. Play it with pb-async too: you'll lose almost every night, and hardly anyone
+    will complain.
+  ask: Which of your own customers could reach a healthy region, if their own were cut off?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"
     - "Kleppmann 2015: A critique of the CAP theorem"

@@ -6,8 +6,8 @@ act: 1
 number: 5
 teaches: Two machines that cannot see each other cannot know which of them is alive.
 story: >
-  Two file servers share a hall; n1 does the work. Each watches the other with one rule: if it is silent for a moment, take
-  over. The rule has never been needed. A third machine, w, stores nothing. What could go wrong between friends?
+  Two file servers share a hall; n1 does the work. Each watches the other with one rule: if it is silent for a moment,
+  take over. The rule has never been needed. A third machine, w, stores nothing. What could go wrong between friends?
 
 cluster:
   regions:
@@ -65,7 +65,7 @@ plays:
 lesson: {without: [promote, tune]}
 
 hints:
-  - Both say that they are primary. Whom do the customers ask, and who has their files?
+  - Both say that they are primary. Which one do the customers ask, and which has their files?
   - >
     Whoever is promoted last is right, as far as the machines care. And what would keep the other from doing it again?
     Shooting one is quick; who is left when the next one dies?
@@ -73,10 +73,10 @@ hints:
 
 debrief:
   aha: >
-    With two voices a tie looks the same from both sides, and each was right to think itself alone. A third that stores
-    nothing can tell a cut cable from a dead machine, if somebody gives it a vote: no while it hears the primary, yes when
-    there is smoke.
-  ask: Which pairs of yours can each declare the other dead, and whom do they ask first?
+    With two votes a tie looks the same from both sides, and each was right to think itself alone. A third that stores
+    nothing can tell a cut cable from a dead machine, if somebody gives it a vote: no while it hears the primary, yes
+    when there is smoke.
+  ask: Which of your pairs can declare each other dead, and who do they ask first?
   sources:
     - "GitHub 2012: incident of December 22, pairs of file servers that shot each other after 90 seconds of silence"
     - "Abraham 2019: with two servers and one omission fault nobody can agree (decentralizedthoughts.github.io)"

@@ -6,8 +6,8 @@ act: 1
 number: 3
 teaches: An acknowledgement is a promise. An asynchronous primary makes promises that only it can keep.
 story: >
-  First day of the sale. One machine takes every order. Two copies hear of it later, the first by 0.8 s, the second by two,
-  so that no customer has to wait for them. The machine has begun to grind. What would it take with it?
+  First day of the sale. One machine takes every order. Two copies follow it, one 0.8 s behind and the other two,
+  so that no customer has to wait for them. The machine has started making noises. What would it take with it?
 
 cluster:
   regions:
@@ -101,16 +101,16 @@ lesson: {without: [tune]}
 hints:
   - Look at the copies. Which of n1's promises could the others keep, if it went down now?
   - >
-    A copy that n1 waits for is behind by one write at most, and some customers are late for it. Is that worth it now? Is it
-    worth it all night?
+    A copy that n1 waits for is behind by one write at most, and some customers are late for it. Is that worth it now?
+    Is it worth it all night?
   - >
-    At the first page `tune replication semi-sync`. Then `promote n2`, or n3 if n2 was cut off from n1. Once the danger is
-    over, go back to `async`.
+    At the first page `tune replication semi-sync`. Then `promote n2`, or n3 if n2 was cut off from n1. Once the danger
+    is over, go back to `async`.
 
 debrief:
   aha: >
-    Lag is a debt of promises already made, and whoever promotes a copy decides that the customers pay it. While the light
-    was amber it could be paid back, with some late answers. And insurance has to be cancelled afterwards.
+    Lag is a debt of promises already made, and whoever promotes a copy decides that the customers pay it. While the
+    light was amber it could be paid back, with some late answers. And insurance has to be cancelled afterwards.
   ask: How far behind is your backup at noon on the busiest day, and who has agreed to lose that much?
   sources:
     - "Patroni documentation: maximum_lag_on_failover, the bytes one is prepared to lose"

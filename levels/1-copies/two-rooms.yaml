@@ -8,8 +8,8 @@ teaches: >
   While the link is down, the cut-off side can take writes or keep its word about them. Once the writer is down, another
   may write.
 story: >
-  A shop keeps its prices in two rooms, a copy in each; the machine in the north takes all changes. One cable joins them,
-  and tonight there is dancing above it. Both rooms go on selling, whatever happens. At whose prices?
+  A shop keeps its prices in two rooms, a copy in each; the machine in the north takes all changes. One cable joins
+  them, and tonight there is dancing above it. Both rooms go on selling, whatever happens. At whose prices?
 
 cluster:
   regions:
@@ -31,7 +31,7 @@ faults:
   - at: 12s..17s
     for: 14s
     cut: north | south
-    say: The south room calls. It cannot change a price any more.
+    say: The south room calls. It can't change prices any more.
   - at: 42s..47s
     for: 26s..32s
     warn: 3s
@@ -75,8 +75,8 @@ plays:
 lesson: {without: [promote]}
 
 hints:
-  - "First page: n1 still takes writes, and n2 cannot hear of them. Does anything you can do bring the cable back?"
-  - What n1 acknowledges while n2 is promoted as well, somebody will have to throw away.
+  - "First page: n1 still takes writes, and n2 can't hear about them. Can anything you do bring the cable back?"
+  - Promote n2 while n1 still acknowledges writes, and some of them will have to be thrown away.
   - >
     Second page: a machine that is down acknowledges nothing. Type `promote n2`, and tell the north room with
     `route north n2`.

@@ -5,11 +5,12 @@ title: The King Who Did Not Know
 act: 2
 number: 3
 teaches: >
-  A leader that has been replaced is the last to hear of it. It may answer alone only for as long as nobody can replace it.
+  A leader that has been replaced is the last to hear of it. It may answer alone only for as long as nobody can replace
+  it.
 story: >
   A directory in three zones tells every service within 20 ms where the others live; one machine leads. The switches are
-  cheap and get hot under whoever is in charge. The contract promises three answers in five. The wall says 100%. What does
-  it count?
+  cheap and get hot under whoever is in charge. The contract promises three answers in five. The wall says 100%. What
+  does it count?
 
 cluster:
   regions:
@@ -92,7 +93,7 @@ lesson: {without: [tune]}
 hints:
   - "Count the crowns. Has n1 been replaced, and could it be? Which way do messages still get through?"
   - >
-    A replaced leader is not told. It could ask a majority before each answer, but 20 ms are too short for that. A leader
+    A replaced leader is not told. It could ask a majority before each answer, but 20 ms is too short for that. A leader
     that nobody can replace is not wrong yet.
   - >
     Two crowns: `tune reads lease`. n1 only deaf: `tune check-quorum on`. All three apart: wait for two crowns. Zone a

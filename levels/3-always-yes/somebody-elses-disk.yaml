@@ -55,7 +55,7 @@ faults:
   - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between left and right is cut.}
   - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable is cut again.}
 pages:
-  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is whole again. Everybody is served on both sides.}
+  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back. Everybody is served on both sides.}
   - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The hall wants its machines within half a minute."}
 
 moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
@@ -102,7 +102,7 @@ hints:
     Look at the hints that n4 and n5 keep. Which of them has them all, and when can they go home? Are there still two to
     ask?
   - >
-    Choose `sloppy`. Once the cable is whole, `repair` the one that kept its disk. If n4 stays down: `tune r 1`, `tune w
+    Choose `sloppy`. Once the cable is back, `repair` the one that kept its disk. If n4 stays down: `tune r 1`, `tune w
     1`. If the digger is coming back: also `tune sloppy off`.
 
 debrief:

@@ -4,7 +4,7 @@ id: ten-million-likes
 title: Ten Million Likes
 act: 3
 number: 4
-teaches: Choose the data type before the database. One slot a replica, and neither a retry nor a lost message can miscount.
+teaches: Choose the data type before the database. One slot per replica, and neither a retry nor a lost message can miscount.
 story: >
   A cat falls off a piano, and three continents press "like". One of the ocean cables keeps dropping out, and anyone who
   gets no answer presses again. Advertisers pay by the like. How do you write down a number?
@@ -126,8 +126,8 @@ hints:
     A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
   - "Watch which cable keeps dropping out. When a machine dies, which other one can its customers reach all the time?"
   - >
-    Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`, `route
-    ap n2`. Send them `home` when their host is cut off.
+    Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`,
+    `route ap n2`. Send them `home` when their host is cut off.
 
 debrief:
   aha: >

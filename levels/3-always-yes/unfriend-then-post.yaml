@@ -49,7 +49,7 @@ faults:
   - {at: fault 1 + 33s, pause: us-lists, if: america, page: 1s, say: Customers are staring at a spinner.}
 pages:
   - at: fault 1 + 11s
-    say: The cable is whole. Soon eu-door, where customers in eu come in, moves to another building, away from eu-lists.
+    say: The cable is back. Soon eu-door, where customers in eu come in, moves to another building, away from eu-lists.
 
 moves: {budget: 3, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
 

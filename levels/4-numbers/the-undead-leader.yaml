@@ -34,10 +34,10 @@ causes:
   successor: {was: "The second quiet robot was waiting for n2, which had taken over as leader and then slowed down."}
 
 faults:
-  - {at: 11s..13s, for: 12s..13s, pause: holder, say: Another one has gone quiet with a lock in its hand. robot has gone quiet. It holds a lock.}
-  - {at: fault 1 + 19s..20s, crash: holder, say: Another one has gone quiet with a lock in its hand. robot is gone for good. It held a lock.}
+  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It holds a lock.}
+  - {at: fault 1 + 19s..20s, crash: holder, say: A robot is gone for good. It held a lock.}
   - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet with a lock in its hand.}
-  - {at: fault 1 + 46s..47s, crash: holder, say: Another one has gone quiet with a lock in its hand.nother robot is gone for good.}
+  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot is gone for good.}
   - {at: fault 3 + 0s, slow: n1, factor: 100, if: leader, page: 1s, say: Another one has gone quiet with a lock in its hand.}
   - {at: fault 3 + 0s, pause: r1, if: ledger, page: 1s, say: Another one has gone quiet with a lock in its hand.}
   - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
@@ -86,8 +86,8 @@ hints:
   - A short lease runs out while its robot sleeps; a long one makes everybody wait for the dead. Who else could tell an old key from a new one?
   - When a robot goes quiet, look at the locks and the map. Is it asleep, or is it waiting for a machine?
   - >
-    `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`. If
-    the leader is slow, `transfer n3` and drain the old one.
+    `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`.
+    If the leader is slow, `transfer n3` and drain the old one.
 
 debrief:
   aha: >

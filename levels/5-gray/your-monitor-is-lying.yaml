@@ -5,8 +5,8 @@ title: Two Witnesses
 act: 5
 number: 2
 teaches: >
-  A red light is a statement about a path, a green one about a heartbeat. Ask from another seat, and ask the customers,
-  before you shoot.
+  A red light is a statement about a path, a green one about a heartbeat. Ask from somewhere else, and ask the
+  customers, before you shoot.
 story: >
   n1 takes the orders; its copies are a second and a half behind. You see all this through a dashboard in the tower
   across the road, where some customers live too. The tower and its tenants always agree. What is that worth?
@@ -107,10 +107,10 @@ lesson: {without: [promote]}
 hints:
   - "First page: who says that n1 is dead, and what would the hall's customers see if it were?"
   - >
-    `probe n1` looks from another seat: fine, standing still, or down? A copy that you promote lacks the last 1.5 s of
+    `probe n1` looks from somewhere else: fine, paused, or down? A copy that you promote lacks the last 1.5 s of
     orders. When all is green, see whose customers suffer, and probe again.
   - >
-    n1 is fine: `route tower n2`. Standing still: `restart n1`. Down: `promote n2`. Later, route customers around a slow
+    n1 is fine: `route tower n2`. Paused: `restart n1`. Down: `promote n2`. Later, route customers around a slow
     or full machine, and if the primary is full, promote a copy that has room.
 
 debrief:

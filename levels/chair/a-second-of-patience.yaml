@@ -41,4 +41,4 @@ chair:
       - {at: 4s, pause: n1, for: 6s}
   remedy: waits
   afterwards: >
-    A safety that gives up after a second protects you for a second.
+    A safeguard that gives up after a second protects you for a second.

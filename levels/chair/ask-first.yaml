@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Try what broke The Slow Watch. Whom does this leader ask before it answers?
+    Try what broke The Slow Watch. Who does this leader ask before it answers?
 
 chair:
   claim: Every answer is up to date.

@@ -43,4 +43,4 @@ chair:
       - {at: 4s, cut: n1 | *}
   remedy: sync
   afterwards: >
-    What only one machine has heard, only one machine has confirmed. Take its line first, then the machine.
+    What only one machine has heard, only one machine has confirmed. Cut the line first, then take out the machine.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../level.schema.json
 capgame: 1
 id: everybodys-share
-title: Everybody’s Own Share
+title: A Share Each
 act: 4
 number: 8
 story: >
@@ -39,4 +39,4 @@ chair:
       - {at: 10s, cut: n1 | *}
       - {at: 10s, cut: n2 | *}
   afterwards: >
-    It holds. If you only sell what you were given beforehand, you have nobody to ask.
+    It holds. If you only sell what you were given beforehand, you don't need to ask anyone.

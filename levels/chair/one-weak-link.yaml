@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    A chain drops whoever is silent and goes on with the rest. How short can it get?
+    A chain drops a silent machine and goes on with the rest. How short can it get?
 
 chair:
   claim: No confirmed write is lost.
@@ -42,4 +42,4 @@ chair:
       - {at: 4s, crash: n3, disk: lose, for: 1s}
     cut off the end: [{at: 3s, cut: n3 | *, for: 3s}]
   afterwards: >
-    A chain trusts every link, also the one that has forgotten everything and is back before anybody noticed.
+    A chain trusts every link, even one that has forgotten everything and is back before anyone notices.

@@ -24,7 +24,7 @@ seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
 hints:
   - >
-    A box office that is out of touch does no harm while there are plenty of seats. When do the lines turn thick?
+    A box office that is out of touch does no harm while there are plenty of seats. When does the rush begin?
 
 chair:
   claim: No seat is sold twice.

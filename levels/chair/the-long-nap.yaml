@@ -22,7 +22,7 @@ seed: OWL
 score: {model: invariant, uptime: 50%, truth: 50%}
 hints:
   - >
-    The lock service is not the weak spot; the worker who holds the lock is. Can he sleep through his lease?
+    The lock service is not the weak spot; the worker that holds the lock is. Can it sleep through its lease?
 
 chair:
   claim: No worker writes over the work of a later one.

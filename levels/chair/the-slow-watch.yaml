@@ -5,7 +5,7 @@ title: The Slow Watch
 act: 2
 number: 4
 story: >
-  Raft, with a short way to read: while the leader holds its lease, nobody else can have been elected, so it answers
+  Raft, with a shortcut for reads: while the leader holds its lease, nobody else can have been elected, so it answers
   from its own memory and asks nobody.
 
 cluster:
@@ -43,4 +43,4 @@ chair:
       - {at: 4s, cut: n1 | *}
   remedy: asks
   afterwards: >
-    By his own watch he still reigns.
+    By its own watch, it is still the leader.

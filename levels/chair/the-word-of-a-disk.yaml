@@ -5,7 +5,7 @@ title: The Word of a Disk
 act: 2
 number: 6
 story: >
-  Raft as the paper has it. A majority has written an entry to disk before anybody hears that it is confirmed, and a
+  Raft, by the book. A majority has written an entry to disk before anybody hears that it is confirmed, and a
   machine may lose its power at any time. The disk of n2 was surprisingly cheap.
 
 cluster:
@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Make the lying disk the one that completes a majority, then take its power.
+    Make the lying disk the one that completes a majority, then cut its power.
 
 chair:
   claim: No confirmed write is lost.
@@ -45,4 +45,4 @@ chair:
       - {at: 5s, crash: n2, disk: lose, for: 1s}
       - {at: 5s, pause: n1, for: 6s}
   afterwards: >
-    A majority that remembers is a majority. Raft forgives a disk that forgets, but not one that says it has not.
+    A majority that remembers is a majority. Raft forgives a disk that forgets, but not one that lies about it.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../level.schema.json
 capgame: 1
 id: two-hands
-title: Two Hands on It
+title: Two of Three
 act: 1
 number: 14
 story: >
@@ -22,7 +22,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The write is on the primary and one backup. See to it that the monitor has to take the other one.
+    The write is on the primary and one backup. Make sure the monitor has to take the other one.
 
 chair:
   claim: No confirmed write is lost.
