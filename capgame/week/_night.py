@@ -225,6 +225,9 @@ class Tonight:
             self._check_health()
         for name in session.orders.cluster.machines if "time" in self._owned and not self.now % SECOND_US else ():
             self._have("time", f"clock {name}")
+        for active in session.nemesis.active:  # or the timeline would show it to the end of the week
+            if active.fault.word == CLOCK and session.orders.cluster.machines[active.target].clock.wall == session.now:
+                session.nemesis.lift(active.fault)
         if self._full and self.called and sum(keepers(session.profiles, self.called.node).values()) < MANY:
             session.nemesis.lift(self._full)
 
