@@ -19,7 +19,7 @@ from capgame.moments.past import Past
 from capgame.moments.race import Race, course_of, play_again
 from capgame.records.capreplay import Replay
 from capgame.records.chat import came
-from capgame.records.code import decode
+from capgame.records.code import read
 from capgame.records.verification import level_of
 from capgame.telling.shared_code import CodeState, CodeView, claimed, judged, shared, verdict
 from capgame.tui.attempt import Rewind
@@ -35,6 +35,7 @@ from capgame.words import later, say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names
 TOLD_S = 10  # for which a verdict stands over the run that it is of
+NAME = "code"  # how messages call one
 SENDING = later("game.sending")
 SENT = later("game.sent")
 NOT_KEPT = later("game.best-not-kept")
@@ -105,7 +106,7 @@ def _played(replay: Replay, options: Options, result: Result | None = None) -> P
     return Played(past, Rewind(setting, Stops(options)), race, 0, ())
 
 
-def look_at(screen: LongPageScreen, replay: Replay, result: Result | None) -> None:
+def look_at(screen: LongPageScreen, replay: Replay, result: Result | None, *, plays: bool = False) -> None:
     """A verified run from the inside, where another way may be tried."""
     played = _played(replay, screen.game.options, result)
     past = played.look_back(screen.game, 0)
@@ -115,6 +116,8 @@ def look_at(screen: LongPageScreen, replay: Replay, result: Result | None) -> No
             screen.app.post_message(GoOn(played, past.taken, borrowed=True))
 
     screen.app.push_screen(past, go_on)
+    if plays:
+        past.action_play()
 
 
 def _post(screen: LongPageScreen, message: TryOut) -> None:
@@ -128,16 +131,16 @@ def verdict_screen(text: str, *, plays: bool = False) -> LongPageScreen:
     async def judge_it(screen: LongPageScreen) -> None:
         view = await judge(text, screen.game.platform)
         if view.is_attack:
-            defend = TryOut(level_of(decode(text)), view.result)
+            defend = TryOut(level_of(read(text, NAME)), view.result)
             screen.offer(say("chair.defend-it"), partial(_post, screen, defend))
         elif view.standing is CodeState.VERIFIED:
-            screen.offer(say("keys.look-at-it"), partial(look_at, screen, decode(text), view.result))
+            screen.offer(say("keys.look-at-it"), partial(look_at, screen, read(text, NAME), view.result))
         screen.show(view.title, partial(_page, view))
         if plays and view.result is not None and not view.is_attack and screen.is_active:
-            look_at(screen, decode(text), view.result)
+            look_at(screen, read(text, NAME), view.result, plays=True)
             ended = came(view.result.outcome, view.result.stars, view.result.score)
             told = say("site.link-plays", ended=ended)
-            screen.notify(told, title=view.standing.value, timeout=TOLD_S, markup=False)
+            screen.notify(told, title=say("shared.tag-verified"), timeout=TOLD_S, markup=False)
 
     return LongPageScreen(PASTED, claimed.title, partial(_page, claimed), None if claimed.settled else judge_it)
 
@@ -153,7 +156,7 @@ LIMIT_S = 20.0  # a shift of a shipped level takes less than one
 def at_first(text: str) -> CodeView:
     """What can be said without playing it: what it claims, or that it is no code."""
     try:
-        return claimed(decode(text))
+        return claimed(read(text, NAME))
     except CapgameError as error:
         return verdict(error.exit_code, None, str(error))
 

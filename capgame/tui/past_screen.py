@@ -38,6 +38,7 @@ WAITING, GONE = later("game.past-waiting"), later("game.past-gone")
 LOST = Headline(later("game.lost-from-here"), "trouble", later("game.go-back-further"))
 RESTS_S = 0.25  # whoever stays so long with a moment may want to go on from there
 STAYS_S = 0.7  # and so long, to read its figures: the exact ones keep the next picture waiting
+STRIDE_S = 0.5  # at most, from one picture of a run that plays to the next
 SLICE_S = 0.03  # of every frame, to make that ready
 KEYS: Keys = (
     ("←→", later("keys.second")),
@@ -61,6 +62,7 @@ KEYS_BRIEF: Keys = (
     BACK_KEY,
     HELP_KEY,
 )
+PLAYING_KEYS: Keys = (("space", later("site.key-pause")), KEYS[0], *KEYS[-3:])
 _PAIRS = {
     Sort.EVENT: ("left_square_bracket,up", "right_square_bracket,down"),
     Sort.PAGE: ("left_parenthesis", "right_parenthesis"),
@@ -101,6 +103,7 @@ class PastScreen(PageScreen, inherit_bindings=False):
         Binding("comma", "seen(-1)", later("keys.previous-visible-change"), id="past.last_seen"),
         Binding("full_stop", "seen(1)", later("keys.next-visible-change"), id="past.next_seen"),
         Binding("tab", "messages", later("keys.the-messages-before-it"), id="past.messages"),
+        Binding("space", "play", later("site.key-play-or-pause"), id="past.play"),
         Binding("enter", "take_over", later("keys.play-on-from-here"), id="past.take_over"),
         Binding("question_mark", "app.help", later("keys.help"), id="past.help"),
         Binding("escape", "dismiss", later("keys.back"), id="past.close"),
@@ -115,6 +118,7 @@ class PastScreen(PageScreen, inherit_bindings=False):
         self._whole, self.view = whole, whole
         self.moment = begin  # that is wanted
         self.taken: TakeOver | None = None
+        self._played_at: float | None = None  # while it plays by itself: when it last went on
         self._gone = False  # who has the pictures
         self._moved_at = 0.0  # who opens it may go on at once
         self._wanted = asyncio.Event()
@@ -154,8 +158,16 @@ class PastScreen(PageScreen, inherit_bindings=False):
 
     async def _rest(self) -> None:
         now = time.perf_counter()
-        if now - self._moved_at > RESTS_S:
+        if self._played_at is not None:
+            self._play_on(now, now - self._played_at)
+        elif now - self._moved_at > RESTS_S:
             await spend_rest(self, lambda deadline: self._get_ready(self.moment, deadline), now + SLICE_S)
+
+    def _play_on(self, now: float, passed_s: float) -> None:
+        """Once the last picture is there, and while it is seen. Where pictures are slow, each goes further."""
+        if self.view is not None and self.view.now == self.moment.at and self.is_active:
+            self.go_to(self._pictures.past.moment(self.moment.at + round(min(passed_s, STRIDE_S) * SECOND_US)))
+            self._played_at = None if self.moment == self._pictures.past.last else now
 
     def paint(self, size: Size) -> Canvas:
         if self.view is None:
@@ -166,17 +178,29 @@ class PastScreen(PageScreen, inherit_bindings=False):
             return canvas
         on_its_way = say("game.going-to", at=clock(self.moment.at)) if self.view.now != self.moment.at else ""
         stopped = GONE if self._gone else on_its_way or say("game.looking-back")
-        keys = KEYS if size[0] >= 110 else KEYS_BRIEF
+        keys, plays = KEYS if size[0] >= 110 else KEYS_BRIEF, self._played_at is not None and not self._gone
+        if plays:
+            keys, stopped = PLAYING_KEYS, say("site.replay")
         look = replace(
             self.look(tuple(key for key in keys if key[0] != "↵" or self._goes_on)),
-            paused=True, stopped=stopped, whole=self._whole, playhead=self.moment.at,
+            paused=not plays, stopped=stopped, whole=self._whole, playhead=self.moment.at,
             headline=LOST if self.view.headline.hopeless else None,
         )  # fmt: skip
         return draw_shift(size, self.view, look)
 
     # ── keys
 
+    def action_play(self) -> None:
+        """In real time, from its beginning if it is over; or no longer."""
+        plays = self._played_at is None
+        if plays and self.moment == self._pictures.past.last:
+            self.go_to(self._pictures.past.moment(0))
+        self._played_at = time.perf_counter() if plays else None
+        if self.is_mounted:
+            self.repaint()
+
     def go_to(self, moment: Moment) -> None:
+        self._played_at = None
         if moment != self.moment:
             self.moment, self._moved_at = moment, time.perf_counter()
             self._wanted.set()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import pickle
 import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import CancelledError
@@ -17,7 +16,7 @@ from players import FIRST_CUT, PATIENT_S, a_win, left_alone
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import begin
-from capgame.pool.pool import Lost, answer
+from capgame.pool.pool import Lost, answer, packed
 from capgame.records.code import encode
 from capgame.records.progress import Progress
 from capgame.site._tab import Disk, Tab, Workers
@@ -46,7 +45,7 @@ class Page:
     async def until(self, ready: Callable[[], object]) -> None:
         end = time.monotonic() + PATIENT_S
         while not ready():
-            assert time.monotonic() < end, self.posted
+            assert time.monotonic() < end, (self.posted, self.tab.app.screen_stack, [*self.tab.app._notifications])
             await asyncio.sleep(0.01)
 
     async def shows(self, words: str) -> None:
@@ -158,7 +157,8 @@ def test_a_worker_keeps_the_promises_of_a_pool() -> None:
     workers.lost(0)
     waits = pool.submit(list)
     pool.close()
-    assert [pickle.loads(message[2]).args[0] for message in posted[:-1]] == ["kiwi", "kiwi", "?", "b", "b", "c"]
+    done = ("kiwi", "kiwi", "?", "b", "b", "c")
+    assert [message[2] for message in posted[:-1]] == [packed(partial(canonical, seed)) for seed in done]
     assert (first.result(), posted[-1]) == ("K1W1", ("end", 0))
     for future, error in ((bad, BadInput), (lost, Lost), (left, Lost), (waits, CancelledError)):
         with pytest.raises(error):
