@@ -134,13 +134,17 @@ class Service:
     def settle(self) -> None:
         """Judge what is left, once every replica has been asked."""
         promotions = [(reign.at, reign.node) for reign in self.cluster.reigns]
-        salvaged = {key: found for key, shown in self.finals.items() if not shown and (found := self._salvage(key))}
+        # Where nobody leads, whoever answers does so from its own copy, and speaks for none of those that keep silent.
+        headless = not self.setting.strategy.leaderless and not any(view.leads for view in self.snapshots().values())
+        enough = len(self.cluster.copies) if headless else 1
+        unheard = (key for key, shown in self.finals.items() if len(shown) < enough)
+        salvaged = {key: found for key in unheard if (found := self._salvage(key))}
         sequential, f = self.workload.sequential, self.workload.final
         silent = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}
         self.judge.settle({**self.finals, **salvaged}, promotions, silent)
 
     def _salvage(self, key: str) -> dict[str, State]:
-        """What each copy could still say of a key about which none answers; nothing, if one of them cannot tell."""
+        """What each copy could still say of a key that the cluster leaves open; nothing, if one of them cannot tell."""
         sequential, f = self.workload.sequential, self.workload.final
         keys, found = sequential.keys(f, key, None), {}
         for name in self.cluster.copies:

@@ -89,3 +89,13 @@ def test_what_one_silent_disk_holds_is_not_lost(strategy, workload):
 
 def test_a_cluster_without_a_primary_is_at_rest_soon():
     assert played("is: primary-backup", wipe("n1")).result.virtual_s <= 14 + 2
+
+
+def test_a_blank_copy_that_answers_alone_does_not_speak_for_a_full_one_that_cannot():
+    """Its reads are stale. The writes are still on n3, and an operator could bring them back."""
+    text = LEVEL.format(strategy="is: raft, leader: n1", faults=wipe("[n1, n2]"), workload=REGISTERS, monitor="")
+    counts = run_level(
+        load_text(f"{text}moves: {{budget: 3, allow: [reads]}}\n"), moves=["6s reads n1 stale"]
+    ).result.counts
+    assert "stale-read" in counts
+    assert "lost-write" not in counts
