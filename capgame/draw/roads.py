@@ -250,7 +250,7 @@ def draw_labels(canvas: Canvas, view: ShiftView, where: Places) -> None:
     for noise in view.noise:
         spot = _label_spot(where, noise, taken)
         if spot is not None:
-            _label(canvas, spot, noise, say("screens.wall-link"), canvas.palette.unanswered)
+            _label(canvas, spot, noise, say("screens.wall-link"), canvas.palette.unanswered, timed=False)
         else:
             _link_marks(canvas, where, noise, "≈", canvas.palette.unanswered)
 
@@ -363,9 +363,10 @@ def _label_spot(where: Places, cut: CutView, taken: set[int]) -> Cell | None:
     return x, y
 
 
-def _label(canvas: Canvas, middle: Cell, cut: CutView, word: str, hue: str) -> None:
+def _label(canvas: Canvas, middle: Cell, cut: CutView, word: str, hue: str, *, timed: bool = True) -> None:
+    """With its age; beside a bad link that would be read as its delay."""
     tenths = cut.age_us // 100_000
-    text = f" {word} {tenths // 10}.{tenths % 10}s "
+    text = f" {word} {tenths // 10}.{tenths % 10}s " if timed else f" {word} "
     x = max(0, min(middle[0] - width_of(text) // 2, canvas.width - width_of(text)))
     canvas.put(x, middle[1], text, canvas.palette.background, hue, bold=True, meta=("cut", cut.text))
 
