@@ -7,7 +7,7 @@ first answer is whether the claim broke. Who led meanwhile, and whether it works
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass
 from typing import TypeVar
 
@@ -22,7 +22,8 @@ from capgame.draw.home import draw_opening
 from capgame.errors import BadInput, plain
 from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
-from capgame.records.progress import Progress
+from capgame.records.progress import MISSED
+from capgame.records.road import BEST, SCRIPT, keep, note, of, won
 from capgame.telling.chair_view import (
     Known,
     PuzzleView,
@@ -205,7 +206,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
     def on_mouse_down(self, event: events.MouseDown) -> None:
         """Choose what is under it, and take hold of it."""
         hit, self._pulled = hit_of(event.style), False
-        if hit is None or hit[0] not in ("fault", "end"):
+        if hit is None or hit[0] not in ("fault", "end") or not self.attempt.placed:  # the picture may be an old one
             return
         self._change(self.attempt.choose(int(hit[1])))
         begins = self.attempt.placed[self.attempt.chosen].fault.at
@@ -237,7 +238,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
         elif not known.asked:
             self.nights.learn(known._replace(asked=True, given_up=""))
         elif self.attempt.chair.holds:
-            keep(progress, self._level.id, 3, self.attempt.price)
+            keep(progress, self._level.id, 3, self.attempt.chair.holds)
             self.nights.learn(known._replace(asked=False, given_up="right"))
         else:
             note(progress, self._level.id, {MISSED: True})
@@ -353,6 +354,7 @@ class Nights:
         outcome = await ask(worker, attack, puzzle, script)
         if outcome is None:
             self._screen.notify(say("chair.cannot"), severity="warning", markup=False)
+            self.learn(Known(waiting=False, hints=self.known.hints))
             return
         self.learn(self.known._replace(outcome=outcome, waiting=self._wanted.is_set()))
         if not self._wanted.is_set():
@@ -453,41 +455,3 @@ class RoadScreen(PageScreen, inherit_bindings=False):
             self.repaint()
             if again or clicks > 1:
                 self.action_play()
-
-
-# ── What was won: in the save a table by puzzle, with the least price at which each star was won, whether a wrong guess
-# has cost one, the script as it was left, and the best one.
-
-KEPT, MISSED, SCRIPT, BEST = "chair", "missed", "script", "best"
-
-
-def won(progress: Progress) -> dict[str, int]:
-    """Stars by puzzle. What was broken keeps its first one."""
-    kept = progress.chosen(KEPT)
-    known = {name: of(progress, name) for name in kept} if isinstance(kept, dict) else {}
-    counts = {name: sum(str(star) in found for star in (1, 2, 3)) for name, found in known.items()}
-    return {name: max(count - (MISSED in known[name]), min(count, 1)) for name, count in counts.items()}
-
-
-def of(progress: Progress, level: str) -> dict[str, object]:
-    """What is kept of a puzzle, whatever an older or newer game made of it."""
-    kept = progress.chosen(KEPT)
-    found = kept.get(level) if isinstance(kept, dict) else None
-    return found if isinstance(found, dict) else {}
-
-
-def note(progress: Progress, level: str, found: Mapping[str, object]) -> None:
-    """Add to that. Whoever pulls a fault along breaks the claim again and again: the same is not written twice."""
-    known = of(progress, level)
-    if known != {**known, **found}:
-        progress.choose(**{KEPT: {level: {**known, **found}}})
-
-
-def keep(progress: Progress, level: str, stars: int, price: int, script: object = None) -> None:
-    """So many stars, at this price; what was won for less stays. The script is kept if none was as good before."""
-    kept = of(progress, level)
-    known = {star: least for star in "123" if type(least := kept.get(star)) is int}
-    cheapest = min(known.values(), default=price + 1)
-    is_best = price < cheapest or (price == cheapest and (known.get(str(stars)) != price or BEST not in kept))
-    earned = {star: min(known.get(star, price), price) for star in "123"[:stars]}
-    note(progress, level, {**earned, BEST: script} if script and is_best else earned)

@@ -15,10 +15,11 @@ from capgame.errors import BadInput
 from capgame.levels.catalogue import puzzles
 from capgame.levels.load import load_text
 from capgame.records.progress import Progress
+from capgame.records.road import keep, won
 from capgame.telling.chair_view import road_view
 from capgame.tui import chair_screen, code_screen, open_game
 from capgame.tui.briefing_screen import BriefingScreen
-from capgame.tui.chair_screen import ChairScreen, RoadScreen, keep, won
+from capgame.tui.chair_screen import ChairScreen, RoadScreen
 from capgame.tui.events import CodePasted
 from capgame.tui.game import CapgameApp
 from capgame.tui.home_screen import HomeScreen
