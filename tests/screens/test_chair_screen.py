@@ -126,7 +126,7 @@ def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
         await player.press("w")  # there is nothing to try yet
         assert isinstance(player.app.screen, ChairScreen)
         await player.press("2", "w")
-        await player.until(lambda: "Quorum" in player.text and "being tried" not in player.text)
+        await player.until(lambda: "Quorum" in player.text and "Trying the rest" not in player.text)
         assert all(name in player.text for name in ("Raft", "Chain", "CRDT", "holds", "all by itself"))
 
     sit(tmp_path, play, size=(80, 24))
@@ -198,6 +198,9 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
         assert player.shift.setting.seed == "OWL"
+        await player.press("space")
+        await player.frames(8, 250_000)
+        assert "PAGE" in player.text
         await player.burst(":tune reads log\r")
         await player.until_it_is_over()
         await player.until(lambda: "both runs" in player.text)
@@ -220,7 +223,7 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
         await player.press("2", "b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
         await player.press("f3")
-        await player.until(lambda: "Quorum" in player.text and "being tried" not in player.text)
+        await player.until(lambda: "Quorum" in player.text and "Trying the rest" not in player.text)
         assert all(name in player.text for name in ("Raft", "CRDT", "holds", "breaks"))
 
     sit(tmp_path, play)
