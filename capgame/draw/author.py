@@ -20,7 +20,7 @@ from capgame.levels.guide import Help, Mistake
 from capgame.lint.tries import Finding
 from capgame.telling.author_view import Alone, AuthorView, LintView
 from capgame.values.units import clock
-from capgame.words import say
+from capgame.words import phrase, say
 
 MAP_LEAST, MAP_MOST = 8, 20  # rows
 ALONE_ROWS = 8  # what was served, how it ended, who could have served the rest
@@ -104,7 +104,7 @@ def _lint_lines(canvas: Canvas, lint: LintView) -> list[tuple[Span, Span]]:
     lines = [(Span(""), Span(""))] if lint.says else []
     for finding in lint.findings:
         hue = paint.muted if finding.note else paint.unanswered
-        for row, line in enumerate(wrap(f"{finding.tried}: {finding.happened}", canvas.width - 12, 4)):
+        for row, line in enumerate(wrap(phrase("{}: {}", finding.tried, finding.happened), canvas.width - 12, 4)):
             rule = "" if row else clip(finding.rule, 10)
             lines.append((Span(f"{rule:11}", hue, bold=True), Span(line, paint.data, meta=_place(finding))))
     return lines

@@ -17,7 +17,7 @@ from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_span
 from capgame.strategies.knob import Risk, Sin
 from capgame.telling.briefing_view import BriefingView
 from capgame.telling.plan import OfferCard, Outlook, PaperView, PlanKnob
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 STORY, PLAN = 0, 1  # the pages of a small canvas
 
@@ -298,7 +298,7 @@ def draw_knobs(canvas: Canvas, rect: Rect, knobs: tuple[PlanKnob, ...], at: int)
 
 def _note(knob: PlanKnob, width: int) -> list[str]:
     risk = knob.risk.text if knob.risk else knob.help
-    return wrap(f"{knob.costs}. {risk}" if knob.costs else risk, max(1, width - 7), 2)
+    return wrap(phrase("{}. {}", knob.costs, risk) if knob.costs else risk, max(1, width - 7), 2)
 
 
 def _knob(canvas: Canvas, rect: Rect, knob: PlanKnob, note: list[str], place: int, *, marked: bool) -> None:

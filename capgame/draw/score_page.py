@@ -339,7 +339,7 @@ def _courses(canvas: Canvas, view: BothView) -> None:
         canvas.put(2, y, line, paint.text)
         y += 1
     rows = min(ROWS_MOST, (canvas.height - 1 - y - 2 * gap) // 2)
-    for name, report in ((view.name.upper(), view.old), (say("report.this-run"), view.new)):
+    for name, report in ((str(view.name).upper(), view.old), (say("report.this-run"), view.new)):
         y += gap
         draw_course(canvas, Rect(2, y, width, rows), report, None)
         _head(canvas, y, width, name, report)

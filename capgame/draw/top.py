@@ -12,7 +12,7 @@ from capgame.draw.cells import clip, width_of
 from capgame.draw.look import Look
 from capgame.telling.shift_view import BudgetView, ProductView, ShiftView
 from capgame.values.units import clock, show_share
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
@@ -44,7 +44,7 @@ def draw_top(canvas: Canvas, view: ShiftView, look: Look) -> None:
     if rows >= 4 and look.waiting:
         canvas.right(canvas.width - 2, 3, Span(WAITING, canvas.palette.muted))
     elif rows >= 4 and view.at_risk:
-        canvas.right(canvas.width - 2, 3, Span(f"{view.at_risk}.", canvas.palette.wrong))
+        canvas.right(canvas.width - 2, 3, Span(phrase("{}.", view.at_risk), canvas.palette.wrong))
 
 
 def percent(ppm: int) -> str:

@@ -17,7 +17,7 @@ from capgame.draw.time_axis import draw_timeline
 from capgame.draw.top import draw_top, health_bar
 from capgame.telling.shift_view import ShiftView
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
-from capgame.words import say
+from capgame.words import phrase, say
 
 LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
@@ -169,7 +169,7 @@ def _against_par(night: Booking) -> str:
 
 
 def _debts(debts: Sequence[Debt]) -> str:
-    return "; ".join(f"{debt.told} ({debt.fix})" for debt in debts)
+    return "; ".join(phrase("{} ({})", debt.told, debt.fix) for debt in debts)
 
 
 # ── morning
@@ -245,7 +245,7 @@ def story_page(
         day = Span(f"{day_name(night.day)[:3]} ", paint.text, True)
         sheet.canvas.spans(LEFT, sheet.y, day, Span(mark, _hue(sheet, mark), True))
         coffee = say("week.end.coffee") if night.day == record.coffee else ""
-        cost = f"{weeks.cost_told(night.cost)}."
+        cost = phrase("{}.", weeks.cost_told(night.cost))
         sheet.text(" ".join(filter(None, (weeks.causes(night), cost, coffee))), paint.data, indent=7)
         sheet.text(weeks.called_told(night), paint.fault, indent=7)
     return sheet.done()

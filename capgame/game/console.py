@@ -30,7 +30,7 @@ from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
 from capgame.values.units import parse_instant, show_duration, show_seconds
-from capgame.words import ENGLISH, speaking
+from capgame.words import ENGLISH, each, later, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
 #
@@ -71,10 +71,10 @@ def in_vain(setting: Setting, verb: str, name: str) -> str:
     """Why nothing could ever come of a verb at a node; nothing, if something could."""
     cluster, row = setting.level.cluster, VERBS[verb]
     if name in cluster.resource and (row.duty is Duty.ASKED or row.protocol):
-        return f"{name} is what the locks protect, and no replica"
+        return say("console.is-resource", name=name)
     if name in cluster.witnesses and row.duty in (Duty.ASKED, Duty.ANSWERS):
-        return f"{name} is a witness, and serves nobody"
-    return f"{name} is a witness, and holds no data" if name in cluster.witnesses and row.duty is Duty.KEEPS else ""
+        return say("console.witness-serves", name=name)
+    return say("console.witness-holds", name=name) if name in cluster.witnesses and row.duty is Duty.KEEPS else ""
 
 
 def has_verb(setting: Setting, verb: str) -> bool:
@@ -97,7 +97,7 @@ def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[
 def nobody_knows(parts: Iterable[Setting], verb: str) -> str:
     """The refusal of a verb that no strategy has: "Raft has no rebalance: that takes shares of a stock"."""
     titles = list(dict.fromkeys(part.strategy.title for part in parts))
-    return f"{' and '.join(titles)} {'has' if len(titles) == 1 else 'have'} no {verb}: that takes {VERBS[verb].needs}"
+    return say("console.no-such-verb", titles=each(titles), verb=verb, needs=VERBS[verb].needs, count=len(titles))
 
 
 def in_fog(setting: Setting) -> bool:
@@ -214,24 +214,32 @@ class Effects:
         """Why it would change nothing as things stand; None, if it would, or nobody can tell yet."""
         match move.verb, move.args:
             case "route", (group, node) if all(_asks_only(crowd, _way(node)) for crowd in self._crowds(group)):
-                return f"{group} asks {'its own nodes' if node == HOME else node} already"
+                return (
+                    say("console.at-home-already", group=group)
+                    if node == HOME
+                    else say("console.asks-already", group=group, node=node)
+                )
             case "shed", (group, percent):
                 same = all(crowd.shed_ppm == int(percent) * PERCENT_PPM for crowd in self._crowds(group))
-                return f"{int(percent)}% of {group} are refused already" if same else None
+                return say("console.shed-already", percent=int(percent), group=group) if same else None
             case "tune", (name, text):
                 service, knob = self._knob(name)
                 same = service.cluster.knobs[knob] == service.setting.strategy.knobs[knob].parse(text)
-                return f"{name} is {text} already" if same else None
+                return say("console.tuned-already", name=name, text=text) if same else None
             case "reads", (node, manner):
                 usual = self._usual_reads(node)
                 same = all((machine.reads or as_ever) == manner for machine, as_ever in usual.items())
-                return f"{node} answers {manner} reads already" if same else None
+                return say("console.reads-already", node=node, manner=manner) if same else None
             case "clock", (node,):
                 return self._clock_is_right(node)
             case _, (node,) if flag := move.row.origin.sets:
                 value = not move.row.undoes
                 same = all(getattr(service.cluster.machines[node], flag) == value for service in self.services)
-                return f"{node} is {f'{flag} already' if value else f'not {flag}'}" if same else None
+                return (
+                    say("console.set-already" if value else "console.not-set", node=node, flag=term(flag))
+                    if same
+                    else None
+                )
         able = [service for service in self.services if move.verb in service.setting.strategy.verbs]
         whys = [service.setting.strategy.moot(service.cluster, move.verb, move.args) for service in able]
         return _first(whys) if whys else None
@@ -240,8 +248,8 @@ class Effects:
         clock = self._machine(node).clock
         if clock.wall - clock.skew_us != self.services[0].timeline.now:
             return None
-        time_server = f"; its time server is wrong by {show_duration(abs(clock.skew_us))}" if clock.skew_us else ""
-        return f"{node}’s clock is not wrong by itself{time_server}"
+        time_server = say("console.time-server", skew_us=show_duration(abs(clock.skew_us))) if clock.skew_us else ""
+        return say("console.clock-right", node=node, time_server=time_server)
 
     def attempt(self, word: str, target: str) -> str | None:
         """What a script asks of the strategies (`transfer: n4`): it is no operator, and needs no console."""
@@ -268,7 +276,7 @@ class Effects:
 
     def _route(self, group: str, node: str) -> str | None:
         if node != HOME and self._machine(node).drained:
-            return f"{node} is drained: nobody is sent there"
+            return say("console.drained", node=node)
         for crowd in self._crowds(group):
             crowd.send_to(_way(node))
         return None
@@ -297,9 +305,9 @@ class Effects:
             some = [name for name in move.args if name in cluster.machines] or cluster.copies
             if any(cluster.console_reaches(name) for name in some):
                 return None
-            return f"the console reaches none of {', '.join(some)}"
+            return say("console.reaches-none", some=listed(some, ""))
         far = [name for name in move.args if name in cluster.machines and not cluster.console_reaches(name)]
-        return f"the console cannot reach {' and '.join(far)}" if far else None
+        return say("console.cannot-reach", far=each(far)) if far else None
 
     def _flag(self, verb: Verb, node: str) -> None:
         for service in self.services:
@@ -317,7 +325,7 @@ class Effects:
         self._machine(node).clock.set_right()
 
     def _mend(self, one: str, other: str) -> str | None:
-        return None if self.nemesis.mend(one, other) else f"nothing is wrong between {one} and {other}"
+        return None if self.nemesis.mend(one, other) else say("console.nothing-to-mend", one=one, other=other)
 
     def _look(self, node: str) -> None:
         """From another seat: for a while the node is seen as it is, and what is found there is told."""
@@ -325,7 +333,7 @@ class Effects:
         self.looks[node] = now
         for service in self.services:
             whose = f"{service.name}: " if service.name else ""
-            service.cluster.news.append((now, f"{whose}{node}, looked at from another seat, {found_at(service, node)}"))
+            service.cluster.news.append((now, whose + found_at(service, node)))
 
     def _answer_reads(self, node: str, manner: str) -> None:
         for machine in self._usual_reads(node):
@@ -348,10 +356,10 @@ class Effects:
         if not able:
             return nobody_knows((service.setting for service in self.services), verb)
         if VERBS[verb].arguments == (Argument.NODE,) and not self._machine(args[0]).up:
-            return f"{args[0]} does not answer"
+            return say("console.silent", node=args[0])
         fenced = [name for name in args if self._machine(name).fenced] if VERBS[verb].appoints else []
         if fenced:
-            return f"{listed(fenced)} {'is' if len(fenced) == 1 else 'are'} fenced"
+            return say("console.fenced", count=len(fenced), nodes=listed(fenced))
         epochs = [service.cluster.new_epoch() for service in able]
         timed = zip(able, epochs, strict=True)
         return _first([each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed])
@@ -361,15 +369,17 @@ def found_at(service: Service, name: str) -> str:
     """What somebody sees who looks at a machine itself: whether it runs, what it is, and what is wrong with it."""
     machine, seen = service.cluster.machines[name], service.snapshots().get(name)
     if seen is None or machine.paused:
-        return "is down" if seen is None else "stands still"
+        return say("console.seen-down", node=name) if seen is None else say("console.seen-paused", node=name)
     wrong = {
-        "is fenced": machine.fenced,
-        "has a full disk": machine.disk.full,
-        "is slow": machine.slowness > 1,
-        "is busy": machine.queue is not None and machine.queue.overloaded,
+        say("console.is-fenced"): machine.fenced,
+        say("console.is-full"): machine.disk.full,
+        say("console.is-slow"): machine.slowness > 1,
+        say("console.is-busy"): machine.queue is not None and machine.queue.overloaded,
     }
     said = [what for what, is_so in wrong.items() if is_so]
-    return f"runs as {seen.role}{f', and {listed(said)}' if said else '. Nothing is wrong with it'}"
+    return say(
+        "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=listed(said)
+    )
 
 
 def _first(whys: Sequence[str | None]) -> str | None:
@@ -394,7 +404,7 @@ def _usual_reads(service: Service) -> str:
 
 # ── operator
 
-TOO_SOON = "not yet: nobody has called you, and your moves open with the first page"
+TOO_SOON = later("console.too-soon")
 
 
 @dataclass(frozen=True, slots=True)
@@ -452,7 +462,7 @@ class Operator:
         """Ask for a move now, between two advances. A refused one costs nothing."""
         now = self._timeline.now
         if now >= self.setting.level.duration_us:
-            return Answer(False, "the shift is over")
+            return Answer(False, say("game.shift-over"))
         try:
             check_move(self.setting, move)
         except BadInput as bad:
@@ -473,7 +483,7 @@ class Operator:
         for service in self.services if move.row.wipes and not in_fog(self.setting) else ():
             leading = [name for name, seen in service.snapshots().items() if seen.leads]
             if leaves_no_primary(service, move.verb, move.args[0], leading):
-                return f"{move.args[0]} is the only primary: there is none until one is promoted"
+                return say("console.only-primary", node=move.args[0])
         return ""
 
     def _refusal(self, move: Move, now: int) -> str:
@@ -483,7 +493,7 @@ class Operator:
         if why := self.too_soon(now) or self._senseless(move) or self.moot(move):
             return why
         if now + move.row.takes_us > self.setting.level.duration_us:
-            return f"{move.verb} takes {show_duration(move.row.takes_us)}, and the shift ends before that"
+            return say("console.too-late", verb=move.verb, takes=show_duration(move.row.takes_us))
         return self._too_dear(move, now)
 
     def too_soon(self, now: int) -> str:
@@ -494,7 +504,7 @@ class Operator:
     def _senseless(self, move: Move) -> str:
         """What a level's names allow, and nothing could come of."""
         if not sees_use(self.setting, move.verb):
-            return "the cluster is seen as it is: there is nothing to look for"
+            return say("console.no-fog")
         return next(filter(None, (in_vain(self.setting, move.verb, name) for name in move.args)), "")
 
     def moot(self, move: Move) -> str:
@@ -503,7 +513,7 @@ class Operator:
         under_way = [record.move for record in self._accepted if record.pending and _same(record.move, move)]
         if under_way:
             again = under_way[-1].text == move.text and move.row.again is not Again.ADDS
-            return f"{move.text} is under way already" if again else ""
+            return say("console.under-way", text=move.text) if again else ""
         if move.row.again is not Again.SETS and (in_fog(self.setting) or self.effects.out_of_reach(move)):
             return ""
         return self.effects.moot(move) or ""
@@ -513,12 +523,14 @@ class Operator:
         if there.have >= cost:
             return ""
         when = there.affords_at(cost, now)
-        wait = f"enough in {show_seconds(when - now)}" if when is not None else "more never comes"
-        return f"{move.verb} costs {cost} and {there.have} {'is' if there.have == 1 else 'are'} left: {wait}"
+        wait = (
+            say("console.enough-in", when=show_seconds(when - now)) if when is not None else say("console.never-enough")
+        )
+        return say("console.too-dear", verb=move.verb, cost=cost, have=there.have, wait=wait)
 
     def _happen(self, record: Record) -> None:
         move = record.move
-        why = self.effects.carry_out(move) or ""
+        why = reason(self.effects.carry_out(move) or "")
         record.fate, record.why = MoveFate.FAILED if why else MoveFate.DONE, why
         if why:
             self.attention = self.attention.give_back(move.cost, self._timeline.now)

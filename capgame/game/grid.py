@@ -20,6 +20,7 @@ from capgame.pool.pool import Lost, Pool, in_order
 from capgame.strategies.knob import FEW, Count, Knob
 from capgame.strategies.user_strategies import load_once
 from capgame.values.seed import SAYABLE, canonical, sayable
+from capgame.words import listed, say
 
 BETWEEN = ".."
 
@@ -70,7 +71,7 @@ def values(knob: Knob, text: str, nodes: Sequence[str]) -> list[str]:
     if all(isinstance(value, int) for value in ends):
         known = sorted({value for value in [*known, *ends] if isinstance(value, int)})
     if first not in known or last not in known or known.index(first) > known.index(last):
-        raise BadInput(Problem(knob.name, text, "a range from its low end to its high one", knob.takes))
+        raise BadInput(Problem(knob.name, text, say("console.a-range"), knob.takes))
     return [knob.show(value) for value in known[known.index(first) : known.index(last) + 1]]
 
 
@@ -86,7 +87,11 @@ def points(
     anybodys = list(dict.fromkeys(name for own in theirs.values() for name in own))
     for name in knobs:
         if name not in anybodys:
-            raise BadInput(Problem("--knob", name, f"a knob of {' or '.join(offers)}", nearest(name, anybodys)))
+            raise BadInput(
+                Problem(
+                    "--knob", name, say("console.a-knob-of", offers=listed(list(offers), "or")), nearest(name, anybodys)
+                )
+            )
     for offer, own in theirs.items():
         nodes = level.cluster.nodes
         ranges = [values(own[name], text, nodes) if name in own else [""] for name, text in knobs.items()]

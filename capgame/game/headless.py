@@ -23,6 +23,7 @@ from capgame.levels.night import rings
 from capgame.moves.move import Move, parse_timed
 from capgame.sim.stepped import run
 from capgame.values.units import on_night, show_duration
+from capgame.words import say
 
 
 @dataclass(frozen=True, slots=True)
@@ -229,8 +230,8 @@ def script_of(setting: Setting, moves: Sequence[str]) -> list[tuple[int, Move]]:
         assert move.at is not None, "parse_timed requires a time"
         check_move(setting, move)
         if move.at >= setting.level.duration_us:
-            advice = f"the shift lasts {show_duration(setting.level.duration_us)}"
-            raise BadInput(Problem("move", text, "within the shift", advice))
+            advice = say("console.shift-lasts", duration_us=show_duration(setting.level.duration_us))
+            raise BadInput(Problem("move", text, say("console.within-shift"), advice))
         script.append((move.at, move))
     return sorted(script, key=lambda timed: timed[0])
 

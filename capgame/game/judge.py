@@ -23,6 +23,7 @@ from capgame.history.operation import OK, Completion, Operation
 from capgame.history.record import History
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
+from capgame.words import phrase, reason
 from capgame.workloads.workload import Workload
 
 # ── The pager's log: one plain sentence a line, as things happen.
@@ -146,7 +147,7 @@ class Judge:
         if op.completion is OK:
             self._count_answer(op, now)
         if why:
-            self.log.say_once(f"{op.group}: {why}", now, "late", f"{op.group}: {why}.")
+            self.log.say_once(f"{op.group}: {why}", now, "late", phrase("{}: {}.", op.group, reason(why)))
         self.workload.completed(op)
         self.meters.completed(op)
 
@@ -167,7 +168,9 @@ class Judge:
             if anomaly.kind in kinds:
                 self.meters.tally.break_contract(contract)
         self.meters.charged(op, price)
-        self.log.say_once(f"{op.group} {anomaly.kind}", self.timeline.now, "wrong", f"{anomaly.sentence}.", anomaly)
+        self.log.say_once(
+            f"{op.group} {anomaly.kind}", self.timeline.now, "wrong", phrase("{}.", anomaly.sentence), anomaly
+        )
 
     def _offered(self, number: int) -> Operation:
         """The operation of that number, or the one that it is a step of."""

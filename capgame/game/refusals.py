@@ -15,7 +15,7 @@ from enum import Enum
 
 from capgame.game.ceilings import Ceiling
 from capgame.history.operation import FAIL, OK, Operation
-from capgame.words import listed, say
+from capgame.words import listed, reason, say
 
 # ── What became of an offered operation, in the four words that a result counts.
 #
@@ -99,8 +99,9 @@ def _cause(key: Key, ops: list[Operation], plural: Plural) -> Cause:
 
 def told(became: Fate, why: str, subject: str, ops: Sequence[Operation]) -> str:
     """What became of operations that were not answered, in one sentence about `subject`."""
+    lacking, why = why.startswith("no "), reason(why)
     match became:
-        case Fate.REFUSED | Fate.UNANSWERED if why.startswith("no "):
+        case Fate.REFUSED | Fate.UNANSWERED if lacking:
             return say(
                 "refusals.had", subject=subject, why=why
             )  # "writes had no primary in reach", but "writes were refused: n1 is fenced"

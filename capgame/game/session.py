@@ -33,7 +33,7 @@ from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.values.seed import canonical
 from capgame.values.units import exact_seconds
-from capgame.words import prose, say
+from capgame.words import phrase, prose, reason, say, term
 
 
 class Session:
@@ -147,11 +147,20 @@ class Session:
                 self.log.say(page.at, "fault", says)
         for service, (reigns, news) in zip(self.services, known, strict=True):
             for at, text in service.cluster.news[news:]:
-                self.log.say(at, "you", f"{text}.")
+                self.log.say(at, "you", phrase("{}.", reason(text)))
             for reign in service.cluster.reigns[max(1, reigns) :]:
                 word = service.setting.strategy.epoch_word()
-                what = f" {service.name}" if service.name else ""
-                self.log.say(reign.at, "info", f"{reign.node} leads{what}, {word} {reign.epoch}.")
+                self.log.say(
+                    reign.at,
+                    "info",
+                    say(
+                        "console.leads-product" if service.name else "console.leads",
+                        node=reign.node,
+                        product=service.name,
+                        word=term(word),
+                        epoch=reign.epoch,
+                    ),
+                )
 
     async def settle(self) -> None:
         """Let the cluster come to rest, and judge what is left."""
@@ -232,17 +241,17 @@ class Session:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, text)
         if text.startswith("ends"):
-            self.log.say(self.now, "info", f"Over: {text.removeprefix('ends ')}.")
+            self.log.say(self.now, "info", say("console.fault-over", fault=text.removeprefix("ends ")))
         elif text.startswith("refused"):
-            self.log.say(self.now, "info", f"Came to nothing: {text.removeprefix('refused ')}.")
+            self.log.say(self.now, "info", say("console.fault-failed", fault=text.removeprefix("refused ")))
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:
-            self.log.say(self.now, "you", f"{text} came to nothing: {why}.")
+            self.log.say(self.now, "you", say("console.move-failed", text=text, why=why))
             return
         for service in self.services:
             service.judge.history.note("move", self.now, text)
-        self.log.say(self.now, "you", f"{text}. Takes effect now.")
+        self.log.say(self.now, "you", say("console.move-done", text=text))
 
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:

@@ -18,6 +18,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.seed import canonical
 from capgame.values.sequential import READS
 from capgame.values.units import WHOLE_PPM
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Demand, Workload
 
@@ -177,8 +178,8 @@ def _refuse_strangers(level: Level, knobs: Mapping[str, str]) -> None:
     products = [product.name for product in level.products]
     for name in knobs:
         if name.partition(".")[0] not in products:
-            advice = f"write it as {products[0]}.{name}"
-            raise BadInput(Problem("knob", name, f"a knob of one of the products ({', '.join(products)})", advice))
+            advice = say("console.write-as", products=products[0], name=name)
+            raise BadInput(Problem("knob", name, say("console.a-products-knob", products=", ".join(products)), advice))
 
 
 def find_offer(level: Level, name: str) -> Offer:
@@ -192,7 +193,7 @@ def find_offer(level: Level, name: str) -> Offer:
     if level.products:
         return _find_pair(level, name)
     names = [offer.name for offer in level.offers]
-    raise BadInput(Problem("strategy", name, f"offered by {level.id}", nearest(name, names)))
+    raise BadInput(Problem("strategy", name, say("console.offered-by", id=level.id), nearest(name, names)))
 
 
 def _find_pair(level: Level, text: str) -> Offer:
@@ -202,7 +203,9 @@ def _find_pair(level: Level, text: str) -> Offer:
         product, _, offer = word.partition("=")
         if product not in {each.name for each in level.products} or not offer:
             names = ",".join(f"{each.name}={each.offers[0].name}" for each in level.products)
-            raise BadInput(Problem("strategy", text, "an offer for each product", f"write for example {names}"))
+            raise BadInput(
+                Problem("strategy", text, say("console.an-offer-each"), say("console.for-example", names=names))
+            )
         said[product] = offer
     parts = {each.name: find_offer(part_of(level, each), said.get(each.name, "")) for each in level.products}
     return next(offer for offer in level.offers if dict(offer.parts) == parts)
@@ -217,7 +220,11 @@ def _knobs(level: Level, offer: Offer, chosen: Mapping[str, str]) -> dict[str, V
         values[name] = parse_knob(declared, name, text, regions)  # its range first: that is true in every level
         if name not in level.plan_knobs:
             listed = ", ".join(level.plan_knobs) or "none"
-            raise BadInput(Problem("knob", name, f"open in the plan of {level.id}", f"the plan opens: {listed}"))
+            raise BadInput(
+                Problem(
+                    "knob", name, say("console.open-in-plan", id=level.id), say("console.plan-opens", listed=listed)
+                )
+            )
     return values
 
 

@@ -19,6 +19,7 @@ from capgame.moments.past import flown
 from capgame.telling.diagram import speaks_of
 from capgame.telling.trouble import harmed
 from capgame.values.units import SECOND_US
+from capgame.words import say, term
 
 LATELY = 500  # operations that are looked at
 MARKS = {Fate.IN_TIME: "✓", Fate.LATE: "~", Fate.REFUSED: "–", Fate.UNANSWERED: "?"}
@@ -111,8 +112,14 @@ def _led_to(service: Service, wrong: Anomaly | None) -> range:
 
 def _told(service: Service, number: int) -> str:
     op = service.judge.history.operations[number - 1]
-    return (
-        f"{op.f} {op.key} at {op.at // SECOND_US}.{op.at % SECOND_US // 1000:03} by {op.group}, {op.node or 'nobody'}"
+    return say(
+        "console.operation",
+        f=term(op.f),
+        key=op.key,
+        at=op.at // SECOND_US,
+        at2=op.at % SECOND_US // 1000,
+        group=op.group,
+        node=op.node or say("story.nobody"),
     )
 
 

@@ -26,9 +26,10 @@ from capgame.records.chat import ENDINGS, stars
 from capgame.telling.shift_view import ShiftView
 from capgame.values.seed import canonical
 from capgame.values.units import SECOND_US
+from capgame.words import later, say, term
 
 APART_US = 500_000  # between two samples, if it was looked at so often
-OLD, BEST, THEIRS = "the old run", "your best", "their run"
+OLD, BEST, THEIRS = later("console.old-run"), later("console.best-run"), later("console.their-run")
 
 
 class Sample(NamedTuple):
@@ -162,7 +163,13 @@ class Opponent(NamedTuple):
     def told(self) -> str:
         """`won ★★★ 905 with raft`."""
         result = self.result
-        return f"{ENDINGS[result.outcome]} {stars(result.stars)} {result.score} with {result.offer}"
+        return say(
+            "console.came-with",
+            endings=term(ENDINGS[result.outcome]),
+            stars=stars(result.stars),
+            score=result.score,
+            offer=result.offer,
+        )
 
     def is_of(self, level: Level, night: str) -> bool:
         return level.hash == self.level.hash and canonical(night) == canonical(self.result.seed)

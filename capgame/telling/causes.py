@@ -28,7 +28,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
 from capgame.values.units import show_seconds
-from capgame.words import joined, listed, say
+from capgame.words import joined, listed, phrase, say, term
 
 # ── What customers suffered in a run that is over, the costliest first: "28 acknowledged writes are gone".
 #
@@ -113,7 +113,7 @@ def _of_kind(service: Service, family: str, charges: Sequence[Charge]) -> Impact
     kind = Counter(anomaly.kind for anomaly in anomalies).most_common(1)[0][0]
     asked = sorted((charged(service.judge, it) for it in anomalies if it.operations), key=lambda op: op.called)
     if own := workload.words.harms.get(kind):
-        said = f"{count:,} {own[count != 1]}"
+        said = say(own, count=count)
     else:
         said = say(family, count=count, what=called(asked, workload.noun if count == 1 else workload.plural, most=2))
     spent = sum((charge.price for charge in charges), Decimal(0))
@@ -255,7 +255,7 @@ def plural(kind: str, count: int) -> str:
 
 
 def _wrong(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
-    first = anomalies[0].sentence.rstrip(".") + "."
+    first = phrase("{}.", anomalies[0].sentence.rstrip("."))
     return CauseView(
         charged=True,
         mark=WRONG_MARK,
@@ -279,7 +279,7 @@ def _not_answered(parts: Sequence[tuple[int, Cause]], points: int) -> CauseView:
         charged=False,
         mark=MARKS[cause.fate],
         count=_count(parts),
-        what=f"{cause.fate.value}, {cause.group}",
+        what=phrase("{}, {}", term(cause.fate.value), cause.group),
         first_us=min(each.first_us for _, each in parts),
         last_us=max(each.last_us for _, each in parts),
         points=points,
@@ -341,7 +341,7 @@ def _ending(result: Result) -> tuple[tuple[str, str], str]:
     if result.won:
         return ("causes.kept", "causes.product-kept"), _weaker(result)
     if uptime and truth:
-        return ("causes.lost-both", "causes.product-lost-both"), f"{_unserved(result)} {_cost(result)}."
+        return ("causes.lost-both", "causes.product-lost-both"), phrase("{} {}.", _unserved(result), _cost(result))
     if uptime:
         right = "" if result.truth.charged else say("causes.none-wrong")
         return ("causes.lost-uptime", "causes.product-lost-uptime"), joined(_unserved(result), _whose(result), right)
@@ -390,7 +390,7 @@ def _cost(result: Result) -> str:
 def _most_wrong(result: Result) -> str:
     cost, counts = _cost(result), result.counts
     if not counts:
-        return f"{cost}."
+        return phrase("{}.", cost)
     kind = max(counts, key=lambda name: counts[name])
     id_ = "causes.one-kind" if len(counts) == 1 else "causes.main-kind"
     return say(id_, cost=cost, count=counts[kind], kind=plural(kind, counts[kind]))

@@ -33,7 +33,7 @@ from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import prose, say
+from capgame.words import joined, phrase, prose, say
 
 STEP_US = SECOND_US // 4  # between two looks at who leads
 CUSTOMERS = re.compile(rf"\b{CLIENT}(\S+)")
@@ -229,7 +229,7 @@ def _track(attempt: Attempt, place: int) -> TrackView:
     one = attempt.placed[place]
     name, word = attempt.puzzle.words[one.word]
     whom = one.fault.target.replace("*", say("chair.all-others")).replace(HOLDER, say("chair.holder"))
-    said = f"{name} {CUSTOMERS.sub(lambda found: say('chair.customers', group=found[1]), whom).replace('-/>', '→')}"
+    said = joined(name, CUSTOMERS.sub(lambda found: say("chair.customers", group=found[1]), whom).replace("-/>", "→"))
     return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen, _means(one.fault))
 
 
@@ -250,7 +250,7 @@ def _means(fault: Fault) -> str:
             return say("chair.means-lying-disk")
         case word, _:
             options = ", ".join(f"{name} {spell_option(word, name, value)}" for name, value in fault.options)
-            return f"{plainly(fault).rstrip('.')}: {options}." if options else plainly(fault)
+            return phrase("{}: {}.", plainly(fault).rstrip("."), options) if options else plainly(fault)
 
 
 def runs(level: Level) -> tuple[str, ...]:
@@ -271,7 +271,9 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
         tried = say("chair.tried-up-to", price=chair.holds)
         return Outcome(say("chair.tag-holds"), "ok", (say("chair.it-holds"), tried, prose(chair.afterwards)))
     if wrong:
-        return Outcome(say("chair.tag-broken"), "wrong", (f"{wrong.sentence.rstrip('.')}.", *_worth(attempt, known)))
+        return Outcome(
+            say("chair.tag-broken"), "wrong", (phrase("{}.", wrong.sentence.rstrip(".")), *_worth(attempt, known))
+        )
     if known.asked:
         return Outcome(say("chair.tag-sure"), "you", (say("chair.sure"),))
     if known.given_up:
@@ -319,7 +321,7 @@ def _worth(attempt: Attempt, known: Known) -> tuple[str, ...]:
     counted = len(known.nights) == len(NIGHTS)
     nights = say("chair.nights", broken=broken, nights=1 + len(NIGHTS)) if counted else say("chair.dawn")
     at_par = say("chair.below-par", price=price, par=chair.par) if price < chair.par else say("chair.par", price=price)
-    return (f"{at_par} {nights}", prose(chair.afterwards))
+    return (joined(at_par, nights), prose(chair.afterwards))
 
 
 # ── the road

@@ -13,7 +13,7 @@ from capgame.levels.load import load_text
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.seed import canonical
 from capgame.values.units import SECOND_US, clock
-from capgame.words import say
+from capgame.words import phrase, say
 
 
 class BothView(NamedTuple):
@@ -44,7 +44,7 @@ def _changed(old: Result, new: Result, parted: int, name: str) -> tuple[str, ...
         begins = say("comparison.other-plan", old=_plan(old, new), name=name, new=_plan(new, old), moves=moves)
     return (
         begins,
-        f"{_more(served, *SERVED)}, {_more(wrong, *WRONG)}.",
+        phrase("{}, {}.", _more(served, *SERVED), _more(wrong, *WRONG)),
         say("comparison.points", gain=new.score - old.score, old=old.score, new=new.score),
     )
 

@@ -21,7 +21,7 @@ from capgame.moves.verbs import VERBS
 from capgame.telling.preview import Fact, preview
 from capgame.telling.shift_view import NodeView
 from capgame.values.units import SECOND_US
-from capgame.words import say
+from capgame.words import joined, phrase, say
 
 Args = tuple[str, ...]
 
@@ -39,9 +39,9 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
     by_name = {node.name: node for node in nodes}
     if lost := _lost(session, verb, args, by_name):
         if session.level.cluster.fog:  # what is true of the old leader is not known here
-            warning = f"{_cost(session, lost)} {say('evidence.as-last-seen')}"
+            warning = joined(_cost(session, lost), say("evidence.as-last-seen"))
         else:
-            warning = f"{_cost(session, lost)} {fact.says if fact.harmful else ''}".strip()
+            warning = joined(_cost(session, lost), fact.says if fact.harmful else "").strip()
         fact = fact._replace(harmful=True, says=warning if whole else fact.says)
     node = by_name.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags
@@ -98,7 +98,7 @@ def _risk(session: Session, name: str, text: str) -> str:
     service = next(each for each in session.services if name.startswith(each.setting.begins))
     knob = service.setting.strategy.knobs[name.removeprefix(service.setting.begins)]
     risk = knob.risk(knob.parse(text))
-    return risk.text if risk is not None else f"{knob.help}."
+    return risk.text if risk is not None else phrase("{}.", knob.help)
 
 
 # ── what would be lost

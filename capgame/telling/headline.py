@@ -31,7 +31,7 @@ from capgame.telling.trouble import (
     why_wrong,
     wrongly,
 )
-from capgame.words import each, joined, listed, say
+from capgame.words import each, joined, listed, phrase, reason, say, term
 
 if TYPE_CHECKING:
     from capgame.game.score import Tally
@@ -106,7 +106,7 @@ class _Scene:
         tag = (
             say("headline.tag-two-primaries")
             if leading[0].role == "primary"
-            else say("headline.tag-two", role=leading[0].role.upper())
+            else say("headline.tag-two", role=term(leading[0].role).upper())
         )
         sentence = say("headline.both-take", nodes=names, updates=self.present.updates, fate=fate)
         return Headline(tag, "trouble", sentence, urgent=True)
@@ -151,21 +151,21 @@ class _Scene:
         first, then = (why or what, "") if past else (what, why)
         wrong = say("headline.wrong", count=a_second(group.wrong), total=a_second(decided(group)), why=first)
         name = group.name.upper()
-        tag = f"{name} {self.session.service.workload.words.past}" if past else say("headline.tag-wrong", group=name)
-        return Headline(tag, "trouble", joined(wrong, then and f"{then}."))
+        tag = say(self.session.service.workload.words.past if past else "headline.tag-wrong", group=name)
+        return Headline(tag, "trouble", joined(wrong, then and phrase("{}.", then)))
 
     def _not_answered(self, group: GroupView) -> Headline:
         """Refused is whoever is told no; who hears nothing is unanswered."""
         tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=group.name.upper())
         why = "" if group.why == SHED else self.present.why_refused(group)
-        return Headline(tag, "trouble", f"{why}: {unserved(group)}." if why else self._told(group))
+        return Headline(tag, "trouble", phrase("{}: {}.", why, unserved(group)) if why else self._told(group))
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us
         alike = len({*deadlines.values()}) == 1
         promised = [
             *dict.fromkeys(
-                show_ms(us) if alike else say("plan.time-each", time=show_ms(us), operation=f)
+                show_ms(us) if alike else say("plan.time-each", time=show_ms(us), operation=term(f))
                 for f, us in deadlines.items()
             )
         ]
@@ -174,7 +174,9 @@ class _Scene:
         if slow and fast:
             late = say("headline.late-by-kind", late=late, slow=listed(slow), fast=listed(fast))
         why = self._far(group)
-        sentence = f"{why}. {late}." if why else say("headline.promised", late=late, promised=listed(promised))
+        sentence = (
+            phrase("{}. {}.", why, late) if why else say("headline.promised", late=late, promised=listed(promised))
+        )
         return Headline(say("headline.tag-late", group=group.name.upper()), "trouble", sentence)
 
     def _by_kind(self, group: GroupView) -> tuple[list[str], list[str]]:
@@ -198,7 +200,7 @@ class _Scene:
         region = self.present.nodes[leader].region
         far = self.present.nodes[leader].leads and region != group.region
         return (
-            say("headline.far", leader=leader, role=self.present.word, region=region, why=late)
+            say("headline.far", leader=leader, role=term(self.present.word), region=region, why=late)
             if late and far
             else late
         )
@@ -213,7 +215,7 @@ class _Scene:
             return None
         where = say("headline.served-by", node=routed.asks, region=self.present.nodes[routed.asks].region)
         slower = detour(self.session, routed.name, routed.asks)
-        sentence = joined(f"{where}: {slower}." if slower else f"{where}.", self._lost(routed))
+        sentence = joined(phrase("{}: {}.", where, slower) if slower else phrase("{}.", where), self._lost(routed))
         return Headline(say("headline.tag-served", group=routed.name.upper()), "you", sentence)
 
     def fault(self) -> Headline | None:
@@ -226,7 +228,9 @@ class _Scene:
                 joined(out, self._felt() or say("headline.all-served")),
             )
         if self.cuts:
-            sentence = f"{cut_in_words(self.cuts[0])}. {self._felt_since(self.session.now - self.cuts[0].age_us)}"
+            sentence = phrase(
+                "{}. {}", cut_in_words(self.cuts[0]), self._felt_since(self.session.now - self.cuts[0].age_us)
+            )
             return Headline(say("headline.tag-cut"), "trouble", sentence)
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
@@ -253,7 +257,7 @@ class _Scene:
         if self.session.now == 0 and not self.session.judge.history.operations:
             return Headline(say("headline.tag-ready"), "calm", say("headline.ready", rate=rate))
         leading = next((node for node in self.nodes if node.leads and not node.seen_us_ago), None)
-        leads = say("headline.leads", node=leading.name, role=leading.role) if leading is not None else ""
+        leads = say("headline.leads", node=leading.name, role=term(leading.role)) if leading is not None else ""
         shown = self.session.service
         if others := [service.name for service in self.session.services if service.hurt and service is not shown]:
             tag = say("headline.tag-product-well", product=shown.name.upper())
@@ -293,7 +297,7 @@ class _Scene:
                 "headline.crowded", slow=say(STOPPED["slow"], who=crowded.name), waiting=crowded.waiting, requests=count
             )
         if group.why:
-            return say("headline.were-told", requests=count, why=group.why)
+            return say("headline.were-told", requests=count, why=reason(group.why))
         if group.silence:
             return say("headline.silent", nodes=listed(group.asks.split()), requests=count)
         return say("headline.said-no", nodes=listed(self._refusing(group)), requests=count)

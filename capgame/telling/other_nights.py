@@ -16,7 +16,7 @@ from capgame.levels.load import load_text
 from capgame.levels.night import as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.values.units import SECOND_US
-from capgame.words import prose, say
+from capgame.words import joined, phrase, prose, say
 
 # ── the same moves, another cause
 
@@ -40,7 +40,7 @@ def with_each_cause(source: str, name: str, result: Result) -> tuple[WithCause, 
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
         run = choices.run(as_if(level, cause.name), traced=False)
         came, worst = run.result, next(iter(impacts(run)), None)
-        cost = f"{worst.said}." if worst else ""
+        cost = phrase("{}.", worst.said) if worst else ""
         found.append(WithCause(prose(cause.was), cause == tonight, came.won, came.stars, came.score, cost))
     return tuple(found)
 
@@ -60,7 +60,7 @@ def short_of_the_best(level: Level, run: Run) -> str:
         said = say("verdict.behind-the-best", count=points)
     else:
         said = say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
-    return f"{said} {say('verdict.the-best-has', what=listed(behind))}" if behind else said
+    return joined(said, say("verdict.the-best-has", what=listed(behind))) if behind else said
 
 
 def _best(level: Level, seed: str) -> Run | None:

@@ -22,7 +22,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, NodeName, Risk, Sin, Value
 from capgame.strategies.strategy import GoodDay
 from capgame.values.units import MILLISECOND_US
-from capgame.words import listed, say
+from capgame.words import listed, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -165,7 +165,7 @@ def _costs(setting: Setting, knob: Knob) -> str:
     for f in OPERATIONS:
         extra = max((_extra_us(setting, where, knob.name, values, group, f) for group in where.groups), default=0)
         if extra >= MILLISECOND_US // 2:
-            found.append("+" + say("plan.time-each", time=show_ms(extra), operation=f))
+            found.append("+" + say("plan.time-each", time=show_ms(extra), operation=term(f)))
     return ", ".join(found)
 
 
@@ -218,7 +218,7 @@ def detour(session: Session, group: str, node: str) -> str:
     there, home = there_us(session, group, node, f), setting.strategy.good_day(where, setting.knobs, group, f).total_us
     if there < home + MILLISECOND_US:
         return ""
-    return say("plan.detour", time=show_ms(there), operation=f, usual=_ms(home))
+    return say("plan.detour", time=show_ms(there), operation=term(f), usual=_ms(home))
 
 
 def too_late(session: Session, group: str, node: str) -> str:
@@ -226,7 +226,7 @@ def too_late(session: Session, group: str, node: str) -> str:
     for f, deadline_us in session.service.level.deadline_us.items():
         takes_us = there_us(session, group, node, f)
         if takes_us > deadline_us:
-            return say("plan.too-late", operation=f, time=show_ms(takes_us), promised=_ms(deadline_us))
+            return say("plan.too-late", operation=term(f), time=show_ms(takes_us), promised=_ms(deadline_us))
     return ""
 
 

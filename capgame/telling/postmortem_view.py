@@ -25,7 +25,7 @@ from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_a
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
-from capgame.words import prose, say
+from capgame.words import phrase, prose, say
 
 # ── The first three lines of a postmortem (`telling/summary.py` finds them out).
 
@@ -45,7 +45,7 @@ class Summary:
 
 def told_alone(result: Result) -> Summary:
     """What a result says by itself, where no run can be played again."""
-    return Summary(ending(result).sentence, f"{worth(result)}.", "")
+    return Summary(ending(result).sentence, phrase("{}.", worth(result)), "")
 
 
 def worth(result: Result) -> str:

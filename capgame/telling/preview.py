@@ -22,7 +22,7 @@ from capgame.telling.shift_view import NodeView
 from capgame.telling.things import spare
 from capgame.telling.trouble import RUNS, Present
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
-from capgame.words import joined, listed, say
+from capgame.words import joined, listed, phrase, say, term
 
 # ── What follows of the verbs that decide who takes writes, and who answers at all: one function for each.
 #
@@ -128,7 +128,7 @@ def reconfigure(seen: Present, args: Args) -> Fact:
     node, members = seen.nodes[args[-1]], seen.session.cluster.members
     text, good = say("preview.tag-slow") if node.state == "slow" else _holds(node), node.state == "ok" and node.lag >= 0
     if seen.strategy.in_line and node.state == "ok":  # what has not come so far down the line is no loss
-        text, good = node.role, True
+        text, good = term(node.role), True
     if len(args) == 1:
         return Fact(text, good, say("preview.one-copy", node=node.name), harmful=len(members) > 1)
     if seen.strategy.by_majority and not seen.fog and all(map(seen.is_alone, members)):
@@ -143,7 +143,7 @@ def reconfigure(seen: Present, args: Args) -> Fact:
     else:
         stay = say("preview.stay", nodes=listed(args))
         then = say("preview.quorum", quorum=len(args) // 2 + 1, members=len(args))
-    says = say("preview.and-leave", count=len(gone), stay=stay, gone=listed(gone)) if gone else f"{stay}."
+    says = say("preview.and-leave", count=len(gone), stay=stay, gone=listed(gone)) if gone else phrase("{}.", stay)
     return Fact(text, good, joined(says, then))
 
 
@@ -158,7 +158,11 @@ def force(seen: Present, args: Args) -> Fact:
     if 2 * len(others) > len(members) if seen.strategy.by_majority else leads:
         says = say("preview.two-clusters", count=len(others), others=listed(others), updates=seen.updates)
         return Fact(_holds(node), False, says, harmful=True)
-    says = say("preview.left-out", count=len(others), alone=alone, others=listed(others)) if others else f"{alone}."
+    says = (
+        say("preview.left-out", count=len(others), alone=alone, others=listed(others))
+        if others
+        else phrase("{}.", alone)
+    )
     lag = max(seen.nodes[name].lag for name in args)
     return Fact(_holds(node), node.lag >= 0, joined(says, say("preview.newest-lost", lag=-lag) if lag < 0 else ""))
 
@@ -192,7 +196,7 @@ def _stopped(seen: Present, node: NodeView, stops: str) -> Fact:
         return Fact(part, False, say("preview.no-work", stops=stops), harmful=True)
     if not node.leads or seen.fog:
         asked = say("preview.asked-by", count=len(asking), groups=listed(asking))
-        return Fact(part, not node.leads, joined(f"{stops}.", asked if asking else say("preview.not-asked")))
+        return Fact(part, not node.leads, joined(phrase("{}.", stops), asked if asking else say("preview.not-asked")))
     if others:
         says = say("preview.others-alone", count=len(others), stops=stops, others=listed(others), updates=seen.updates)
         still = say("preview.still-asked-by", count=len(asking), groups=listed(asking)) if asking else ""
@@ -213,10 +217,10 @@ def _returns(seen: Present, node: NodeView) -> str:
 def restart(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
     if node.state in ("down", "paused"):
-        return Fact(node.state, True, say("preview.boots", node=node.name))
+        return Fact(term(node.state), True, say("preview.boots", node=node.name))
     elects = node.leads and seen.strategy.leader_word() == "leader"
     says = joined(say("preview.reboots", node=node.name), say("preview.election") if elects else "")
-    return Fact(node.state if node.state != "ok" else node.role, node.state != "ok", says)
+    return Fact(term(node.state if node.state != "ok" else node.role), node.state != "ok", says)
 
 
 def replace(seen: Present, args: Args) -> Fact:
@@ -252,12 +256,12 @@ def _stock(node: NodeView) -> str:
 def _part(seen: Present, node: NodeView) -> str:
     """What it does in what is shown; or whom else it leads, for a machine is stopped for all products."""
     if node.leads or seen.fog:
-        return node.role
+        return term(node.role)
     others = (service for service in seen.session.services if service is not seen.session.service)
     snapshots = ((service.name, service.snapshots().get(node.name)) for service in others)
     return next(
         (say("preview.tag-leads-product", product=name) for name, one in snapshots if one is not None and one.leads),
-        node.role,
+        term(node.role),
     )
 
 
@@ -278,7 +282,9 @@ def route(seen: Present, args: Args) -> Fact:
     node = seen.nodes[way]
     barred = node.state if node.state in ("down", "paused", "fenced") else "drained" if "drained" in node.flags else ""
     if barred:
-        return Fact(f"{barred} ✕", False, say("preview.barred", node=way, state=barred, group=group), closed=True)
+        return Fact(
+            f"{term(barred)} ✕", False, say("preview.barred", node=way, state=term(barred), group=group), closed=True
+        )
     milliseconds = seen.session.round_trip_us(group, way) // 1000
     if seen.fog:
         return Fact(f"{milliseconds} ms", True, say("preview.way-unseen", ms=milliseconds, node=way))
@@ -303,7 +309,7 @@ def _barrier(seen: Present, node: NodeView) -> Fact | None:
     if leader is None or seen.linked(leader, name):
         return None
     id_ = "preview.cut-off-reads" if reads else "preview.cut-off"
-    says = say(id_, node=name, leader=leader, role=seen.word, updates=seen.updates)
+    says = say(id_, node=name, leader=leader, role=term(seen.word), updates=seen.updates)
     return Fact(say("preview.tag-unheard", leader=leader), False, says)
 
 
@@ -315,7 +321,7 @@ def _served(seen: Present, group: str, node: NodeView, milliseconds: int) -> Fac
     reads, state = _reads_itself(seen, node) or leader == node.name, seen.nodes[leader].state
     if state in ("down", "paused"):
         id_ = "preview.leader-out-reads" if reads else "preview.leader-out"
-        return Fact(f"{milliseconds} ms ✓", True, say(id_, leader=leader, role=seen.word, state=state))
+        return Fact(f"{milliseconds} ms ✓", True, say(id_, leader=leader, role=term(seen.word), state=term(state)))
     if seen.strategy.has_primary() and not seen.takes_updates(leader):
         id_ = "preview.leader-waits-reads" if reads else "preview.leader-waits"
         return Fact(say("preview.tag-writes-wait"), False, say(id_, leader=leader))
@@ -411,7 +417,7 @@ def follow(seen: Present, verb: str, args: Args) -> Fact | None:
         return None  # it is for another product, whose nodes are not seen here
     fact = _obstacle(seen, verb, args) or FOLLOWS.get(verb, _as_declared(verb))(seen, args)
     why = session.operator.too_soon(session.now) or _moot(seen, verb, args)
-    return Fact(fact.text, False, f"{why}.", moot=True) if fact is not None and why else fact
+    return Fact(fact.text, False, phrase("{}.", why), moot=True) if fact is not None and why else fact
 
 
 def _moot(seen: Present, verb: str, args: Args) -> str:
@@ -450,10 +456,10 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     name = args[0].removeprefix(service.setting.begins)
     knob, knobs = service.setting.strategy.knobs[name], service.cluster.knobs
     if len(args) == 1:
-        return Fact(knob.show(knobs[name]), True, f"{knob.help[:1].upper()}{knob.help[1:]}.")
+        return Fact(knob.show(knobs[name]), True, phrase("{}.", str(knob.help)[:1].upper() + str(knob.help)[1:]))
     value = knob.parse(args[1])
     risk = knob.risk(value)
-    says = risk.text if risk is not None else f"{knob.help}."
+    says = risk.text if risk is not None else phrase("{}.", knob.help)
     if service is seen.session.service and not seen.fog:
         before, after = _unanswered(seen, knobs), _unanswered(seen, {**knobs, name: value})
         if stops := [f for f in after if f not in before]:
@@ -523,7 +529,9 @@ def _rebalance(seen: Present, args: Args) -> Fact:
         id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else "preview.gives-of-each"
         gives = say(id_, giver=args[0], taker=args[1], amount=args[2])
         return Fact(
-            "", True, say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else f"{gives}."
+            "",
+            True,
+            say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else phrase("{}.", gives),
         )
     node = seen.nodes[args[-1]]
     if node is not giver and not seen.fog and not seen.hear_each_other(giver.name, node.name):
@@ -538,7 +546,7 @@ def _rebalance(seen: Present, args: Args) -> Fact:
 def _clock(seen: Present, args: Args) -> Fact:
     node, off_us = args[0], seen.nodes[args[0]].clock_us
     if seen.fog:
-        return Fact(seen.nodes[node].role, True, say("preview.clock-unseen", node=node))
+        return Fact(term(seen.nodes[node].role), True, say("preview.clock-unseen", node=node))
     if abs(off_us) < MILLISECOND_US:
         return Fact(say("preview.tag-right"), False, say("preview.clock-right", node=node))
     off = show_seconds(abs(off_us))

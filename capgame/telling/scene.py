@@ -53,7 +53,7 @@ from capgame.telling.things import held, things, untold
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
-from capgame.words import listed, prose, say
+from capgame.words import joined, listed, prose, say, term
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -95,7 +95,9 @@ def budgets(session: Session, stands: Standing) -> tuple[BudgetView, BudgetView]
     tally, live = stands.tallies[session.shown], stands.live[session.shown]
     meters, now = session.judge.meters, session.now
     kind, price = counted_in(session.judge.prices)
-    in_kind = say("scene.truth-left", left=max(0, int(tally.truth.left)), answers=tally.truth.affords(price), kind=kind)
+    in_kind = say(
+        "scene.truth-left", left=max(0, int(tally.truth.left)), answers=tally.truth.affords(price), kind=term(kind)
+    )
     uptime = _budget(
         say("common.uptime"), tally.uptime, live.uptime, say("scene.uptime-left", left=max(0, int(tally.uptime.left)))
     )
@@ -139,7 +141,7 @@ def told(service: Service, losses: Sequence[Loss]) -> str:
     alike = [loss for loss in losses if (_fate(loss), loss.f) == (_fate(first), first.f)]
     count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
     whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
-    what = first.f if count == 1 else service.workload.plural(first.f)
+    what = term(first.f) if count == 1 else service.workload.plural(first.f)
     return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
 
 
@@ -211,7 +213,7 @@ def _broken(session: Session, tallies: Sequence[Tally]) -> str:
             found = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in CONTRACTS[name])
             first = next(found, None)
             promise = say("scene.promised", contract=name.replace("-", " ").capitalize())
-            return promise if first is None else f"{promise} {harmed(service, first)}"
+            return promise if first is None else joined(promise, harmed(service, first))
     return ""
 
 

@@ -32,7 +32,7 @@ from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds, told_apart
-from capgame.words import joined, listed, say
+from capgame.words import joined, listed, phrase, reason, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
@@ -186,9 +186,9 @@ class Teller:
         if became is Fate.LATE:
             came = say("story.late", took=took, promised=_length(op.deadline_us))
         elif became is Fate.REFUSED:
-            came = say("story.refuses", node=asked, why=op.why)
+            came = say("story.refuses", node=asked, why=reason(op.why))
         elif op.why:
-            came = say("story.says-later", node=asked, took=took, why=op.why)
+            came = say("story.says-later", node=asked, took=took, why=reason(op.why))
         else:
             return Step(ended, "missed", say("story.gives-up", took=took), (who(op),))
         return Step(ended, "missed", came, (asked, who(op)))
@@ -346,9 +346,9 @@ class Context:
             between = [session for session in before if session in after]
             if active.machines and not touched and len(between) == 1:
                 touched, worker = tuple(between), active.machines[0]
-                said = said.replace(worker, f"{between[0]} ({worker})", 1)
+                said = said.replace(worker, phrase("{} ({})", between[0], worker), 1)
             begins = said[0].upper() + said[1:] if said.split()[0] in BEGINNINGS else said
-            yield Step(active.began, "fault", f"{begins}.", touched)
+            yield Step(active.began, "fault", phrase("{}.", begins), touched)
 
     def takeovers(self, since: int, last: int) -> list[Step]:
         """Who took over meanwhile, and whether the player had asked for it."""

@@ -44,7 +44,7 @@ from capgame.telling.causes import Impact, broken_contracts, called, ending, imp
 from capgame.telling.other_nights import short_of_the_best
 from capgame.telling.postmortem_view import Summary, worth
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import joined, listed, say
+from capgame.words import joined, listed, phrase, say
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -313,7 +313,7 @@ def _prevented(cause: RootCause) -> str:
         return ""
     other, suffered = cause.without, impacts(cause.without)
     if suffered:
-        story = joined(_how(other, suffered[0]) if suffered[0].charged else "", f"{suffered[0].said}.")
+        story = joined(_how(other, suffered[0]) if suffered[0].charged else "", phrase("{}.", suffered[0].said))
     else:  # nobody felt anything, and a contract was broken all the same
         story = ending(other.result).sentence
     without = (
@@ -418,7 +418,7 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
     return joined(
-        f"{listed(things)}." if things else say("summary.no-cost"),
+        phrase("{}.", listed(things)) if things else say("summary.no-cost"),
         _weighed(run, unserved),
         say("summary.makes", worth=worth(run.result)),
     )
@@ -480,7 +480,11 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
         else say("summary.then-comes-to", without=without, points=points)
     )
     rest = impacts(other)
-    return say("summary.left-to-solve", then=then, harm=rest[0].said, at=_at(rest[0].began)) if rest else f"{then}."
+    return (
+        say("summary.left-to-solve", then=then, harm=rest[0].said, at=_at(rest[0].began))
+        if rest
+        else phrase("{}.", then)
+    )
 
 
 def _next_star(level: Level, run: Run, worst: Impact | None) -> str:

@@ -12,7 +12,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.telling.shift_view import Thing, Things
 from capgame.values.sequential import Held
 from capgame.values.units import WHOLE_PPM, show_seconds
-from capgame.words import say
+from capgame.words import say, term
 from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
@@ -28,8 +28,8 @@ def held(service: Service, name: str) -> str:
         return ""
     if _divides(node) and words.free:
         free = sum(node.holdings.of_all())
-        return words.free.format(f"{free:,}") if free >= 0 else say("things.over-share", amount=-free)
-    return words.held.format(f"{sum(map(_size, _copies(service, node))):,}")
+        return say(words.free, amount=free) if free >= 0 else say("things.over-share", amount=-free)
+    return say(words.held, amount=sum(map(_size, _copies(service, node))))
 
 
 def things(service: Service) -> Things | None:
@@ -43,7 +43,9 @@ def things(service: Service) -> Things | None:
         if _keeps_siblings(node) and node.store.beside
     ]
     if beside:
-        return Things(say("things.siblings"), say("things.siblings-hint", thing=service.workload.id), tuple(beside))
+        return Things(
+            say("things.siblings"), say("things.siblings-hint", thing=term(service.workload.id)), tuple(beside)
+        )
     shares = {name: sum(node.holdings.of_all()) for name, node in nodes if _divides(node)}
     title, remark = service.workload.words.shares
     if not (shares and title):
@@ -57,7 +59,7 @@ def things(service: Service) -> Things | None:
     )
     # Not what a copy has heard of: while they cannot hear each other, none of them knows of all sales.
     whole = getattr(service.workload.sequential, "seats", 0) * len(service.workload.stocks)
-    return Things(title, remark.format(taken=f"{whole - sum(shares.values()):,}"), rows)
+    return Things(say(title), say(remark, taken=whole - sum(shares.values())), rows)
 
 
 def spare(service: Service, name: str) -> int | None:

@@ -21,7 +21,7 @@ from capgame.nemesis.script import Active
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values.sequential import WRITE
-from capgame.words import each, listed, say
+from capgame.words import each, listed, phrase, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -43,7 +43,7 @@ def why_wrong(present: Present, group: GroupView) -> str:
     for name in answering:
         leader = present.leader_of(name)
         if leader is not None and present.nodes[leader].leads and not present.hear_each_other(name, leader):
-            return say("trouble.leader-unheard", node=name, leader=leader, role=present.word)
+            return say("trouble.leader-unheard", node=name, leader=leader, role=term(present.word))
     asked = present.answering(group)
     region = asked if {*answering} <= {*asked} else answering  # whoever of them answered wrongly just now
     unheard = _unheard_by(present, region)
@@ -139,10 +139,10 @@ def harmed(service: Service, anomaly: Anomaly) -> str:
         "amount": anomaly.amount,
     }
     did, own = TOLD[anomaly.kind].did, service.workload.words.old.get(operation.f)
-    said = own.format_map(named) if own and not did else say(did or _old(service), **named)
+    said = say(did or own or _old(service), **named)
     if anomaly.because:
-        return f"{said}: {anomaly.because}."
-    return f"{said} ({operation.node})." if operation.node else f"{said}."
+        return phrase("{}: {}.", said, anomaly.because)
+    return phrase("{} ({}).", said, operation.node) if operation.node else phrase("{}.", said)
 
 
 def _old(service: Service) -> str:
@@ -157,8 +157,8 @@ def _where(service: Service, operation: Operation) -> str:
     if not words.key:
         return operation.key
     if service.workload.demand.parameters[words.keys] == 1:
-        return say("trouble.the-only", thing=words.key)
-    return f"{words.key} {operation.key.removeprefix(service.workload.letter)}"
+        return say("trouble.the-only", thing=term(words.key))
+    return f"{term(words.key)} {operation.key.removeprefix(service.workload.letter)}"
 
 
 # ── Why a group is not served at this instant, in words.
@@ -217,7 +217,7 @@ class Present:
         return self._at_fault(name) or self._leader_at_fault(name) or self._road(group, name)
 
     def _is(self, name: str, role: str, state: str) -> str:
-        return say(STOPPED[state], who=say("trouble.with-role", node=name, role=role))
+        return say(STOPPED[state], who=say("trouble.with-role", node=name, role=term(role)))
 
     def _road(self, group: GroupView, name: str) -> str:
         brings = self.session.service.network_brings(group.name, name)
@@ -267,7 +267,7 @@ class Present:
         if self.nodes[leader].state != "ok":
             return self._is(leader, self.word, self.nodes[leader].state)
         if not self.hear_each_other(name, leader):
-            return say("trouble.leader-out-of-reach", node=name, leader=leader, role=self.word)
+            return say("trouble.leader-out-of-reach", node=name, leader=leader, role=term(self.word))
         return self._at_fault(leader)
 
     def answering(self, group: GroupView) -> list[str]:

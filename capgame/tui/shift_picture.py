@@ -38,7 +38,7 @@ from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.settings import HELP_KEY, Keys
 from capgame.tui.stops import Stop
 from capgame.tui.theme import Appearance
-from capgame.words import later, say
+from capgame.words import joined, later, say, without_last_sentence
 
 PARTS = ("top", "map", "side", "headline", "timeline", "breaks", "moves", "command", "keys", "small")
 _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
@@ -262,8 +262,9 @@ def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenSta
             return state.told
         if live.paused and live.stop is not None and live.stop.kind == "loss" and gone(view):
             said, broken = lost(view), view.broken or (view.headline.sentence if view.headline.urgent else "")
-            broken = f"{broken.partition('. ')[0].rstrip('.')}." if brief and broken else broken
-            return said._replace(sentence=f"{broken} {said.sentence}".strip())
+            while brief and (shorter := without_last_sentence(broken)) != broken:
+                broken = shorter
+            return said._replace(sentence=joined(broken, said.sentence))
         if state.quiet and live.running:
             return QUIET
         if state.last_night and view.headline.mood == "calm" and live.stop is None and view.now < LAST_NIGHT_US:

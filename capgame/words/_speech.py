@@ -90,6 +90,48 @@ def term(word: str) -> str:
     return say(f"terms.{word}") if f"terms.{word}" in catalogue("terms") else word
 
 
+def reason(text: str) -> str:
+    """Why a node has refused, for a reader. Histories and digests hold it in English, so it is known by its wording:
+    the room `reasons` has each that there is. Those of somebody's own strategy stay as they are."""
+    if _language != ENGLISH:
+        for id_, wording in _wordings():
+            if found := wording.fullmatch(text):
+                return say(id_, **{name: reason(it) if name == "why" else it for name, it in found.groupdict().items()})
+    return text
+
+
+@cache
+def _wordings() -> list[tuple[str, re.Pattern[str]]]:
+    """Those with more words of their own first: `{node} is not the tail` before `{node} is not the {place}`."""
+    found = []
+    for id_, (text,) in catalogue("reasons").items():
+        parts = [(before, f"(?P<{name}>.+?)" if name else "") for before, name, _, _ in Formatter().parse(text)]
+        pattern = "".join(re.escape(before) + name for before, name in parts)
+        found.append((-sum(len(before) for before, _ in parts), id_, re.compile(pattern)))
+    return [(id_, pattern) for _, id_, pattern in sorted(found)]
+
+
+def phrase(marks: str, *clauses: object) -> str:
+    """Clauses with nothing but punctuation around them, as the language sets it: `phrase("{}: {}.", who, why)`."""
+    if _language == ENGLISH:
+        return marks.format(*clauses)
+    place = iter(range(len(clauses)))
+    own = re.sub(r"\{\}|[:;,] | \(|\)|\. ?", lambda it: _mark(it[0]) or f"{{{next(place)}}}", marks)
+    return _filled(own, {str(number): it for number, it in enumerate(clauses)}) if _parts(own) else own.format(*clauses)
+
+
+_MARKS = {
+    ": ": "words.colon", "; ": "words.semicolon", ", ": "words.pause", " (": "words.opening", ")": "words.closing",
+    ".": "words.stop",
+}  # fmt: skip
+
+
+def _mark(english: str) -> str:
+    if english == ". ":
+        return say("words.stop") + " "
+    return say(_MARKS[english]) if english in _MARKS else ""
+
+
 def without_last_sentence(text: str) -> str:
     """For where there is no room for all; the only one stays."""
     ends = [found.end() for found in re.finditer(r"\.(?= )|。(?=.)", text)]

@@ -12,6 +12,7 @@ from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW, Bank
+from capgame.words import later
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
@@ -19,35 +20,35 @@ class BankWorkload(Workload):
     """Accounts that begin with the same sum."""
 
     id = "bank"
-    title = "Bank"
-    wrong = "money made or destroyed, a withdrawal booked twice, an overdraft"
+    title = later("workloads.bank")
+    wrong = later("workloads.bank-wrong")
     operations = {
-        DEPOSIT: "pay in",
-        WITHDRAW: "pay out, if the account covers it",
-        TRANSFER: "move money to another account, if this one covers it",
-        BALANCE: "what the account holds",
+        DEPOSIT: later("workloads.deposit"),
+        WITHDRAW: later("workloads.withdraw"),
+        TRANSFER: later("workloads.transfer"),
+        BALANCE: later("workloads.balance"),
     }
     nouns = {WITHDRAW: ("withdrawal", "withdrawals")}
     parameters = (
-        Parameter("accounts", "count", "how many accounts"),
-        Parameter("opening", "money", "what each holds at first", "100", high=1_000_000),
-        Parameter("sums", "span", "what is moved at a time, from least to most", "1..10", high=1_000_000),
+        Parameter("accounts", "count", later("workloads.accounts")),
+        Parameter("opening", "money", later("workloads.opening"), "100", high=1_000_000),
+        Parameter("sums", "span", later("workloads.amounts"), "1..10", high=1_000_000),
     )
     final = BALANCE
     final_rounds = 3
     anomalies = frozenset((Kind.MONEY_MADE, Kind.MONEY_LOST, Kind.DOUBLE_CHARGE, Kind.OVERDRAFT))
     words = Words(
         "account",
-        "SEES OLD BALANCES",
-        {BALANCE: "A customer in {group} was told {value} in {where}: an old balance"},
+        "workloads.bank-past",
+        {BALANCE: "workloads.bank-old"},
         {
-            Kind.MONEY_LOST: ("payment is gone from the books", "payments are gone from the books"),
-            Kind.MONEY_MADE: ("payment made money out of nothing", "payments made money out of nothing"),
+            Kind.MONEY_LOST: "workloads.money-lost",
+            Kind.MONEY_MADE: "workloads.money-made",
         },
         keys="accounts",
-        held="${}",
-        free="${} free",
-        shares=("MONEY", "each may pay out so much"),
+        held="workloads.bank-held",
+        free="workloads.bank-free",
+        shares=("workloads.bank-shares", "workloads.bank-shares-note"),
         money=True,
     )
 

@@ -16,6 +16,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.history.operation import Completion, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CART_ADD, REMOVE, VIEW, Cart
+from capgame.words import later
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
@@ -23,33 +24,28 @@ class CartWorkload(Workload):
     """Shopping carts, each a set."""
 
     id = "cart"
-    title = "Cart"
-    wrong = "a lost add, a resurrected item"
-    operations = {CART_ADD: "one more element", REMOVE: "one element less", VIEW: "all elements"}
+    title = later("workloads.cart")
+    wrong = later("workloads.cart-wrong")
+    operations = {
+        CART_ADD: later("workloads.cart-add"),
+        REMOVE: later("workloads.cart-remove"),
+        VIEW: later("workloads.cart-view"),
+    }
     nouns = {REMOVE: ("removal", "removals")}
-    parameters = (Parameter("carts", "count", "how many carts"),)
+    parameters = (Parameter("carts", "count", later("workloads.carts")),)
     final = VIEW
     anomalies = frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD, Kind.RESURRECTED_ITEM))
     words = Words(
         "cart",
-        "SEES OLD CARTS",
-        {VIEW: "A customer in {group} opened {where}, and it was as it had been before"},
+        "workloads.cart-past",
+        {VIEW: "workloads.cart-old"},
         {
-            Kind.LOST_ADD: (
-                "thing that was put into a cart is gone",
-                "things that were put into carts are gone",
-            ),
-            Kind.RESURRECTED_ITEM: (
-                "thing that was taken out of a cart is back in it",
-                "things that were taken out of carts are back in them",
-            ),
-            Kind.STALE_READ: (
-                "cart was shown as it had been before",
-                "carts were shown as they had been before",
-            ),
+            Kind.LOST_ADD: "workloads.lost-add",
+            Kind.RESURRECTED_ITEM: "workloads.resurrected-item",
+            Kind.STALE_READ: "workloads.stale-read",
         },
         keys="carts",
-        held="{} things",
+        held="workloads.cart-held",
     )
     sequential = Cart()
 

@@ -11,6 +11,7 @@ from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import ADD, COUNTER_READ, Counter
+from capgame.words import later
 from capgame.workloads.workload import Parameter, Words, Workload
 
 
@@ -18,13 +19,13 @@ class CounterWorkload(Workload):
     """Likes and views: every add is 1."""
 
     id = "counter"
-    title = "Counter"
-    wrong = "a lost or doubled add; a read outside what acknowledged adds and adds under way allow"
-    operations = {ADD: "one more", COUNTER_READ: "how many there are"}
+    title = later("workloads.counter")
+    wrong = later("workloads.counter-wrong")
+    operations = {ADD: later("workloads.counter-add"), COUNTER_READ: later("workloads.counter-read")}
     final_rounds = 3
-    parameters = (Parameter("keys", "count", "how many counters"),)
+    parameters = (Parameter("keys", "count", later("workloads.counters")),)
     anomalies = frozenset((Kind.LOST_ADD, Kind.DOUBLE_ADD))
-    words = Words("counter", "SEES OLD COUNTS", held="{} counted")
+    words = Words("counter", "workloads.counter-past", held="workloads.counter-held")
     sequential = Counter()
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:

@@ -15,6 +15,7 @@ from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
+from capgame.words import later
 from capgame.workloads.register import RegisterWorkload, finish_registers, register_referee
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
@@ -23,32 +24,26 @@ class FeedWorkload(Workload):
     """Friends and posts."""
 
     id = "feed"
-    title = "Feed"
-    wrong = "a leak: an effect seen without its cause; one’s own post missing"
+    title = later("workloads.feed")
+    wrong = later("workloads.feed-wrong")
     operations = {
-        FEED_READ: "a user's latest post, and the list of who may see it",
-        POST: "a new post of a user",
-        SET_ACL: "a new list of who may see a user's posts",
+        FEED_READ: later("workloads.feed-read"),
+        POST: later("workloads.post"),
+        SET_ACL: later("workloads.set-acl"),
     }
     nouns = {SET_ACL: ("list change", "list changes")}
     parameters = (
-        Parameter("users", "count", "how many users"),
-        Parameter("own", "switch", "customers write for one user only, their own", "off"),
+        Parameter("users", "count", later("workloads.users")),
+        Parameter("own", "switch", later("workloads.own-user"), "off"),
     )
     models = ("causal", "transactional-causal", "sessions", "eventual", "linearizable", "sequential")
     letter = "u"
     anomalies = RegisterWorkload.anomalies
     words = Words(
-        past="SEES OLD POSTS",
+        past="workloads.feed-past",
         harms={
-            Kind.LEAK: (
-                "post was shown to somebody whom it was not meant for",
-                "posts were shown to people whom they were not meant for",
-            ),
-            Kind.LOST_OWN_WRITE: (
-                "user did not find their own post",
-                "times a user did not find their own post",
-            ),
+            Kind.LEAK: "workloads.leak",
+            Kind.LOST_OWN_WRITE: "workloads.lost-own-write",
         },
         keys="users",
         versions=True,

@@ -15,6 +15,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.history.operation import Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import Lock
+from capgame.words import later
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 WORK = "work"
@@ -24,14 +25,14 @@ class LockWorkload(Workload):
     """Locks, and who works under them."""
 
     id = "lock"
-    title = "Lock"
-    wrong = "two holders of one lock both did their job"
-    operations = {WORK: "a job at the resource, under a lock: acquire, do it, release"}
+    title = later("workloads.lock")
+    wrong = later("workloads.lock-wrong")
+    operations = {WORK: later("workloads.work")}
     nouns = {WORK: ("job", "jobs")}
     habits = ()  # a worker asks until it has the lock, each time anew, and stays where it is
     parameters = (
-        Parameter("locks", "count", "how many locks"),
-        Parameter("hold", "duration", "how long a worker is at a job", "150ms"),
+        Parameter("locks", "count", later("workloads.locks")),
+        Parameter("hold", "duration", later("workloads.job-takes"), "150ms"),
     )
     final = ""  # nothing is left to be read
     letter = "l"
@@ -40,10 +41,7 @@ class LockWorkload(Workload):
         "lock",
         keys="locks",
         harms={
-            Kind.DOUBLE_EXECUTION: (
-                "job was done by a worker whose lock somebody else had by then",
-                "jobs were done by workers whose lock somebody else had by then",
-            ),
+            Kind.DOUBLE_EXECUTION: "workloads.double-execution",
         },
     )
     sequential = Lock()

@@ -24,6 +24,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind
 from capgame.history.operation import OK, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE, Register
+from capgame.words import later
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
@@ -31,15 +32,15 @@ class RegisterWorkload(Workload):
     """Picks keys and values. `keys` is how many there are; None: fresh ones."""
 
     id = "register"
-    title = "Register"
-    wrong = "whatever the level's model forbids: a stale read, a lost write, a diverged write"
+    title = later("workloads.register")
+    wrong = later("workloads.register-wrong")
     operations = {
-        READ: "the value of a key",
-        WRITE: "a new value for a key",
-        CAS: "a new value, if it is what was seen",
+        READ: later("workloads.read"),
+        WRITE: later("workloads.write"),
+        CAS: later("workloads.cas"),
     }
     nouns = {CAS: ("conditional write", "conditional writes")}
-    parameters = (Parameter("keys", "fresh", "how many keys; fresh: one for every write, where lost writes matter"),)
+    parameters = (Parameter("keys", "fresh", later("workloads.keys")),)
     models = ("linearizable", "sequential", "causal", "sessions", "eventual")
     anomalies = frozenset((Kind.LEAK, Kind.LOST_OWN_WRITE, Kind.WENT_BACK, Kind.LOST_WRITE, Kind.NEW_OLD_INVERSION))
     words = Words(versions=True)
@@ -90,7 +91,7 @@ class ConfigWorkload(RegisterWorkload):
     """A service directory: few keys, read by everybody, changed by compare-and-set."""
 
     id = "config"
-    title = "Config"
+    title = later("workloads.config")
 
 
 # ── The live judges of registers, by the model that a level names.

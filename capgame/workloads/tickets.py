@@ -17,6 +17,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.history.operation import Completion, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CANCEL, LIST, RESERVE, Tickets
+from capgame.words import later
 from capgame.workloads.workload import Demand, Parameter, Words, Workload
 
 
@@ -24,33 +25,33 @@ class TicketsWorkload(Workload):
     """A box office: events with so many seats each."""
 
     id = "tickets"
-    title = "Tickets"
-    wrong = "oversold, an acknowledged seat lost; a truthful “sold out” is an answer like any other"
-    operations = {RESERVE: "a seat, if there is one", CANCEL: "give one back", LIST: "who has one"}
+    title = later("workloads.tickets")
+    wrong = later("workloads.tickets-wrong")
+    operations = {RESERVE: later("workloads.reserve"), CANCEL: later("workloads.cancel"), LIST: later("workloads.list")}
     nouns = {
         RESERVE: ("reservation", "reservations"),
         CANCEL: ("cancellation", "cancellations"),
         LIST: ("listing", "listings"),
     }
     parameters = (
-        Parameter("seats", "count", "how many seats an event has"),
-        Parameter("events", "count", "how many events", "1"),
+        Parameter("seats", "count", later("workloads.seats")),
+        Parameter("events", "count", later("workloads.events"), "1"),
     )
     final = LIST
     letter = "e"
     anomalies = frozenset((Kind.OVERSOLD, Kind.LOST_SEAT))
     words = Words(
         "event",
-        "SEES OLD LISTS",
-        {LIST: "A customer in {group} was shown an old list of {where}"},
+        "workloads.tickets-past",
+        {LIST: "workloads.tickets-old"},
         {
-            Kind.OVERSOLD: ("customer has a ticket and no seat", "customers have a ticket and no seat"),
-            Kind.LOST_SEAT: ("customer had a seat and has none now", "customers had a seat and have none now"),
+            Kind.OVERSOLD: "workloads.oversold",
+            Kind.LOST_SEAT: "workloads.lost-seat",
         },
         keys="events",
-        held="{} sold",
-        free="{} left",
-        shares=("SEATS", "left at each; {taken} sold"),
+        held="workloads.tickets-held",
+        free="workloads.tickets-free",
+        shares=("workloads.tickets-shares", "workloads.tickets-shares-note"),
     )
 
     def __init__(self, demand: Demand) -> None:

@@ -29,6 +29,7 @@ from capgame.sim.clients import Arrival
 from capgame.sim.streams import Draw, Streams, exponential_us
 from capgame.values.sequential import Sequential
 from capgame.values.units import WHOLE_PPM
+from capgame.words import term
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,12 +54,12 @@ class Demand:
 
 @dataclass(frozen=True, slots=True)
 class Words:
-    """What its things are called, by whoever tells of them. A pattern's {} is a number."""
+    """What its things are called, by whoever tells of them. Sentences are ids of the catalogue."""
 
     key: str = ""  # what a key is, if more than a key: "account"
-    past: str = "READS THE PAST"  # what a group does that is told something old
+    past: str = "workloads.past"  # what a group does that is told something old
     old: Mapping[str, str] = field(default_factory=dict)  # an old answer, by operation: {group}, {where}, {value}
-    harms: Mapping[Kind, tuple[str, str]] = field(default_factory=dict)  # what was wrong with one, and with many
+    harms: Mapping[Kind, str] = field(default_factory=dict)  # what was wrong with so many
     keys: str = "keys"  # the parameter that says how many there are
     held: str = ""  # what a copy has of all together, where that can be summed up
     free: str = ""  # of a stock that is divided, what is left to a copy
@@ -97,12 +98,12 @@ class Workload:
     @classmethod
     def noun(cls, f: str) -> str:
         """What one operation is called in sentences: "withdrawal"."""
-        return cls.nouns[f][0] if f in cls.nouns else f
+        return term(cls.nouns[f][0] if f in cls.nouns else f)
 
     @classmethod
     def plural(cls, f: str) -> str:
         """And many of them."""
-        return cls.nouns[f][1] if f in cls.nouns else f"{f}s"
+        return term(cls.nouns[f][1] if f in cls.nouns else f"{f}s")
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         """The key and the argument (None for a question) of an arrival of a group, asked by a session."""

@@ -191,7 +191,7 @@ def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
                 await player.press(*keys)
                 assert shift.live.session.operator.records[-1].move.text == move, player.text
             await player.press("u", "1", "enter")
-            assert "This costs 3 of your attention" in player.text
+            assert "This costs 3 attention" in player.text
             await player.press("escape", "escape", "escape")
             await player.press("2")
             assert shift.live.session.service.name == "carts"

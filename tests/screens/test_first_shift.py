@@ -39,13 +39,13 @@ def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> N
             assert "YOU'RE ON CALL" in player.text
             assert "space  starts the clock" in player.text
             assert "r  when it hurts" in player.text
-            assert "space go on " in player.text.splitlines()[-1]
+            assert "space resume " in player.text.splitlines()[-1]
             await player.press("space")
             await player.frames(2)
             assert "space pause " in player.text.splitlines()[-1]
             await player.frames(1, 13_000_000)
             await player.press("r")
-            assert "not yet: nobody has called you" in player.text
+            assert "not yet: you can act once" in player.text
             await player.until_it_stops()
             await player.frames(5)
             assert "  page " in player.text.splitlines()[0]
@@ -151,7 +151,7 @@ def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
             assert "Send them to which node?" in player.text
             await player.click("n1   leader")
             assert moves(player) == ["route eu n1"]
-            await player.click("go on")
+            await player.click("resume")
             assert player.shift.live.running
 
     asyncio.run(main())
@@ -203,7 +203,7 @@ def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> None:
             for node in ("n1", "n2", "n3"):
                 await player.shift.orders.submit(parse_move(f"route eu {node}"))
             await player.press("r")
-            assert "route costs 1 and 0 are left: one more in 20.0 s" in player.text
+            assert "route costs 1 and you have 0: one more in 20.0 s" in player.text
 
     asyncio.run(main())
 

@@ -70,7 +70,7 @@ def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
             await player.press("question_mark")
             first = player.text
             await player.press("end")
-            assert "where it is." in player.text.splitlines()[-2]
+            assert "exact." in player.text.splitlines()[-2]
             await player.press("up", "home")
             assert player.text == first
 

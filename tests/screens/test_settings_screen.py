@@ -24,7 +24,7 @@ def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
             await player.press("enter", "J", "escape")
             assert " J  route" in player.text
             await player.press("J")
-            assert "nobody has called you" in player.text
+            assert "you can act once" in player.text
             player.shift.orders.say("")
             await player.press("r")
             assert not player.shift.orders.console.note

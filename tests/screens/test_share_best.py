@@ -49,7 +49,7 @@ def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, mo
             save.choose(**{COURSES: {LEVEL.id: kept | {"moves": [[16_000_000, "route eu n1"]]}}})
             sent.clear()
             await player.press("y")
-            await player.until(lambda: "the level or the rules have changed" in player.text)
+            await player.until(lambda: "the level or the rules" in player.text)
             assert f"not {result.score}" in player.text
             assert not sent
 

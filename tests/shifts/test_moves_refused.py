@@ -73,7 +73,7 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         (("4s mend n1 n4",), "nothing is wrong between n1 and n4"),
         (("4s clock n1",), "n1’s clock is not wrong by itself"),
         (("4s probe n1",), "the cluster is seen as it is: there is nothing to look for"),
-        (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2 and 0 are left: enough in 34.0 s"),
+        (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2 and you have 0: enough in 34.0 s"),
         (("28s mend us eu",), "mend takes 12s, and the shift ends before that"),
         (("4s promote n2",), "Raft has no promote: that takes a primary that an operator appoints"),
     ],
@@ -169,7 +169,7 @@ def test_a_machine_that_is_down_or_stands_still_does_not_answer(verb: str) -> No
 
 def test_customers_are_not_sent_to_what_locks_protect() -> None:
     run = played(level("raft", "lock"), "2s route eu r1", "3s drain r1", "4s transfer r1", until_s=6)
-    assert {fate(run, place) for place in range(3)} == {"r1 is what the locks protect, and no replica"}
+    assert {fate(run, place) for place in range(3)} == {"r1 is what the locks protect, not a replica"}
 
 
 # ── attention and time

@@ -146,5 +146,5 @@ def test_before_the_pager_rings_a_level_may_take_no_move() -> None:
     shift = edition("first-cut")
     shift = replace(shift, moves=replace(shift.moves, from_page=True))
     (early,), (late,) = (facts(shift, "raft", at, "route eu n1") for at in (5, 16))
-    assert early.says == "not yet: nobody has called you, and your moves open with the first page."
+    assert early.says == "not yet: you can act once the first page comes in."
     assert late.good

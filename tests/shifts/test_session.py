@@ -150,7 +150,7 @@ def test_a_refused_move_costs_nothing_and_does_nothing() -> None:
     run = play("14s route us n2", "15s route us n1", "16s route us n2", "17s route us n3")
     refused = run.result.moves[3]
     assert (refused.result, refused.at_us) == ("refused", 17 * S)
-    assert refused.why == "route costs 1 and 0 are left: enough in 17.0 s"
+    assert refused.why == "route costs 1 and you have 0: enough in 17.0 s"
     assert run.result.digest == alone.result.digest
     assert run.session.operator.attention == alone.session.operator.attention
 

@@ -68,7 +68,7 @@ def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
     foggy = shift.source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}")
     lines = [line.text for line in view(at(load_text(foggy), 4, "probe n1")).log]
-    assert any("n1, looked at from another seat, " in line and found in line for line in lines)
+    assert any("Seen from elsewhere, n1 " in line and found in line for line in lines)
 
 
 def test_a_line_shows_its_links_and_places() -> None:

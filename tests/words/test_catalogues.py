@@ -50,8 +50,15 @@ def test_nothing_is_there_that_nobody_asks_for() -> None:
     """An id stands in code whole, or as a format that gives it."""
     found = [one for text in SOURCES for one in AN_ID.findall(text)]
     formats = "|".join(".+".join(map(re.escape, re.split(r"\{.*?\}", id_))) for is_format, id_ in found if is_format)
-    left = {id_ for room in ROOMS for id_ in catalogue(room)} - {id_ for _, id_ in found}
+    left = {id_ for room in ROOMS if room != "reasons" for id_ in catalogue(room)} - {id_ for _, id_ in found}
     assert sorted(id_ for id_ in left if not re.fullmatch(formats, id_)) == []
+
+
+def test_every_reason_has_the_wording_that_the_simulation_gives_it() -> None:
+    """Else it would be shown in English, and nobody would know."""
+    code = "\n".join(SOURCES)
+    parts = {part.strip(" :,") for (text,) in catalogue("reasons").values() for part in re.split(r"\{.*?\}", text)}
+    assert sorted(part for part in parts if part not in code) == []
 
 
 def test_a_number_chooses_its_form(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -31,7 +31,7 @@ from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.playground.sheet import Row
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.values.units import SECOND_US, TENTH_US, clock, show_duration
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
@@ -165,12 +165,12 @@ WHERE = {
 def _option(word: FaultWord, option: Option, *, first: bool) -> Row:
     """What does nothing without any option has the first one, and strong enough to be seen."""
     if option.kind is OptionKind.CHOICE:
-        return Row(option.name, f"{option.help}.", option.default, option.choices, only=True)
+        return Row(option.name, phrase("{}.", option.help), option.default, option.choices, only=True)
     low, high, unit = option.range or (1, 10, 1)
     between = [low + (high - low) * step // (STEPS - 1) for step in range(STEPS)]
     steps = tuple(spell_option(word.word, option.name, value * unit) for value in between if value)
     usual = steps[-2] if first and word.needs_one else NO
-    return Row(option.name, f"{option.help}.", usual, (NO, *steps))
+    return Row(option.name, phrase("{}.", option.help), usual, (NO, *steps))
 
 
 def _keys(said: Mapping[str, str]) -> Keys:
@@ -301,7 +301,7 @@ def as_it_stood(at: int) -> Headline:
 
 def less(lost: str) -> Headline | None:
     """Of plays that went with what they answered, if any did."""
-    return _headline(LESS, f"{lost}.", ("ctrl+z", later("keys.undo")), GO_ON) if lost else None
+    return _headline(LESS, phrase("{}.", lost), ("ctrl+z", later("keys.undo")), GO_ON) if lost else None
 
 
 def is_less(told: Headline | None) -> bool:
