@@ -11,7 +11,7 @@ from capgame.levels.causes_key import moves_for
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS
 from capgame.strategies import STRATEGIES
-from capgame.words import say
+from capgame.words import later, say
 from capgame.workloads import WORKLOADS
 
 
@@ -69,16 +69,16 @@ def introduced(level: Level, levels: Sequence[Level]) -> tuple[Novelty, ...]:
 def things(level: Level) -> Iterator[Novelty]:
     """All that a level has of what has to be learnt, each once."""
     if level.cluster.fog:
-        yield Novelty(NoveltyKind.SETTING, "fog", "you see machines as the monitor last saw them, and budgets 5 s late")
+        yield Novelty(NoveltyKind.SETTING, later("screens.fog"), later("screens.fog-is"))
     if level.products:
-        yield Novelty(
-            NoveltyKind.SETTING, "two products", "each has a strategy and promises of its own; the worse one counts"
-        )
+        yield Novelty(NoveltyKind.SETTING, later("screens.products"), later("screens.products-are"))
     kinds = [product.workload.kind for product in level.products] or [level.workload.kind]
     for kind in dict.fromkeys(kinds):
         if kind not in USUAL:
-            wrong = WORKLOADS[kind].wrong.partition(";")[0]
-            yield Novelty(NoveltyKind.SETTING, WORKLOADS[kind].title.lower(), f"a wrong answer is now: {wrong}")
+            wrong = WORKLOADS[kind].wrong_in_brief or WORKLOADS[kind].wrong
+            yield Novelty(
+                NoveltyKind.SETTING, str(WORKLOADS[kind].title).lower(), say("screens.wrong-now", wrong=wrong)
+            )
     for verb in level.moves.allow:
         yield Novelty(NoveltyKind.MOVE, verb, VERBS[verb].help)
     offers = [offer for product in level.products for offer in product.offers] or level.offers

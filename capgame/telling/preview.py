@@ -158,11 +158,8 @@ def force(seen: Present, args: Args) -> Fact:
     if 2 * len(others) > len(members) if seen.strategy.by_majority else leads:
         says = say("preview.two-clusters", count=len(others), others=listed(others), updates=seen.updates)
         return Fact(_holds(node), False, says, harmful=True)
-    says = (
-        say("preview.left-out", count=len(others), alone=alone, others=listed(others))
-        if others
-        else phrase("{}.", alone)
-    )
+    left_out = say("preview.left-out", count=len(others), alone=alone, others=listed(others))
+    says = left_out if others else phrase("{}.", alone)
     lag = max(seen.nodes[name].lag for name in args)
     return Fact(_holds(node), node.lag >= 0, joined(says, say("preview.newest-lost", lag=-lag) if lag < 0 else ""))
 
@@ -282,9 +279,8 @@ def route(seen: Present, args: Args) -> Fact:
     node = seen.nodes[way]
     barred = node.state if node.state in ("down", "paused", "fenced") else "drained" if "drained" in node.flags else ""
     if barred:
-        return Fact(
-            f"{term(barred)} ✕", False, say("preview.barred", node=way, state=term(barred), group=group), closed=True
-        )
+        says = say("preview.barred", node=way, state=term(barred), group=group)
+        return Fact(f"{term(barred)} ✕", False, says, closed=True)
     milliseconds = seen.session.round_trip_us(group, way) // 1000
     if seen.fog:
         return Fact(f"{milliseconds} ms", True, say("preview.way-unseen", ms=milliseconds, node=way))
@@ -528,11 +524,8 @@ def _rebalance(seen: Present, args: Args) -> Fact:
             )
         id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else "preview.gives-of-each"
         gives = say(id_, giver=args[0], taker=args[1], amount=args[2])
-        return Fact(
-            "",
-            True,
-            say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else phrase("{}.", gives),
-        )
+        says = say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else phrase("{}.", gives)
+        return Fact("", True, says)
     node = seen.nodes[args[-1]]
     if node is not giver and not seen.fog and not seen.hear_each_other(giver.name, node.name):
         return _unreachable(say("preview.apart", giver=giver.name, taker=node.name))

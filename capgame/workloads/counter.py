@@ -21,6 +21,7 @@ class CounterWorkload(Workload):
     id = "counter"
     title = later("workloads.counter")
     wrong = later("workloads.counter-wrong")
+    wrong_in_brief = later("workloads.counter-brief")
     operations = {ADD: later("workloads.counter-add"), COUNTER_READ: later("workloads.counter-read")}
     final_rounds = 3
     parameters = (Parameter("keys", "count", later("workloads.counters")),)

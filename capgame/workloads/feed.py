@@ -26,6 +26,7 @@ class FeedWorkload(Workload):
     id = "feed"
     title = later("workloads.feed")
     wrong = later("workloads.feed-wrong")
+    wrong_in_brief = later("workloads.feed-brief")
     operations = {
         FEED_READ: later("workloads.feed-read"),
         POST: later("workloads.post"),

@@ -34,6 +34,7 @@ class RegisterWorkload(Workload):
     id = "register"
     title = later("workloads.register")
     wrong = later("workloads.register-wrong")
+    wrong_in_brief = later("workloads.register-brief")
     operations = {
         READ: later("workloads.read"),
         WRITE: later("workloads.write"),

@@ -27,6 +27,7 @@ class TicketsWorkload(Workload):
     id = "tickets"
     title = later("workloads.tickets")
     wrong = later("workloads.tickets-wrong")
+    wrong_in_brief = later("workloads.tickets-brief")
     operations = {RESERVE: later("workloads.reserve"), CANCEL: later("workloads.cancel"), LIST: later("workloads.list")}
     nouns = {
         RESERVE: ("reservation", "reservations"),

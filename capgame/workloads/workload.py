@@ -74,6 +74,7 @@ class Workload:
     id: ClassVar[str]
     title: ClassVar[str]
     wrong: ClassVar[str]  # what a wrong answer is, in one line
+    wrong_in_brief: ClassVar[str] = ""  # the same without its fine print, where it has some
     operations: ClassVar[Mapping[str, str]]  # by name: what it does; those of `values.sequential.READS` change nothing
     nouns: ClassVar[Mapping[str, tuple[str, str]]] = {}  # one and many of an operation, where its name is no noun
     habits: ClassVar[tuple[str, ...]] = ("retry", "identity", "roaming")  # of its customers, that a level may set

@@ -63,7 +63,7 @@ def test_a_lock_whose_holder_sleeps_says_for_how_long_it_waits() -> None:
     assert not any(text.endswith(" more") for text in late)
 
 
-@pytest.mark.parametrize(("fault", "found"), [("disk-full: n1", "has a full disk"), ("crash: n1", "is down")])
+@pytest.mark.parametrize(("fault", "found"), [("disk-full: n1", "its disk is full"), ("crash: n1", "is down")])
 def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
     foggy = shift.source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}")

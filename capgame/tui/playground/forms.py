@@ -281,8 +281,7 @@ class SetupForm:
 
 def _wrong(kind: str) -> str:
     """The answers alone: nobody has said anything of a model yet."""
-    said = WORKLOADS[kind].wrong
-    return said.rpartition("forbids: ")[2]
+    return WORKLOADS[kind].wrong_in_brief or WORKLOADS[kind].wrong
 
 
 # ── What the headline says to whoever builds: each has the keys that lead on.
