@@ -173,19 +173,19 @@ def _filled(text: str, named: dict[str, Any]) -> str:
     if parts is None:
         return text.format_map(named)
     told = ""
-    for before, name, spec in parts:
+    for before, name, spec, conversion in parts:
         told = _seam(told, before)
         if name is not None:
-            told = _seam(told, format(named[name], spec or ""))
+            told = _seam(told, format(Formatter().convert_field(named[name], conversion), spec or ""))
     return told
 
 
 @cache
-def _parts(text: str) -> list[tuple[str, str | None, str | None]] | None:
+def _parts(text: str) -> list[tuple[str, str | None, str | None, str | None]] | None:
     """None where no blank is in question."""
     if "{" not in text or not (_HAN.search(text) or _MARK.search(text)):
         return None
-    return [(before, name, spec) for before, name, spec, _ in Formatter().parse(text)]
+    return list(Formatter().parse(text))
 
 
 def _seam(left: str, right: str) -> str:
