@@ -124,6 +124,8 @@ def _logs(recording: Recording) -> Judged:
                 before=seconds(first.ended, 3),
             )  # fmt: skip
             found.findings[place] = replace(finding, sentence=said)
+    # An offset that was given twice comes first: skips and lost writes follow from it.
+    found.findings.sort(key=lambda it: (it.kind != LogAnomaly.INCONSISTENT_OFFSETS, it.ops[0].ask.f != "send"))
     return found
 
 

@@ -23,7 +23,7 @@ ECHO = "-w echo --node-count 1 --time-limit 0.2 --rate 50"
 SHORT = "--node-count 3 --rate 60 --time-limit 1.5 --recovery 1.5"
 COUNTER = "-w g-counter --node-count 3 --rate 100 --time-limit 0.8 --recovery 1"
 RAFT = "--node-count 3 --concurrency 2n --rate 60 --time-limit 6 --nemesis partition"
-LOG = "-w kafka --node-count 2 --concurrency 2n --rate 200 --latency 5 --time-limit 1.5 --recovery 0"
+LOG = "-w kafka --node-count 2 --concurrency 4n --rate 400 --latency 5 --time-limit 1.5 --recovery 0"
 TWINS = {
     "no-retry": ("broadcast.js", f"-w broadcast {SHORT} --nemesis partition", "lost in the cut. Nobody sent it again."),
     "from-memory": ("broadcast.js", f"-w g-set {SHORT} --nemesis kill", "It came back without it"),
