@@ -25,6 +25,7 @@ from pathlib import Path
 from typing import TypeAlias, TypeVar
 
 from capgame.errors import BadInput, Problem
+from capgame.words import say
 
 if sys.platform == "win32":
     import msvcrt
@@ -145,7 +146,7 @@ def _take(path: Path) -> int:
         try:
             while not _try_lock(handle):
                 if time.monotonic() > until:
-                    raise OSError(errno.EAGAIN, "another capgame is writing there, and does not end")
+                    raise OSError(errno.EAGAIN, say("errors.locked"))
                 time.sleep(LOOK_S)
             # Whoever had it before us has removed it, and the next one may hold another file of that name.
             with suppress(FileNotFoundError):
@@ -183,7 +184,7 @@ def saves_folder(chosen: str | None = None) -> Path:
         if named:
             folder = Path(named).expanduser()
             if "\0" in named or (folder.exists() and not folder.is_dir()):
-                raise BadInput(Problem(thing, named, "a folder", "name a folder; it is made when it is needed"))
+                raise BadInput(Problem(thing, named, say("errors.a-folder"), say("errors.folder-advice")))
             return folder
     top = Path(__file__).parents[1]
     # In site-packages a folder of that name would be a stranger's; only a checkout has our pyproject.toml as well.

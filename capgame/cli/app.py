@@ -19,43 +19,43 @@ from capgame import __version__, garbage
 from capgame.cli import arguments, language
 from capgame.cli.output import complain
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, nearest
-from capgame.words import speak
+from capgame.words import later, say, speak
 
 INTERRUPTED = 130
 COMPLETING = "_ARGCOMPLETE"  # a shell asks what may come next on its command line
 
 # Each is a `Command` of its name, in a module of that name or of the one below.
 COMMANDS = {
-    "play": "The game, straight to the briefing of that level.",
-    "week": "A week on call: seven nights, one budget, and debts that come back.",
-    "tonight": "Tonight's night of the week, the same for everybody.",
-    "run": "One headless run; prints its postmortem.",
-    "frontier": "Every offered strategy, left alone on one seed, side by side.",
-    "replay": "Run a saved run again and compare: nothing it claims is believed.",
-    "rank": "Verify many runs, and put them in order.",
-    "report": "A run to show: a page that plays it back, a card, a text, a cast.",
-    "try": "The night of somebody else's run, and then both side by side.",
-    "diff": "Two runs: when they part, and what each has won and lost by it.",
-    "save": "Progress and playgrounds as one file, to take to another machine.",
-    "serve": "The game in browsers, for a class or a team.",
-    "site": "The whole game as static files, for any web server.",
-    "check": "Judge a history that any system recorded.",
-    "test": "Your own nodes, in any language, tested as Maelstrom does it.",
-    "playground": "A cluster to break and mend as you like; saved as a level.",
-    "lint": "Do levels teach what they say? They are played, also wrongly.",
-    "sweep": "Levels on many nights, with every offer and a range of knobs.",
-    "soak": "A hunt for broken promises: random faults against claims.",
-    "break": "The cheapest faults that make a cluster's claim false.",
-    "edit": "Write a level, and see what it means while you type.",
-    "new": "A level to begin with, which can be won; or a first node.",
-    "docs": "The manual: how levels are written, how histories are judged.",
-    "schema": "The JSON Schema of levels, for editors.",
-    "words": "How far each translation is; the files of a new one.",
-    "completion": "What makes your shell complete commands, options and levels.",
-    "levels": "The levels there are.",
-    "strategies": "The strategies there are, and their knobs.",
-    "faults": "What a level's script can do to a cluster.",
-    "moves": "What an operator can do about it.",
+    "play": later("usage.play"),
+    "week": later("usage.week"),
+    "tonight": later("usage.tonight"),
+    "run": later("usage.run"),
+    "frontier": later("usage.frontier"),
+    "replay": later("usage.replay"),
+    "rank": later("usage.rank"),
+    "report": later("usage.report"),
+    "try": later("usage.try"),
+    "diff": later("usage.diff"),
+    "save": later("usage.save"),
+    "serve": later("usage.serve"),
+    "site": later("usage.site"),
+    "check": later("usage.check"),
+    "test": later("usage.test"),
+    "playground": later("usage.playground"),
+    "lint": later("usage.lint"),
+    "sweep": later("usage.sweep"),
+    "soak": later("usage.soak"),
+    "break": later("usage.break"),
+    "edit": later("usage.edit"),
+    "new": later("usage.new"),
+    "docs": later("usage.docs"),
+    "schema": later("usage.schema"),
+    "words": later("usage.words"),
+    "completion": later("usage.completion"),
+    "levels": later("usage.levels"),
+    "strategies": later("usage.strategies"),
+    "faults": later("usage.faults"),
+    "moves": later("usage.moves"),
 }
 MODULES = {
     "tonight": "week",
@@ -68,16 +68,16 @@ MODULES = {
 }
 # Commands that share a line of the overview.
 TOGETHER = {
-    ("play", "week", "tonight", "playground"): "a level; seven nights; one; a sandbox.",
-    ("check", "test"): "judge any system's history; run nodes written for Maelstrom.",
-    ("run", "frontier"): "one run and its postmortem; every strategy on one night.",
-    ("replay", "report"): "is a saved run what it claims; the same as a page to show.",
-    ("rank", "try", "diff"): "many runs in order; a run's night for you; two runs compared.",
-    ("sweep", "soak", "break"): "many nights and knobs; which promises break, and how.",
-    ("save", "serve", "site"): "progress as a file; browsers, served or static.",
-    ("edit", "new", "lint", "schema"): "write levels; begin one; test one; for editors.",
-    ("docs", "words", "completion"): "the manual; translations; tab in your shell.",
-    ("levels", "strategies", "faults", "moves"): "what there is of each.",
+    ("play", "week", "tonight", "playground"): later("usage.all-play"),
+    ("check", "test"): later("usage.all-check"),
+    ("run", "frontier"): later("usage.all-run"),
+    ("replay", "report"): later("usage.all-replay"),
+    ("rank", "try", "diff"): later("usage.all-rank"),
+    ("sweep", "soak", "break"): later("usage.all-sweep"),
+    ("save", "serve", "site"): later("usage.all-save"),
+    ("edit", "new", "lint", "schema"): later("usage.all-edit"),
+    ("docs", "words", "completion"): later("usage.all-docs"),
+    ("levels", "strategies", "faults", "moves"): later("usage.all-levels"),
 }
 GAME = (arguments.SAVES, arguments.LEVELS, arguments.INK, arguments.LANG)
 EXAMPLES = ("capgame", 'capgame run first-cut --move "16s route eu n1"')
@@ -97,22 +97,22 @@ def run(words: Sequence[str]) -> int:
         complain(str(error))
         return error.exit_code
     except KeyboardInterrupt:
-        complain("interrupted")
+        complain(say("cli.interrupted"))
         return INTERRUPTED
     except OSError as error:  # files are answered for where they are opened: this is standard output
         _say_no_more()
         if _reader_has_left(error):
             return 0
-        complain(f"standard output: {error.strerror or error}")
+        complain(say("cli.stdout-failed", strerror=error.strerror or error))
         return CapgameError.exit_code
     except MemoryError:
         pass  # it holds on to what filled the memory: only after this clause is there room for a message
     except Exception as error:  # Python would exit with 1, which is an answer here
-        complain(f"{traceback.format_exc()}capgame has crashed, which is a bug of ours: {type(error).__name__}")
+        complain(say("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
         return Crashed.exit_code
     else:
         return code
-    complain("there was not enough memory: allow more (ulimit -v), or ask for less at once")
+    complain(say("cli.no-memory"))
     return Undecided.exit_code
 
 
@@ -138,7 +138,7 @@ def _dispatch(words: Sequence[str]) -> int:
         return _game(words)
     name, *rest = words
     if name not in COMMANDS:
-        raise BadInput(Problem("capgame", name, "a command", nearest(name, COMMANDS)))
+        raise BadInput(Problem("capgame", name, say("cli.a-command"), nearest(name, COMMANDS)))
     program = f"capgame {name}"
     command = command_of(name)
     if command.main is not None:
@@ -160,8 +160,8 @@ def _game(words: Sequence[str]) -> int:
         command = next((word for word in words if word in COMMANDS), None)
         if command is None:
             raise
-        advice = f"a command comes first: capgame {command} [options]"
-        raise BadInput(Problem("capgame", command, "an option", advice)) from None
+        advice = say("cli.command-first", command=command)
+        raise BadInput(Problem("capgame", command, say("cli.an-option"), advice)) from None
     if options.help:
         print(_overview())
     elif options.version:
@@ -189,13 +189,13 @@ def command_of(name: str) -> arguments.Command:
 
 def _overview() -> str:
     usage = [
-        "capgame [options]            the game",
-        "capgame COMMAND [options]    everything else, without a terminal",
+        say("usage.the-game"),
+        say("usage.the-rest"),
     ]
     options = [(argument.shown, argument.help) for argument in (*GAME, *arguments.EVERYWHERE)]
     examples = [f"  {example}" for example in EXAMPLES]
     shared = [f"  {', '.join(names)}: {what}" for names, what in TOGETHER.items()]
     alone = [row for row in COMMANDS.items() if not any(row[0] in names for names in TOGETHER)]
     commands = [*(arguments.columns(alone) if alone else ()), *shared]
-    parts = (usage, commands, arguments.columns(options), ["examples:", *examples])
+    parts = (usage, commands, arguments.columns(options), [say("usage.examples"), *examples])
     return "\n\n".join("\n".join(part) for part in parts)

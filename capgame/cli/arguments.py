@@ -10,7 +10,7 @@ from typing import NoReturn, TypeVar
 
 from capgame.errors import BadInput, CapgameError, Problem, nearest
 from capgame.values.units import whole_number
-from capgame.words import later
+from capgame.words import later, say
 
 T = TypeVar("T")
 
@@ -56,7 +56,7 @@ def one_or_all(thing: str, name: str | None, known: Mapping[str, T]) -> dict[str
     if name is None:
         return dict(known)
     if name not in known:
-        raise BadInput(Problem(thing, name, f"a {thing}", nearest(name, known)))
+        raise BadInput(Problem(thing, name, say(f"cli.a-{thing}"), nearest(name, known)))
     return {name: known[name]}
 
 
@@ -66,27 +66,28 @@ def jobs(text: str | None) -> int:
         return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     number = whole_number(text, 1, JOBS_MAX)
     if number is None:
-        raise BadInput(Problem("--jobs", text, f"a whole number from 1 to {JOBS_MAX}", "leave it out for one a core"))
+        expected = say("errors.a-number-between", least=1, most=JOBS_MAX)
+        raise BadInput(Problem("--jobs", text, expected, say("cli.jobs-advice")))
     return number
 
 
 JOBS_MAX = 64
-JOBS = Argument("--jobs", "processes that play (one a core)", "N")
-LEVEL = Argument("LEVEL", "a level's id, a .yaml file, or - for standard input")
-STRATEGY = Argument("--strategy", "an offer of the level, or a strategy (its first offer)", "S")
-KNOB = Argument("--knob", "preset a knob that the level's plan lists; repeatable", "KEY=VALUE", many=True)
-SEED = Argument("--seed", "up to five letters and digits (the level's own)", "WORD")
-SEED_PER = Argument("--seed-per", "a seed of that name's own, for a class of players", "NAME")
-MOVE = Argument("--move", 'a move and its time, "16s route eu n1"; repeatable', "MOVE", many=True)
-MOVES = Argument("--moves", "a file of moves, one a line; # begins a comment", "FILE")
-PLAY = Argument("--play", "one of the level's own plays, whole", "NAME")
-JSON = Argument("--json", "one JSON document on standard output, nothing else")
-SAVES = Argument("--saves", "the folder of saves ($CAPGAME_SAVES)", "DIR")
-LEVELS = Argument("--levels", "a folder of more levels", "DIR")
-INK = Argument("--ink", "full, line or ascii (what suits the terminal)", "INK")
+JOBS = Argument("--jobs", later("usage.jobs"), "N")
+LEVEL = Argument("LEVEL", later("usage.level"))
+STRATEGY = Argument("--strategy", later("usage.strategy"), "S")
+KNOB = Argument("--knob", later("usage.knob"), "KEY=VALUE", many=True)
+SEED = Argument("--seed", later("usage.seed"), "WORD")
+SEED_PER = Argument("--seed-per", later("usage.seed-per"), "NAME")
+MOVE = Argument("--move", later("usage.move"), "MOVE", many=True)
+MOVES = Argument("--moves", later("usage.moves-file"), "FILE")
+PLAY = Argument("--play", later("usage.own-play"), "NAME")
+JSON = Argument("--json", later("usage.json"))
+SAVES = Argument("--saves", later("usage.saves"), "DIR")
+LEVELS = Argument("--levels", later("usage.more-levels"), "DIR")
+INK = Argument("--ink", later("usage.ink"), "INK")
 LANG = Argument("--lang", later("words.help-lang"), "LANG")  # every command takes it: `language.py`
-VERSION = Argument("--version", "print the version")
-HELP = Argument("--help", "print this")
+VERSION = Argument("--version", later("usage.version"))
+HELP = Argument("--help", later("usage.help"))
 EVERYWHERE = (VERSION, HELP)
 
 
@@ -98,7 +99,7 @@ EVERYWHERE = (VERSION, HELP)
 
 class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
-        raise CapgameError(f"{self.prog}: {message} — see {self.prog} --help")
+        raise CapgameError(say("cli.see-help", prog=self.prog, message=message))
 
 
 def parse(program: str, declared: Sequence[Argument], words: Sequence[str]) -> argparse.Namespace:
@@ -111,7 +112,7 @@ def parse(program: str, declared: Sequence[Argument], words: Sequence[str]) -> a
     options, rest = parser.parse_known_args(words)
     if rest:
         known = [argument.name for argument in (*declared, *EVERYWHERE)]
-        raise BadInput(Problem(program, rest[0], "an argument that it takes", nearest(rest[0], known)))
+        raise BadInput(Problem(program, rest[0], say("cli.an-argument"), nearest(rest[0], known)))
     _refuse_nothing(declared, options)
     return options
 
@@ -121,9 +122,7 @@ def _refuse_nothing(declared: Sequence[Argument], options: argparse.Namespace) -
     for argument in declared:
         given = getattr(options, argument.key)
         if given == "" or (argument.many and "" in given):
-            raise BadInput(
-                Problem(argument.name, "", argument.value or "given", "it is empty: write one, or leave it out")
-            )
+            raise BadInput(Problem(argument.name, "", argument.value or say("cli.given"), say("cli.empty-advice")))
 
 
 def declare(parser: argparse.ArgumentParser, argument: Argument) -> argparse.Action:
@@ -154,10 +153,21 @@ def help_text(
 ) -> str:
     """What the command does, what else must be known, its arguments, two examples."""
     places = [_place(argument) for argument in declared if argument.positional]
-    usage = " ".join([program, *places, "[options]"])
-    everywhere = ", ".join(argument.shown for argument in EVERYWHERE), "print the version, or this"
+    usage = " ".join([program, *places, say("cli.options")])
+    everywhere = ", ".join(argument.shown for argument in EVERYWHERE), say("usage.version-or-help")
     shown = columns([*((argument.shown, argument.help) for argument in declared if argument.listed), everywhere])
-    return "\n".join([usage, summary, *about, "", *shown, "", "examples:", *(f"  {example}" for example in examples)])
+    return "\n".join(
+        [
+            usage,
+            str(summary),
+            *map(str, about),
+            "",
+            *shown,
+            "",
+            say("usage.examples"),
+            *(f"  {example}" for example in examples),
+        ]
+    )
 
 
 def _place(argument: Argument) -> str:

@@ -30,8 +30,8 @@ from capgame.levels.workload_key import CONTRACTS
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault
 from capgame.values.seed import canonical
-from capgame.values.units import show_count, whole_number
-from capgame.words import say
+from capgame.values.units import whole_number
+from capgame.words import later, prose, say
 
 USUAL_MOST = 2  # of a level that is no puzzle
 RUNS = 2_000
@@ -39,17 +39,17 @@ RUNS_MAX = 1_000_000_000
 
 ARGUMENTS = (
     arguments.LEVEL,
-    Argument("--claim", f"a contract, a kind of wrong answer, or {ANY}; repeatable", "C", many=True),
-    Argument("--strategy", "an offer of the level, or any strategy", "S"),
-    Argument("--knob", "any knob of it; repeatable", "KEY=VALUE", many=True),
+    Argument("--claim", later("usage.break-claim", any=ANY), "C", many=True),
+    Argument("--strategy", later("usage.break-strategy"), "S"),
+    Argument("--knob", later("usage.break-knob"), "KEY=VALUE", many=True),
     arguments.SEED,
-    Argument("--most", f"try every script up to that price (par, else {USUAL_MOST})", "PRICE"),
-    Argument("--runs", f"scripts to try at most ({RUNS:,})", "N"),
-    Argument("--from", "go on where an earlier search has ended", "PLACE"),
+    Argument("--most", later("usage.break-most", usual_most=USUAL_MOST), "PRICE"),
+    Argument("--runs", later("usage.break-runs", runs=RUNS), "N"),
+    Argument("--from", later("usage.break-from"), "PLACE"),
     LOAD,
-    Argument("--jobs", "processes that play (one a core)", "N"),
+    Argument("--jobs", later("usage.jobs"), "N"),
     DASK,
-    Argument("--out", "the level that shows it (LEVEL-broken.yaml, here)", "FILE.yaml"),
+    Argument("--out", later("usage.break-out"), "FILE.yaml"),
     arguments.JSON,
     arguments.LEVELS,
 )
@@ -89,7 +89,7 @@ def _puzzle(options: argparse.Namespace, level: Level, loaded: Sequence[str]) ->
     for name in options.claim:
         if name not in (ANY, *BREAKS):
             known = nearest(name, (ANY, *BREAKS))
-            raise BadInput(Problem("--claim", name, f"a contract, a kind of wrong answer, or {ANY}", known))
+            raise BadInput(Problem("--claim", name, say("cli.a-claim", any=ANY), known))
     canonical(seed := options.seed or level.seed, "--seed")
     puzzle = puzzle_of(
         level,
@@ -115,7 +115,7 @@ def _whole(text: str | None, name: str, default: int, high: int) -> int:
         return default
     number = whole_number(text, 1, high)
     if number is None:
-        raise BadInput(Problem(name, text, f"a whole number from 1 to {high:,}", "write it in digits"))
+        raise BadInput(Problem(name, text, say("cli.a-count", most=high), say("cli.in-digits")))
     return number
 
 
@@ -125,7 +125,7 @@ def _file(options: argparse.Namespace, level: Level) -> str:
     id_for(Path(file))
     folder = Path(file).parent
     if not folder.is_dir() or not os.access(folder, os.W_OK):
-        raise BadInput(Problem("--out", file, "a file in a folder that can be written", "name another one"))
+        raise BadInput(Problem("--out", file, say("cli.a-file-in-writable-folder"), say("cli.name-another")))
     return file
 
 
@@ -133,8 +133,8 @@ def _file(options: argparse.Namespace, level: Level) -> str:
 
 
 def _so_far(found: Finding) -> str:
-    broken = f"broken at price {found.price}, trying cheaper ones" if found.violation else "it holds so far"
-    return f"{found.tried:,} scripts: {broken}"
+    broken = say("cli.break-cheaper", price=found.price) if found.violation else say("cli.break-holding")
+    return say("cli.break-progress", tried=found.tried, broken=broken)
 
 
 def _broken(puzzle: Puzzle, found: Finding, file: str, loads: Sequence[str]) -> dict[str, Any]:
@@ -184,35 +184,36 @@ def _open(fault: Fault) -> dict[str, Any]:
 
 def _claimed(puzzle: Puzzle, claims: Sequence[str], chair: Chair | None) -> str:
     if claims:
-        what = ", ".join(name if name in CONTRACTS else f"no {name} wrong answer" for name in claims)
+        what = ", ".join(name if name in CONTRACTS else say("cli.break-no-wrong", name=name) for name in claims)
     else:
-        what = chair.claim if chair is not None else f"claims to be {puzzle.claim.model}"
-    return f"{puzzle.level.title}, {puzzle.level.offers[0].name}: {what}"
+        what = prose(chair.claim) if chair is not None else say("cli.break-claims", model=puzzle.claim.model)
+    return f"{prose(puzzle.level.title)}, {puzzle.level.offers[0].name}: {what}"
 
 
 def _told(search: Search, broken: Mapping[str, Any] | None) -> Iterator[str]:
     found = search.finding
-    tried = f"{show_count(found.tried, 'script')} played"
-    held = f"every one up to price {found.held} fails" if found.held >= 0 else "few were tried"
+    tried = say("cli.break-tried", count=found.tried)
+    held = say("cli.break-held", held=found.held) if found.held >= 0 else say("cli.break-few")
     if broken is not None:
-        cheaper = "no cheaper one does it" if found.held >= found.price - 1 else held
-        yield f"Broken at price {found.price}; {tried}, and {cheaper}."
+        cheaper = say("cli.break-cheapest") if found.held >= found.price - 1 else held
+        yield say("cli.break-broken", price=found.price, tried=tried, cheaper=cheaper)
         yield from (f"  {flow(Line(spell(fault)))}" for fault in found.script)
         yield f"{broken['kind']}: {broken['sentence']}"
-        yield f"So it does on {sum(broken['nights'].values())} of {len(broken['nights'])} nights. To see it:"
+        yield say("cli.break-nights", count=len(broken["nights"]), broken=sum(broken["nights"].values()))
         yield f"  {broken['command']}"
     elif found.held >= search.most and search.place:
         yield say("chair.holds-from", place=search.place, count=found.tried, price=found.held)
     elif found.held >= search.most:
-        yield f"It holds; {tried}, and {held}."
+        yield say("cli.break-holds", tried=tried, held=held)
+    elif found.place:
+        yield say("cli.break-undecided-from", tried=tried, held=held, place=found.place)
     else:
-        place = f"--from {found.place}, and " if found.place else ""
-        yield f"Not decided; {tried}, and {held}. Go on with {place}more --runs."
+        yield say("cli.break-undecided", tried=tried, held=held)
 
 
 BREAK_COMMAND = Command(
     ARGUMENTS,
     EXAMPLES,
     act,
-    ("Exit codes: 0 the claim held up to that price, 1 it broke, 3 not decided.",),
+    (later("usage.break-about"),),
 )

@@ -38,34 +38,35 @@ from capgame.history.formats.source import Source, unpacked
 from capgame.history.operation import FALSE, TRUE, Literal, Recorded
 from capgame.history.read import DEFAULT, format_named, read
 from capgame.values.units import whole_number
+from capgame.words import later, say
 
 STDIN = "-"
 STEPS_MAX = 10**12
 MORE_STEPS = 10  # times what was not enough
 OPERATIONS_SHOWN = 8  # names of them
-VALUES = Argument("--values", "keyed, [key value], or plain, where that is not clear", "V")
-INITIAL = Argument("--initial", "what keys begin with: 0, nil, x=5 (repeatable), unknown", "V", many=True)
-FAILED_CAS = Argument("--failed-cas", "differs, where it found another value, or nothing", "WHAT")
+VALUES = Argument("--values", later("usage.check-values"), "V")
+INITIAL = Argument("--initial", later("usage.check-initial"), "V", many=True)
+FAILED_CAS = Argument("--failed-cas", later("usage.check-failed-cas"), "WHAT")
 READINGS = (VALUES, INITIAL, FAILED_CAS)  # what settles how the verdict would be otherwise
 ARGUMENTS = (
-    Argument("HISTORY", "Jepsen's EDN or log, or such JSON lines; - for stdin", many=True),
-    Argument("--model", "what it must keep (what our own histories say)", "M"),
-    Argument("--workload", "the model of a workload, in place of --model", "W"),
-    Argument("--format", "the format, where it is not recognized", "F"),
+    Argument("HISTORY", later("usage.check-history"), many=True),
+    Argument("--model", later("usage.check-model"), "M"),
+    Argument("--workload", later("usage.check-workload"), "W"),
+    Argument("--format", later("usage.check-format"), "F"),
     *READINGS,
-    Argument("--order", "lines: they are in order, whatever times they tell", "O"),
-    Argument("--operation", "what 0 means as an Op in Go's JSON: 0=read; repeatable", "OP=NAME", many=True),
-    Argument("--parameter", "of the model: opening=100, seats=40; repeatable", "KEY=VALUE", many=True),
-    Argument("--steps", f"the budget of the search ({STEPS:,}, more for many)", "N"),
-    Argument("--models", "print all models, and what each demands"),
-    Argument("--look", "go through it on this terminal, from anomaly to anomaly"),
-    Argument("--junit", "write the verdicts as JUnit's XML as well", "FILE"),
+    Argument("--order", later("usage.check-order"), "O"),
+    Argument("--operation", later("usage.check-operation"), "OP=NAME", many=True),
+    Argument("--parameter", later("usage.check-parameter"), "KEY=VALUE", many=True),
+    Argument("--steps", later("usage.check-steps", steps=STEPS), "N"),
+    Argument("--models", later("usage.check-models")),
+    Argument("--look", later("usage.check-look")),
+    Argument("--junit", later("usage.check-junit"), "FILE"),
     arguments.JSON,
 )
 EXAMPLES = ("capgame check history.edn --model cas-register", "capgame check run.jsonl --workload bank --json")
 UNKNOWN = Literal("unknown")  # as what keys begin with
 OF_KEY = re.compile(r'([^="\[{(]+)=(.+)', re.DOTALL)
-NOT_EMPTY = "if the store was not empty at first, it is valid: --initial unknown"
+NOT_EMPTY = later("check.not-empty")
 KEYED = {None: None, "keyed": True, "plain": False}
 DIFFERS = {None: None, "differs": True, "nothing": False}
 ORDERS = {None: False, "lines": True}
@@ -74,7 +75,10 @@ ORDERS = {None: False, "lines": True}
 def act(options: argparse.Namespace) -> int:
     """0 if it is valid, 1 if it is not, 3 if the budget did not last; of several the worst."""
     if options.models:
-        print_table(("MODEL", "A VALID HISTORY"), [(it.id, f"{it.title}: {it.definition}") for it in MODELS.values()])
+        print_table(
+            (say("check.head-model"), say("check.head-valid")),
+            [(it.id, f"{it.title}: {it.definition}") for it in MODELS.values()],
+        )
         return 0
     if options.look:
         _one_to_look_at(options)
@@ -97,17 +101,17 @@ def act(options: argparse.Namespace) -> int:
     else:
         print("\n".join(alone.page))
         if alone.verdict == Verdict.INVALID.value and alone.name in options.history and sys.stdout.isatty():
-            print("\nTo see it among all others: the same with --look")
+            print(say("check.look"))
     return worst(checked)
 
 
 def _one_to_look_at(options: argparse.Namespace) -> None:
     if options.json:
-        raise BadInput(Problem("--look", "--json", "for use with it", "leave one of the two out"))
+        raise BadInput(Problem("--look", "--json", say("cli.with-it"), say("cli.leave-one-out")))
     if STDIN in options.history:
-        raise BadInput(Problem("--look", STDIN, "a file", "the keys that you press come from standard input"))
+        raise BadInput(Problem("--look", STDIN, say("errors.a-file"), say("cli.look-stdin")))
     if len(options.history) > 1:
-        raise BadInput(Problem("--look", options.history[1], "for use with another one", "look at one after the other"))
+        raise BadInput(Problem("--look", options.history[1], say("cli.with-another"), say("cli.look-one")))
 
 
 def _look_at(checked: Checked) -> int:
@@ -121,13 +125,13 @@ def _look_at(checked: Checked) -> int:
         assert checked.recorded is not None, "it was judged"
         return partial(history, Path(checked.name).name, checked.model, checked.judged, checked.recorded)
 
-    return on_terminal(load, "--look needs a terminal; without it the verdict is printed")
+    return on_terminal(load, say("check.look-terminal"))
 
 
 def judge(options: argparse.Namespace) -> list[Checked]:
     """Every history that is named, by what `ARGUMENTS` say."""
     if not options.history:
-        raise BadInput(Problem("HISTORY", "", "given", "see capgame check --help"))
+        raise BadInput(Problem("HISTORY", "", say("cli.given"), say("check.see-help")))
     asked = _asked(options)
     given = dict(_parameter(pair) for pair in options.parameter)
     if asked is not None:
@@ -141,7 +145,7 @@ def _checked(
     path: str, options: argparse.Namespace, asked: Model | None, given: dict[str, Any], ways: dict[str, Any]
 ) -> Checked:
     """What came of one history. One that is too large for this process is undecided, and the next has its turn."""
-    name = "standard input" if path == STDIN else path
+    name = say("check.stdin") if path == STDIN else path
     try:
         with garbage.ignored(), Waiting(name, lambda: None):
             return _judged(path, name, options, asked, given, ways)
@@ -151,7 +155,7 @@ def _checked(
         pass  # it holds on to all that was read, so there is room for an answer only after this clause
     except Exception as error:
         complain(traceback.format_exc())
-        return _unjudged(name, asked, f"capgame failed on it, which is a bug of ours: {type(error).__name__}: {error}")
+        return _unjudged(name, asked, say("check.crashed", name=type(error).__name__, error=error))
     return _unjudged(name, asked, _too_large(path))
 
 
@@ -187,7 +191,7 @@ def _told(model: Model, recorded: Recorded, judged: Result, options: argparse.Na
         return _explained(model, recorded, judged, options, more)
     except (MemoryError, RecursionError):
         pass  # the verdict stands without
-    recorded = replace(recorded, notes=(*recorded.notes, UNEXPLAINED))
+    recorded = replace(recorded, notes=(*recorded.notes, str(UNEXPLAINED)))
     return model, recorded, judged, None, None, more
 
 
@@ -203,7 +207,7 @@ def _explained(model: Model, recorded: Recorded, judged: Result, options: argpar
 
 # ── what could not be judged here, or not be explained
 
-UNEXPLAINED = "there was not enough memory to say more about it: allow more (ulimit -v), or judge fewer operations"
+UNEXPLAINED = later("check.unexplained")
 PIECE = MEGABYTE = 1 << 20
 ITSELF = 45 * MEGABYTE  # without any history
 OF_TEXT, OF_LINE = 4, 350  # bytes of memory for a byte of text, or for a short line: measured with registers
@@ -213,13 +217,14 @@ def _unjudged(name: str, model: Model | None, why: str) -> Checked:
     judged = Result(Verdict.UNKNOWN, why=why)
     nothing_known = {"operations": None, "timed": None}
     told = document(model, Recorded((), source=name), judged, None, None) | nothing_known
-    return Checked(name, model, judged, [plain(f"unknown: {name} was not judged"), f"  {plain(why)}"], told)
+    return Checked(name, model, judged, [plain(say("check.unjudged", name=name)), f"  {plain(why)}"], told)
 
 
 def _too_large(path: str) -> str:
     needed = _needed(path)
-    amount = "" if needed is None else f"; it takes about {needed // MEGABYTE:,} MB or more"
-    return f"there was not enough memory{amount}: allow more (ulimit -v), or judge fewer operations, say one key"
+    if needed is not None:
+        return say("check.no-memory-of", needed=needed // MEGABYTE)
+    return say("check.no-memory")
 
 
 def _needed(path: str) -> int | None:
@@ -240,11 +245,12 @@ def _needed(path: str) -> int | None:
 def _asked(options: argparse.Namespace) -> Model | None:
     """The model that the words name; None leaves it to the history, which may say of what workload it is."""
     if options.model is not None and options.workload is not None:
-        raise BadInput(Problem("--workload", options.workload, "for use with --model", "leave one of the two out"))
+        expected = say("cli.with", other="--model")
+        raise BadInput(Problem("--workload", options.workload, expected, say("cli.leave-one-out")))
     if options.workload is not None:
         return _of_workload(options.workload, "--workload")
     if options.model is not None and options.model not in MODELS:
-        raise BadInput(Problem("--model", options.model, "a model", nearest(options.model, MODELS)))
+        raise BadInput(Problem("--model", options.model, say("check.a-model"), nearest(options.model, MODELS)))
     return None if options.model is None else MODELS[options.model]
 
 
@@ -256,15 +262,15 @@ def _model_of(recorded: Recorded) -> Model:
     fitting = list(able(recorded))
     if not fitting:
         done = listed(list(dict.fromkeys(op.f for op in recorded.operations))[:OPERATIONS_SHOWN])
-        advice = "capgame check --models says what each judges"
-        raise BadInput(Problem("history", done, "what any model judges", advice, recorded.source))
-    advice = f"a history is judged by a model, and this one fits --model {listed(fitting, 'or')}"
-    raise BadInput(Problem("--model", "", "given, and this history does not say what was asked", advice))
+        advice = say("check.models-advice")
+        raise BadInput(Problem("history", done, say("check.judged-by-any"), advice, recorded.source))
+    advice = say("check.fitting", fitting=listed(fitting, "or"))
+    raise BadInput(Problem("--model", "", say("check.model-given"), advice))
 
 
 def _of_workload(workload: str, option: str) -> Model:
     if workload not in OF_WORKLOAD:
-        raise BadInput(Problem(option, workload, "a workload that has a model", nearest(workload, OF_WORKLOAD)))
+        raise BadInput(Problem(option, workload, say("check.a-workload"), nearest(workload, OF_WORKLOAD)))
     return MODELS[OF_WORKLOAD[workload]]
 
 
@@ -273,21 +279,21 @@ def _steps(text: str | None) -> int | None:
         return None
     steps = whole_number(text, 1, STEPS_MAX)
     if steps is None:
-        raise BadInput(Problem("--steps", text, f"a whole number from 1 to {STEPS_MAX:,}"))
+        raise BadInput(Problem("--steps", text, say("cli.a-count", most=STEPS_MAX)))
     return steps
 
 
 def _operation(pair: str) -> tuple[str, str]:
     op, equals, name = pair.partition("=")
     if not equals or not op or not name:
-        raise BadInput(Problem("--operation", pair, "OP=NAME", "write for example --operation 0=read"))
+        raise BadInput(Problem("--operation", pair, "OP=NAME", say("check.operation-advice")))
     return op.lower(), name
 
 
 def _parameter(pair: str) -> tuple[str, Any]:
     name, equals, text = pair.partition("=")
     if not equals or not name:
-        raise BadInput(Problem("--parameter", pair, "KEY=VALUE", "write for example --parameter opening=100"))
+        raise BadInput(Problem("--parameter", pair, "KEY=VALUE", say("check.parameter-advice")))
     value = _value("--parameter", text)
     return name, {TRUE: True, FALSE: False}.get(value, value)
 
@@ -296,16 +302,16 @@ def _expect(model: Model, given: Iterable[str]) -> None:
     """Refuse parameters that the model's judge would not look at."""
     for name in given:
         if name not in model.parameters:
-            advice = nearest(name, model.parameters) if model.parameters else "it takes none"
-            raise BadInput(Problem("--parameter", name, f"a parameter of {model.id}", advice))
+            advice = nearest(name, model.parameters) if model.parameters else say("check.no-parameters")
+            raise BadInput(Problem("--parameter", name, say("check.a-parameter", id=model.id), advice))
 
 
 def _expect_beginning(model: Model, said: Sequence[str]) -> None:
     """Refuse what a model's judge would not look at."""
     if said and model.begins is Begins.EMPTY:
-        raise BadInput(Problem("--initial", said[-1], f"for use with {model.id}: it begins empty", "leave it out"))
+        raise BadInput(Problem("--initial", said[-1], say("check.begins-empty", id=model.id), say("cli.leave-out")))
     if said and model.begins is Begins.NUMBER and not is_number(_initial(said)[0]):
-        raise BadInput(Problem("--initial", said[-1], "the number that a counter begins with", "write for example 10"))
+        raise BadInput(Problem("--initial", said[-1], say("check.a-first-count"), say("check.first-count-advice")))
 
 
 def _value(thing: str, text: str) -> Any:
@@ -313,7 +319,7 @@ def _value(thing: str, text: str) -> Any:
     reader = Reader(Source(io.BytesIO(text.encode("utf-8", "surrogateescape")), thing))
     value = reader.form()
     if reader.peek():
-        raise BadInput(Problem(thing, text, "one value", 'a text has quotes, "so"'))
+        raise BadInput(Problem(thing, text, say("check.one-value"), say("check.quotes-advice")))
     return value
 
 
@@ -342,13 +348,12 @@ def _initial(said: Sequence[str]) -> tuple[Any, Beginnings]:
         if pair is None:
             every.append(_value("--initial", text))
         elif pair[1] in of_keys:
-            raise BadInput(Problem("--initial", text, f"the only one of {pair[1]}", "leave one of the two out"))
+            expected = say("check.only-initial", pair=pair[1])
+            raise BadInput(Problem("--initial", text, expected, say("cli.leave-one-out")))
         else:
             of_keys[pair[1]] = _value("--initial", pair[2])
     if len(every) > 1:
-        raise BadInput(
-            Problem("--initial", said[-1], "for use with another one", "one for all keys, and KEY=V for each")
-        )
+        raise BadInput(Problem("--initial", said[-1], say("cli.with-another"), say("check.initial-advice")))
     unknown = every == [UNKNOWN]
     return DEFAULT if unknown or not every else every[0], Beginnings(of_keys, unknown)
 
@@ -372,7 +377,7 @@ def _was_not_empty(model: Model, recorded: Recorded, judged: Result) -> tuple[st
         return ()
     budget = Budget.of(len(recorded.operations), None)
     again = judged_from(Beginnings(unknown=True), model, recorded, budget)[1]
-    return (NOT_EMPTY,) if again.verdict is Verdict.VALID else ()
+    return (str(NOT_EMPTY),) if again.verdict is Verdict.VALID else ()
 
 
 def _read(path: str, name: str, ways: dict[str, Any]) -> Recorded:
@@ -380,7 +385,7 @@ def _read(path: str, name: str, ways: dict[str, Any]) -> Recorded:
         with _opened(path) as file:
             return read(file, name, **ways)
     except OSError as error:
-        raise BadInput(Problem("history", name, "a file that can be read", error.strerror or "")) from None
+        raise BadInput(Problem("history", name, say("errors.a-readable-file"), error.strerror or "")) from None
 
 
 def _one_of(known: Mapping[str | None, bool | None], option: str, word: str | None) -> bool | None:

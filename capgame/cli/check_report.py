@@ -24,7 +24,7 @@ from capgame.draw.cells import drawn, pad, width_of
 from capgame.errors import BadInput, plain, shorten
 from capgame.history.operation import Literal, Operation, Recorded
 from capgame.report.history_text import slice_lines
-from capgame.values.units import show_count
+from capgame.words import later, listed, say
 
 ANOMALIES_MAX = 10
 PARTS_MAX = 10
@@ -35,9 +35,9 @@ INDENT = 2
 LINES_MAX = 12  # of a story, or a witness
 LINE_MAX = 200  # characters
 STORIES = {
-    How.ORDER: "an order that works up to there",
-    How.CAUSES: "causes before effects, up to there",
-    How.COUNTED: "what was counted",
+    How.ORDER: later("check.story-order"),
+    How.CAUSES: later("check.story-causes"),
+    How.COUNTED: later("check.story-counted"),
 }
 
 
@@ -59,15 +59,13 @@ def page(
         for anomaly in judged.anomalies[:ANOMALIES_MAX]
     ]
     if len(judged.anomalies) > ANOMALIES_MAX:
-        lines.append(f"  and {len(judged.anomalies) - ANOMALIES_MAX:,} more: --json has them all")
+        lines.append(say("check.more-anomalies", count=len(judged.anomalies) - ANOMALIES_MAX))
     if fewest is not None and len(judged.anomalies) > 1:
-        charged = f"{len(judged.anomalies):,} charged, one by one as they came"
-        lines.append(f"  {charged}; in whatever order one puts the history, at least {fewest:,} must be wrong")
+        lines.append(say("check.charged", fewest=fewest, count=len(judged.anomalies)))
     lines += [f"  {note}" for note in recorded.notes]
     if recorded.silent:
-        reads, say = ("1 read", "says") if recorded.silent == 1 else (f"{recorded.silent:,} reads", "say")
-        lines.append(f"  {reads} answered with nil {say} nothing here; if keys begin as nil, add --initial nil")
-    lines += _parts("decided", judged.decided) + _parts("undecided", judged.undecided)
+        lines.append("  " + say("check.silent", count=recorded.silent))
+    lines += _parts("check.decided", judged.decided) + _parts("check.undecided", judged.undecided)
     lines += [f"  {line if _unicode() else to_ascii(line)}" for line in judged.lines]
     if explanation is not None:
         lines += [*_explained(explanation, recorded), ""]
@@ -77,34 +75,40 @@ def page(
 
 def _table(rates: Stats) -> list[str]:
     """How the operations of each kind ended."""
-    rows = [["operation", "ok", "failed", "unsure"]]
+    rows = [say("check.heads").split(",")]
     rows += [[drawn(shorten(f, NAME_MAX)), *(f"{count:,}" for count in it)] for f, it in rates.items()]
     name, *widths = [max(map(width_of, column)) for column in zip(*rows, strict=True)]
-    return ["  ".join([f"  {pad(f, name)}", *map(str.rjust, counts, widths)]) for f, *counts in rows]
+    return ["  ".join([f"  {pad(f, name)}", *map(_right, counts, widths)]) for f, *counts in rows]
+
+
+def _right(text: str, width: int) -> str:
+    return " " * (width - width_of(text)) + text
 
 
 def _headline(model: Model, recorded: Recorded, judged: Result) -> str:
-    said = {Verdict.VALID: "keeps", Verdict.INVALID: "breaks", Verdict.UNKNOWN: "was not decided for"}[judged.verdict]
-    count = len(recorded.operations)
-    operations = show_count(count, "operation")
+    source, count = shorten(recorded.source, NAME_MAX), len(recorded.operations)
+    said = say(f"check.headline-{judged.verdict.value}", source=source, count=count, model=model.id)
     found = ", ".join(f"{number:,} {kind}" for kind, number in counts(judged).items())
-    tail = f": {found}" if found else ""
-    return f"{judged.verdict.value}: {shorten(recorded.source, NAME_MAX)} ({operations}) {said} {model.id}{tail}"
+    return say("errors.of-thing", thing=said, problem=found) if found else said
 
 
 def _more(judged: Result, more: str) -> str:
     """The option that may decide what was not, and the first key of that."""
-    key = next((shorten(key, NAME_MAX) for key in judged.undecided if key), "it")
-    return f": {more} may decide {key}" if more else ""
+    key = next((shorten(key, NAME_MAX) for key in judged.undecided if key), "")
+    if not more:
+        return ""
+    return say("check.may-decide-key", more=more, key=key) if key else say("check.may-decide", more=more)
 
 
-def _parts(word: str, parts: Sequence[str]) -> list[str]:
+def _parts(sentence: str, parts: Sequence[str]) -> list[str]:
     """Keys, or parts of the model; a history without keys has one part without a name, which says nothing."""
     named = [shorten(part, NAME_MAX) for part in parts if part]
     if not named:
         return []
-    more = f" and {len(named) - PARTS_MAX:,} more" if len(named) > PARTS_MAX else ""
-    return [f"  {word}: {', '.join(named[:PARTS_MAX])}{more}"]
+    names = listed(named[:PARTS_MAX], "")
+    if len(named) > PARTS_MAX:
+        names = say("check.and-more", names=names, count=len(named) - PARTS_MAX)
+    return ["  " + say(sentence, names=names)]
 
 
 # ── the first anomaly
@@ -112,12 +116,14 @@ def _parts(word: str, parts: Sequence[str]) -> list[str]:
 
 def _explained(explanation: Explanation, recorded: Recorded) -> list[str]:
     """Sentence, witness, story and slice."""
-    lines = ["", f"The first: {shorten(explanation.sentence, LINE_MAX * 4)}"]
+    lines = ["", say("check.first", sentence=shorten(explanation.sentence, LINE_MAX * 4))]
     lines += _witness(explanation, recorded)
     story = explanation.story
     if story.lines:
-        cut_off = "" if story.whole or story.how is How.COUNTED else ", as far as one was found"
-        lines.append(f"  {STORIES[story.how]}{cut_off}:")
+        head = STORIES[story.how]
+        if not story.whole and story.how is not How.COUNTED:
+            head = say("check.story-cut-off", story=head)
+        lines.append("  " + say("check.heading", heading=head))
         lines += _few([f"{describe(it.operation, explanation.versions)}  → {it.state}" for it in story.lines])
     lines += ["", *(f"{'':{INDENT}}{line}".rstrip() for line in _slice(explanation.slice))]
     return lines if _unicode() else [to_ascii(line) for line in lines]
@@ -137,7 +143,7 @@ def _slice(view: Slice) -> list[str]:
 
 def _witness(explanation: Explanation, recorded: Recorded) -> list[str]:
     found = explanation.witness
-    head = f"  {_size(found)}:"
+    head = "  " + say("check.heading", heading=_size(found))
     lines = [
         f"{_line((op.id,), recorded)}{describe(op, explanation.versions)}{_role(op, found)}" for op in found.operations
     ]
@@ -146,35 +152,37 @@ def _witness(explanation: Explanation, recorded: Recorded) -> list[str]:
 
 def _size(found: Witness) -> str:
     count = len(found.operations)
-    said = f"these {count:,} operations are enough to be wrong by themselves"
-    said = "this one operation is wrong by itself" if count == 1 else said
+    said = say("check.witness", count=count)
     if not found.complete and count > OPERATIONS_MAX:
-        return f"the budget ended before less than {count:,} operations were known to be enough"
-    said += f" on top of {found.base}, which had been acknowledged before" if found.base is not None else ""
-    said += ", and none can be left out" if found.complete and count > 1 else ""
-    said += "" if found.complete else "; the budget ended before it was sure that none can be left out"
-    return said + ("; what others had put into answers is left out" if found.cut else "")
+        return say("check.witness-large", count=count)
+    if found.base is not None:
+        said = say("check.witness-base", base=found.base, said=said)
+    if found.complete and count > 1:
+        said = say("check.witness-minimal", said=said)
+    if not found.complete:
+        said = say("check.witness-unsure", said=said)
+    return say("check.witness-cut", said=said) if found.cut else said
 
 
 def _role(op: Operation, found: Witness) -> str:
     """Why an operation cannot be left out, where that would not make it valid."""
     left = found.without.get(op.id, "valid")
-    article = "an" if left[0] in "aeiou" else "a"
-    instead = f"another {left}" if left == found.anomaly.kind else f"{article} {left} instead"
-    return "" if left in ("valid", "unknown") else f" (without it, {instead})"
+    if left in ("valid", "unknown"):
+        return ""
+    return say("check.without-same" if left == found.anomaly.kind else "check.without-other", kind=left)
 
 
 def _line(operations: Sequence[int], recorded: Recorded) -> str:
     """Where the first of them stands in the file."""
     where = recorded.where(operations[0]) if operations else ""
-    return f"line {where.rpartition(':')[2]}: " if where else ""
+    return say("check.line", line=where.rpartition(":")[2]) if where else ""
 
 
 def _few(lines: list[str]) -> list[str]:
     """The last of them: what comes next before the anomaly says most."""
     shown = [f"    {shorten(line, LINE_MAX)}" for line in lines[-LINES_MAX:]]
     more = len(lines) - len(shown)
-    return [f"    {more:,} before, and then", *shown] if more else shown
+    return [say("check.before", more=more), *shown] if more else shown
 
 
 # ── What `capgame check --json` prints: the whole judgement; every operation that is named is there in full.
@@ -365,11 +373,11 @@ def lines(checked: Sequence[Checked]) -> list[str]:
             line = f"{it.page[0]} — {it.why}" if it.why else it.page[0]
         else:
             named = it.why.startswith(plain(it.name))
-            line = f"{REFUSED}: {it.why}" if named else f"{REFUSED}: {it.name}: {it.why}"
+            line = say("cli.refused", why=it.why if named else f"{it.name}: {it.why}")
         said.append(shorten(plain(line), LINE_SENTENCE_MAX))
     counts = Counter(it.verdict for it in checked)
-    total = ", ".join(f"{counts[verdict]:,} {verdict}" for verdict in reversed(WORST_FIRST) if counts[verdict])
-    return [*said, f"{len(checked):,} histories: {total}"]
+    total = listed([say(f"check.total-{it}", count=counts[it]) for it in reversed(WORST_FIRST) if counts[it]], "")
+    return [*said, say("check.histories", count=len(checked), total=total)]
 
 
 def document_of_many(checked: Sequence[Checked]) -> dict[str, Any]:

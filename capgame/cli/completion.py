@@ -15,14 +15,15 @@ from argcomplete.completers import FilesCompleter
 
 from capgame.cli.arguments import EVERYWHERE, Argument, Command, declare, one_or_all
 from capgame.errors import CapgameError
+from capgame.words import later, say
 
 SHELLS = {
     "bash": ("~/.bashrc", 'eval "$(capgame completion bash)"'),
-    "zsh": ("~/.zshrc, after compinit", 'eval "$(capgame completion zsh)"'),
+    "zsh": (later("cli.completion-zsh"), 'eval "$(capgame completion zsh)"'),
     # From its start-up file fish would take it as well, and add what it reads in the man page: options of all commands.
     "fish": ("~/.config/fish/completions/capgame.fish", "capgame completion fish | source"),
 }
-ARGUMENTS = (Argument("SHELL", f"{', '.join(SHELLS)}; without it: what to write where", optional=True),)
+ARGUMENTS = (Argument("SHELL", later("usage.completion-shell", shells=", ".join(SHELLS)), optional=True),)
 EXAMPLES = ("capgame completion", "capgame completion fish | source")
 
 Names = Callable[[argparse.Namespace], Iterable[str]]
@@ -30,9 +31,9 @@ Names = Callable[[argparse.Namespace], Iterable[str]]
 
 def act(options: argparse.Namespace) -> int:
     if options.shell is None:
-        print("Write the line of your shell into the file that is named behind it:\n")
+        print(say("cli.completion-lines"))
         for file, line in SHELLS.values():
-            print(f"  {line:<33}  # in {file}")
+            print(say("cli.completion-line", line=line, file=file))
         return 0
     (shell,) = one_or_all("shell", options.shell, SHELLS)
     print(argcomplete.shellcode(["capgame"], shell=shell).strip())

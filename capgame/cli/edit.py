@@ -19,11 +19,11 @@ from capgame.levels.editor_schema import editor_schema
 from capgame.levels.level import Level
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.records.progress import saves_folder
-from capgame.words import say
+from capgame.words import later, say
 
 ARGUMENTS = (
-    Argument("LEVEL", "a .yaml file, new or not; of a shipped level, a copy"),
-    Argument("--follow", "what it means alone, beside any other editor"),
+    Argument("LEVEL", later("usage.edit-level")),
+    Argument("--follow", later("usage.edit-follow")),
     arguments.SAVES,
     arguments.INK,
 )
@@ -52,9 +52,8 @@ def _wanted(text: str) -> tuple[Path, Level | None]:
             return Path(text), None
         text = Path(text).stem
     elif text not in shipped_ids():
-        raise BadInput(
-            Problem("LEVEL", text, "a level, or a file", f"{nearest(text, shipped_ids())}; a file ends in {SUFFIX}")
-        )
+        advice = say("cli.file-suffix", text=nearest(text, shipped_ids()), suffix=SUFFIX)
+        raise BadInput(Problem("LEVEL", text, say("cli.a-level-or-file"), advice))
     return Path(f"{OWN}{text}{SUFFIX}"), find(text)
 
 
@@ -64,8 +63,8 @@ EDIT_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
 # ── `capgame new`: a level to begin with, and what to do next.
 
 NEW_ARGUMENTS = (
-    Argument("PATH", "NAME.yaml, a level of that id; NAME.py, a node to test"),
-    Argument("--like", "begin as this level, comments and all", "LEVEL"),
+    Argument("PATH", later("usage.new-path")),
+    Argument("--like", later("usage.new-like"), "LEVEL"),
 )
 NEW_EXAMPLES = ("capgame new my-cut.yaml --like first-cut", "capgame new node.py")
 
@@ -78,12 +77,12 @@ def new_act(options: argparse.Namespace) -> int:
     like = find(options.like) if options.like else None
     _write(path, begin(name, like.source if like else ""))
     shown = shlex.quote(str(path))
-    print(f"{path} is a level. Next:")
-    print(f"  capgame schema > {shlex.quote(str(path.parent / 'level.schema.json'))}    # for your editor")
-    print(f"  capgame lint {shown} --watch    # while you write")
+    print(say("cli.new-level", path=path))
+    print(say("cli.new-schema", path=shlex.quote(str(path.parent / "level.schema.json"))))
+    print(say("cli.new-lint", shown=shown))
     print(f"  capgame play {shown}")
     if like:
-        print(f"It plays as {like.id} does, and says so: change its faults, then its plays, story, hints and debrief.")
+        print(say("cli.new-like", id=like.id))
     return 0
 
 
@@ -91,7 +90,7 @@ def _new_node(path: Path, like: str | None) -> int:
     from capgame.nodes import first_node
 
     if like is not None:
-        raise BadInput(Problem("--like", like, "for use with a node", "leave it out"))
+        raise BadInput(Problem("--like", like, say("cli.with-node"), say("cli.leave-out")))
     _write(path, first_node())
     with suppress(OSError):  # a disk without modes: `capgame test` says what to do then
         path.chmod(path.stat().st_mode | 0o111)
@@ -111,10 +110,10 @@ def _write(path: Path, text: str) -> None:
             path.unlink()
             raise
     except FileExistsError:
-        raise BadInput(Problem("PATH", str(path), "a new file", "it is there already: choose another name")) from None
+        raise BadInput(Problem("PATH", str(path), say("cli.a-new-file"), say("cli.exists"))) from None
     except (OSError, ValueError) as error:
         why = str(getattr(error, "strerror", None) or error).lower()
-        raise BadInput(Problem("PATH", str(path), f"a file that can be written: {why}")) from None
+        raise BadInput(Problem("PATH", str(path), say("cli.not-written", why=why))) from None
 
 
 NEW_COMMAND = Command(NEW_ARGUMENTS, NEW_EXAMPLES, new_act)

@@ -7,15 +7,16 @@ import sys
 
 from capgame.cli import arguments
 from capgame.cli.arguments import Command
-from capgame.cli.output import print_json, print_table, write_text
+from capgame.cli.output import heads, print_json, print_table, write_text
 from capgame.cli.progress_bar import Runs, Waiting
 from capgame.cli.run_options import level_of
 from capgame.game.headless import LeftAlone, frontier
 from capgame.game.result import as_json
 from capgame.report.frontier_text import frontier_svg, frontier_text
 from capgame.report.text import percent
+from capgame.words import later, term
 
-SVG = arguments.Argument("--svg", "the same, drawn", "FILE")
+SVG = arguments.Argument("--svg", later("usage.frontier-svg"), "FILE")
 FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS)
 FRONTIER_EXAMPLES = ("capgame frontier first-cut --svg frontier.svg", "capgame frontier first-cut --seed MANGO --json")
 COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
@@ -31,14 +32,14 @@ def frontier_act(options: argparse.Namespace) -> int:
     if options.json:
         print_json(as_json(found))
     else:
-        print_table(COLUMNS, map(_row, found.offers))
+        print_table(heads(*COLUMNS), map(_row, found.offers))
         if sys.stdout.isatty():  # programs read the table alone
             print(f"\n{frontier_text(level, found, ascii_only='utf' not in sys.stdout.encoding.lower())}")
     return 0
 
 
 def _row(one: LeftAlone) -> tuple[str, ...]:
-    return one.offer, one.outcome, str(one.score), percent(one.uptime.value), percent(one.truth.value)
+    return one.offer, term(one.outcome), str(one.score), percent(one.uptime.value), percent(one.truth.value)
 
 
 FRONTIER_COMMAND = Command(FRONTIER_ARGUMENTS, FRONTIER_EXAMPLES, frontier_act)

@@ -11,8 +11,9 @@ from capgame.cli.arguments import Argument
 from capgame.cli.output import complain
 from capgame.errors import BadInput, Problem
 from capgame.pool.pool import Gone, Pool, ThisProcess
+from capgame.words import later, say
 
-DASK = Argument("--dask", "a Dask cluster plays them, in place of --jobs", "ADDRESS")
+DASK = Argument("--dask", later("usage.dask"), "ADDRESS")
 
 
 def pool_of(
@@ -22,7 +23,7 @@ def pool_of(
     one is enough it is this one, unless the runs have to be `apart`."""
     if options.dask is not None:
         if options.jobs is not None:
-            raise BadInput(Problem("--jobs", options.jobs, "for use with --dask", "its workers decide how many"))
+            raise BadInput(Problem("--jobs", options.jobs, say("cli.with", other="--dask"), say("cli.dask-advice")))
         from capgame.pool.dask_cluster import DaskCluster
 
         return DaskCluster(options.dask)

@@ -1,7 +1,7 @@
 """Which language a command speaks.
 
 Rules:
-1. What a script reads is English: `--json`, a schema, completions. So is a terminal that can show nothing else.
+1. What a script reads is English: `--json`, `--junit`, a schema, completions. So is a terminal without other letters.
 2. Else the first that names a language decides: `--lang`, $CAPGAME_LANG, the player's setting, the locale.
 """
 
@@ -32,7 +32,11 @@ def chosen(words: Sequence[str]) -> tuple[str, list[str]]:
         named = "".join(own[place + 1 : place + 2])
         del own[place : place + 2]
     language = _asked_for(named) or _set(_value("--saves", own)) or language_of_locale()
-    plain = "--json" in own or _value("--ink", own) == "ascii" or any(word in FOR_SCRIPTS for word in own[:1])
+    plain = (
+        any(word.partition("=")[0] in {"--json", "--junit"} for word in own)
+        or _value("--ink", own) == "ascii"
+        or any(word in FOR_SCRIPTS for word in own[:1])
+    )
     return ENGLISH if plain or not _can_print(language) else language, [*own, *words[end:]]
 
 

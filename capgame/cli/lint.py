@@ -20,14 +20,15 @@ from capgame.levels.level import Level
 from capgame.lint.linter import Remembered, Report, document, fast, lint_all, together, unreadable, usual_folder
 from capgame.pool.pool import Pool
 from capgame.report.lint_text import lines, pack_lines
+from capgame.words import later, say
 
 ARGUMENTS = (
-    Argument("PATH", "a level's file or id, or a folder of levels (all shipped)", many=True),
-    Argument("--fast", "the schema only; nothing is played"),
-    Argument("--watch", "again whenever a file changes, until Ctrl-C"),
+    Argument("PATH", later("usage.lint-path"), many=True),
+    Argument("--fast", later("usage.lint-fast")),
+    Argument("--watch", later("usage.lint-watch")),
     arguments.JOBS,
     DASK,
-    Argument("--no-cache", "play every run again, whatever earlier lints found"),
+    Argument("--no-cache", later("usage.lint-no-cache")),
     arguments.JSON,
 )
 EXAMPLES = ("capgame lint", "capgame lint my-level.yaml --watch")
@@ -52,16 +53,16 @@ def act(options: argparse.Namespace) -> int:
     elif (pack := together(reports)) and (pack.standings or pack.warnings):
         print("\n".join(pack_lines(pack)))
     if len(reports) < len(read):
-        complain(f"interrupted: {len(reports)} of {len(read)} levels are linted")
+        complain(say("cli.lint-interrupted", count=len(read), done=len(reports)))
         return INTERRUPTED
     return 0 if all(report.clean for report in reports) else 1
 
 
 def _refuse_with_watch(options: argparse.Namespace) -> None:
     if options.json:
-        raise BadInput(Problem("--json", "", "for use with --watch", "one document cannot go on: leave one out"))
+        raise BadInput(Problem("--json", "", say("cli.with", other="--watch"), say("cli.watch-json")))
     if STDIN in options.path:
-        raise BadInput(Problem("PATH", STDIN, "for use with --watch", "name a file"))
+        raise BadInput(Problem("PATH", STDIN, say("cli.with", other="--watch"), say("cli.name-a-file")))
 
 
 # ── which levels
@@ -81,12 +82,12 @@ def _shipped() -> str:
 
 def _below(path: str) -> list[str]:
     if path.endswith(PLAYTEST):
-        raise BadInput(Problem("PATH", path, "a level", "plays are run by pytest"))
+        raise BadInput(Problem("PATH", path, say("cli.a-level"), say("cli.plays-by-pytest")))
     if not Path(path).is_dir():
         return [path]
     found = [str(file) for file in level_files(Path(path))]
     if not found:
-        raise BadInput(Problem("PATH", path, f"a folder with levels: no file in it ends in {SUFFIX}"))
+        raise BadInput(Problem("PATH", path, say("cli.a-folder-of-levels", suffix=SUFFIX)))
     return found
 
 

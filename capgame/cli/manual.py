@@ -14,8 +14,9 @@ from capgame.cli.app import EXAMPLES as APP_EXAMPLES
 from capgame.cli.arguments import EVERYWHERE, Argument, Command, one_or_all
 from capgame.cli.output import print_table
 from capgame.levels.catalogue import shipped_folder
+from capgame.words import later, say
 
-ARGUMENTS = (Argument("TOPIC", "levels, check, ...; without it: which there are", optional=True),)
+ARGUMENTS = (Argument("TOPIC", later("usage.docs-topic"), optional=True),)
 EXAMPLES = ("capgame docs levels", "capgame docs check | less")
 WIDEST = 120  # longer lines are hard to read
 COLUMNS = 3  # that a table may have on a terminal
@@ -24,7 +25,9 @@ CELLS = re.compile(r"(?<!\\)\|")
 
 def act(options: argparse.Namespace) -> int:
     if options.topic is None:
-        print_table(("topic", "is about"), [(name, _title(path)) for name, path in topics().items()])
+        print_table(
+            (say("cli.head-topic"), say("cli.head-about")), [(name, _title(path)) for name, path in topics().items()]
+        )
         return 0
     (path,) = one_or_all("topic", options.topic, topics()).values()
     text = path.read_text(encoding="utf-8")
@@ -75,22 +78,19 @@ def narrow(text: str) -> str:
 
 # ── The man page, from what the commands say of themselves. `docs/capgame.1` is this, kept in a file to be installed.
 
-ABOUT = (
-    "A simulated cluster runs a real protocol, a script breaks the network under it, and you have a few moves and "
-    "little time. Every answer that the cluster gives is judged afterwards. Without a command, the game opens."
-)
+ABOUT = later("usage.about")
 EXIT = {
-    "0": "done; valid; verified",
-    "1": "the answer is no: an invalid history, a replay that does not verify, a finding, a claim that failed",
-    "2": "bad input, with what was expected",
-    "3": "undecided: the budget ran out, or older rules",
-    "130": "interrupted; what was done so far is kept",
+    "0": later("usage.exit-done"),
+    "1": later("usage.exit-no"),
+    "2": later("usage.exit-bad"),
+    "3": later("usage.exit-undecided"),
+    "130": later("usage.exit-interrupted"),
 }
 VARIABLES = {
-    "CAPGAME_SAVES": "the folder of saves",
-    "CAPGAME_LANG": "the language, as --lang names it; it wins over the setting and the locale",
-    "CAPGAME_SITE": "the address of a page that capgame site wrote: what is shared is a link to it",
-    "NO_COLOR": "no colour, where it is set and not empty",
+    "CAPGAME_SAVES": later("usage.variable-saves"),
+    "CAPGAME_LANG": later("usage.variable-lang"),
+    "CAPGAME_SITE": later("usage.variable-site"),
+    "NO_COLOR": later("usage.variable-colour"),
 }
 
 
@@ -116,7 +116,7 @@ def _lines() -> Iterator[str]:
     yield from (".SH EXAMPLES", *_examples(APP_EXAMPLES))
     yield from (
         ".SH SEE ALSO",
-        _text("capgame docs prints the manual: how levels are written, how histories are judged."),
+        _text(say("usage.see-also")),
     )
 
 
@@ -135,7 +135,7 @@ def _examples(lines: Iterable[str]) -> Iterator[str]:
 
 def _text(text: str) -> str:
     """Nothing in it is a request to troff, and a dash is the one that can be pasted."""
-    plain = text.replace("\\", r"\e").replace("-", r"\-").replace("'", r"\(aq").replace("^", r"\(ha")
+    plain = str(text).replace("\\", r"\e").replace("-", r"\-").replace("'", r"\(aq").replace("^", r"\(ha")
     return plain.replace("~", r"\(ti").replace("`", r"\(ga")
 
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from capgame.draw.cells import drawn, hang, pad, width_of
 from capgame.errors import BadInput, Problem, plain
 from capgame.files import decoded, replace
+from capgame.words import say
 
 WIDTH = 80
 WORKBOOK = b"PK"  # an archive, as spreadsheets write it
@@ -25,13 +26,18 @@ def print_json(document: object) -> None:
 
 def complain(text: str) -> None:
     """A message on standard error, without anything a terminal would obey."""
-    print(plain(text), file=sys.stderr)
+    print(plain(str(text)), file=sys.stderr)
 
 
 def remark(text: str) -> None:
     """A message for a person who looks on: a script that reads either stream is spared it."""
     if all(stream is not None and stream.isatty() for stream in (sys.stdout, sys.stderr)):
         complain(text)
+
+
+def heads(*columns: str) -> list[str]:
+    """What stands above these columns."""
+    return [say(f"cli.head-{column}") for column in columns]
 
 
 def print_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
@@ -52,17 +58,17 @@ def read_text(path: str, thing: str, most: int = 1_000_000, foreign: str = "") -
     try:
         content = _read_bytes(path, most + 1)
     except OSError as error:
-        raise BadInput(Problem(thing, path, "a file that can be read", error.strerror or "")) from None
+        raise BadInput(Problem(thing, path, say("errors.a-readable-file"), error.strerror or "")) from None
     if len(content) > most:
-        raise BadInput(Problem(thing, path, f"a file of at most {most:,} bytes"))
+        raise BadInput(Problem(thing, path, say("errors.a-file-within", most=most)))
     try:
         return decoded(content)
     except UnicodeDecodeError as error:
         if content.startswith(WORKBOOK):
-            raise BadInput(Problem(thing, path, "text", "save a table of a spreadsheet as CSV")) from None
+            raise BadInput(Problem(thing, path, say("cli.text"), say("cli.csv-advice"))) from None
         if foreign and b"\0" not in content:
             return content.decode(foreign, "replace")
-        raise BadInput(Problem(thing, path, "text in UTF-8", f"byte {error.start} is not")) from None
+        raise BadInput(Problem(thing, path, say("errors.utf-8"), say("cli.bad-byte", start=error.start))) from None
 
 
 def _read_bytes(path: str, most: int) -> bytes:
@@ -75,8 +81,8 @@ def _read_bytes(path: str, most: int) -> bytes:
 def write_text(path: str, thing: str, lines: Iterable[str]) -> None:
     """Write lines that end in a newline to a file that was named on the command line: all of them, or it stays."""
     if path == "-":  # a file of that name is what nobody wants
-        raise BadInput(Problem(thing, path, "a file", "name one; standard output is /dev/stdout"))
+        raise BadInput(Problem(thing, path, say("errors.a-file"), say("cli.stdout-advice")))
     try:
         replace(Path(path), lines)
     except OSError as error:
-        raise BadInput(Problem(thing, path, "a file that can be written", error.strerror or "")) from None
+        raise BadInput(Problem(thing, path, say("errors.a-writable-file"), error.strerror or "")) from None

@@ -20,10 +20,11 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.game.result import Result
 from capgame.levels.catalogue import every
 from capgame.levels.level import Level
+from capgame.words import later, say
 
-SEED = replace(arguments.SEED, help="the first night's seed; later ones are new, s repeats it")
+SEED = replace(arguments.SEED, help=later("usage.play-seed"))
 ARGUMENTS = (
-    replace(arguments.LEVEL, help="a level's id, a .yaml file, a link, or - for stdin"),
+    replace(arguments.LEVEL, help=later("usage.play-level")),
     arguments.STRATEGY,
     SEED,
     arguments.SEED_PER,
@@ -33,8 +34,8 @@ ARGUMENTS = (
     arguments.INK,
 )
 EXAMPLES = ("capgame play first-cut", "capgame play first-cut --strategy pb-async --seed MANGO")
-OPENING = "opening capgame ..."
-NO_TERMINAL = "capgame needs a terminal to play in; without one there is: capgame run first-cut"
+OPENING = later("cli.opening")
+NO_TERMINAL = later("cli.no-terminal")
 
 
 def act(options: argparse.Namespace) -> int:
@@ -90,7 +91,7 @@ def on_terminal(load: Callable[[], Callable[[], int]], otherwise: str = NO_TERMI
     try:
         run = load()
     finally:  # what is wrong with a level is said on an empty line
-        print(" " * len(OPENING), end="\r", flush=True)
+        print(" " * 2 * len(str(OPENING)), end="\r", flush=True)
 
     garbage.seldom()
     gc.enable()
@@ -100,7 +101,7 @@ def on_terminal(load: Callable[[], Callable[[], int]], otherwise: str = NO_TERMI
 def ink_named(name: str | None) -> str:
     names = [ink.value for ink in Ink]
     if name is not None and name not in names:
-        raise BadInput(Problem("--ink", name, "an ink", nearest(name, names)))
+        raise BadInput(Problem("--ink", name, say("cli.an-ink"), nearest(name, names)))
     return name or ""
 
 

@@ -14,10 +14,11 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.catalogue import find
 from capgame.playground.cluster_form import begin
 from capgame.strategies import STRATEGIES
+from capgame.words import later, say
 
 PLAYGROUND_ARGUMENTS = (
-    Argument("LEVEL", "begin as a level: its id, or a .yaml file", optional=True),
-    Argument("--strategy", "begin with the smallest cluster of a strategy", "S"),
+    Argument("LEVEL", later("usage.playground-level"), optional=True),
+    Argument("--strategy", later("usage.playground-strategy"), "S"),
     LOAD,
     arguments.SAVES,
     arguments.INK,
@@ -43,9 +44,9 @@ def _text(level: str | None, strategy: str | None, own: Sequence[str]) -> str:
     if strategy is None:
         return offering(find(level), own).source if level else ""
     if level is not None:
-        raise BadInput(Problem("--strategy", strategy, "for use with a level", "leave one out; W changes the strategy"))
+        raise BadInput(Problem("--strategy", strategy, say("cli.with-level"), say("cli.playground-advice")))
     if strategy not in STRATEGIES:
-        raise BadInput(Problem("--strategy", strategy, "a strategy", nearest(strategy, STRATEGIES)))
+        raise BadInput(Problem("--strategy", strategy, say("cli.a-strategy"), nearest(strategy, STRATEGIES)))
     return begin({"strategy": strategy})
 
 

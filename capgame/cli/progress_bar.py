@@ -15,6 +15,7 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any
 
 from capgame.errors import plain
+from capgame.words import say
 
 if TYPE_CHECKING:
     from rich.progress import Progress, ProgressColumn
@@ -68,7 +69,7 @@ class Bar:
     def tell(self, name: str, done: int, of: int) -> None:
         """How far one of them is, in runs. More than were foreseen: the bar waits then, and does not go back."""
         self._shares[name] = max(self._shares.get(name, 0), done / of)
-        self._tell(f"{done} of {of} runs of {name}")
+        self._tell(say("cli.bar-runs", done=done, of=of, name=name))
 
     def _tell(self, what: str) -> None:
         so_far = max(self._whole, sum(self._shares.values()))
@@ -94,9 +95,12 @@ def _of_many(kind: str, total: int) -> Progress:
 
     progress = _progress(
         BarColumn(bar_width=WIDTH),
-        TextColumn("{task.fields[whole]} of {task.total} " + kind),
+        TextColumn(
+            say("cli.bar-of", done="{task.fields[whole]}", total="{task.total}", kind=say(f"cli.bar-kind-{kind}"))
+            + kind
+        ),
         TimeElapsedColumn(),
-        TextColumn("left:"),
+        TextColumn(say("cli.bar-left")),
         TimeRemainingColumn(),
     )
     progress.add_task("", total=total, whole=0)
@@ -136,7 +140,7 @@ class Waiting:
 
         class Left(TimeRemainingColumn):
             def render(self, task: Task) -> Text:
-                return Text() if task.total is None else Text("left: ") + super().render(task)
+                return Text() if task.total is None else Text(say("cli.bar-left") + " ") + super().render(task)
 
         with _progress(BarColumn(bar_width=WIDTH), TaskProgressColumn(), Left()) as progress:
             task = progress.add_task("", total=None)

@@ -7,7 +7,7 @@ from itertools import groupby
 
 from capgame.cli import arguments
 from capgame.cli.arguments import JSON, Argument, Command, one_or_all
-from capgame.cli.output import print_json, print_table
+from capgame.cli.output import heads, print_json, print_table
 from capgame.cli.run_options import folders
 from capgame.levels.acts import act_of
 from capgame.levels.catalogue import every, puzzles
@@ -18,6 +18,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import show_duration
+from capgame.words import later, say
 
 ARGUMENTS = (arguments.JSON, arguments.LEVELS)
 EXAMPLES = ("capgame levels", "capgame levels --levels my-levels --json")
@@ -72,7 +73,7 @@ LEVELS_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
 
 # ── `capgame strategies`: the registry, in words; one strategy with all its knobs.
 
-STRATEGIES_ARGUMENTS = (Argument("STRATEGY", "one of them, with what it promises and its knobs", optional=True), JSON)
+STRATEGIES_ARGUMENTS = (Argument("STRATEGY", later("usage.strategies-one"), optional=True), JSON)
 STRATEGIES_EXAMPLES = ("capgame strategies raft", "capgame strategies --json")
 
 
@@ -84,7 +85,7 @@ def strategies_act(options: argparse.Namespace) -> int:
         for name, strategy in chosen.items():
             _show(name, strategy)
     else:
-        print_table(("strategy", "promises, and fails how"), [(name, _line(s)) for name, s in chosen.items()])
+        print_table(heads("strategy", "promises"), [(name, _line(s)) for name, s in chosen.items()])
     return 0
 
 
@@ -135,22 +136,22 @@ def _range(knob: Knob) -> dict[str, object]:
 
 
 def _show(name: str, strategy: type[Strategy]) -> None:
-    about = ("paper", "promises", "fails")
-    rows = [(word, getattr(strategy, word)) for word in about]
-    rows += [("moves", ", ".join(strategy.verbs))] if strategy.verbs else []
+    about = (strategy.paper, strategy.promises, strategy.fails)
+    rows = list(zip(heads("paper", "promise", "fails"), about, strict=True))
+    rows += [(say("cli.head-moves"), ", ".join(strategy.verbs))] if strategy.verbs else []
     print_table((name, strategy.title), rows)
     print()
     knobs = strategy.knobs.values()
     table = [(knob.name, knob.default or "-", f"{knob.help}; {knob.takes}{_when(knob)}") for knob in knobs]
-    print_table(("knob", "default", "what it does"), table)
+    print_table(heads("knob", "default", "does"), table)
     if strategy.probes:
         print()
-        print_table(("probe", "a rare state, for hunts"), list(strategy.probes.items()))
-    print(f"\nA small cluster of it: capgame playground --strategy {name}")
+        print_table(heads("probe", "rare"), list(strategy.probes.items()))
+    print(say("cli.small-cluster", name=name))
 
 
 def _when(knob: Knob) -> str:
-    return "" if knob.live else "; only before the shift"
+    return "" if knob.live else say("cli.only-before")
 
 
 STRATEGIES_COMMAND = Command(STRATEGIES_ARGUMENTS, STRATEGIES_EXAMPLES, strategies_act)
@@ -158,7 +159,7 @@ STRATEGIES_COMMAND = Command(STRATEGIES_ARGUMENTS, STRATEGIES_EXAMPLES, strategi
 
 # ── `capgame faults`: the words of a level's script, with their options.
 
-FAULTS_ARGUMENTS = (Argument("FAULT", "one of them, with its options", optional=True), JSON)
+FAULTS_ARGUMENTS = (Argument("FAULT", later("usage.faults-one"), optional=True), JSON)
 FAULTS_EXAMPLES = ("capgame faults cut", "capgame faults --json")
 
 
@@ -170,7 +171,7 @@ def faults_act(options: argparse.Namespace) -> int:
         for row in chosen:
             _faults_show(row)
     else:
-        print_table(("fault", "for example", "what happens"), [(row.word, _example(row), row.help) for row in chosen])
+        print_table(heads("fault", "example", "happens"), [(row.word, _example(row), row.help) for row in chosen])
     return 0
 
 
@@ -205,13 +206,17 @@ def _option(option: Option) -> dict[str, object]:
 
 
 def _faults_show(row: FaultWord) -> None:
-    rows = [("for example", _example(row)), ("target", row.target.value), ("what happens", row.help)]
-    rows += [("the pager says", row.say), ("beside it", ", ".join(_beside(row)))]
-    rows += [("takes away", row.defies)] if row.defies else []
+    rows = [
+        (say("cli.head-example"), _example(row)),
+        (say("cli.head-target"), row.target.value),
+        (say("cli.head-happens"), row.help),
+    ]
+    rows += [(say("cli.head-pager"), row.say), (say("cli.head-beside"), ", ".join(_beside(row)))]
+    rows += [(say("cli.head-defies"), row.defies)] if row.defies else []
     print_table((row.word, ""), rows)
     if row.options:
         print()
-        print_table(("option", "takes", "what it does"), [(o.name, _takes(o), o.help) for o in row.options])
+        print_table(heads("option", "values", "does"), [(o.name, _takes(o), o.help) for o in row.options])
 
 
 def _beside(row: FaultWord) -> list[str]:
@@ -228,7 +233,7 @@ FAULTS_COMMAND = Command(FAULTS_ARGUMENTS, FAULTS_EXAMPLES, faults_act)
 
 # ── `capgame moves`: the verbs, what they cost and how long they take; one verb with who knows it and what undoes it.
 
-MOVES_ARGUMENTS = (Argument("MOVE", "one of them, with who knows it and what undoes it", optional=True), JSON)
+MOVES_ARGUMENTS = (Argument("MOVE", later("usage.moves-one"), optional=True), JSON)
 MOVES_EXAMPLES = ("capgame moves route", 'capgame run first-cut --move "16s route eu n1"')
 
 
@@ -241,7 +246,7 @@ def moves_act(options: argparse.Namespace) -> int:
             _moves_show(verb)
     else:
         rows = [(v.usage, str(v.cost), show_duration(v.takes_us), v.key, _help(v)) for v in chosen]
-        print_table(("move", "cost", "takes", "key", "what it does"), rows)
+        print_table(heads("move", "cost", "takes", "key", "does"), rows)
     return 0
 
 
@@ -266,21 +271,21 @@ def _strategies(verb: Verb) -> list[str]:
 
 def _moves_show(verb: Verb) -> None:
     rows = [
-        ("what it does", verb.help),
-        ("costs", f"{verb.cost} of your attention" if verb.cost else "nothing"),
-        ("takes", f"{show_duration(verb.takes_us)}; then it happens"),
-        ("key", verb.key),
-        ("known to", ", ".join(_strategies(verb)) if verb.protocol else "every strategy"),
+        (say("cli.head-does"), verb.help),
+        (say("cli.head-costs"), say("cli.move-costs", cost=verb.cost) if verb.cost else say("cli.move-free")),
+        (say("cli.head-takes"), say("cli.move-takes", time=show_duration(verb.takes_us))),
+        (say("cli.head-key"), verb.key),
+        (say("cli.head-known"), ", ".join(_strategies(verb)) if verb.protocol else say("cli.every-strategy")),
     ]
-    rows += [("undoes", verb.undoes)] if verb.undoes else []
-    rows += [("undone by", other.usage) for other in VERBS.values() if other.undoes == verb.name]
+    rows += [(say("cli.head-undoes"), verb.undoes)] if verb.undoes else []
+    rows += [(say("cli.head-undone"), other.usage) for other in VERBS.values() if other.undoes == verb.name]
     print_table((verb.name, verb.usage), rows)
 
 
 def _help(verb: Verb) -> str:
     if verb.protocol:
         return f"{verb.help} ({', '.join(_strategies(verb))})"
-    return f"{verb.help} (undoes {verb.undoes})" if verb.undoes else verb.help
+    return say("cli.move-undoes", help=verb.help, undoes=verb.undoes) if verb.undoes else verb.help
 
 
 MOVES_COMMAND = Command(MOVES_ARGUMENTS, MOVES_EXAMPLES, moves_act)

@@ -15,7 +15,7 @@ from capgame.cli import arguments, week
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
-from capgame.cli.output import complain, print_json, print_table, read_text, write_text
+from capgame.cli.output import complain, heads, print_json, print_table, read_text, write_text
 from capgame.cli.play import has_terminal, on_terminal, open_game
 from capgame.cli.progress_bar import Bar, Runs, Waiting
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, plain
@@ -32,7 +32,7 @@ from capgame.report.diff_text import two_runs
 from capgame.report.ranking_page import page
 from capgame.report.spreadsheet import COLUMNS, ending, night, ranking_row, table
 from capgame.telling.comparison import diff
-from capgame.words import say
+from capgame.words import later, say, term
 
 # ── Recordings as arguments: files, codes, and what a shell makes of a text that was pasted without quotes.
 
@@ -49,13 +49,13 @@ def named(words: Sequence[str]) -> list[Recording]:
     pasted = [word for word in words if not is_file(word)]
     typed = " ".join(pasted)
     if not words:
-        raise BadInput(Problem("replay", "", "given", "name a file or a code, or - for standard input"))
+        raise BadInput(Problem("replay", "", say("cli.given"), say("cli.replay-advice")))
     if pasted and not is_code(typed):
         read_text(pasted[0], "replay")  # says why it cannot be read
     found = [one for word in words if is_file(word) for one in _in_file(word)]
     found += recordings(typed, CODE) if pasted else []
     if not found:
-        raise BadInput(Problem("replay", words[0], f"a folder with recordings: {SUFFIX}, or texts with codes"))
+        raise BadInput(Problem("replay", words[0], say("cli.a-folder-of-replays", suffix=SUFFIX)))
     return found
 
 
@@ -103,7 +103,7 @@ def one(word: str | Sequence[str], thing: str) -> Recording:
     found = named([word] if isinstance(word, str) else word)
     if len(found) > 1:
         where = word if isinstance(word, str) else found[0].name
-        raise BadInput(Problem(thing, where, "one run", f"it holds {len(found)}: capgame rank shows them all"))
+        raise BadInput(Problem(thing, where, say("cli.one-run"), say("cli.holds-many", count=len(found))))
     return found[0]
 
 
@@ -119,7 +119,7 @@ def verified(recording: Recording, begun: Hook = ignore, hooks: Sequence[tuple[i
     with Waiting(replay.level, runs.share):
         run = verify(replay, begin, hooks)
     if not run.level.shipped and not (run.level.is_attack and shipped_puzzle(run.level)):
-        complain(f"the level {run.level.id} is not a shipped one: the replay brought its own")
+        complain(say("cli.own-level", id=run.level.id))
     return run
 
 
@@ -127,9 +127,9 @@ def verified(recording: Recording, begun: Hook = ignore, hooks: Sequence[tuple[i
 
 FORMAT = "capgame-replays-1"
 ARGUMENTS = (
-    Argument("FILE|CODE", "a .capreplay, a text with codes (cap1:...), - for stdin", many=True),
-    Argument("--verify", "what replay does anyway, said aloud"),
-    Argument("--look", "go through the run on this terminal, and on from there"),
+    Argument("FILE|CODE", later("usage.replay-file"), many=True),
+    Argument("--verify", later("usage.replay-verify")),
+    Argument("--look", later("usage.replay-look")),
     arguments.JSON,
 )
 EXAMPLES = (
@@ -145,9 +145,9 @@ def act(options: argparse.Namespace) -> int:
     if week.are_weeks(found):
         return week.replay(found, options)
     if options.look and options.json:
-        raise BadInput(Problem("--look", "--json", "for use with it", "leave one of the two out"))
+        raise BadInput(Problem("--look", "--json", say("cli.with-it"), say("cli.leave-one-out")))
     if options.look and len(found) > 1:
-        raise BadInput(Problem("--look", found[1].name, "for use with another one", "look at one after the other"))
+        raise BadInput(Problem("--look", found[1].name, say("cli.with-another"), say("cli.look-one")))
     return _one(found[0], options) if len(found) == 1 else _several(found, options)
 
 
@@ -166,7 +166,7 @@ def _one(recording: Recording, options: argparse.Namespace) -> int:
         print(_said(run.result))
         if run.level.is_attack:
             print(*map(plain, told_of(run.level, run.result)), say("chair.attack-try"), sep="\n")
-        print(f"digest {run.result.digest}")
+        print(say("cli.digest", digest=run.result.digest))
         if isinstance(recording.found, Replay) and recording.found.whole:
             _print_code(run.result, run.level)
     return 0
@@ -180,7 +180,7 @@ def _look_at(replay: Replay, result: Result) -> int:
 
         return partial(replayed, replay, result)
 
-    return on_terminal(load, "--look needs a terminal; without it the result is printed")
+    return on_terminal(load, say("cli.look-terminal"))
 
 
 def _several(found: Sequence[Recording], options: argparse.Namespace) -> int:
@@ -200,7 +200,7 @@ def _several(found: Sequence[Recording], options: argparse.Namespace) -> int:
     if options.json:
         print_json({"format": FORMAT, "replays": documents})
     else:
-        print(f"{len(found) - len(codes)} of {len(found)} verified")
+        print(say("cli.verified-of", count=len(found), good=len(found) - len(codes)))
     return min(codes, default=0)
 
 
@@ -210,14 +210,14 @@ def _refused(recording: Recording, error: CapgameError) -> dict[str, Any]:
 
 
 def _said(result: Result) -> str:
-    how = f"{result.outcome} with {result.score} of 1000"
-    return f"verified: {result.level.id}, {result.offer}, night {result.seed}, {how}"
+    how = say("cli.outcome", outcome=term(result.outcome), score=result.score)
+    return say("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=how)
 
 
 def _print_code(result: Result, level: Level) -> None:
     """The same as one line; a level may be too large for that."""
     with suppress(BadInput):
-        print(f"as a code: {encode(result, level)}")
+        print(say("cli.as-code", code=encode(result, level)))
 
 
 REPLAY_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
@@ -227,10 +227,10 @@ REPLAY_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
 
 RANK_FORMAT = "capgame-ranking-1"
 RANK_ARGUMENTS = (
-    Argument("FILE|DIR|CODE", "replays, folders, texts full of codes, - for stdin", many=True),
-    Argument("--csv", "the table for a spreadsheet", "FILE"),
-    Argument("--html", "a page with a histogram", "FILE"),
-    Argument("--replace", "write over a FILE that is no earlier ranking"),
+    Argument("FILE|DIR|CODE", later("usage.rank-files"), many=True),
+    Argument("--csv", later("usage.rank-csv"), "FILE"),
+    Argument("--html", later("usage.rank-html"), "FILE"),
+    Argument("--replace", later("usage.rank-replace")),
     arguments.JOBS,
     DASK,
     arguments.JSON,
@@ -238,7 +238,7 @@ RANK_ARGUMENTS = (
 RANK_EXAMPLES = ("capgame rank replays/ --csv evening.csv", "capgame rank chat.txt --html evening.html")
 RANKINGS = {"--csv": re.compile(r"\W*rank\W+who\W"), "--html": re.compile(r"(?s).*<title>\d+ runs · capgame</title>")}
 HEAD = 1_000  # bytes of a file that say what it is
-SHOWN = ("", "score", "ended", "level", "night", "strategy", "moves", "who")
+SHOWN = ("score", "ended", "level", "night", "strategy", "moves", "who")
 
 
 def rank_act(options: argparse.Namespace) -> int:
@@ -262,17 +262,19 @@ def _rank(found: Sequence[Recording], options: argparse.Namespace) -> int:
             {"format": RANK_FORMAT, "runs": [dict(zip(COLUMNS, ranking_row(place), strict=True)) for place in places]}
         )
     else:
-        print_table(SHOWN, (_shown(place, place.judged.result) for place in places if place.judged.result))
+        print_table(
+            ("", *heads(*SHOWN)), (_shown(place, place.judged.result) for place in places if place.judged.result)
+        )
         for place in places:
             if not place.judged.result:
-                print(f"refused: {plain(place.note)}")
+                print(say("cli.refused", why=plain(place.note)))
     # After all was shown: a file that cannot be written takes nothing with it.
     if options.csv:
         write_text(options.csv, "--csv", [table(places)])
     if options.html:
         write_text(options.html, "--html", [page(places)])
     if len(judged) < len(found):
-        complain(f"interrupted: {len(judged)} of {len(found)} runs were played again")
+        complain(say("cli.rank-interrupted", count=len(found), done=len(judged)))
         return INTERRUPTED
     codes = {one.exit_code for one in judged} - {0}
     return 0 if not codes else Undecided.exit_code if codes == {Undecided.exit_code} else 1
@@ -285,8 +287,8 @@ def _spare(option: str, path: Path) -> None:
     with suppress(OSError), path.open("rb") as file:  # who writes it says why it cannot be
         data = file.read(HEAD)
         if data and not RANKINGS[option].match(data.decode(encoding_of(data), "replace")):
-            advice = "something else is there already; --replace writes over it"
-            raise BadInput(Problem(option, str(path), "a new file, or an earlier ranking", advice))
+            advice = say("cli.other-file-there")
+            raise BadInput(Problem(option, str(path), say("cli.a-ranking-file"), advice))
 
 
 def _shown(place: Place, result: Result) -> tuple[str, ...]:
@@ -312,8 +314,8 @@ RANK_COMMAND = Command(RANK_ARGUMENTS, RANK_EXAMPLES, rank_act)
 
 DIFF_FORMAT = "capgame-diff-1"
 DIFF_ARGUMENTS = (
-    Argument("A", "a .capreplay, or a code (cap1:...)"),
-    Argument("B", "the other one"),
+    Argument("A", later("usage.a-recording")),
+    Argument("B", later("usage.diff-other")),
     arguments.JSON,
 )
 DIFF_EXAMPLES = ("capgame diff mine.capreplay yours.capreplay", "capgame diff mine.capreplay cap1:04XG04K6D5S76X1DC...")
@@ -337,7 +339,7 @@ DIFF_COMMAND = Command(DIFF_ARGUMENTS, DIFF_EXAMPLES, diff_act)
 # ── `capgame try`: the level and the night of somebody else's run, to play oneself; then both side by side.
 
 TRY_ARGUMENTS = (
-    Argument("FILE|CODE", "a .capreplay, or a code (cap1:...)", many=True),
+    Argument("FILE|CODE", later("usage.a-recording"), many=True),
     arguments.SAVES,
     arguments.INK,
 )
@@ -350,7 +352,7 @@ def try_act(options: argparse.Namespace) -> int:
     if not has_terminal():
         replay = recording.replay
         again = f"run {replay.level} --seed {replay.seed}" if replay.source is None else "replay FILE|CODE"
-        complain(f"capgame needs a terminal to play in; without one there is: capgame {again}")
+        complain(say("cli.no-terminal-to-try", again=again))
         return 2
     theirs = verified(recording)
     mine: list[Result] = []

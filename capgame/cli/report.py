@@ -23,16 +23,17 @@ from capgame.report.cast import cast, size_of
 from capgame.report.film import Camera, Shot, shift_page
 from capgame.report.history_page import history_page
 from capgame.report.markdown import markdown
+from capgame.words import later, say
 
 FORMS: Mapping[str, Callable[[Shot], str]] = {"html": shift_page, "svg": card, "md": markdown, "cast": cast}
 ARGUMENTS = (
-    Argument("RUN", "a .capreplay, a code (cap1:...), a history, - for stdin", many=True),
-    Argument("--out", "where to; its ending says the format; repeatable", "FILE", many=True),
-    Argument("--format", f"{', '.join(FORMS)}; for a file named after the run", "F", many=True),
-    Argument("--size", "of the terminal in a .cast (120x40)", "WxH"),
-    Argument("--replace", "write over files that are there"),
-    Argument("--model", "of a history: what it must keep, as capgame check has it", "M"),
-    Argument("--workload", "of a history: the model of a workload", "W"),
+    Argument("RUN", later("usage.report-run"), many=True),
+    Argument("--out", later("usage.report-out"), "FILE", many=True),
+    Argument("--format", later("usage.report-format", forms=", ".join(FORMS)), "F", many=True),
+    Argument("--size", later("usage.report-size"), "WxH"),
+    Argument("--replace", later("usage.report-replace")),
+    Argument("--model", later("usage.report-model"), "M"),
+    Argument("--workload", later("usage.report-workload"), "W"),
 )
 EXAMPLES = ("capgame report mine.capreplay --out mine.html", "capgame report history.edn --model cas-register")
 
@@ -57,7 +58,7 @@ def act(options: argparse.Namespace) -> int:
             raise
         complain(str(unverified))
         result, code = unverified.today, unverified.exit_code
-    with Waiting("what led to it", lambda: None):
+    with Waiting(say("cli.tracing"), lambda: None):
         shot = camera.shot(result)
         _write({path: cast(shot, size) if form == "cast" else FORMS[form](shot) for path, form in wanted.items()})
     return code
@@ -92,7 +93,7 @@ def _is_history(options: argparse.Namespace) -> bool:
 def _of_history(options: argparse.Namespace) -> int:
     """Exits as `capgame check` does."""
     if len(options.run) != 1:
-        raise BadInput(Problem("report", " ".join(options.run), "one history", "make a page of each by itself"))
+        raise BadInput(Problem("report", " ".join(options.run), say("cli.one-history"), say("cli.one-history-advice")))
     name = "history" if options.run[0] == STDIN else Path(options.run[0]).name
     wanted = _wanted(options, Path(name).stem, ("html",))
     asked = [f"--{name}={value}" for name in ("model", "workload") if (value := getattr(options, name))]
@@ -116,15 +117,19 @@ def _wanted(options: argparse.Namespace, name: str, forms: Collection[str]) -> d
         found[Path(f"{name}.{form}")] = form
     for path in found:
         if not path.parent.is_dir():
-            raise BadInput(Problem("--out", str(path), "a file in a folder that there is", f"mkdir {path.parent}"))
+            raise BadInput(Problem("--out", str(path), say("cli.a-file-in-folder"), f"mkdir {path.parent}"))
         if path.is_file() and not options.replace:
-            raise BadInput(Problem("--out", str(path), "a new file", "it is there already; --replace writes over it"))
+            raise BadInput(Problem("--out", str(path), say("cli.a-new-file"), say("cli.file-there")))
     return found
 
 
 def _form(option: str, form: str, given: str, forms: Collection[str]) -> str:
     if form not in forms:
-        expected = listed(list(forms), "or") if option == "--format" else f"a file that ends in .{', .'.join(forms)}"
+        expected = (
+            listed(list(forms), "or")
+            if option == "--format"
+            else say("cli.a-file-ending", endings=", ".join(f".{it}" for it in forms))
+        )
         raise BadInput(Problem(option, given, expected, nearest(form, forms)))
     return form
 

@@ -24,6 +24,7 @@ from capgame.levels.night import night, rings
 from capgame.records import capreplay
 from capgame.report.text import page
 from capgame.values.units import parse_instant
+from capgame.words import later, listed, say
 
 ARGUMENTS = (
     arguments.LEVEL,
@@ -35,11 +36,11 @@ ARGUMENTS = (
     arguments.MOVES,
     arguments.PLAY,
     LOAD,
-    Argument("--until", "stop there, in the middle of the shift", "TIME"),
-    Argument("--expect", '"stars >= 2"; repeatable; exit 1 if one fails', "CLAIM", many=True),
-    Argument("--save", "a replay, for capgame replay", "FILE"),
-    Argument("--history", "what clients saw: .edn (Jepsen) or .jsonl; one a product", "FILE"),
-    Argument("--trace", "every event of the run, as JSON lines", "FILE"),
+    Argument("--until", later("usage.run-until"), "TIME"),
+    Argument("--expect", later("usage.run-expect"), "CLAIM", many=True),
+    Argument("--save", later("usage.run-save"), "FILE"),
+    Argument("--history", later("usage.run-history"), "FILE"),
+    Argument("--trace", later("usage.run-trace"), "FILE"),
     arguments.JSON,
     arguments.LEVELS,
 )
@@ -59,19 +60,19 @@ def act(options: argparse.Namespace) -> int:
     if options.json:
         print_json({**as_json(run.result), "wall_s": wall_s})
     else:
-        with Waiting("what led to it", lambda: None):
+        with Waiting(say("cli.tracing"), lambda: None):
             told = page(run)
         print(told)
         if options.save is not None:
-            remark(f"saved as {Path(options.save).absolute()}, for capgame replay")
+            remark(say("cli.saved", path=Path(options.save).absolute()))
     return _judge(claims, run)
 
 
 def _check_suffix(path: str | None) -> None:
     """Before the run, not after it."""
     if path is not None and Path(path).suffix not in HISTORIES:
-        known = " or ".join(HISTORIES)
-        raise BadInput(Problem("--history", path, f"a file that ends in {known}", "the ending chooses the form"))
+        known = listed(list(HISTORIES), "or")
+        raise BadInput(Problem("--history", path, say("cli.a-file-ending", endings=known), say("cli.ending-advice")))
 
 
 def _run(asked: Wanted, claims: Claims, until: int | None, *, keep_trace: bool) -> Run:

@@ -22,6 +22,7 @@ from capgame.levels.night import night, play_on, rings
 from capgame.moves.move import parse_script, parse_timed
 from capgame.values.seed import seed_of_name
 from capgame.values.units import on_night
+from capgame.words import later, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +41,7 @@ def folders(options: argparse.Namespace) -> tuple[Path, ...]:
 
 def level_of(options: argparse.Namespace) -> Level:
     if options.level == STDIN and sys.stdin is None:
-        raise BadInput(Problem("level", STDIN, "readable: standard input is closed", "pipe a level into it"))
+        raise BadInput(Problem("level", STDIN, say("cli.stdin-closed"), say("cli.pipe-advice")))
     return find(options.level, folders(options))
 
 
@@ -56,7 +57,7 @@ def wanted(options: argparse.Namespace) -> Wanted:
     return Wanted(level, Choices(options.strategy or "", seed, turned, moves))
 
 
-LOAD = Argument("--load", "strategies of your own; this runs the file", "FILE.py", many=True)
+LOAD = Argument("--load", later("usage.load"), "FILE.py", many=True)
 
 
 def loaded(options: argparse.Namespace) -> tuple[str, ...]:
@@ -68,7 +69,7 @@ def loaded(options: argparse.Namespace) -> tuple[str, ...]:
 
     found: list[str] = []
     for path in options.load:
-        complain(f"--load runs the code in {path}")
+        complain(say("cli.load-runs", path=path))
         found += load_strategies(path)
         FIRST.append(partial(load_once, str(Path(path).resolve())))
     return tuple(found)
@@ -93,11 +94,9 @@ def knobs(pairs: Sequence[str]) -> dict[str, str]:
     for pair in pairs:
         name, equals, value = pair.partition("=")
         if not equals or not name:
-            raise BadInput(Problem("--knob", pair, "KEY=VALUE", "write for example --knob reads=lease"))
+            raise BadInput(Problem("--knob", pair, "KEY=VALUE", say("cli.knob-advice")))
         if name in found:
-            raise BadInput(
-                Problem("--knob", pair, "given once", f"{name} has a value; a sweep takes several: {name}=A,B")
-            )
+            raise BadInput(Problem("--knob", pair, say("cli.given-once"), say("cli.knob-twice", name=name)))
         found[name] = value
     return found
 
@@ -106,10 +105,10 @@ def _play(options: argparse.Namespace, level: Level) -> Play:
     given = {"--strategy": options.strategy, "--knob": options.knob, "--move": options.move, "--moves": options.moves}
     for name, value in given.items():
         if value:
-            raise BadInput(Problem(name, "", "for use with --play", "a play is run whole: leave one of the two out"))
+            raise BadInput(Problem(name, "", say("cli.with", other="--play"), say("cli.play-advice")))
     plays = {play.name: play for play in level.plays}
     if options.play not in plays:
-        raise BadInput(Problem("--play", options.play, f"a play of {level.id}", nearest(options.play, plays)))
+        raise BadInput(Problem("--play", options.play, say("cli.a-play", id=level.id), nearest(options.play, plays)))
     play, seed = plays[options.play], seed_of(options)
     return replace(play_on(level, play, seed), expect=()) if seed else play  # its claims are about its own night
 
@@ -117,7 +116,8 @@ def _play(options: argparse.Namespace, level: Level) -> Play:
 def seed_of(options: argparse.Namespace) -> str:
     """What `--seed` or `--seed-per` says; empty where neither does."""
     if options.seed and options.seed_per:
-        raise BadInput(Problem("--seed-per", options.seed_per, "for use with --seed", "leave one of the two out"))
+        expected = say("cli.with", other="--seed")
+        raise BadInput(Problem("--seed-per", options.seed_per, expected, say("cli.leave-one-out")))
     return seed_of_name(options.seed_per, "--seed-per") if options.seed_per else options.seed or ""
 
 

@@ -11,12 +11,13 @@ from capgame.cli.output import complain, read_text, write_text
 from capgame.errors import BadInput, Problem, nearest
 from capgame.playground.archive import archive_of, take_in, told
 from capgame.records.progress import BYTES_MAX, Progress, document_in, saves_folder
+from capgame.words import later, say
 
 WAYS = ("export", "import")
 STDOUT = "-"
 ARGUMENTS = (
-    Argument("export|import", "write progress and playgrounds to a file, or add a file's"),
-    Argument("FILE", "the file; - for standard output or input"),
+    Argument("export|import", later("usage.save-way")),
+    Argument("FILE", later("usage.save-file")),
     arguments.SAVES,
 )
 EXAMPLES = ("capgame save export mine.json", "capgame save import mine.json")
@@ -25,7 +26,7 @@ EXAMPLES = ("capgame save export mine.json", "capgame save import mine.json")
 def act(options: argparse.Namespace) -> int:
     way = options.export_or_import
     if way not in WAYS:
-        raise BadInput(Problem("save", way, "export or import", nearest(way, WAYS)))
+        raise BadInput(Problem("save", way, say("cli.export-or-import"), nearest(way, WAYS)))
     progress = Progress(saves_folder(options.saves))
     if progress.warning:
         complain(progress.warning)
@@ -43,8 +44,8 @@ def _export(progress: Progress, file: str) -> None:
         print(text, end="")
     else:
         if not _is_free(Path(file)):
-            advice = "something else is there already: name another file"
-            raise BadInput(Problem("save", file, "a new file, or an earlier export", advice))
+            advice = say("cli.export-advice")
+            raise BadInput(Problem("save", file, say("cli.an-export-file"), advice))
         write_text(file, "save", [text])
         print(told(progress, file))
 

@@ -13,11 +13,13 @@ from urllib.parse import urlsplit
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.run_options import folders
+from capgame.draw.cells import pad
 from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.setting import choose
 from capgame.levels.catalogue import STDIN, every, find
 from capgame.records.progress import saves_folder
 from capgame.values.units import whole_number
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.web.players import Evening, Keys
@@ -28,23 +30,23 @@ PLAYERS, PLAYERS_MOST = 20, 500
 MEGABYTES = 2_000
 ROOM = "class"  # in the folder of saves
 USUAL = {"http": ":80", "https": ":443"}  # ports that browsers leave out
-ONLY_HERE = "Only this machine can open them: --host 0.0.0.0 lets others in.\n"
-BY_NAME = "If that name is not found from elsewhere, write this machine's address in its place.\n"
-EXTRA = "capgame serve needs its extra: pip install 'capgame[web]'"
+ONLY_HERE = later("cli.serve-only-here")
+BY_NAME = later("cli.serve-by-name")
+EXTRA = later("cli.serve-extra")
 ARGUMENTS = (
-    Argument("--host", f"the address to listen on ({HERE}: this machine only)", "ADDRESS"),
-    Argument("--port", f"the port to listen on ({PORT})", "N"),
-    Argument("--url", "what browsers open, if a proxy stands before it", "URL"),
-    Argument("--players", f"most games at once ({PLAYERS})", "N"),
-    Argument("--memory", f"megabytes that they may take together ({MEGABYTES})", "N"),
-    Argument("--level", "all begin with that level", "LEVEL"),
-    Argument("--seed", "all play its first shift on that night", "WORD"),
-    Argument("--seed-per", "everyone has a night of their own, from their name"),
+    Argument("--host", later("usage.serve-host", here=HERE), "ADDRESS"),
+    Argument("--port", later("usage.serve-port", port=PORT), "N"),
+    Argument("--url", later("usage.serve-url"), "URL"),
+    Argument("--players", later("usage.serve-players", players=PLAYERS), "N"),
+    Argument("--memory", later("usage.serve-memory", megabytes=MEGABYTES), "N"),
+    Argument("--level", later("usage.serve-level"), "LEVEL"),
+    Argument("--seed", later("usage.serve-seed"), "WORD"),
+    Argument("--seed-per", later("usage.serve-seed-per")),
     arguments.SAVES,
     arguments.LEVELS,
 )
 EXAMPLES = ("capgame serve", "capgame serve --host 0.0.0.0 --level first-cut --seed-per")
-ABOUT = ("Prints a link for the players and one for the results: capgame docs class.",)
+ABOUT = (later("usage.serve-about"),)
 
 
 def act(options: argparse.Namespace) -> int:
@@ -56,7 +58,7 @@ def act(options: argparse.Namespace) -> int:
     except ModuleNotFoundError as error:
         if (error.name or "").startswith("capgame"):
             raise
-        raise CapgameError(EXTRA) from None
+        raise CapgameError(str(EXTRA)) from None
     host, port = options.host or HERE, _number("--port", options.port, PORT, 65_535)
     url = _url(options.url) or _address(host, port)
     most, megabytes = _number("--players", options.players, PLAYERS, PLAYERS_MOST), options.memory
@@ -77,11 +79,11 @@ def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     from capgame.web.players import Evening
 
     if options.seed and options.seed_per:
-        raise BadInput(Problem("--seed-per", "", "for use with --seed", "leave one of the two out"))
+        raise BadInput(Problem("--seed-per", "", say("cli.with", other="--seed"), say("cli.leave-one-out")))
     if not options.level and (options.seed or options.seed_per):
-        raise BadInput(Problem("--level", "", "left out with a seed", "say which level all begin with"))
+        raise BadInput(Problem("--level", "", say("cli.serve-level-given"), say("cli.serve-level-advice")))
     if options.level == STDIN:
-        raise BadInput(Problem("--level", STDIN, "an id or a file", "every game reads it for itself"))
+        raise BadInput(Problem("--level", STDIN, say("cli.an-id-or-file"), say("cli.serve-stdin")))
     if options.level:
         choose(find(options.level, more), seed=options.seed or "")
     return Evening(options.level or "", options.seed or "", options.seed_per, tuple(path.absolute() for path in more))
@@ -92,7 +94,8 @@ def _number(thing: str, text: str | None, usual: int, most: int) -> int:
         return usual
     number = whole_number(text, 1, most)
     if number is None:
-        raise BadInput(Problem(thing, text, f"a whole number from 1 to {most}", f"leave it out for {usual}"))
+        expected = say("errors.a-number-between", most=most, least=1)
+        raise BadInput(Problem(thing, text, expected, say("cli.usual-advice", usual=usual)))
     return number
 
 
@@ -105,7 +108,7 @@ def _url(text: str | None) -> str:
         if found.scheme in USUAL and found.hostname and found.port != 0 and not found.query and not found.fragment:
             place = found.netloc.lower().removesuffix(USUAL[found.scheme])
             return f"{found.scheme}://{place}{found.path.rstrip('/')}/"
-    raise BadInput(Problem("--url", text, "an address", "write for example https://class.example.org/"))
+    raise BadInput(Problem("--url", text, say("cli.an-address"), say("cli.address-advice")))
 
 
 def _address(host: str, port: int) -> str:
@@ -121,8 +124,11 @@ def _hint(host: str) -> str:
 
 
 def _links(keys: Keys, url: str, hint: str) -> str:
-    rows = [("for the players", f"{url}#{keys.play}"), ("the results", f"{url}results#{keys.results}")]
-    return "\n".join(f"{what:<17}{link}" for what, link in rows) + f"\n{hint}Ctrl-C ends all games; saves are kept."
+    rows = [
+        (say("cli.serve-players"), f"{url}#{keys.play}"),
+        (say("cli.serve-results"), f"{url}results#{keys.results}"),
+    ]
+    return "\n".join(pad(what, 17) + link for what, link in rows) + say("cli.serve-end", hint=hint)
 
 
 SERVE_COMMAND = Command(ARGUMENTS, EXAMPLES, act, ABOUT)

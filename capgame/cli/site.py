@@ -15,18 +15,18 @@ from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.records.links import Link
 from capgame.site import write_site
-from capgame.words import say
+from capgame.words import later, say
 
 TITLE, TITLE_MOST = "capgame", 100
 LOCAL = "http://127.0.0.1:8000/"
 ARGUMENTS = (
-    Argument("DIR", "the folder to write; an earlier site there is replaced"),
-    Argument("--level", "a level or puzzle of your own, as a file; repeatable", "FILE", many=True),
-    Argument("--title", f"what the page is called ({TITLE})", "TEXT"),
-    Argument("--runtime", "where Pyodide and the libraries are kept (your cache)", "DIR"),
+    Argument("DIR", later("usage.site-folder")),
+    Argument("--level", later("usage.site-level"), "FILE", many=True),
+    Argument("--title", later("usage.site-title", title=TITLE), "TEXT"),
+    Argument("--runtime", later("usage.site-runtime"), "DIR"),
 )
 EXAMPLES = ("capgame site public", 'capgame site public --level my-level.yaml --title "CS 425"')
-ABOUT = ("Needs Node.js; npm and pip fetch the runtime once. More: capgame docs site.",)
+ABOUT = (later("usage.site-about"),)
 
 
 def act(options: argparse.Namespace) -> int:

@@ -22,23 +22,24 @@ from capgame.soak.hunt import SHRUNK_MOST, Found, Plan, Tally, document, hunt, s
 from capgame.soak.trial import carry_out
 from capgame.strategies import STRATEGIES
 from capgame.values.seed import canonical
-from capgame.values.units import SECOND_US, show_count, whole_number
+from capgame.values.units import SECOND_US, whole_number
+from capgame.words import later, say
 
 MOST = 1_000_000_000
 SECONDS = 1_000
 SEED = "S0AK"
 
 ARGUMENTS = (
-    Argument("--seconds", f"virtual seconds to play in all ({SECONDS:,})", "N"),
-    Argument("--runs", "in place of seconds, a number of runs", "N"),
-    Argument("--strategy", "only this one; repeatable", "S", many=True),
-    Argument("--seed", f"another hunt for every word ({SEED})", "WORD"),
-    Argument("--jobs", "processes (1)", "J"),
+    Argument("--seconds", later("usage.soak-seconds", seconds=SECONDS), "N"),
+    Argument("--runs", later("usage.soak-runs"), "N"),
+    Argument("--strategy", later("usage.soak-strategy"), "S", many=True),
+    Argument("--seed", later("usage.soak-seed", seed=SEED), "WORD"),
+    Argument("--jobs", later("usage.soak-jobs"), "J"),
     DASK,
     LOAD,
-    Argument("--shrink", f"runs to make a violation smaller ({shrinking.RUNS})", "N"),
-    Argument("--out", "folder for the cases of violations (here)", "DIR"),
-    Argument("--case", "judge this one again, instead of a hunt", "FILE.yaml"),
+    Argument("--shrink", later("usage.soak-shrink", runs=shrinking.RUNS), "N"),
+    Argument("--out", later("usage.soak-out"), "DIR"),
+    Argument("--case", later("usage.soak-case"), "FILE.yaml"),
     arguments.JSON,
 )
 EXAMPLES = ("capgame soak --strategy raft --seconds 10000", "capgame soak --load mine.py --strategy mine --runs 200")
@@ -56,7 +57,7 @@ def act(options: argparse.Namespace) -> int:
     with pool_of(options, usual=1, most=plan.runs) as pool, Waiting(told_of.text, told_of.part):
         tally = hunt(plan, partial(_follow, told_of, options, []), pool)
     if tally.gone:
-        complain(f"{tally.gone}; until then: {show_count(tally.runs, 'run')}")
+        complain(say("cli.soak-gone", gone=tally.gone, count=tally.runs))
     found = _smaller(tally, runs)
     files = [_keep(one, options) for one in found]
     commands = [command(file, options.load) for file in files]
@@ -76,7 +77,8 @@ def _make_room(folder: str | None) -> None:
             Path(folder).mkdir(parents=True, exist_ok=True)
         except OSError as error:
             why = str(error.strerror or error).lower()
-            raise BadInput(Problem("--out", folder, f"a folder: {why}", "name one that can be made")) from None
+            expected = say("cli.a-folder-why", why=why)
+            raise BadInput(Problem("--out", folder, expected, say("cli.folder-advice"))) from None
 
 
 def _again(options: argparse.Namespace) -> int:
@@ -96,9 +98,7 @@ def _again(options: argparse.Namespace) -> int:
 def _refuse_with_case(options: argparse.Namespace) -> None:
     for name in ("seconds", "runs", "strategy", "seed", "jobs", "dask", "shrink", "out"):
         if getattr(options, name):
-            raise BadInput(
-                Problem(f"--{name}", "", "for use with --case", "a case has all of it in itself: leave it out")
-            )
+            raise BadInput(Problem(f"--{name}", "", say("cli.with", other="--case"), say("cli.case-advice")))
 
 
 # ── what is asked
@@ -106,10 +106,10 @@ def _refuse_with_case(options: argparse.Namespace) -> None:
 
 def _plan(options: argparse.Namespace, loads: tuple[str, ...]) -> Plan:
     if options.seconds is not None and options.runs is not None:
-        raise BadInput(Problem("--runs", options.runs, "for use with --seconds", "leave one of the two out"))
+        raise BadInput(Problem("--runs", options.runs, say("cli.with", other="--seconds"), say("cli.leave-one-out")))
     for name in options.strategy:
         if name not in STRATEGIES:
-            raise BadInput(Problem("--strategy", name, "a strategy", nearest(name, STRATEGIES)))
+            raise BadInput(Problem("--strategy", name, say("cli.a-strategy"), nearest(name, STRATEGIES)))
     seed = options.seed or SEED
     canonical(seed, "--seed")
     runs = None if options.runs is None else _whole(options.runs, "--runs", 0)
@@ -124,7 +124,8 @@ def _whole(text: str | None, name: str, default: int, *, low: int = 1, high: int
         return default
     number = whole_number(text, low, high)
     if number is None:
-        raise BadInput(Problem(name, text, f"a whole number from {low} to {high:,}", "write it in digits"))
+        expected = say("errors.a-number-between", least=low, most=f"{high:,}")
+        raise BadInput(Problem(name, text, expected, say("cli.in-digits")))
     return number
 
 
@@ -138,7 +139,7 @@ def _follow(told_of: Told, options: argparse.Namespace, kept: list[str], tally: 
         complain(f"{one.strategy}, {one.violation.kind}: {one.violation.sentence} ({kept[-1]})")
     plan = tally.plan
     done = tally.runs / plan.runs if plan.runs else tally.virtual_us / SECOND_US / (plan.seconds or 1)
-    told_of.say(f"{tally.runs:,} runs, {sum(tally.violations.values())} violations", done)
+    told_of.say(say("cli.soak-progress", runs=tally.runs, violations=sum(tally.violations.values())), done)
 
 
 def _keep(one: Found, options: argparse.Namespace) -> str:
@@ -162,7 +163,7 @@ def _smaller(tally: Tally, runs: int) -> Sequence[Found]:
 
 
 def _tell_shrinking(told_of: Told, one: Found, done: int, of: int) -> None:
-    told_of.say(f"shrinking {one.strategy}, {one.violation.kind}: run {done} of {of}", done / of)
+    told_of.say(say("cli.soak-shrinking", strategy=one.strategy, kind=one.violation.kind, done=done, of=of), done / of)
 
 
 SOAK_COMMAND = Command(ARGUMENTS, EXAMPLES, act)

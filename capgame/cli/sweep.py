@@ -11,7 +11,7 @@ from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
-from capgame.cli.output import complain, print_json, print_table, write_text
+from capgame.cli.output import complain, heads, print_json, print_table, write_text
 from capgame.cli.progress_bar import Bar
 from capgame.cli.run_options import LOAD, knobs, loaded, offering
 from capgame.errors import BadInput, Problem, Undecided
@@ -24,19 +24,20 @@ from capgame.report.spreadsheet import Together, columns, csv_line, sweep_row, t
 from capgame.report.text import percent
 from capgame.values.seed import SAYABLE
 from capgame.values.units import whole_number
+from capgame.words import later, say
 
 FORMAT = "capgame-sweep-1"
 SEEDS = 10
 POINTS_MOST = 1_000_000
 
 ARGUMENTS = (
-    Argument("LEVEL", "levels, by their ids or .yaml files", many=True),
-    Argument("--seeds", f"nights for each setting ({SEEDS}); the first is the level's", "N"),
-    Argument("--strategies", "offers, as `raft,crdt`; repeatable (all there are)", "S", many=True),
-    Argument("--knob", "values to try: n=1..5, n=1,3, t=100ms..1s; repeatable", "KEY=A..B", many=True),
+    Argument("LEVEL", later("usage.sweep-levels"), many=True),
+    Argument("--seeds", later("usage.sweep-seeds", seeds=SEEDS), "N"),
+    Argument("--strategies", later("usage.sweep-strategies"), "S", many=True),
+    Argument("--knob", later("usage.sweep-knob"), "KEY=A..B", many=True),
     arguments.MOVE,
     LOAD,
-    Argument("--out", "every run, as a table for a spreadsheet", "FILE.csv"),
+    Argument("--out", later("usage.sweep-out"), "FILE.csv"),
     arguments.JOBS,
     DASK,
     arguments.JSON,
@@ -61,12 +62,17 @@ def act(options: argparse.Namespace) -> int:
         _tell(done, list(names))
     for one in done:
         if one.result is None:
-            complain(f"{_said(one.point)}: no result: {one.why}")
+            complain(say("cli.sweep-no-result", point=_said(one.point), why=one.why))
     if unwritten is not None:
         raise unwritten
     if len(done) < len(wanted):
         complain(
-            f"interrupted: {len(done)} of {len(wanted)} runs are done{f', and in {options.out}' * bool(options.out)}"
+            say(
+                "cli.sweep-interrupted-in" if options.out else "cli.sweep-interrupted",
+                done=len(done),
+                count=len(wanted),
+                file=options.out,
+            )
         )
         return INTERRUPTED
     return 0 if all(one.result for one in done) else Undecided.exit_code
@@ -99,16 +105,18 @@ def _lines(wanted: Sequence[Point], pool: Pool, done: list[Swept], names: Sequen
 
 def _said(point: Point) -> str:
     chosen = (f"{name}={value}" for name, value in point.chosen.items())
-    return ", ".join((point.level.id, point.offer, *chosen, f"night {point.seed}"))
+    return ", ".join((point.level.id, point.offer, *chosen, say("cli.night", seed=point.seed)))
 
 
 def _tell(done: Sequence[Swept], names: Sequence[str]) -> None:
-    print_table(("level", "strategy", *names, "won", "uptime", "truth", "score"), map(_row, together(done)))
-    print("\nUptime and truth are medians; the score: lowest, median, highest.")
+    print_table(
+        (*heads("level", "strategy"), *names, *heads("won", "uptime", "truth", "score")), map(_row, together(done))
+    )
+    print(say("cli.sweep-legend"))
 
 
 def _row(one: Together) -> tuple[str, ...]:
-    won = f"{one.won} of {one.runs}"
+    won = say("cli.won-of", won=one.won, runs=one.runs)
     return (*one.setting, won, percent(one.uptime), percent(one.truth), ", ".join(map(str, one.scores)))
 
 
@@ -117,7 +125,7 @@ def _row(one: Together) -> tuple[str, ...]:
 
 def _points(options: argparse.Namespace) -> list[Point]:
     if not options.level:
-        raise BadInput(Problem("LEVEL", "", "given", "name one: `capgame levels` lists them"))
+        raise BadInput(Problem("LEVEL", "", say("cli.given"), say("cli.level-advice")))
     seeds = _seeds(options.seeds)
     found: list[Point] = []
     own, files = loaded(options), tuple(str(Path(path).resolve()) for path in options.load)
@@ -126,7 +134,8 @@ def _points(options: argparse.Namespace) -> list[Point]:
         for point in points(level, _offers(options.strategies, level), knobs(options.knob), seeds, options.move):
             found.append(replace(point, loads=files))
             if len(found) > POINTS_MOST:
-                raise BadInput(Problem("sweep", "", f"at most {POINTS_MOST:,} runs", "ask for fewer values or nights"))
+                expected = say("cli.sweep-most", points_most=POINTS_MOST)
+                raise BadInput(Problem("sweep", "", expected, say("cli.sweep-advice")))
     return found
 
 
@@ -142,7 +151,7 @@ def _seeds(text: str | None) -> int:
         return SEEDS
     number = whole_number(text, 1, SAYABLE)
     if number is None:
-        raise BadInput(Problem("--seeds", text, f"a whole number from 1 to {SAYABLE:,}", "write it in digits"))
+        raise BadInput(Problem("--seeds", text, say("cli.a-count", most=SAYABLE), say("cli.in-digits")))
     return number
 
 

@@ -26,12 +26,12 @@ from capgame.errors import BadInput, CapgameError, Crashed, Problem, nearest, pl
 from capgame.nodes import Line, Plan, Recording, Report, Script
 from capgame.values.seed import sayable
 from capgame.values.units import whole_number
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.records.progress import Progress
 
-PROGRAM, SUMMARY = "capgame test", "Your own nodes, in any language, tested as Maelstrom does it."
+PROGRAM, SUMMARY = "capgame test", later("usage.test")
 EXITS = {"valid": 0, "invalid": 1, "unknown": 2}
 BAD_ARGUMENTS, CRASHED, INTERRUPTED = 254, 255, 130
 STORE, SUFFIX = "store", ".captest"
@@ -44,53 +44,53 @@ COLOURS = {
 
 
 _more = partial(Argument, listed=False)
-UNUSED = "Jepsen's; Maelstrom takes it, and has no use for it"
+UNUSED = later("usage.test-unused")
 
 # What a test is. `--again` and `--challenge` say all of this themselves.
 SETTINGS = (
-    Argument("--workload", "or -w: echo, broadcast, kafka, ... (lin-kv)", "W"),
-    Argument("--node-count", "how many nodes: n0, n1, ... (n1 to n5)", "N"),
-    Argument("--time-limit", "seconds of load (60)", "S"),
-    Argument("--rate", "requests a second (5)", "R"),
-    Argument("--latency", "mean delay between servers (0)", "MS"),
-    Argument("--nemesis", "partition, kill, pause; with commas (none)", "FAULTS"),
-    _more("--nemesis-interval", "mean seconds between start and stop of a fault (10)", "S"),
-    _more("--latency-dist", "constant, uniform or exponential (constant)", "D"),
-    _more("--concurrency", "clients: 4, or 2n for two a node (1n)", "N"),
-    _more("--nodes", "the nodes' names, with commas", "NAMES"),
-    _more("--node", "or -n: the name of a node; repeatable", "NAME", many=True),
-    _more("--nodes-file", "the nodes' names, one a line", "FILE"),
-    _more("--topology", "for broadcast: grid, line, tree2 to tree4, total (grid)", "T"),
-    _more("--availability", "total, or the share of requests that must succeed", "A"),
-    _more("--consistency-models", "for transactions, with commas (strict-serializable)", "M"),
-    _more("--key-count", "keys in use at a time, in transactions and kafka (10)", "N"),
-    _more("--max-txn-length", "steps of a transaction (4)", "N"),
-    _more("--max-writes-per-key", "before a new key takes its place (16)", "N"),
-    _more("--recovery", "seconds between the load and the final reads (10)", "S"),
+    Argument("--workload", later("usage.test-workload"), "W"),
+    Argument("--node-count", later("usage.test-node-count"), "N"),
+    Argument("--time-limit", later("usage.test-time-limit"), "S"),
+    Argument("--rate", later("usage.test-rate"), "R"),
+    Argument("--latency", later("usage.test-latency"), "MS"),
+    Argument("--nemesis", later("usage.test-nemesis"), "FAULTS"),
+    _more("--nemesis-interval", later("usage.test-nemesis-interval"), "S"),
+    _more("--latency-dist", later("usage.test-latency-dist"), "D"),
+    _more("--concurrency", later("usage.test-concurrency"), "N"),
+    _more("--nodes", later("usage.test-nodes"), "NAMES"),
+    _more("--node", later("usage.test-node"), "NAME", many=True),
+    _more("--nodes-file", later("usage.test-nodes-file"), "FILE"),
+    _more("--topology", later("usage.test-topology"), "T"),
+    _more("--availability", later("usage.test-availability"), "A"),
+    _more("--consistency-models", later("usage.test-models"), "M"),
+    _more("--key-count", later("usage.test-key-count"), "N"),
+    _more("--max-txn-length", later("usage.test-txn-length"), "N"),
+    _more("--max-writes-per-key", later("usage.test-writes-per-key"), "N"),
+    _more("--recovery", later("usage.test-recovery"), "S"),
 )
-BIN = Argument("--bin", "the program of a node; its arguments follow --", "FILE")
-AGAIN = Argument("--again", "a recorded run's load and faults, against --bin", "FILE")
-CHALLENGE = _more("--challenge", "the settings and targets of one challenge", "NAME")
-SEED = _more("--seed", "the same load, faults and latencies (a new one)", "WORD")
-OUT = _more("--out", "where the run is recorded (a new file in store/)", "FILE")
+BIN = Argument("--bin", later("usage.test-bin"), "FILE")
+AGAIN = Argument("--again", later("usage.test-again"), "FILE")
+CHALLENGE = _more("--challenge", later("usage.test-challenge"), "NAME")
+SEED = _more("--seed", later("usage.test-seed"), "WORD")
+OUT = _more("--out", later("usage.test-out"), "FILE")
 ARGUMENTS = (
     BIN,
     *SETTINGS,
-    Argument("--explain", "a workload's messages; also services, errors", "W"),
-    Argument("--challenges", "the path from echo to a log; --challenge NAME"),
+    Argument("--explain", later("usage.test-explain"), "W"),
+    Argument("--challenges", later("usage.test-challenges")),
     CHALLENGE,
-    Argument("--look", "a recorded run: any moment, and what led there", "FILE"),
+    Argument("--look", later("usage.test-look"), "FILE"),
     AGAIN,
-    Argument("--plain", "only the verdict, no live screen"),
+    Argument("--plain", later("usage.test-plain")),
     arguments.JSON,
     SEED,
     OUT,
-    _more("--history", "write the history: Jepsen's EDN, or JSON for .jsonl", "FILE"),
-    _more("--logs", "write each node's stderr into this folder", "DIR"),
-    _more("--test-count", "run it so often, or until a run is not valid (1)", "N"),
-    _more("--log-stderr", "print the nodes' stderr as it comes"),
-    _more("--log-net-send", "print each message as it is sent"),
-    _more("--log-net-recv", "print each message as it is delivered"),
+    _more("--history", later("usage.test-history"), "FILE"),
+    _more("--logs", later("usage.test-logs"), "DIR"),
+    _more("--test-count", later("usage.test-count"), "N"),
+    _more("--log-stderr", later("usage.test-log-stderr")),
+    _more("--log-net-send", later("usage.test-log-send")),
+    _more("--log-net-recv", later("usage.test-log-recv")),
     replace(arguments.SAVES, listed=False),
     replace(arguments.INK, listed=False),
     *(
@@ -104,7 +104,7 @@ EXAMPLES = (
     "capgame test -w echo --bin ./node.py --node-count 1 --time-limit 10",
     "capgame test -w broadcast --bin ./node --time-limit 20 --nemesis partition",
 )
-ABOUT = ("All its flags work, and so do its exit codes. The rest: capgame docs nodes",)
+ABOUT = (later("usage.test-about"),)
 
 
 def main(words: Sequence[str]) -> int:
@@ -124,7 +124,7 @@ def main(words: Sequence[str]) -> int:
     except BrokenPipeError:
         raise
     except Exception as error:
-        complain(f"{traceback.format_exc()}capgame has crashed, which is a bug of ours: {type(error).__name__}")
+        complain(say("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
         return CRASHED
 
 
@@ -183,7 +183,7 @@ def _wanted(options: argparse.Namespace) -> tuple[Plan, Script | None]:
         names = _names(options)
         plan = Plan(nodes=names, workers=_workers(options.concurrency or "1n", len(names)), **_settings(options))
     if options.bin is None:  # never the one that a recording names: it may be anybody's
-        raise BadInput(Problem("--bin", "", "given", say("nodes.bin-wanted")))
+        raise BadInput(Problem("--bin", "", say("cli.given"), say("nodes.bin-wanted")))
     if os.name != "posix":
         raise CapgameError(say("nodes.posix"))
     return replace(plan, command=nodes.command_of(options.bin, options.args), seed=options.seed or plan.seed), script
@@ -236,7 +236,7 @@ def _listed(text: str) -> list[str]:
 
 def _one_of(flag: str, word: str, known: Collection[str]) -> str:
     if word not in known:
-        raise BadInput(Problem(flag, word, "known", nearest(word, known)))
+        raise BadInput(Problem(flag, word, say("cli.known"), nearest(word, known)))
     return word
 
 
@@ -262,21 +262,21 @@ def _number(flag: str, text: str, least: float = 0, most: float = DAY_S) -> floa
     with suppress(ValueError):
         number = float(text)
     if not least <= number <= most:
-        raise BadInput(Problem(flag, text, f"a number from {least:g} to {most:,}", say("nodes.no-unit")))
+        raise BadInput(Problem(flag, text, say("cli.a-decimal", least=least, most=most), say("nodes.no-unit")))
     return number
 
 
 def _whole(flag: str, text: str, most: int) -> int:
     number = whole_number(text, 1, most)
     if number is None:
-        raise BadInput(Problem(flag, text, f"a whole number from 1 to {most:,}"))
+        raise BadInput(Problem(flag, text, say("cli.a-count", most=most)))
     return number
 
 
 def _alone(options: argparse.Namespace, flag: str, others: Iterable[Argument]) -> None:
     for other in others:
         if getattr(options, other.key):
-            raise BadInput(Problem(other.name, "", f"for use with {flag}", "leave one of the two out"))
+            raise BadInput(Problem(other.name, "", say("cli.with", other=flag), say("cli.leave-one-out")))
 
 
 def _has_screen(options: argparse.Namespace) -> bool:
@@ -336,7 +336,7 @@ def _new_recording(options: argparse.Namespace, plan: Plan) -> Path:
             number += 1
     except OSError as error:
         advice = say("nodes.out-advice", why=error.strerror)
-        raise BadInput(Problem("--out", options.out or STORE, "a place that can be written", advice)) from None
+        raise BadInput(Problem("--out", options.out or STORE, say("cli.a-writable-place"), advice)) from None
     with suppress(OSError):  # a disk without links
         Path(STORE, LATEST).unlink(missing_ok=True)
         Path(STORE, LATEST).symlink_to(path.name)
@@ -348,9 +348,9 @@ def _expect_writable(named: str | None, inputs: Iterable[str | None]) -> None:
     if named is None:
         return
     if os.path.exists(named) and any(it and os.path.exists(it) and os.path.samefile(it, named) for it in inputs):
-        raise BadInput(Problem("file", named, say("nodes.out-is-input"), "choose another name"))
+        raise BadInput(Problem("file", named, say("nodes.out-is-input"), say("cli.another-name")))
     if not os.path.isdir(os.path.dirname(named) or ".") or (os.path.exists(named) and not os.path.isfile(named)):
-        raise BadInput(Problem("file", named, "a file that can be written"))
+        raise BadInput(Problem("file", named, say("errors.a-writable-file")))
 
 
 def _watched(options: argparse.Namespace, plan: Plan, path: Path, script: Script | None) -> Report:

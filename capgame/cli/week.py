@@ -16,7 +16,7 @@ from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.jobs import as_far_as_it_comes, pool_of
-from capgame.cli.output import WIDTH, complain, print_json, print_table, read_text, write_text
+from capgame.cli.output import WIDTH, complain, heads, print_json, print_table, read_text, write_text
 from capgame.cli.play import ink_named, on_terminal
 from capgame.cli.progress_bar import Bar
 from capgame.draw.cells import hang
@@ -28,15 +28,15 @@ from capgame.report.html import document, escaped
 from capgame.report.spreadsheet import csv_line
 from capgame.values.units import whole_number
 from capgame.week import Week, WeekRecord, day_name
-from capgame.words import say
+from capgame.words import later, say
 
 WEEKS, WEEKS_MOST = 143, 10_000  # to measure: a thousand nights
 ARGUMENTS = (
-    Argument("--seed", "a week of its own, with all seven nights open", "WORD"),
-    Argument("--date", "the week of that date (without either: a list)", "DATE"),
-    Argument("--policy", "a program plays: FILE.py, or serve, spare, search", "FILE"),
-    Argument("--measure", "check and play many weeks; goes on with that file", "FILE"),
-    Argument("--weeks", f"how many it checks ({WEEKS})", "N"),
+    Argument("--seed", later("usage.week-seed"), "WORD"),
+    Argument("--date", later("usage.week-date"), "DATE"),
+    Argument("--policy", later("usage.week-policy"), "FILE"),
+    Argument("--measure", later("usage.week-measure"), "FILE"),
+    Argument("--weeks", later("usage.week-weeks", weeks=WEEKS), "N"),
     arguments.JSON,
     arguments.SAVES,
     arguments.INK,
@@ -48,16 +48,16 @@ def act(options: argparse.Namespace) -> int:
     given = [name for name in ("seed", "date", "policy", "measure") if getattr(options, name) is not None]
     for one, other in (("seed", "date"), ("seed", "measure"), ("date", "measure"), ("policy", "measure")):
         if one in given and other in given:
-            raise BadInput(Problem(f"--{one}", "", f"for use with --{other}", "leave one of the two out"))
+            raise BadInput(Problem(f"--{one}", "", say("cli.with", other=f"--{other}"), say("cli.leave-one-out")))
     if options.measure is not None:
         return _measure(options)
     if options.weeks is not None:
-        raise BadInput(Problem("--weeks", options.weeks, "for use without --measure", "name a file for that"))
+        raise BadInput(Problem("--weeks", options.weeks, say("cli.without-measure"), say("cli.measure-advice")))
     name = next((weeks.week_named(getattr(options, by), f"--{by}") for by in ("seed", "date") if by in given), "")
     if options.policy is not None:
         return _headless(name or weeks.this_week(), options)
     if options.json:
-        raise BadInput(Problem("--json", "", "for the screen", "let a program play: --policy spare"))
+        raise BadInput(Problem("--json", "", say("cli.for-screen"), say("cli.policy-advice")))
     return open_week(options, name)
 
 
@@ -100,9 +100,8 @@ def _headless(name: str, options: argparse.Namespace) -> int:
 def _measure(options: argparse.Namespace) -> int:
     count = WEEKS if options.weeks is None else whole_number(options.weeks, 1, WEEKS_MOST)
     if count is None:
-        raise BadInput(
-            Problem("--weeks", options.weeks, f"a whole number from 1 to {WEEKS_MOST}", "write it in digits")
-        )
+        expected = say("errors.a-number-between", least=1, most=WEEKS_MOST)
+        raise BadInput(Problem("--weeks", options.weeks, expected, say("cli.in-digits")))
     tasks, path = weeks.tasks(count), options.measure
     rows = _measured(path)
     with as_far_as_it_comes(), Bar("parts", len(tasks)) as bar:
@@ -127,14 +126,19 @@ def _measured(path: str) -> dict[tuple[str, str], dict[str, Any]]:
         rows = [json.loads(line) for line in read_text(path, "--measure", 100_000_000).splitlines() if line.strip()]
         if all(row["edition"] == weeks.EDITION for row in rows):
             return {(row["part"], row["seed"]): row for row in rows}
-    raise BadInput(Problem("--measure", path, "a new file, or one that this capgame has begun", "name another"))
+    raise BadInput(Problem("--measure", path, say("cli.a-measure-file"), say("cli.name-another")))
 
 
 def _print_measured(found: dict[str, Any]) -> None:
     print(say("week.measured", nights=found["nights"], won=found["can_be_won"], fit=len(found["fit"])), end="\n\n")
-    print_table(("won", "of", "by"), [(str(it["won"]), str(it["of"]), by) for by, it in found["won_by"].items()])
+    print_table(heads("won", "of", "by"), [(str(it["won"]), str(it["of"]), by) for by, it in found["won_by"].items()])
     print()
-    head = ("policy", f"won of {found['weeks']}", "where search wins", "score", "without mornings")
+    head = (
+        say("cli.head-policy"),
+        say("cli.head-won-of", weeks=found["weeks"]),
+        say("cli.head-search-wins"),
+        *heads("score", "no-mornings"),
+    )
     print_table(head, [(name, *map(str, it.values())) for name, it in found["policies"].items()])
     print()
     rows = [
@@ -142,16 +146,16 @@ def _print_measured(found: dict[str, Any]) -> None:
         for name, it in found["improvements"].items()
         if it["saves"]
     ]
-    print_table(("improvement", "in the best quarter", "saves serve", "saves spare"), rows)
+    print_table(heads("improvement", "best-quarter", "saves-serve", "saves-spare"), rows)
 
 
-WEEK_COMMAND = Command(ARGUMENTS, EXAMPLES, act, ("The rules, and how to write a policy: capgame docs week.",))
+WEEK_COMMAND = Command(ARGUMENTS, EXAMPLES, act, (later("usage.week-about"),))
 
 
 # ── `capgame tonight`: the week of the date; or the single shift of a day.
 
 TONIGHT_ARGUMENTS = (
-    Argument("--date", "the single shift of that day (UTC), not the week", "DATE"),
+    Argument("--date", later("usage.tonight-date"), "DATE"),
     arguments.SAVES,
     arguments.INK,
 )
@@ -206,13 +210,13 @@ def _check(code: str, name: str, before: str) -> Checked:
 def replay(found: Sequence[Recording], options: argparse.Namespace) -> int:
     """It tells no more than the lines that were shared: whoever checks a friend's week may still want to play it."""
     if options.look:
-        raise BadInput(Problem("--look", "", "for weeks", "capgame diff shows two of them side by side"))
+        raise BadInput(Problem("--look", "", say("cli.for-weeks"), say("cli.weeks-advice")))
     checked = [_check(one.code, one.name, one.before) for one in found]
     for one in checked:
         if one.record is None:
             complain(one.why)
         elif not options.json:
-            print(f"verified: {weeks.title_of(one.record.name)}: {weeks.came(one.record)}")
+            print(say("cli.week-verified", name=weeks.title_of(one.record.name), record=weeks.came(one.record)))
             print(*(line.lstrip("#") for line in one.lines[1:]), sep="\n")
     if options.json:
         documents = [
@@ -239,9 +243,9 @@ def rank(found: Sequence[Recording], options: argparse.Namespace) -> int:
         print_json({"format": "capgame-week-ranking-1", "weeks": table})
     else:
         shown = [(str(row[0]), *map(str, row[2:6]), ": ".join(filter(None, (row[1], row[6])))) for row in rows]
-        print_table(("", "score", "ended", "week", "nights", "who"), shown)
+        print_table(("", *heads("score", "ended", "week", "nights", "who")), shown)
         for row in refused:
-            print(f"refused: {plain(row[6])}")
+            print(say("cli.refused", why=plain(row[6])))
     if options.csv:
         write_text(options.csv, "--csv", map(csv_line, (COLUMNS, *rows, *refused)))
     if options.html:
