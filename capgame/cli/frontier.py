@@ -14,7 +14,7 @@ from capgame.game.headless import LeftAlone, frontier
 from capgame.game.result import as_json
 from capgame.report.frontier_text import frontier_svg, frontier_text
 from capgame.report.text import percent
-from capgame.words import later, term
+from capgame.words import later, say
 
 SVG = arguments.Argument("--svg", later("usage.frontier-svg"), "FILE")
 FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS)
@@ -39,7 +39,13 @@ def frontier_act(options: argparse.Namespace) -> int:
 
 
 def _row(one: LeftAlone) -> tuple[str, ...]:
-    return one.offer, term(one.outcome), str(one.score), percent(one.uptime.value), percent(one.truth.value)
+    return (
+        one.offer,
+        say(f"records.ended-{one.outcome}"),
+        str(one.score),
+        percent(one.uptime.value),
+        percent(one.truth.value),
+    )
 
 
 FRONTIER_COMMAND = Command(FRONTIER_ARGUMENTS, FRONTIER_EXAMPLES, frontier_act)

@@ -32,7 +32,7 @@ from capgame.report.diff_text import two_runs
 from capgame.report.ranking_page import page
 from capgame.report.spreadsheet import COLUMNS, ending, night, ranking_row, table
 from capgame.telling.comparison import diff
-from capgame.words import later, say, term
+from capgame.words import later, say
 
 # ── Recordings as arguments: files, codes, and what a shell makes of a text that was pasted without quotes.
 
@@ -210,7 +210,7 @@ def _refused(recording: Recording, error: CapgameError) -> dict[str, Any]:
 
 
 def _said(result: Result) -> str:
-    how = say("cli.outcome", outcome=term(result.outcome), score=result.score)
+    how = say("cli.outcome", outcome=say(f"records.ended-{result.outcome}"), score=result.score)
     return say("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=how)
 
 

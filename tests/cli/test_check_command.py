@@ -150,7 +150,7 @@ def test_what_a_history_begins_with_can_be_said(at, capsys) -> None:
     nil = STALE.replace(":ok, :f :read, :value 0", ":ok, :f :read, :value nil")
     assert run(["check", at(nil), "--model", "register"]) == 0
     assert (
-        "1 read answered with nil says nothing here; if keys begin as nil, add --initial nil" in capsys.readouterr().out
+        "1 read answered with nil says nothing here; if keys start as nil, add --initial nil" in capsys.readouterr().out
     )
     assert run(["check", at(nil), "--model", "register", "--initial", "nil"]) == 1
     nine = "{:process 2, :type :invoke, :f :read, :value nil}{:process 2, :type :ok, :f :read, :value 9}"
@@ -176,7 +176,7 @@ LEFT_OVER = """
         (["--initial", "b=71", "--initial", "a=2"], 0, "keeps register"),
         (["--initial", "nil", "--initial", "b=70"], 1, "although nobody had written 71 to b"),
         (["--initial", "c=71"], 2, "--initial: 'c' is not a key of this history — choose from b, a"),
-        (["--initial", "b=1", "--initial", "b=2"], 2, "--initial: 'b=2' is not the only one of b"),
+        (["--initial", "b=1", "--initial", "b=2"], 2, "--initial: 'b=2' is not the only one for b"),
         (["--initial", "1", "--initial", "2"], 2, "--initial: '2' is not for use with another one"),
     ],
 )
@@ -283,13 +283,13 @@ def test_a_counter_begins_with_what_somebody_says(at, capsys, model: str) -> Non
     assert run(["check", path, "--model", model]) == 1
     assert run(["check", path, "--model", model, "--initial", "10"]) == 0
     assert run(["check", path, "--model", model, "--initial", '"ten"']) == 2
-    assert "is not the number that a counter begins with" in capsys.readouterr().err
+    assert "is not the number that a counter starts at" in capsys.readouterr().err
 
 
 def test_a_beginning_that_no_judge_would_look_at_is_refused(at, capsys) -> None:
     path = at("{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}")
     assert run(["check", path, "--model", "list-append", "--initial", "[1]"]) == 2
-    assert "it begins empty" in capsys.readouterr().err
+    assert "it starts out empty" in capsys.readouterr().err
 
 
 def test_a_store_that_may_not_have_been_empty_is_told_with_its_option(at, capsys) -> None:

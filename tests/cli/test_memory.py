@@ -87,7 +87,7 @@ def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch
     assert run(["check", *reversed(histories), "--model", "register"]) == 3
     said = capsys.readouterr()
     first, second, _ = said.out.splitlines()
-    assert "a bug of ours: RecursionError: too deep" in first
+    assert "a bug on our side: RecursionError: too deep" in first
     assert second.startswith("valid: ")
     assert "Traceback" in said.err
 

@@ -30,8 +30,8 @@ def test_without_its_extra_it_says_how_to_get_it(
     [
         (["--players", "0"], "a whole number from 1 to 500"),
         (["--port", "http"], "a whole number from 1 to 65535"),
-        (["--url", "class.example"], "write for example https://"),
-        (["--url", "http://[class/"], "write for example https://"),
+        (["--url", "class.example"], "for example https://"),
+        (["--url", "http://[class/"], "for example https://"),
         (["--level", "first-cut", "--seed", "KIWI", "--seed-per"], "leave one of the two out"),
         (["--seed-per"], "say which level"),
         (["--level", "-"], "an id or a file"),

@@ -153,7 +153,7 @@ def test_a_new_level_may_begin_as_another(tmp_path: Path, capsys: pytest.Capture
     """Whole, with its comments; only its names are the author's. What is no level leaves no file."""
     path = tmp_path / "my-cut.yaml"
     assert run(["new", str(path), "--like", "first-cut"]) == 0
-    assert "It plays as first-cut does" in capsys.readouterr().out
+    assert "For now it plays like first-cut" in capsys.readouterr().out
     made, like = load_file(path), find("first-cut")
     assert (made.id, made.title, made.faults) == ("my-cut", "My cut", like.faults)
     changed = [line for line in made.source.splitlines() if line not in like.source.splitlines()]

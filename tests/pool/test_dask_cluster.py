@@ -167,7 +167,7 @@ def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
     assert run(["lint", str(unreadable), SMALL, "--no-cache", "--json"]) == INTERRUPTED
     said = capsys.readouterr()
     assert [level["path"] for level in json.loads(said.out)["levels"]] == [str(unreadable)]
-    assert said.err == "--dask: the scheduler is gone\ninterrupted: 1 of 2 levels are linted\n"
+    assert said.err == "--dask: the scheduler is gone\ninterrupted: 1 of 2 levels were linted\n"
 
 
 def test_a_cluster_that_goes_takes_no_finished_run_with_it(

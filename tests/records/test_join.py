@@ -53,7 +53,7 @@ def test_an_export_takes_no_other_files_place(tmp_path: Path, capsys: pytest.Cap
     replay = tmp_path / "mine.capreplay"
     replay.write_text("capgame replay 1")
     assert run(["save", "export", str(replay), "--saves", str(tmp_path)]) == 2
-    assert "something else is there already" in capsys.readouterr().err
+    assert "something else is already there" in capsys.readouterr().err
     assert replay.read_text() == "capgame replay 1"
 
 

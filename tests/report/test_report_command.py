@@ -49,7 +49,7 @@ def test_a_file_that_is_there_is_written_over_only_if_asked(
     old.write_text("my drawing")
     report = ["report", str(replay), "--out", str(new), "--out", str(old)]
     assert run(report) == 2
-    assert "--replace writes over it" in capsys.readouterr().err
+    assert "--replace overwrites it" in capsys.readouterr().err
     assert (old.read_text(), new.exists()) == ("my drawing", False)
     run([*report, "--replace"])
     assert old.read_text("utf-8") == new.read_text("utf-8") != "my drawing"

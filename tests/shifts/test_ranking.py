@@ -99,7 +99,7 @@ def test_a_workbook_is_refused_with_the_way_out(
     monkeypatch.chdir(tmp_path)  # a longer path would be told shortened
     Path("class.xlsx").write_bytes(b"PK\x03\x04\x14\x00\x00\x00\x08\x00\xc3\xa9\x81\xff")
     assert run(["rank", "class.xlsx"]) == 2
-    assert capsys.readouterr().err == "replay: 'class.xlsx' is not text — save a table of a spreadsheet as CSV\n"
+    assert capsys.readouterr().err == "replay: 'class.xlsx' is not text — save a spreadsheet as CSV\n"
 
 
 def test_the_best_come_first() -> None:

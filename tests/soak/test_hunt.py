@@ -190,7 +190,7 @@ def test_one_document_and_nothing_else() -> None:
         (("--runs", "1", "--seconds", "1"), "leave one of the two out"),
         (("--strategy", "rafd"), "did you mean raft?"),
         (("--load", "nothing.py"), "--load: 'nothing.py' is not a Python file"),
-        (("--case", "x.yaml", "--runs", "2"), "a case has all of it in itself"),
+        (("--case", "x.yaml", "--runs", "2"), "a case already contains all that"),
     ],
 )
 def test_what_cannot_be_meant_is_refused(words: tuple[str, ...], complaint: str) -> None:
