@@ -40,7 +40,8 @@ STDIN = "-"
 FOREIGN = "cp1252"  # in which Excel writes a table; codes are ASCII in any
 CODE = "code"  # how messages call one that was typed
 TEXTS = (SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html")  # in a folder, others are passed over
-REPORTS = ('<script type="application/octet-stream" id="data">', "# Incident report: ")  # `capgame report` wrote it
+# `capgame report` wrote it, in whatever language: the data of a page, or the table of budgets.
+REPORTS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
 
 
 def named(words: Sequence[str]) -> list[Recording]:

@@ -12,7 +12,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, advised
 from capgame.game.console import check_move
 from capgame.game.setting import Setting, choose
 from capgame.levels.acts import REFERENCE
@@ -48,7 +48,7 @@ from capgame.lint.tries import (
 from capgame.moves.move import parse_move
 from capgame.moves.verbs import VERBS
 from capgame.values.units import SECOND_US, show_duration, show_seconds
-from capgame.words import say
+from capgame.words import each, later, say
 
 # ── The reference on other nights than its own: whether it wins there too, and how even its scores are.
 #
@@ -69,9 +69,9 @@ class Nights:
     blind: int | None = None  # how many of ten its moves win, typed at their seconds
 
     def __str__(self) -> str:
-        scores = f"scores {self.lowest} to {self.highest}, median {self.median}"
+        scores = say("linter.scores", lowest=self.lowest, highest=self.highest, median=self.median)
         blind = "" if self.blind is None else f"; {say('lint.blind-tally', won=self.blind, nights=SEEDS)}"
-        return f"the reference wins on {self.won} of {self.tried} other nights: {scores}{blind}"
+        return say("linter.nights", won=self.won, tried=self.tried, scores=scores, blind=blind)
 
 
 def proven(level: Level, known: Outcomes) -> Play | None:
@@ -104,11 +104,13 @@ def robust(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     won, third = sum(outcome.won for outcome in found), sum(outcome.stars == 3 for outcome in found)
     worst = min(found, key=lambda outcome: outcome.score)
     if min(won, third) < ENOUGH_SEEDS:
-        tried = f"the reference on {SEEDS} other nights: it wins on {won}, with three stars on {third}"
-        yield of_run(level, "robust", f"{tried} ({ENOUGH_SEEDS} are asked). The worst", worst, where=play.where)
+        tried = say("linter.other-nights", seeds=SEEDS, won=won, third=third)
+        yield of_run(
+            level, "robust", say("linter.not-robust", tried=tried, enough_seeds=ENOUGH_SEEDS), worst, where=play.where
+        )
     elif won < len(found):
-        lost = f"the reference loses {len(found) - won} of {len(found)} other nights"
-        tried = f"{lost}, and --seed-per may give somebody one like it. The worst"
+        lost = say("linter.loses", count=len(found), lost=len(found) - won)
+        tried = say("linter.unlucky", lost=lost)
         yield of_run(level, "robust", tried, worst, where=play.where, note=True)
 
 
@@ -156,8 +158,8 @@ THIRD = ("stars is 3", "stars >= 3")
 LOST = "outcome is lost"
 BLIND_MOST = 3
 QUIET_MOST_US = 30 * SECOND_US
-NO_LESSON = "so anybody may win it — if it is to teach a move, name that: `lesson: {without: [route]}`"
-NEEDS_NO_MOVE = "a level should need a move: let the fault last longer, or wrong answers cost more"
+NO_LESSON = later("linter.no-lesson-advice")
+NEEDS_NO_MOVE = later("linter.needs-no-move")
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +177,7 @@ class Rule:
         """What it has to say, each with what to do."""
         for found in self.judge(level, outcomes):
             advice = found.advice or self.advice
-            yield found if found.note else replace(found, happened=f"{found.happened} — {advice}")
+            yield found if found.note else replace(found, happened=advised(str(found.happened), advice))
 
 
 # ── the reference
@@ -197,23 +199,25 @@ def _called(level: Level, play: Play, what: str) -> str:
 
 def _winnable(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     if reference(level) is None:
-        yield Finding("winnable", level.path, "the play named reference", "there is none: nothing proves a win")
+        yield Finding("winnable", level.path, say("linter.the-reference-named"), say("linter.no-reference"))
     for play in _references(level):
         yield from _wins_fairly(level, play, outcomes[trial_of(level, play)])
 
 
 def _wins_fairly(level: Level, play: Play, outcome: TrialOutcome) -> Iterable[Finding]:
     if outcome.stars < 3:
-        yield of_run(level, "winnable", _called(level, play, "the reference play"), outcome, where=play.where)
+        yield of_run(
+            level, "winnable", _called(level, play, say("linter.the-reference-play")), outcome, where=play.where
+        )
     for at, move in timed(level, play):
         page = page_of(level, at, play.seed)
         if page is None:
-            happened = "it comes before any page: nobody knows yet that it is needed"
-            yield Finding("winnable", play.where, f"reference: {move.line}", happened)
+            happened = say("linter.before-page")
+            yield Finding("winnable", play.where, say("linter.reference-move", line=move.line), happened)
         elif at - page < SOON_US:
-            after = f"it comes {show_duration(at - page)} after the page at {show_seconds(page)}"
-            happened = f"{after}: nobody answers within {show_duration(SOON_US)}"
-            yield Finding("winnable", play.where, f"reference: {move.line}", happened)
+            after = say("linter.after-page", at=show_duration(at - page), page=show_seconds(page))
+            happened = say("linter.too-soon", after=after, soon=show_duration(SOON_US))
+            yield Finding("winnable", play.where, say("linter.reference-move", line=move.line), happened)
 
 
 def _late_trials(level: Level, known: Outcomes) -> Iterable[Trial]:
@@ -227,9 +231,11 @@ def slow(level: Level) -> list[Trial]:
 
 def _in_time(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     for play in _references(level):
-        tried = f"{_called(level, play, 'the reference')}, answering {show_duration(LATE_US)} after each page"
+        tried = say(
+            "linter.answering-late", play=_called(level, play, say("linter.the-reference")), late=show_duration(LATE_US)
+        )
         if move := _too_late(level, play):
-            yield Finding("in-time", play.where, tried, f"{move} would come after the shift")
+            yield Finding("in-time", play.where, tried, say("linter.after-shift", move=move))
         elif proven(level, outcomes) and not outcomes[late(level, play)].won:
             yield of_run(level, "in-time", tried, outcomes[late(level, play)], where=play.where)
 
@@ -249,7 +255,7 @@ def _loss_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
 def _left_alone(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     for one in _loss_trials(level, outcomes):
         if outcomes[one].won:
-            yield of_run(level, "left-alone", f"{one.offer}, and nobody does anything", outcomes[one])
+            yield of_run(level, "left-alone", say("linter.idle", offer=one.offer), outcomes[one])
 
 
 def _lesson_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
@@ -259,15 +265,15 @@ def _lesson_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
 
 def _lesson(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     if not level.lesson.without:
-        yield Finding("lesson", level.path, "the level has no `lesson`", NO_LESSON, note=True)
+        yield Finding("lesson", level.path, say("linter.no-lesson"), NO_LESSON, note=True)
     for one in _lesson_trials(level, outcomes):
         play = reference(level)
         assert play is not None, "no reference, no trial"
-        what = "its plan" if level.lesson.without == PLAN else " and ".join(level.lesson.without)
+        what = say("linter.its-plan") if level.lesson.without == PLAN else each(level.lesson.without)
         if one == trial_of(level, play):
-            yield Finding("lesson", play.where, f"the reference without {what}", "it has none: it is the same play")
+            yield Finding("lesson", play.where, say("linter.without", what=what), say("linter.same-play"))
         elif outcomes[one].won:
-            yield of_run(level, "lesson", f"the reference without {what}", outcomes[one], where=play.where)
+            yield of_run(level, "lesson", say("linter.without", what=what), outcomes[one], where=play.where)
 
 
 def _trick_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
@@ -292,7 +298,7 @@ def _foresight(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     for offer in level.offers:
         if known := [one for one in winning if one.offer == offer.name]:
             best = max(known, key=lambda one: (outcomes[one].score, -len(one.moves)))
-            tried = f"{offer.name}: {', '.join(best.moves)}, before anybody can know"
+            tried = say("linter.foresight", name=offer.name, moves=", ".join(best.moves))
             yield of_run(level, "foresight", tried, outcomes[best])
 
 
@@ -359,14 +365,16 @@ def _plays(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
         outcome = outcomes[trial_of(level, play)]
         for failed in outcome.failed:
             if failed.expected in play.expect:
-                yield of_run(level, "plays", f"{play.name}: {failed}; the run", outcome, where=play.where)
+                yield of_run(
+                    level, "plays", say("linter.play-failed", name=play.name, failed=failed), outcome, where=play.where
+                )
 
 
 def _tempting(level: Level, _: Outcomes) -> Iterable[Finding]:
     """Plays that say so are held to it by `plays`."""
     tempting = [play for play in level.plays if LOST in play.expect and not play.name.startswith("idle")]
     if level.lesson.without and not tempting:
-        yield Finding("tempting", level.path, "the plays", "only idle ones claim to be lost: what tempts?", note=True)
+        yield Finding("tempting", level.path, say("linter.the-plays"), say("linter.nothing-tempts"), note=True)
 
 
 def _hints(level: Level, _: Outcomes) -> Iterable[Finding]:
@@ -382,11 +390,11 @@ def _stars(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
     third = level.score.stars[1]
     for one in left_alone(level):
         if outcomes[one].score >= third:
-            yield of_run(level, "stars", f"{one.offer}, left alone", outcomes[one], advice=NEEDS_NO_MOVE)
+            yield of_run(level, "stars", say("linter.left-alone", offer=one.offer), outcomes[one], advice=NEEDS_NO_MOVE)
     for play in level.plays:
         claimed = play.name == REFERENCE or set(THIRD) & set(play.expect)
         if outcomes[trial_of(level, play)].score >= third and not claimed:
-            tried = f"{play.name}, which claims no third star"
+            tried = say("linter.no-third-star", name=play.name)
             yield of_run(level, "stars", tried, outcomes[trial_of(level, play)], where=play.where)
 
 
@@ -410,85 +418,83 @@ def _ceilings(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
 RULES = (
     Rule(
         "winnable",
-        "the reference play reaches three stars, and each of its moves comes 2 s or more after its page",
+        later("linter.winnable"),
         _reference_trials,
         _winnable,
-        "find a way to win that answers a page, or promise less",
+        later("linter.winnable-advice"),
     ),
     Rule(
         "in-time",
-        "it still wins when the first move after each page comes 8 s after it",
+        later("linter.in-time"),
         _late_trials,
         _in_time,
-        "let the fault last longer, or promise less uptime",
+        later("linter.in-time-advice"),
     ),
     Rule(
         "left-alone",
-        "no offer wins when nobody does anything",
+        later("linter.nobody-wins-idle"),
         _loss_trials,
         _left_alone,
-        "let the fault last longer, or wrong answers cost more",
+        later("linter.idle-advice"),
     ),
     Rule(
         "lesson",
-        "the reference does not win without what `lesson.without` names",
+        later("linter.lesson"),
         _lesson_trials,
         _lesson,
-        "something else is the lesson: name that, or make the level need this",
+        later("linter.lesson-advice"),
         whole=False,
     ),
     Rule(
         "tricks",
-        "nothing wins without the lesson: everybody to one node, or one move",
+        later("linter.tricks"),
         _trick_trials,
         _tricks,
-        "take the verb out of moves.allow, or make the trick dear",
+        later("linter.tricks-advice"),
         whole=False,
     ),
     Rule(
         "foresight",
-        "no move from before the first page wins, unless `lesson.foresight` says why it may",
+        later("linter.no-foresight"),
         _foresight_trials,
         _foresight,
-        "add `from: page` to moves, make it cost something before the fault, or say in lesson.foresight why it may",
+        later("linter.foresight-advice"),
         whole=False,
     ),
     Rule(
         "robust",
-        "the reference reaches three stars on 8 of 10 other nights",
+        later("linter.robust"),
         other_nights,
         robust,
-        "time its moves from pages, move score.stars, or lengthen the shift",
+        later("linter.robust-advice"),
     ),
     Rule(
         "causes",
-        "no script wins with every cause without finding out which it is",
+        later("linter.causes"),
         _cause_trials,
         _causes,
-        "let what is right with one cause be wrong with another, or cost the attention that the other needs",
+        later("linter.causes-advice"),
         whole=False,
     ),
     Rule(
         "blind",
-        "after act 1 the reference's moves, typed at their seconds, win at most 3 of 10 other nights",
+        later("linter.by-heart"),
         _blind_trials,
         _blind,
-        "give it `causes` that ask for other answers: another machine, another amount, another fault",
+        later("linter.by-heart-advice"),
         whole=False,
     ),
-    Rule("quiet-end", "the shift ends soon after its last page or move", _no_trials, _quiet_end, ""),
+    Rule("quiet-end", later("linter.quiet-end"), _no_trials, _quiet_end, ""),
     Rule(
         "stars",
-        "no play reaches the third star that does not claim it",
+        later("linter.stars"),
         _star_trials,
         _stars,
-        "move score.stars, or let the play claim `stars is 3`",
+        later("linter.stars-advice"),
         whole=False,
     ),
-    Rule("tempting", "a play makes the mistake that tempts, and is lost", _no_trials, _tempting, ""),
-    Rule("hints", "what hints say to type is a move of the level", _no_trials, _hints, "write one that it allows"),
-    Rule("plays", "every play ends as it claims", _play_trials, _plays, "correct the claim, or the level"),
-    Rule(
-        "ceilings", "what was within reach is in order", _idle_trials, _ceilings, "this is a mistake of ours: tell us"
-    ),
+    Rule("tempting", later("linter.tempting"), _no_trials, _tempting, ""),
+    Rule("hints", later("linter.hints"), _no_trials, _hints, later("linter.hints-advice")),
+    Rule("plays", later("linter.plays"), _play_trials, _plays, later("linter.plays-advice")),
+    Rule("ceilings", later("linter.ceilings"), _idle_trials, _ceilings, later("linter.ceilings-advice")),
 )

@@ -44,6 +44,7 @@ from capgame.lint.tries import (
     trial_of,
 )
 from capgame.pool.pool import Lost, Pool
+from capgame.words import say, spoken
 
 # ── What can only be said of several levels together: which strategies win where, what is new in each, and what
 # clashes.
@@ -92,11 +93,11 @@ def standings(found: Iterable[tuple[str, Mapping[str, str]]]) -> list[StrategyRe
 def warnings(levels: Sequence[Level], table: Iterable[StrategyRecord]) -> Iterator[Finding]:
     """What is odd about them as a whole. None of it makes a level wrong."""
     for one in table:
-        advice = "it wins none of them — let one be about what it is good at"
+        advice = say("linter.wins-none")
         if one.wins:
-            advice = "it wins them all — let one show what it costs"
+            advice = say("linter.wins-all")
         if len(one.wins) in {0, max(SOME, len(one.levels))}:
-            tried = f"{one.strategy}, in every level that offers it"
+            tried = say("linter.everywhere", strategy=one.strategy)
             yield _warning("no-free-lunch", ", ".join(one.levels), tried, advice)
     yield from _clashes(levels)
     yield from _nothing_new(levels)
@@ -109,11 +110,11 @@ def _clashes(levels: Sequence[Level]) -> Iterator[Finding]:
         places[level.act, level.number].append(level.id)
     for name, paths in ids.items():
         if len(paths) > 1:
-            yield _warning("clash", ", ".join(paths), f"id {name}", "several levels have it — give each its own")
+            yield _warning("clash", ", ".join(paths), f"id {name}", say("linter.same-id"))
     for (act, number), names in places.items():
         if len({*names}) > 1:
-            advice = "several levels have that place — give each a `number` of its own"
-            yield _warning("clash", ", ".join(names), f"act {act}, number {number}", advice)
+            advice = say("linter.same-place")
+            yield _warning("clash", ", ".join(names), say("linter.place", act=act, number=number), advice)
 
 
 def _nothing_new(levels: Sequence[Level]) -> Iterator[Finding]:
@@ -121,7 +122,7 @@ def _nothing_new(levels: Sequence[Level]) -> Iterator[Finding]:
     for level in sorted(levels, key=lambda level: (level.act, level.number, level.id)):
         has = {(thing.sort, thing.name) for thing in things(level)} | {fault.word for fault in level.faults}
         if has <= known:
-            advice = "earlier levels have had all its moves, knobs, strategies and faults — add one, or leave one to it"
+            advice = say("linter.nothing-new")
             yield _warning("nothing-new", level.path, level.id, advice)
         known |= has
 
@@ -208,7 +209,7 @@ class Lint:
             try:
                 self._known |= run.result()
             except Lost as lost:
-                raise Undecided(f"{self._level.path}: not linted: {lost}") from None
+                raise Undecided(say("linter.not-linted", path=self._level.path, lost=lost)) from None
             self.runs.remove(run)
         if self._own in self._known and not self._known[self._own].won:
             self.runs = [run for run in self.runs if run not in self._early]
@@ -286,7 +287,7 @@ class PuzzleLint:
         try:
             found = self._audit.result()
         except Lost as lost:
-            raise Undecided(f"{level.path}: not linted: {lost}") from None
+            raise Undecided(say("linter.not-linted", path=level.path, lost=lost)) from None
         return Report(level.id, level.path, (SCHEMA, *PUZZLE_RULES), found.findings, found.runs, level, audit=found)
 
 
@@ -454,7 +455,7 @@ class Remembered:
 
     def _file(self, level: Level) -> Path:
         assert self._folder is not None, "asked of a memory that has none"
-        return self._folder / f"{level.hash}-{_code()[:8].decode()}.json"
+        return self._folder / f"{level.hash}-{_code()[:8].decode()}-{spoken()}.json"
 
 
 def _told(outcome: TrialOutcome) -> list[list[Any]]:

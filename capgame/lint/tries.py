@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import TypeAlias
 
-from capgame.errors import BadInput, plain
+from capgame.errors import BadInput, advised
 from capgame.game.claims import Claims
 from capgame.game.console import has_verb, offered
 from capgame.game.headless import Choices, Run, rerun
@@ -27,6 +27,7 @@ from capgame.moves.move import Move, parse_timed
 from capgame.moves.verbs import HOME
 from capgame.values.seed import canonical
 from capgame.values.units import PERCENT_PPM, SECOND_US, on_night, show_duration, show_share
+from capgame.words import listed, say
 
 PLAN = ("plan",)
 
@@ -306,12 +307,7 @@ class Finding:
 
 
 def of_schema(error: BadInput) -> list[Finding]:
-    found = []
-    for problem in error.problems:
-        value = f"{plain(problem.value)!r} " if problem.value else ""
-        advice = f" — {problem.advice}" if problem.advice else ""
-        found.append(Finding(SCHEMA, problem.where, problem.thing, f"{value}is not {problem.expected}{advice}"))
-    return found
+    return [Finding(SCHEMA, it.where, str(it.thing), advised(it.complaint, it.advice)) for it in error.problems]
 
 
 def of_run(
@@ -330,23 +326,23 @@ def of_run(
 
 def ending(result: Result) -> str:
     """How a run ended, in a few words: what it lost by, or what it won, and what was refused to it."""
-    refused = [f"{move.line} was refused ({move.why})" for move in result.moves if move.refused]
+    refused = [say("linter.refused", line=move.line, why=move.why) for move in result.moves if move.refused]
     return "; ".join([_win(result) if result.won else _loss(result), *refused])
 
 
 def _win(result: Result) -> str:
-    return f"won with {result.score} points, {result.stars} of 3 stars"
+    return say("linter.won", score=result.score, stars=result.stars)
 
 
 def _loss(result: Result) -> str:
     halves = (("uptime", result.uptime), ("truth", result.truth))
-    spent = [f"{name} {_spent(half)}" for name, half in halves if half.overspent]
-    broken = [f"{name} broken" for name, how in result.contracts.items() if how == "broken"]
-    return "lost: " + ", ".join([*spent, *broken])
+    spent = [say(f"cli.head-{name}") + f" {_spent(half)}" for name, half in halves if half.overspent]
+    broken = [say("pages.contract-broken", name=name) for name, how in result.contracts.items() if how == "broken"]
+    return say("linter.lost", reasons=listed([*spent, *broken], ""))
 
 
 def _spent(half: Half) -> str:
-    return f"{_percent(half.value)} of {_percent(half.slo)} promised"
+    return say("linter.of-promised", value=_percent(half.value), slo=_percent(half.slo))
 
 
 def _percent(share: float) -> str:

@@ -22,6 +22,7 @@ from capgame.records.chat import stars
 from capgame.records.progress import Progress
 from capgame.values.seed import sayable
 from capgame.values.units import show_count
+from capgame.words import say
 
 KEPT = "tonight"  # in the save
 
@@ -99,7 +100,8 @@ def day_named(text: str | None) -> date:
     except ValueError:
         day = None
     if day is None or not FIRST <= day <= now:
-        raise BadInput(Problem("--date", text, f"a date from {FIRST} to {now} (UTC)", f"write for example {now}"))
+        expected = say("records.a-date", first=FIRST, now=now)
+        raise BadInput(Problem("--date", text, expected, say("records.date-advice", now=now)))
     return day
 
 

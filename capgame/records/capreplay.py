@@ -36,6 +36,7 @@ from capgame.levels.workload_key import ANOMALIES, CONTRACTS
 from capgame.moves.move import parse_timed
 from capgame.values.seed import canonical
 from capgame.values.units import parse_instant, show_duration
+from capgame.words import later, say
 
 SUFFIX = ".capreplay"
 FORMAT = "1"
@@ -45,7 +46,7 @@ MOVES_MAX = 10_000
 PROBLEMS_MAX = 10
 LEVEL_BELOW = "level_below"  # the level's own text follows
 
-NEWER = "a newer capgame wrote it: verify it with that one"
+NEWER = later("records.newer")
 
 
 class Shape(NamedTuple):
@@ -55,11 +56,11 @@ class Shape(NamedTuple):
     expected: str
 
 
-NUMBER = Shape(re.compile(r"[0-9]{1,12}(\.[0-9]{1,12})?"), "a number")
-DIGEST = Shape(re.compile(r"[0-9a-f]{16}"), "16 hexadecimal digits")
-ENDING = Shape(re.compile("won|lost|pending"), "won, lost or pending")
-SLUG = Shape(re.compile("[a-z0-9]{1,60}(-[a-z0-9]{1,60}){0,9}"), "the id of a level")
-CONTRACT = Shape(re.compile("kept|broken"), "kept or broken")
+NUMBER = Shape(re.compile(r"[0-9]{1,12}(\.[0-9]{1,12})?"), later("records.a-number"))
+DIGEST = Shape(re.compile(r"[0-9a-f]{16}"), later("records.a-digest"))
+ENDING = Shape(re.compile("won|lost|pending"), later("records.an-ending"))
+SLUG = Shape(re.compile("[a-z0-9]{1,60}(-[a-z0-9]{1,60}){0,9}"), later("records.a-level-id"))
+CONTRACT = Shape(re.compile("kept|broken"), later("records.a-contract"))
 
 # What a run is of, and what is claimed of it: keys of the result, dotted.
 ASKED = ("rules", "level", "level_hash", "offer", "seed")
@@ -140,7 +141,8 @@ def parse(text: str, name: str) -> Replay:
     Raises BadInput with the lines that are wrong, and Undecided where a newer capgame wrote it.
     """
     if len(text) > BYTES_MAX:
-        raise BadInput(Problem("replay", "", f"at most {BYTES_MAX:,} bytes", "a replay has some 4,000", f"{name}:1"))
+        expected = say("records.within-bytes", bytes_max=BYTES_MAX)
+        raise BadInput(Problem("replay", "", expected, say("records.usual-size"), f"{name}:1"))
     text = text.replace("\r\n", "\n")  # it may have come through a mail
     begun = without_blanks(text) or text
     first = 1 + text[: len(text) - len(begun)].count("\n")
@@ -183,13 +185,13 @@ class _Reader:
         magic, _, version = lines[0].rpartition(" ")
         rules = lines[1].removeprefix("rules: ") if len(lines) > 1 else ""
         if magic != MAGIC or not version.isdigit():
-            advice = f"it begins with `{MAGIC} {FORMAT}`; capgame run first-cut --save mine{SUFFIX} writes one"
-            raise BadInput(Problem("file", lines[0], "a capgame replay", advice, f"{self.name}:{first}"))
+            advice = say("records.replay-advice", magic=MAGIC, format=FORMAT, suffix=SUFFIX)
+            raise BadInput(Problem("file", lines[0], say("records.a-replay"), advice, f"{self.name}:{first}"))
         if version != FORMAT:
-            raise Undecided(f"{self.name}: written in form {version[:9]}, read here is form {FORMAT}; {NEWER}")
+            raise Undecided(say("records.newer-form", name=self.name, version=version[:9], format=FORMAT, newer=NEWER))
         if not rules.isdigit():
-            advice = f"the second line is `rules: {RULES}`"
-            raise BadInput(Problem("rules", rules, "the version of the rules", advice, f"{self.name}:{first + 1}"))
+            advice = say("records.rules-advice", rules=RULES)
+            raise BadInput(Problem("rules", rules, say("records.a-rules-version"), advice, f"{self.name}:{first + 1}"))
         self.rules = check_rules(int(rules[:9]), self.name)
 
     def read(self, number: int, line: str) -> None:
@@ -199,9 +201,11 @@ class _Reader:
         key, colon, value = line.partition(": ")
         try:
             if (strange := _UNREADABLE.search(line)) and not (key in _NAMING and value.isprintable()):
-                self._refuse("character", f"U+{ord(strange.group()):04X}", "printable ASCII", "copy the file as it is")
+                self._refuse(
+                    "character", f"U+{ord(strange.group()):04X}", say("records.ascii"), say("records.copy-advice")
+                )
             if not colon:
-                self._refuse("line", line, "`key: value`", "is the end of it missing?")
+                self._refuse("line", line, "`key: value`", say("records.cut-off"))
             self._take(key, value)
         except BadInput as bad:
             where = f"{self.name}:{number}"
@@ -215,14 +219,16 @@ class _Reader:
                 self._take_knob(value)
             case "move":
                 if len(self.moves) == MOVES_MAX:
-                    self._refuse(key, value, f"among the first {MOVES_MAX:,}", "nobody moves that often")
+                    self._refuse(
+                        key, value, say("records.among-first", moves_max=MOVES_MAX), say("records.too-many-moves")
+                    )
                 self.moves.append(parse_timed(value).line)
             case "second":
                 self._take_second(value)
             case _ if key not in KNOWN:
-                self._refuse("key", key, "a key of a replay", _meant(key))
+                self._refuse("key", key, say("records.a-key"), _meant(key))
             case _ if key in self.found:
-                self._refuse("key", key, "given once", "leave one of the two out")
+                self._refuse("key", key, say("cli.given-once"), say("cli.leave-one-out"))
             case _:
                 check_value(key, value)
                 self.found[key] = value
@@ -230,15 +236,15 @@ class _Reader:
     def _take_knob(self, pair: str) -> None:
         name, equals, value = pair.partition("=")
         if not equals or name in self.knobs:
-            self._refuse("knob", pair, "NAME=VALUE, once a knob", "write for example reads=lease")
+            self._refuse("knob", pair, say("records.a-knob"), say("records.knob-advice"))
         self.knobs[name] = value
 
     def _take_second(self, value: str) -> None:
         number, _, digest = value.partition(" ")
         self.digests.append(digest)
         if number != str(len(self.digests)) or not DIGEST.pattern.fullmatch(digest):
-            expected = f"second {len(self.digests)} and its digest of 16 hexadecimal digits"
-            self._refuse("second", value, expected, "seconds count up from 1")
+            expected = say("records.a-second", count=len(self.digests))
+            self._refuse("second", value, expected, say("records.seconds-advice"))
 
     def read_level(self, first: int, text: str) -> None:
         """The level that travels along, a bar before each line; `first` is the number of its first line."""
@@ -246,14 +252,14 @@ class _Reader:
         for number, line in enumerate(lines, first):
             if not line.startswith("|"):
                 where = f"{self.name}:{number}"
-                raise BadInput(Problem("line", line, "of the level, behind a bar", "nothing follows the level", where))
+                raise BadInput(Problem("line", line, say("records.of-level"), say("records.level-last"), where))
         self.source = "\n".join(line[1:].rstrip() for line in lines)
 
     def replay(self) -> Replay:
         """The whole, if nothing is wrong or missing."""
         missing = [key for key in (*ASKED, *CLAIMED) if key not in self.found]
-        advice = "is the end of it missing?"
-        lacks = [Problem("replay", "", f"whole without `{key}:`", advice, self.name) for key in missing]
+        advice = say("records.cut-off")
+        lacks = [Problem("replay", "", say("records.whole-without", key=key), advice, self.name) for key in missing]
         if problems := self.problems or lacks:  # a key that a bad line should have had is not missing as well
             raise BadInput(*problems[:PROBLEMS_MAX])
         until = self.found.get("until")
@@ -278,13 +284,13 @@ class _Reader:
 
 def _meant(key: str) -> str:
     close = get_close_matches(key, KNOWN, n=1)
-    return f"did you mean {close[0]}?" if close else "leave the line out"
+    return say("errors.did-you-mean", names=close[0]) if close else say("records.drop-line")
 
 
 def check_rules(rules: int, name: str) -> int:
     """The version of the rules that judged a recording. Raises Undecided for one that is not known yet."""
     if rules > RULES:
-        raise Undecided(f"{name}: judged by rules {rules}, the rules here are {RULES}; {NEWER}")
+        raise Undecided(say("records.newer-rules", name=name, newer=NEWER, theirs=rules, ours=RULES))
     return rules
 
 

@@ -26,12 +26,16 @@ from capgame.records.capreplay import Replay
 from capgame.records.code import encode
 from capgame.records.links import Link
 from capgame.values.units import SECOND_US
-from capgame.words import say
+from capgame.words import ENGLISH, later, say, speaking
 
 STARS_MOST = 3
 SPARK = "▁▂▃▄▅▆▇█"
 SPARKS = 10  # characters
-ENDINGS = {"won": "won", "lost": "lost", "pending": "stopped"}
+ENDINGS = {
+    "won": later("records.ended-won"),
+    "lost": later("records.ended-lost"),
+    "pending": later("records.ended-stopped"),
+}
 OUTCOMES = {said: outcome for outcome, said in ENDINGS.items()}
 
 _BETWEEN = re.compile(r"[>\s]+")  # chats wrap anywhere, and quote
@@ -47,7 +51,8 @@ def told(result: Result, level: Level, home: str = "", site: str = "", went_back
     uptime, truth, seconds = result.uptime, result.truth, len(result.timeline)
     unserved = _spark(uptime, ((row.second, row.offered - row.in_time) for row in result.timeline), seconds)
     wrong = _spark(truth, ((one.at_us // SECOND_US, one.price) for one in result.anomalies), seconds)
-    ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back))
+    with speaking(ENGLISH):  # it is read back, by a game in any language
+        ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back))
     code = encode(result, level, went_back)
     code = Link(code).at(site) if site else code
     game = where("" if site else home)
@@ -100,8 +105,8 @@ def with_what_was_said(replay: Replay, text: str) -> Replay:
         return replay
     level, night, ending, shown, score = found.groups()
     if (level, night) != (replay.level, replay.seed):
-        what = f"the text speaks of {level}, night {night}; its code is of {replay.level}, night {replay.seed}"
-        raise NotVerified(plain(f"{replay.name}: not verified, {what}"))
+        what = say("records.text-differs", level=level, night=night, seed=replay.seed, its_level=replay.level)
+        raise NotVerified(plain(say("records.not-verified-why", name=replay.name, what=what)))
     said = {"outcome": OUTCOMES[ending], "score": score} | (
         {"stars": str(len(shown) - shown.count("☆"))} if shown else {}
     )

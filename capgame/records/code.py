@@ -30,6 +30,7 @@ from capgame.moves.move import parse_timed
 from capgame.records.capreplay import MOVES_MAX, NEWER, Replay, check_rules, check_value, is_replay, knobs_of, parse
 from capgame.values.seed import ALIKE, ALPHABET
 from capgame.values.units import show_duration
+from capgame.words import say
 
 FORMAT, WEEK = "1", "7"
 PREFIX = f"cap{FORMAT}:"
@@ -51,8 +52,8 @@ def encode(result: Result, level: Level, went_back: bool | None = None) -> str:
     """The code of a run. Raises BadInput where the level that has to travel along is too large."""
     content = _packed(write_body(result, level, went_back))
     if len(content) > BYTES_MAX:
-        advice = "share the replay as a file: capgame run LEVEL --save F"
-        raise BadInput(Problem("code", level.id, "a level small enough to travel in it", advice))
+        advice = say("records.share-file")
+        raise BadInput(Problem("code", level.id, say("records.a-small-level"), advice))
     return framed(content, result.rules)
 
 
@@ -82,8 +83,8 @@ def decode(text: str, name: str = "code") -> Replay:
     try:
         return replace(read_body(_unpacked(content), name), rules=rules)
     except Unfit:
-        advice = "a code is made by capgame only"
-        raise BadInput(Problem(name, "", "of a run: its checksum is right, and its content is none", advice)) from None
+        advice = say("records.only-capgame")
+        raise BadInput(Problem(name, "", say("records.of-a-run"), advice)) from None
 
 
 def codes_in(text: str) -> list[tuple[int, str]]:
@@ -114,12 +115,12 @@ def _letters(text: str, name: str, form: str) -> str:
     """Everything behind the prefix that may be a letter of the code."""
     begins = _BEGINS.search(text)
     if begins is None:
-        advice = f"it begins with {PREFIX}; y at the end of a shift makes one"
-        raise BadInput(Problem(name, text.strip(), "the code of a run", advice))
+        advice = say("records.code-advice", prefix=PREFIX)
+        raise BadInput(Problem(name, text.strip(), say("records.a-code"), advice))
     if begins[1] == WEEK != form:
-        raise BadInput(Problem(name, "", "the code of one run: it is a week's", "replay, rank and diff take those"))
+        raise BadInput(Problem(name, "", say("records.a-code-of-one"), say("records.week-advice")))
     if begins[1] != form:
-        raise Undecided(f"{name}: written in form {begins[1]}, read here is form {FORMAT}; {NEWER}")
+        raise Undecided(say("records.newer-form", name=name, format=FORMAT, newer=NEWER, version=begins[1]))
     found = text[begins.end() : begins.end() + TEXT_MAX].upper().translate(ALIKE)
     return _STRANGE.sub("", found)
 
@@ -148,8 +149,8 @@ def _sum(data: bytes) -> bytes:
 
 
 def _refuse_typo(name: str) -> NoReturn:
-    advice = "is a letter wrong, or the end missing? Copy it once more; a shell wants one of several lines in quotes"
-    raise BadInput(Problem(name, "", "whole: its checksum does not fit", advice))
+    advice = say("records.checksum-advice")
+    raise BadInput(Problem(name, "", say("records.whole"), advice))
 
 
 def _packed(body: bytes) -> bytes:

@@ -21,6 +21,7 @@ from capgame.files import free, locked, patiently, target
 from capgame.files import saves_folder as saves_folder
 from capgame.game.result import Result
 from capgame.levels.level import Level
+from capgame.words import say
 
 # ── The file of a save, and the changes that are on their way into it.
 #
@@ -68,7 +69,7 @@ class SaveFile:
                     write(text_of(self.document))
                     self.waiting.clear()
         except OSError as error:
-            self.warning = plain(f"progress is not saved in {self.folder}: {error.strerror or error}")
+            self.warning = plain(say("records.not-saved", folder=self.folder, strerror=error.strerror or error))
 
     def _read(self) -> bool:
         """Take in what the file holds, with what waits; whether it is ours to replace.
@@ -80,7 +81,7 @@ class SaveFile:
         except (FileNotFoundError, NotADirectoryError):
             return True
         except OSError as error:
-            return self._refuse(f"progress cannot be read: {error.strerror or error}; nothing is saved")
+            return self._refuse(say("records.unreadable", strerror=error.strerror or error))
         found = document_in(data)
         if found is None:
             return self._keep_aside()
@@ -90,7 +91,7 @@ class SaveFile:
             for change in self.waiting:
                 change(found)
             self.document = found
-        return not newer or self._refuse("progress was saved by a newer capgame; nothing is saved by this one")
+        return not newer or self._refuse(say("records.saved-by-newer"))
 
     def _keep_aside(self) -> bool:
         path = target(self.folder / FILE)
@@ -98,11 +99,9 @@ class SaveFile:
         try:
             patiently(lambda: path.rename(kept))
         except OSError as error:
-            return self._refuse(
-                f"progress is damaged and cannot be moved ({error.strerror or error}); nothing is saved"
-            )
+            return self._refuse(say("records.damaged-stuck", strerror=error.strerror or error))
         known = self.folder / kept.name if path.parent == target(self.folder) else kept  # named as the folder was
-        self.warning = plain(f"progress was damaged: it is kept as {known}, and you begin anew")
+        self.warning = plain(say("records.damaged", known=known))
         return True
 
     def _refuse(self, why: str) -> bool:

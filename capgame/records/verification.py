@@ -37,7 +37,7 @@ from capgame.records.chat import ENDINGS
 from capgame.records.recordings import Recording, told_apart
 from capgame.values.seed import canonical, plain_name, seed_of_name
 from capgame.values.units import show_duration
-from capgame.words import say
+from capgame.words import listed, say
 
 SHOWN_MAX = 8
 DIGESTS = ("history_digest", "digest")
@@ -64,8 +64,8 @@ def verify(
     """
     level = level_of(replay)
     if level.hash != replay.level_hash:
-        why = f"level {level.id} is not the one that was played: its hash is {level.hash}"
-        raise NotVerified(plain(f"{replay.name}: {why}, and the replay is of {replay.level_hash}"))
+        why = say("records.other-level", id=level.id, hash=level.hash)
+        raise NotVerified(plain(say("records.other-hash", name=replay.name, why=why, level_hash=replay.level_hash)))
     try:
         run = run_level(
             level,
@@ -87,14 +87,14 @@ def verify(
         raise _older(replay, run.result)
     if differences:
         more = len(differences) - SHOWN_MAX
-        rest = [f"and {more} more"] if more > 0 else []
-        said = "\n  ".join([f"{replay.name}: not verified", *differences[:SHOWN_MAX], *rest])
+        rest = [say("records.and-more", more=more)] if more > 0 else []
+        said = "\n  ".join([say("records.not-verified", name=replay.name), *differences[:SHOWN_MAX], *rest])
         raise NotVerified(plain(said))
     return Verification(level, run.result)
 
 
 def _older(replay: Replay, today: Result | None = None) -> Unverified:
-    return Unverified(replay, f"judged by older rules ({replay.rules}; here they are {RULES})", today)
+    return Unverified(replay, say("records.older-rules", theirs=replay.rules, ours=RULES), today)
 
 
 def level_of(replay: Replay) -> Level:
@@ -103,14 +103,18 @@ def level_of(replay: Replay) -> Level:
     if replay.source is None:
         found = find_edition(replay.level, replay.level_hash)
         if found is None:
-            raise Unverified(replay, f"of an edition of {replay.level} that is not here ({replay.level_hash})")
+            raise Unverified(replay, say("records.other-edition", level=replay.level, level_hash=replay.level_hash))
         return found
     short = replay.source.startswith(defence.SHORT)
-    level = defence.lengthened(replay.source) if short else load_text(replay.source, f"{replay.name} (its level)")
+    level = (
+        defence.lengthened(replay.source)
+        if short
+        else load_text(replay.source, say("records.its-level", name=replay.name))
+    )
     if level is None:
-        raise Unverified(replay, f"of an edition of {replay.level} that is not here ({replay.level_hash})")
+        raise Unverified(replay, say("records.other-edition", level=replay.level, level_hash=replay.level_hash))
     if level.id != replay.level:
-        raise NotVerified(plain(f"{replay.name}: it claims level {replay.level}, and brings level {level.id}"))
+        raise NotVerified(plain(say("records.brings-other", name=replay.name, level=replay.level, id=level.id)))
     return level
 
 
@@ -125,21 +129,21 @@ def _differences(replay: Replay, result: Result, traced: bool) -> Iterator[str]:
     for key in dict.fromkeys((*replay.claims, *(claims if replay.whole else ()))):
         claimed, is_ = replay.claims.get(key, "nothing"), claims.get(key, "nothing")
         if claimed != is_ and key not in untold:
-            yield f"{key}: the replay claims {shorten(claimed)}, the run has {is_}"
+            yield say("records.claim-differs", key=key, claimed=shorten(claimed), found=is_)
 
 
 def _moves_apart(claimed: tuple[str, ...], made: Sequence[MoveMade]) -> Iterator[str]:
     """The first move that was not made: one behind the stop of a run leaves no other mark."""
     for move in claimed[len(made) :][:1]:
-        yield f"move: the replay claims {shorten(move)}, the run has nothing"
+        yield say("records.move-differs", move=shorten(move))
 
 
 def _parted(claimed: tuple[str, ...], digests: tuple[str, ...]) -> str | None:
     for second, (one, other) in enumerate(zip(claimed, digests, strict=False), 1):
         if one != other:
-            return f"second {second} is the first that differs: the replay claims {one}, the run has {other}"
+            return say("records.second-differs", second=second, one=one, other=other)
     if len(claimed) != len(digests):
-        return f"seconds: the replay claims {len(claimed)}, the run has {len(digests)}"
+        return say("records.seconds-differ", claimed=len(claimed), found=len(digests))
     return None
 
 
@@ -160,12 +164,12 @@ class Unverified(Undecided):
     """
 
     def __init__(self, replay: Replay, why: str, today: Result | None = None) -> None:
-        lines = [f"{replay.name}: not verified, {why}. By its own account: {_said(replay)}"]
+        lines = [say("records.own-account", name=replay.name, why=why, replay=_said(replay))]
         if today:
             came = _came(ENDINGS[today.outcome], today.score, today.stars)
-            lines.append(f"By today's rules the same run: {came}")
+            lines.append(say("records.by-today", came=came))
         self.command = shlex.join(["capgame", "play", replay.level, "--seed", replay.seed])
-        super().__init__(plain("\n  ".join([*lines, f"That night again, as it is today: {self.command}"])))
+        super().__init__(plain("\n  ".join([*lines, say("records.night-again", command=self.command)])))
         self.replay, self.why, self.today = replay, why, today
 
     @property
@@ -193,16 +197,20 @@ class Unverified(Undecided):
 def _said(replay: Replay) -> str:
     """`first-cut, raft, night KIWI, 16s route eu n1: won with 861 of 1000 and 3 stars`."""
     claims, moves = replay.claims, replay.moves
-    more = [f"{len(moves) - MOVES_SHOWN} more"] if len(moves) > MOVES_SHOWN else []
-    made = [shorten(move) for move in moves[:MOVES_SHOWN]] + more or ["no moves"]
-    what = ", ".join([replay.level, shorten(replay.offer), f"night {replay.seed}", *made])
+    more = [say("pages.more", more=len(moves) - MOVES_SHOWN)] if len(moves) > MOVES_SHOWN else []
+    made = [shorten(move) for move in moves[:MOVES_SHOWN]] + more or [say("records.no-moves")]
+    what = listed([replay.level, shorten(replay.offer), say("cli.night", seed=replay.seed), *made], "")
     stop = replay.until_us
-    ended = claims["outcome"] if stop is None else f"stopped at {show_duration(stop)}"
+    ended = (
+        say(f"records.ended-{claims['outcome']}")
+        if stop is None
+        else say("records.stopped-at", stop=show_duration(stop))
+    )
     return f"{what}: {_came(ended, claims['score'], claims['stars'])}"
 
 
 def _came(ended: str, score: object, stars: object) -> str:
-    return f"{ended} with {score} of 1000 and {stars} star{'' if str(stars) == '1' else 's'}"
+    return say("records.came", ended=ended, score=score, stars=stars, count=1 if str(stars) == "1" else 0)
 
 
 def _number(claimed: str) -> int | float:
@@ -291,8 +299,8 @@ def _verified(replay: Replay) -> Verification:
 
 
 def _too_long(replay: Replay) -> Undecided:
-    why = f"a run of {replay.level} takes too long for a ranking: capgame replay plays it alone"
-    return Undecided(plain(f"{replay.name}: not judged, {why}"))
+    why = say("records.too-long", level=replay.level)
+    return Undecided(plain(say("records.not-judged", name=replay.name, why=why)))
 
 
 @contextmanager
@@ -319,8 +327,8 @@ def _named(level: Level) -> str:
     if level.is_attack and (puzzle := defence.shipped_puzzle(level)):
         return puzzle.id
     if not level.shipped:
-        return f"{level.id} (their own, {level.hash[:4]})"
-    return f"{level.id} (earlier, {level.hash[:4]})" if is_earlier(level) else level.id
+        return say("records.their-own", id=level.id, hash=level.hash[:4])
+    return say("records.earlier", id=level.id, hash=level.hash[:4]) if is_earlier(level) else level.id
 
 
 def judge_all(found: Sequence[Recording], pool: Pool) -> Iterator[Judged]:
@@ -330,7 +338,7 @@ def judge_all(found: Sequence[Recording], pool: Pool) -> Iterator[Judged]:
         try:
             yield judged.result()
         except Lost as lost:
-            why = f"{recording.name}: not judged: {lost}"
+            why = say("records.not-judged-lost", name=recording.name, lost=lost)
             yield Judged(recording, None, why=why, exit_code=lost.exit_code)
 
 
@@ -398,9 +406,9 @@ def _noted(judged: Sequence[Judged]) -> Iterator[tuple[Judged, str]]:
             who, script = one.recording.who, (one.level, *one.result.script)
             run = (one.result.history_digest, str(one.result.events), *script)
             if run in runs:
-                note = f"the same run as {runs[run]}"
+                note = say("records.same-run", other=runs[run])
             elif script in scripts and one.result.moves:
-                note = f"the same moves as {scripts[script]}"
+                note = say("records.same-moves", other=scripts[script])
             runs.setdefault(run, who)
             scripts.setdefault(script, who)
         yield one, note

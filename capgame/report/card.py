@@ -13,7 +13,8 @@ from capgame.records.chat import ENDINGS, STARS_MOST
 from capgame.report.film import Shot, standings
 from capgame.report.html import escaped
 from capgame.report.text import percent
-from capgame.values.units import WHOLE_PPM, show_count
+from capgame.values.units import WHOLE_PPM
+from capgame.words import prose, say
 
 WIDTH, HEIGHT, EDGE = 1200, 630, 64
 CODE_MOST = 190  # characters that can be read off a picture
@@ -37,10 +38,10 @@ def _text(x: float, y: float, words: str, size: float, fill: str = NIGHT.text, *
 
 
 def _words(shot: Shot) -> Iterator[str]:
-    result, title = shot.result, clip_middle(shot.level.title, 40, 20)
+    result, title = shot.result, clip_middle(prose(shot.level.title), 40, 20)
     yield _text(EDGE, 88, "capgame", 26, NIGHT.ok, font_weight="700")
     yield _text(EDGE, 172, title, min(76.0, 1_300 / max(1, width_of(title))), font_weight="700")
-    how = f"{result.offer}, {show_count(len(result.moves_done), 'move')}, night {result.seed.strip()}"
+    how = say("pages.card-how", offer=result.offer, count=len(result.moves_done), seed=result.seed.strip())
     yield _text(EDGE, 220, clip_middle(how, 60, 30), 27, NIGHT.muted)
     right = WIDTH - EDGE
     yield _text(right, 172, str(result.score), 96, font_weight="700", text_anchor="end")
@@ -62,11 +63,14 @@ def _stars(result: Result) -> Iterator[str]:
 def _budgets(shot: Shot) -> Iterator[str]:
     instants = range(0, shot.level.duration_us + 1, max(1, shot.level.duration_us // 200))
     found, width = standings(shot.run.service, instants), (WIDTH - 2 * EDGE - 40) // 2
-    halves = (("UPTIME", shot.result.uptime, NIGHT.unanswered), ("TRUTH", shot.result.truth, NIGHT.wrong))
+    halves = (
+        (say("common.uptime"), shot.result.uptime, NIGHT.unanswered),
+        (say("common.truth"), shot.result.truth, NIGHT.wrong),
+    )
     for place, (name, half, hue) in enumerate(halves):
         left = EDGE + place * (width + 40)
         yield _text(left, 284, name, 21, font_weight="700")
-        said = f"{percent(half.value)}, promised {percent(half.slo)}"
+        said = say("pages.card-promised", value=percent(half.value), slo=percent(half.slo))
         yield _text(left + width, 284, said, 21, NIGHT.muted, text_anchor="end")
         yield from _course([each[place] for each in found], left, 300, width, 84, hue)
 

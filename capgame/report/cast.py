@@ -18,6 +18,7 @@ from capgame.report.film import Shot
 from capgame.report.text import page
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
+from capgame.words import prose, say
 
 SIZE = (120, 40)
 MOST = (400, 200)
@@ -33,13 +34,13 @@ def size_of(text: str | None) -> tuple[int, int]:
     found = _SIZE.fullmatch(text)
     size = (int(found[1]), int(found[2])) if found else (0, 0)
     if not (LEAST_WIDTH <= size[0] <= MOST[0] and LEAST_HEIGHT <= size[1] <= MOST[1]):
-        expected = f"columns and rows, from {LEAST_WIDTH}x{LEAST_HEIGHT} to {MOST[0]}x{MOST[1]}"
+        expected = say("pages.a-size", most=f"{MOST[0]}x{MOST[1]}", least=f"{LEAST_WIDTH}x{LEAST_HEIGHT}")
         raise BadInput(Problem("--size", text, expected))
     return size
 
 
 def cast(shot: Shot, size: tuple[int, int] = SIZE) -> str:
-    head = {"version": 2, "width": size[0], "height": size[1], "title": shot.level.title}
+    head = {"version": 2, "width": size[0], "height": size[1], "title": prose(shot.level.title)}
     return "".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in (head, *_events(shot, size)))
 
 

@@ -9,14 +9,15 @@ from capgame.errors import plain, shorten
 from capgame.records.chat import came
 from capgame.telling.comparison import Diff, Side
 from capgame.values.units import SECOND_US, clock, parse_instant, show_tenths
+from capgame.words import say
 
 LABEL, DIFF_WIDTH = 20, 22
 MOVES_SHOWN = 3
 BEGAN = {
-    "level": "Two levels, or editions of one: what happens in them is not the same.",
-    "night": "Two nights, {0.night} and {1.night}: their faults and requests are not the same.",
-    "strategy": "Two strategies, on the same night.",
-    "knobs": "One strategy with other knobs, on the same night.",
+    "level": "pages.diff-level",
+    "night": "pages.diff-night",
+    "strategy": "pages.diff-strategy",
+    "knobs": "pages.diff-knobs",
 }
 
 
@@ -27,23 +28,25 @@ def two_runs(found: Diff, names: tuple[str, str] = ("A", "B")) -> str:
 def _lines(found: Diff, names: tuple[str, str]) -> Iterator[str]:
     one, other = found.sides
     if found.second is None:
-        yield "The same run: nothing in it differs."
+        yield say("pages.diff-same")
     else:
         if found.apart:
-            yield BEGAN[found.apart[0]].format(one, other)
+            yield say(BEGAN[found.apart[0]], one=one.night, other=other.night)
         until = clock((found.second - 1) * SECOND_US, tenths=False)
-        yield f"Alike until {until}. Then:" if found.second > 1 else "Their moves:"
+        yield say("pages.diff-until", until=until) if found.second > 1 else say("pages.diff-moves")
+        idle = say("pages.diff-no-move") if found.apart else say("pages.diff-no-other")
         for name, did in zip(names, _did(found.sides), strict=True):
-            yield f"  {name}: {did or ('no move' if found.apart else 'no other move')}"
+            yield f"  {name}: {did or idle}"
     yield _row("", *names)
     for label in ("level", "night", "strategy"):
-        yield _row(label, *(getattr(side, "offer" if label == "strategy" else label) for side in (one, other)))
-    yield _row("came to", *(came(side.outcome, side.stars, side.score) for side in (one, other)))
-    yield _row("uptime, points", one.uptime, other.uptime)
-    yield _row("truth, points", one.truth, other.truth)
+        field = "offer" if label == "strategy" else label
+        yield _row(say(f"cli.head-{label}"), getattr(one, field), getattr(other, field))
+    yield _row(say("pages.came-to"), *(came(side.outcome, side.stars, side.score) for side in (one, other)))
+    yield _row(say("pages.uptime-points"), one.uptime, other.uptime)
+    yield _row(say("pages.truth-points"), one.truth, other.truth)
     if found.second is not None:
-        yield _row("since: not served", one.unserved, other.unserved)
-        yield _row("since: wrong", one.wrong, other.wrong)
+        yield _row(say("pages.since-unserved"), one.unserved, other.unserved)
+        yield _row(say("pages.since-wrong"), one.wrong, other.wrong)
 
 
 def _did(sides: Sequence[Side]) -> list[str]:
@@ -60,11 +63,11 @@ def _told(line: str) -> str:
 
 def _diff_first(did: Sequence[str]) -> str:
     more = len(did) - MOVES_SHOWN
-    rest = [f"{more} more"] if more > 0 else []
+    rest = [say("pages.more", more=more)] if more > 0 else []
     return ", ".join([*map(shorten, did[:MOVES_SHOWN]), *rest])
 
 
 def _row(label: str, one: object, other: object) -> str:
     width, half = DIFF_WIDTH - 2, DIFF_WIDTH // 2 - 1
     columns = (pad(clip_middle(str(text), width, half), DIFF_WIDTH, str.rjust) for text in (one, other))
-    return f"{label:<{LABEL}}{''.join(columns)}"
+    return pad(label, LABEL) + "".join(columns)

@@ -36,7 +36,8 @@ from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import ShiftView
 from capgame.telling.summary import summary
 from capgame.telling.trouble import harmed
-from capgame.values.units import SECOND_US, clock, show_count
+from capgame.values.units import SECOND_US, clock
+from capgame.words import joined, later, prose, say
 
 FORMAT = "capgame-film-1"
 APART_US = 250_000  # between two frames, unless there would be more than
@@ -234,22 +235,23 @@ def met(service: Service, charge: Charge) -> int:
 
 # ── A run as a page that plays it back.
 
-FOG = "The map shows what the monitor saw; the rest is told by hindsight."
+FOG = later("pages.fog")
 SCRIPTS = ("common.js", "map.js", "course.js", "shift.js")
 
 
 def shift_page(shot: Shot) -> str:
     result, level, data = shot.result, shot.level, film(shot)
     night = result.seed.strip()
-    moves = show_count(len(result.moves_done), "move")
     counted = result.outcome is not Outcome.PENDING  # stars are for a shift that is over
     fields = {
-        "title": level.title,
-        "about": " ".join([*level.story.split(), *(FOG.split() if level.cluster.fog else ())]),
+        "title": prose(level.title),
+        "about": joined(" ".join(prose(level.story).split()), FOG if level.cluster.fog else ""),
         "score": str(result.score),
         "stars": stars(result.stars) if counted else "",
-        "stars_said": f"{show_count(result.stars, 'star')} of 3" if counted else "no stars yet",
-        "came": f"{ENDINGS[result.outcome]} with {result.offer}, {moves}, night {night}",
+        "stars_said": say("pages.stars", count=result.stars) if counted else say("pages.no-stars-yet"),
+        "came": say(
+            "pages.came", offer=result.offer, night=night, ending=ENDINGS[result.outcome], count=len(result.moves_done)
+        ),
         "uptime": percent(result.uptime.value),
         "uptime_slo": percent(result.uptime.slo),
         "truth": percent(result.truth.value),
@@ -258,5 +260,5 @@ def shift_page(shot: Shot) -> str:
         "commands": "\n".join(shot.commands),
         "text": words(shot.run, shot.summary),
     }
-    title = f"{level.title}: {ENDINGS[result.outcome]} {fields['stars']} {result.score} · capgame"
+    title = f"{fields['title']}: {ENDINGS[result.outcome]} {fields['stars']} {result.score} · capgame"
     return page(title, "shift.html", fields, SCRIPTS, data)

@@ -10,6 +10,7 @@ from capgame.levels.level import Level
 from capgame.report.svg import svg
 from capgame.report.text import percent
 from capgame.telling.postmortem_view import FrontierPoint, PointKind
+from capgame.words import prose, say
 
 FRONTIER_WIDTH, HEIGHT = 72, 24
 IN_TEXT = 18  # rows, so that a table has room above
@@ -25,7 +26,7 @@ def frontier_text(level: Level, found: Frontier, *, ascii_only: bool = False) ->
 
 def _drawn(level: Level, found: Frontier, height: int, ink: Ink) -> Canvas:
     canvas = Canvas(FRONTIER_WIDTH, height, NIGHT, ink)
-    canvas.rule(1, 0, FRONTIER_WIDTH - 2, level.title.upper(), f"left alone, night {found.seed}")
+    canvas.rule(1, 0, FRONTIER_WIDTH - 2, prose(level.title).upper(), say("pages.left-alone", seed=found.seed))
     points = [
         FrontierPoint(offer.offer, offer.uptime.points, offer.truth.points, PointKind.ALONE) for offer in found.offers
     ]

@@ -11,16 +11,16 @@ from capgame.checkers.picture import Bar, slice_of
 from capgame.checkers.verdict import Result, Verdict
 from capgame.history.operation import Operation, Recorded
 from capgame.report.html import page
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 FORMAT = "capgame-bars-1"
 OPERATIONS_MAX = 20_000
 ANOMALIES_MAX = 2_000
 SCRIPTS = ("common.js", "history.js")
 SAID = {
-    Verdict.VALID: "Every answer can be explained.",
-    Verdict.INVALID: "These answers cannot all be right.",
-    Verdict.UNKNOWN: "Not decided.",
+    Verdict.VALID: later("pages.history-valid"),
+    Verdict.INVALID: later("pages.history-invalid"),
+    Verdict.UNKNOWN: later("pages.history-unknown"),
 }
 
 
@@ -31,14 +31,15 @@ def history_page(name: str, model: Model, judged: Result, recorded: Recorded, wo
     fields = {
         "title": name,
         "verdict": judged.verdict.value,
+        "verdict_said": say(f"pages.verdict-{judged.verdict.value}"),
         "said": SAID[judged.verdict],
         "model": f"{model.title}: {model.definition}",
-        "count": show_count(len(recorded.operations), "operation")
-        + (f", of which {len(shown):,} around the first anomaly are shown" if left_out else ""),
+        "count": say("pages.operations", count=len(recorded.operations))
+        + (say("pages.history-shown", count=len(shown)) if left_out else ""),
         "text": "\n".join(words),
     }
     data = _data(recorded, judged, shown)
-    return page(f"{judged.verdict.value}: {name} · capgame", "history.html", fields, SCRIPTS, data)
+    return page(f"{fields['verdict_said']}: {name} · capgame", "history.html", fields, SCRIPTS, data)
 
 
 def _around(operations: Sequence[Operation], judged: Result) -> Sequence[Operation]:

@@ -20,6 +20,7 @@ from importlib.resources import files
 
 from capgame.draw.palette import DAY, NIGHT, Palette
 from capgame.errors import plain
+from capgame.words import spoken
 
 _FIELD = re.compile(r"\{\{(\w+)\}\}")
 
@@ -38,8 +39,9 @@ def document(title: str, body: str, script: str = "") -> str:
     allowed = f"style-src {_hash(style)}" + (f"; script-src {_hash(script)}" if script else "")
     policy = f"default-src 'none'; {allowed}; base-uri 'none'; form-action 'none'"
     last = f"<script>{script}</script>\n" if script else ""
+    language = spoken().replace("_", "-")
     return f"""<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
+<html lang="{language}"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="{policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="dark light">
 <title>{escaped(title)}</title>
@@ -57,7 +59,7 @@ def packed(data: object) -> str:
 
 def escaped(text: str) -> str:
     """Text as it stands in markup and in attributes."""
-    return escape(plain(text))
+    return escape(plain(str(text)))
 
 
 def _file(name: str) -> str:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from capgame.draw.cells import drawn, hang
+from capgame.draw.cells import drawn, hang, pad
 from capgame.errors import plain
 from capgame.lint.linter import Pack, Report
 from capgame.lint.tries import Finding
 from capgame.report.text import WIDTH
-from capgame.values.units import show_count
+from capgame.words import say
 
 LINT_WIDTH = 80
 INDENT = 20  # of what was found, behind the rule's name and the verdict
@@ -21,7 +21,7 @@ def lines(report: Report) -> Iterator[str]:
     for rule in report.rules:
         found = [finding for finding in report.findings if finding.rule == rule]
         if not found:
-            yield f"  {rule:10}  ok"
+            yield say("pages.lint-ok", rule=rule)
         for finding in found:
             yield from _lint_item(finding, report.path)
     if report.nights:
@@ -30,13 +30,15 @@ def lines(report: Report) -> Iterator[str]:
 
 def pack_lines(pack: Pack) -> Iterator[str]:
     """What several levels come to: a line a strategy, then warnings."""
-    yield "the levels together"
+    yield say("pages.lint-together")
     for one in pack.standings:
         won = [f"{level} ({how})" for level, how in one.wins.items()]
-        head = f"  {one.strategy:14}  wins {len(won)} of {len(one.levels)}"
-        yield from _wrapped(f"{head:32}", ", ".join(won))
+        head = say("pages.lint-wins", strategy=one.strategy, count=len(one.levels), won=len(won))
+        yield from _wrapped(pad(head, 32), ", ".join(won))
     for warning in pack.warnings:
-        yield from _wrapped(f"  {warning.rule:14}  warning  ", f"{warning.tried} ({warning.where}): {warning.happened}")
+        yield from _wrapped(
+            say("pages.lint-warning", rule=warning.rule), f"{warning.tried} ({warning.where}): {warning.happened}"
+        )
 
 
 def _wrapped(head: str, text: str) -> list[str]:
@@ -45,13 +47,13 @@ def _wrapped(head: str, text: str) -> list[str]:
 
 def _verdict(report: Report) -> str:
     found = sum(not finding.note for finding in report.findings)
-    words = "clean" if report.clean else show_count(found, "finding")
-    return f"{words}, {show_count(report.runs, 'run')}" if report.runs else words
+    words = say("pages.lint-clean") if report.clean else say("pages.lint-findings", count=found)
+    return say("pages.lint-runs", verdict=words, count=report.runs) if report.runs else words
 
 
 def _lint_item(finding: Finding, path: str) -> Iterator[str]:
-    head = f"  {finding.rule:10}  {'note' if finding.note else 'FOUND':6}"
-    yield from _wrapped(head, f"{finding.tried}: {finding.happened}")
+    head = f"  {finding.rule:10}  " + pad(say("pages.lint-note") if finding.note else say("pages.lint-found"), 6)
+    yield from _wrapped(head, say("errors.of-thing", thing=finding.tried, problem=finding.happened))
     # Neither a place nor a command is ever cut, or it could not be clicked or pasted.
     for line in (finding.where, finding.again):
         if line not in ("", path):

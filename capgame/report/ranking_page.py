@@ -11,7 +11,7 @@ from capgame.records.chat import came, stars
 from capgame.records.verification import Place
 from capgame.report.html import document, escaped
 from capgame.report.spreadsheet import ending, in_a_line, night
-from capgame.values.units import show_count
+from capgame.words import listed, say
 
 BARS, WHOLE = 10, 1000  # bars of the histogram; points
 WIDTH, HEIGHT, FOOT = 560, 280, 34
@@ -26,12 +26,12 @@ def page(places: Sequence[Place]) -> str:
     shifts = [(place, result) for place, result in good if not place.judged.attack]  # an attack has no score
     refused = [place for place in places if not place.judged.result]
     double = sum(bool(place.note) for place, _ in good)
-    said = [show_count(len({place.judged.recording.who for place, _ in good}), "name")]
-    said += [f"{double} double or copied"] if double else []
-    said += [f"{len(refused)} refused"] if refused else []
+    said = [say("pages.rank-names", count=len({place.judged.recording.who for place, _ in good}))]
+    said += [say("pages.rank-double", double=double)] if double else []
+    said += [say("pages.rank-refused", count=len(refused))] if refused else []
     body = [
-        f'<header class="top"><div><h1>{len(good)} of {len(places)} runs verified</h1>',
-        f"<p>Each was played again: what is here is what it came to. {escaped(', '.join(said))}.</p></div></header>",
+        f'<header class="top"><div><h1>{say("pages.rank-verified", good=len(good), count=len(places))}</h1>',
+        f"<p>{escaped(say('pages.rank-about', counts=listed(said, '')))}</p></div></header>",
         f'<main class="charts">{_histogram(shifts)}{_trade(shifts)}</main>',
         *_table(good),
         *_refused(refused),
@@ -78,7 +78,7 @@ def _histogram(good: Sequence[tuple[Place, Result]]) -> str:
             yield f'<text x="{x + 2:.1f}" y="{HEIGHT + 18}" class="axis">{number * WHOLE // BARS}</text>'
         yield f'<path d="M0 {HEIGHT}H{WIDTH}" class="rule"/>'
 
-    return _svg("Runs by score", parts())
+    return _svg(say("pages.rank-by-score"), parts())
 
 
 def _trade(good: Sequence[tuple[Place, Result]]) -> str:
@@ -95,15 +95,16 @@ def _trade(good: Sequence[tuple[Place, Result]]) -> str:
     def parts() -> Iterator[str]:
         kept, floor = across(JUST_KEPT), up(JUST_KEPT)
         yield f'<rect x="{kept}" y="{top}" width="{left + width - kept}" height="{floor - top}" class="kept"/>'
-        yield f'<text x="{kept + 8}" y="{floor - 8}" class="axis">both promises kept</text>'
+        uptime, truth = say("pages.uptime-points"), say("pages.truth-points")
+        yield f'<text x="{kept + 8}" y="{floor - 8}" class="axis">{say("pages.rank-both-kept")}</text>'
         yield f'<path d="M{left} {top}V{HEIGHT}H{left + width}" class="rule"/>'
-        yield f'<text x="{left + width}" y="{HEIGHT + 18}" text-anchor="end" class="axis">uptime, points</text>'
-        yield f'<text transform="translate(22 {top}) rotate(-90)" text-anchor="end" class="axis">truth, points</text>'
+        yield f'<text x="{left + width}" y="{HEIGHT + 18}" text-anchor="end" class="axis">{uptime}</text>'
+        yield f'<text transform="translate(22 {top}) rotate(-90)" text-anchor="end" class="axis">{truth}</text>'
         for place, result in reversed(good):
             x, y = across(result.uptime.points), up(result.truth.points)
             yield f'<circle cx="{x:.1f}" cy="{y:.1f}" r="6" class="{_hue(result)}">{_named(place, result)}</circle>'
 
-    return _svg("What was traded", parts())
+    return _svg(say("pages.rank-traded"), parts())
 
 
 # ── the tables
@@ -111,7 +112,8 @@ def _trade(good: Sequence[tuple[Place, Result]]) -> str:
 
 def _table(good: Sequence[tuple[Place, Result]]) -> Iterator[str]:
     yield '<div class="wide"><table><thead><tr>'
-    yield "".join(f"<th>{name}</th>" for name in HEAD) + "</tr></thead><tbody>"
+    heads = (name and say(f"cli.head-{name}") for name in HEAD)
+    yield "".join(f"<th>{head}</th>" for head in heads) + "</tr></thead><tbody>"
     for place, result in good:
         who, moves = shorten(place.judged.recording.who, 60), len(result.moves_done)
         won = "" if result.outcome is Outcome.PENDING else stars(result.stars)
@@ -134,6 +136,6 @@ def _table(good: Sequence[tuple[Place, Result]]) -> Iterator[str]:
 
 def _refused(refused: Sequence[Place]) -> Iterator[str]:
     if refused:
-        yield "<h2>Refused</h2><ul>"
+        yield f"<h2>{say('pages.rank-refused-head')}</h2><ul>"
         yield from (f"<li>{escaped(in_a_line(place.note))}</li>" for place in refused)
         yield "</ul>"

@@ -70,7 +70,7 @@ def ending(place: Place, result: Result) -> str:
     """For people: an attack is not lost where its night is."""
     if attack := place.judged.attack:
         return say("chair.rank-broke") if attack.broke else say("chair.rank-held")
-    return ENDINGS[result.outcome]
+    return str(ENDINGS[result.outcome])
 
 
 def night(place: Place, result: Result) -> str:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from capgame.checkers.verdict import Budget
-from capgame.draw.cells import fold, hang
+from capgame.draw.cells import fold, hang, pad
 from capgame.errors import plain
 from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Run, rerun_of
@@ -20,9 +20,10 @@ from capgame.game.result import Half, MoveMade, Result, WrongAnswer
 from capgame.game.score import Outcome
 from capgame.history.operation import Recorded
 from capgame.levels.level import Level
+from capgame.records.chat import ENDINGS
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import summary
-from capgame.values.units import show_count
+from capgame.words import later, prose, say
 
 WIDTH = 80
 LINES = 40
@@ -30,10 +31,10 @@ CAUSES, WRONGS = 4, 3  # at most
 
 
 COULD = {  # who could have served what was not served: the result's `ceiling`, in words
-    Ceiling.MAJORITY: "a majority",
-    Ceiling.ONE_HISTORY: "one side while the other waits",
-    Ceiling.ANY_REPLICA: "a copy that asks no other, right or wrong",
-    Ceiling.NOBODY: "nobody",
+    Ceiling.MAJORITY: later("pages.could-majority"),
+    Ceiling.ONE_HISTORY: later("pages.could-one-side"),
+    Ceiling.ANY_REPLICA: later("pages.could-any-copy"),
+    Ceiling.NOBODY: later("pages.could-nobody"),
 }
 
 
@@ -60,16 +61,18 @@ def _page(result: Result, level: Level, fewest: str, lines: Summary | None, caus
         _refusals(result, causes),
         _wrongs(result, fewest, wrongs),
         [*_moves(result), *_lesson(result, level)],
-        [f"digest {result.digest}"],
+        [say("cli.digest", digest=result.digest)],
     )
     return "\n\n".join("\n".join(part) for part in parts if part)
 
 
 def _ending(result: Result, level: Level) -> list[str]:
-    stars = "not counted" if result.outcome is Outcome.PENDING else "★" * result.stars or "no star"
+    stars = (
+        say("pages.not-counted") if result.outcome is Outcome.PENDING else "★" * result.stars or say("pages.no-star")
+    )
     return [
-        _line(f"{level.title} ({level.id}) · {result.offer} · night {result.seed}"),
-        f"{result.outcome} · {result.score} of 1000 · {stars}",
+        _line(say("pages.headline", title=prose(level.title), id=level.id, offer=result.offer, seed=result.seed)),
+        say("pages.outcome", outcome=say(f"records.ended-{result.outcome}"), score=result.score, stars=stars),
         *_products(result),
     ]
 
@@ -77,30 +80,31 @@ def _ending(result: Result, level: Level) -> list[str]:
 def _products(result: Result) -> list[str]:
     """Of several products each with what it came to; the rest of the page is the worst one's."""
     every = result.products
-    shown = " · ".join(f"{each.name} {each.outcome} {each.score}" for each in every)
-    return [_line(f"the worst of: {shown}")] if every else []
+    shown = " · ".join(f"{each.name} {ENDINGS[each.outcome]} {each.score}" for each in every)
+    return [_line(say("pages.worst-of", shown=shown))] if every else []
 
 
 def _first(lines: Summary) -> list[str]:
-    told = (("What happened", lines.happened), ("What it cost", lines.cost), ("What to try", lines.next))
-    return [line for head, text in told if text for line in _item(f"{head:<15}", text, lines=9)]
+    told = ((say("pages.happened"), lines.happened), (say("pages.cost"), lines.cost), (say("pages.to-try"), lines.next))
+    return [line for head, text in told if text for line in _item(pad(head, 15), text, lines=9)]
 
 
 def _budgets(result: Result) -> list[str]:
-    head = f"{'':8}{'is':>9}{'promised':>10}{'spent':>10}{'of budget':>11}{'points':>8}"
+    widths = {"is": 9, "promised": 10, "spent": 10, "budget": 11, "points": 8}
+    head = " " * 8 + "".join(pad(say(f"pages.head-{name}"), width, str.rjust) for name, width in widths.items())
     return [head, *(_budget("uptime", result.uptime), _budget("truth", result.truth))]
 
 
 def _budget(name: str, budget: Half) -> str:
-    shares = f"{name:8}{percent(budget.value):>9}{percent(budget.slo):>10}"
+    shares = pad(say(f"cli.head-{name}"), 8) + f"{percent(budget.value):>9}{percent(budget.slo):>10}"
     return f"{shares}{_number(budget.spent):>10}{_number(budget.budget):>11}{budget.points:>8}"
 
 
 def _counts(result: Result) -> list[str]:
     words = ("offered", "in_time", "late", "refused", "unanswered")
-    counts = " · ".join(f"{word.replace('_', ' ')} {getattr(result.uptime, word):,}" for word in words)
-    kept = " · ".join(f"{name} {how}" for name, how in result.contracts.items())
-    return [counts, *([_line(f"contracts: {kept}")] if kept else [])]
+    counts = say("pages.counts", **{word: getattr(result.uptime, word) for word in words})
+    kept = " · ".join(say(f"pages.contract-{how}", name=name) for name, how in result.contracts.items())
+    return [counts, *([_line(say("pages.contracts", kept=kept))] if kept else [])]
 
 
 def _refusals(result: Result, most: int) -> list[str]:
@@ -108,10 +112,10 @@ def _refusals(result: Result, most: int) -> list[str]:
     causes = result.refusals
     if not causes:
         return []
-    lines = [f"Not served, {sum(cause.count for cause in causes):,}:"]
+    lines = [say("pages.not-served", count=sum(cause.count for cause in causes))]
     for cause in causes[:most]:
         lines += _item(f"{cause.count:>6,}  ", f"{cause.group}: {cause.sentence}")
-    return lines + _more(len(causes) - most, "cause") + _could(causes)
+    return lines + _more(len(causes) - most, "pages.more-causes") + _could(causes)
 
 
 def _could(causes: Iterable[Cause]) -> list[str]:
@@ -119,17 +123,17 @@ def _could(causes: Iterable[Cause]) -> list[str]:
     for cause in causes:
         counts[cause.ceiling] = counts.get(cause.ceiling, 0) + cause.count
     told = [f"{words} {counts[who]:,}" for who, words in COULD.items() if who in counts]
-    return _item(f"{'':8}", f"Who could have: {' · '.join(told)}")
+    return _item(f"{'':8}", say("pages.who-could", told=" · ".join(told)))
 
 
 def _wrongs(result: Result, fewest: str, most: int) -> list[str]:
     anomalies = result.anomalies
     if not anomalies:
         return []
-    lines = [f"Wrong, {len(anomalies):,}:"]
+    lines = [say("pages.wrong", count=len(anomalies))]
     for anomaly in _first_of_each_kind(anomalies)[:most]:
         lines += _item(f"{result.counts[anomaly.kind]:>6,}  ", f"{anomaly.kind}: {anomaly.sentence}")
-    lines += _more(len(result.counts) - most, "kind")
+    lines += _more(len(result.counts) - most, "pages.more-kinds")
     return [*lines, *_item(f"{'':8}", fewest)] if fewest else lines
 
 
@@ -142,11 +146,11 @@ def _first_of_each_kind(anomalies: Iterable[WrongAnswer]) -> list[WrongAnswer]:
 
 def _moves(result: Result) -> list[str]:
     done = " · ".join(_move(move) for move in result.moves)
-    return fold(f"moves: {done or 'none'}", WIDTH, 2)
+    return fold(say("pages.moves", done=done or say("pages.none")), WIDTH, 2)
 
 
 def _move(move: MoveMade) -> str:
-    refused = f" (refused: {move.why})" if move.refused else ""
+    refused = say("pages.refused-why", why=move.why) if move.refused else ""
     return move.told + refused
 
 
@@ -154,15 +158,15 @@ def _lesson(result: Result, level: Level) -> list[str]:
     """For whoever has found it: to others it would give it away."""
     if not result.won:
         return []
-    return fold(level.debrief.aha, WIDTH, 3) + fold(level.debrief.ask, WIDTH, 2)
+    return fold(prose(level.debrief.aha), WIDTH, 3) + fold(prose(level.debrief.ask), WIDTH, 2)
 
 
 def _item(mark: str, text: str, lines: int = 2) -> list[str]:
     return hang(mark, text, WIDTH, lines)
 
 
-def _more(count: int, noun: str) -> list[str]:
-    return [f"        and {count} more {noun}{'s' if count > 1 else ''}"] if count > 0 else []
+def _more(count: int, sentence: str) -> list[str]:
+    return [" " * 8 + say(sentence, count=count)] if count > 0 else []
 
 
 def _line(text: str) -> str:
@@ -207,5 +211,4 @@ def fewest_line(charged: int, fewest: int | None) -> str:
     """The line about it, where it says something else."""
     if fewest is None or fewest >= charged:
         return ""
-    answers = show_count(fewest, "answer")
-    return f"They were counted as they came. Seen from the end of the night, at least {answers} must have been wrong."
+    return say("pages.fewest", count=fewest)

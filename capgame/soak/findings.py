@@ -15,7 +15,8 @@ from capgame.nemesis.sentences import spell as spell_fault
 from capgame.soak.hunt import Found, Tally
 from capgame.soak.trial import PLAY, claim_of
 from capgame.strategies import STRATEGIES
-from capgame.values.units import SECOND_US, show_count, show_duration, show_rate, show_seconds, show_share
+from capgame.values.units import SECOND_US, show_duration, show_rate, show_seconds, show_share
+from capgame.words import listed, say
 from capgame.workloads import WORKLOADS
 
 
@@ -47,20 +48,22 @@ def judged(case: Level, wrong: str) -> list[str]:
     setting = choose(case)
     claim = claim_of(setting)
     title = setting.strategy.title
-    claims = f"{title} claims to be {claim.model} here" if claim.model else f"{title} claims nothing here"
-    why = f": {claim.why}" if claim.why else ""
-    return [f"{claims}{why}.", wrong or "Nothing was wrong."]
+    claims = (
+        say("soak.claims", title=title, model=claim.model) if claim.model else say("soak.claims-nothing", title=title)
+    )
+    said = say("errors.of-thing", thing=claims, problem=claim.why) if claim.why else claims
+    return [say("soak.sentence", said=said), wrong or say("soak.nothing-wrong")]
 
 
 def told(tally: Tally, found: Sequence[Found], commands: Sequence[str]) -> Iterator[str]:
     """The lines of a hunt."""
-    of = ", ".join(tally.strategies) or "nobody"
+    of = ", ".join(tally.strategies) or say("soak.nobody")
     total = sum(tally.violations.values())
     lasted, claimed = (f"{us // SECOND_US:,}" for us in (tally.virtual_us, tally.claimed_us))
-    yield f"{of}: {tally.runs:,} runs, {lasted} virtual seconds ({claimed} under a claim), {tally.answered:,} answers"
-    yield f"liveness demanded in {tally.demanded:,} runs; violations: {total or 'none'}"
+    yield say("soak.tally", of=of, runs=tally.runs, lasted=lasted, claimed=claimed, answered=tally.answered)
+    yield say("soak.liveness", demanded=tally.demanded, total=total or say("pages.none"))
     if tally.interrupted:
-        yield "interrupted: this is what was done so far"
+        yield say("soak.interrupted")
     for one, again in zip(found, commands, strict=True):
         yield from _told(tally, one, again)
     yield from _missing(tally)
@@ -70,28 +73,32 @@ def _told(tally: Tally, one: Found, again: str) -> Iterator[str]:
     wrong, case = one.violation, one.case
     times = tally.violations[one.strategy, case.workload.kind, wrong.kind]
     yield ""
-    yield f"{one.strategy}, {case.workload.kind}: {wrong.kind} in {times:,} {'run' if times == 1 else 'runs'}"
+    yield say("soak.violation", strategy=one.strategy, kind=wrong.kind, count=times, workload=case.workload.kind)
     yield f"  {wrong.sentence}"
-    yield f"  at {show_seconds(wrong.at)}, with {_counted(case)}"
+    yield say("soak.at-with", at=show_seconds(wrong.at), case=_counted(case))
     yield f"  {again}"
 
 
 def _counted(case: Level) -> str:
     faults, nodes = len(case.faults), len(case.cluster.nodes)
     moves = sum(len(play.moves) for play in case.plays)
-    words = [show_count(faults, "fault"), show_count(moves, "move") if moves else "", show_count(nodes, "node")]
-    return ", ".join(filter(None, words))
+    words = [
+        say("soak.faults", count=faults),
+        say("soak.moves", count=moves) if moves else "",
+        say("soak.nodes", count=nodes),
+    ]
+    return listed([word for word in words if word], "")
 
 
 def _missing(tally: Tally) -> Iterator[str]:
     """What is left for a longer hunt: strategies that had no turn, and rare states, each with what it means."""
     waiting = [name for name in tally.plan.strategies if name not in tally.strategies]
     if waiting:
-        yield f"not played yet: {', '.join(waiting)}; a longer hunt comes to all"
+        yield say("soak.not-played", waiting=", ".join(waiting))
     missing = tally.never_reached()
     if missing:
         yield ""
-        yield "rare states for a longer hunt to reach (no failures):"
+        yield say("soak.rare")
     for name, probes in missing.items():
         for probe in probes:
             yield f"  {name}: {probe} ({STRATEGIES[name].probes[probe]})"

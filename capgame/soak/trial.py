@@ -18,6 +18,7 @@ from capgame.sim.workers import HELD
 from capgame.strategies import STRATEGIES
 from capgame.values.sequential import CAS, READS
 from capgame.values.units import SECOND_US, show_seconds
+from capgame.words import say
 from capgame.workloads.workload import Workload
 
 STUCK = "stuck"  # a kind of violation beside those of wrong answers, and a crash
@@ -173,9 +174,10 @@ def _fewest(count: int, moves: Sequence[Move]) -> int:
 
 def _sentence(recovery: Recovery, group: str, count: int, sort: str, answered: int) -> str:
     since, core = show_seconds(recovery.since), ", ".join(recovery.core)
-    well = f"though these had been well since {show_seconds(recovery.at)}"
-    came = f"only {answered} of them were" if answered > 1 else f"{'only one' if answered else 'none'} was"
-    return f"{group} put {count} {sort} to {core} from {since} on and {came} answered, {well}"
+    healed = show_seconds(recovery.at)
+    return say(
+        f"soak.starved-{sort}", group=group, count=count, core=core, since=since, answered=answered, healed=healed
+    )
 
 
 def _answered(op: Operation, until: int) -> bool:
@@ -243,18 +245,18 @@ def claim_of(setting: Setting) -> Claim:
 def _void(setting: Setting, workload: Workload) -> str:
     level, strategy = setting.level, setting.strategy
     if level.workload.retry and not level.workload.identity:
-        return "updates are sent again without identity"
+        return say("soak.no-identity")
     moves = moves_of(level)
     void = strategy.voids(setting.knobs, workload.sequential)
     spoiled = next((word for word in words_of(level, moves) if word in void), "")
     if spoiled:
-        return f"{strategy.title} does not claim anything under {spoiled}"
+        return say("soak.voided", title=strategy.title, spoiled=spoiled)
     blank = len(wiped(level, moves))
     shrunk = any(2 * blank > len(move.args) for move in moves if move.verb == "reconfigure")
     if strategy.rejoins and (2 * blank >= len(members(level)) or shrunk):
-        return "too many disks are wiped"
+        return say("soak.wiped")
     models = {strategy.claim(knobs, workload.sequential) for knobs in _turned(setting, moves)}
-    return "knobs are turned to what claims something else" if len(models) > 1 else ""
+    return say("soak.turned") if len(models) > 1 else ""
 
 
 def words_of(level: Level, moves: tuple[Move, ...]) -> Iterator[str]:

@@ -84,8 +84,8 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
 @pytest.mark.parametrize(
     ("code", "exit_code", "says"),
     [
-        ("cap1:04XG", 2, "code: is not whole: its checksum does not fit"),
-        ("cap9:04XG", 3, "code: written in form 9"),
+        ("cap1:04XG", 2, "code: is not complete: its checksum does not match"),
+        ("cap9:04XG", 3, "code: written in format 9"),
         ("cap1:", 2, "code: is not whole"),
     ],
 )

@@ -118,7 +118,7 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
     (finding,) = [finding for finding in report(*changes).findings if not finding.note]
     assert finding.tried == "the reference, answering 8s after each page"
     assert finding.happened.startswith("lost: uptime 7")
-    assert finding.happened.endswith("% of 74% promised — let the fault last longer, or promise less uptime")
+    assert finding.happened.endswith("% of 74% promised — make the fault last longer, or promise less uptime")
     assert finding.again == "capgame run sabotaged.yaml --move '13s route eu n1'"
     assert finding.where.startswith("sabotaged.yaml:")
 
@@ -127,7 +127,7 @@ def test_a_level_may_say_that_foresight_is_its_lesson(report: Linted) -> None:
     """Then a move at 0:00 may win it; else the finding names the move that wins most, once an offer."""
     early = [finding for finding in report((CALLED, "")).findings if not finding.note]
     assert [finding.tried for finding in early] == [
-        f"{offer}: 0s route eu n1, before anybody can know" for offer in ("raft", "pb-async")
+        f"{offer}: 0s route eu n1, before anyone can know" for offer in ("raft", "pb-async")
     ]
     assert all("lesson.foresight" in finding.happened for finding in early)
     said = LESSON.replace("}", ", foresight: Who plans for the cut has no night shift.}")

@@ -157,10 +157,10 @@ def test_every_wrong_letter_and_every_swap_is_noticed(code: str) -> None:
     letters = code[len(PREFIX) :]
     for at, right in enumerate(letters):
         for wrong in ALPHABET.replace(right, "") + "U":
-            assert "checksum does not fit" in bad(PREFIX + letters[:at] + wrong + letters[at + 1 :])
+            assert "checksum does not match" in bad(PREFIX + letters[:at] + wrong + letters[at + 1 :])
         swapped = letters[:at] + letters[at : at + 2][::-1] + letters[at + 2 :]
         if swapped != letters:
-            assert "checksum does not fit" in bad(PREFIX + swapped)
+            assert "checksum does not match" in bad(PREFIX + swapped)
 
 
 def test_every_lost_end_is_noticed(code: str) -> None:
@@ -212,7 +212,7 @@ def test_an_edition_that_is_not_here_cannot_be_judged(result: Result) -> None:
         ({"seed": "FULL"}, "code: seed: 'FULL' is not a seed"),
         ({"moves": [MoveMade(5, "rout eu n1", "done", "")]}, "code: move: 'rout' is not a verb"),
         ({"offer": "paxos"}, "strategy: 'paxos' is not offered by first-cut"),
-        ({"offer": "a\x1b[31m"}, "its checksum is right, and its content is none"),
+        ({"offer": "a\x1b[31m"}, "its checksum is right, but its content is no run"),
         ({"moves": [MoveMade(99_000_000, "route eu n1", "done", "")]}, "within the shift"),
     ],
 )

@@ -113,9 +113,9 @@ def test_a_text_that_claims_more_than_its_code_is_refused(blink: Result) -> None
         (
             "night KIWI",
             "night MANGO",
-            "speaks of first-cut, night MANGO; its code is of first-cut, night KIWI",
+            "mentions first-cut, night MANGO; its code is for first-cut, night KIWI",
         ),
-        ("first-cut,", "two-rooms,", "the text speaks of two-rooms"),
+        ("first-cut,", "two-rooms,", "the text mentions two-rooms"),
     ):
         for way in (str, wrapped):
             (lie,) = recordings(way(f"see:\n> {text.replace(old, new)}"), "chat")

@@ -146,8 +146,8 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
     """A true one, one with a typo, one of other rules; and what is none at all."""
     cases = [
         (f"`{encode(result, FIRST)}`\n", "VERIFIED", "won ★★★ 861 of 1000"),
-        (encode(result, FIRST)[:-9], "NOT A RUN", "its checksum does not fit"),
-        ("cap9:0000", "NOT JUDGED", "written in form 9"),
+        (encode(result, FIRST)[:-9], "NOT A RUN", "its checksum does not match"),
+        ("cap9:0000", "NOT JUDGED", "written in format 9"),
     ]
 
     monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer

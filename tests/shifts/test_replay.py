@@ -192,7 +192,7 @@ def test_a_level_changed_on_its_way_is_refused() -> None:
 def test_a_level_under_anothers_name_is_refused() -> None:
     played = own()
     text = write(played.result, played.setting.level).replace("level: first-cut", "level: harbour")
-    with pytest.raises(NotVerified, match="claims level harbour, and brings level first-cut"):
+    with pytest.raises(NotVerified, match="claims level harbour, but brings level first-cut"):
         verify(parse(text, "mine"))
 
 

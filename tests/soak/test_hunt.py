@@ -87,7 +87,7 @@ def test_a_short_hunt_says_what_is_left_for_a_longer_one() -> None:
     tally = hunted(runs=2)
     lines = list(told(tally, (), ()))
     assert lines[0].startswith("raft, majority: 2 runs")
-    assert f"not played yet: {', '.join(list(STRATEGIES)[2:])}; a longer hunt comes to all" in lines
+    assert f"not played yet: {', '.join(list(STRATEGIES)[2:])}; a longer hunt gets to all of them" in lines
     assert "rare states for a longer hunt to reach (no failures):" in lines
 
 
