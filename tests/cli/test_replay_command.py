@@ -86,7 +86,7 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
     [
         ("cap1:04XG", 2, "code: is not complete: its checksum does not match"),
         ("cap9:04XG", 3, "code: written in format 9"),
-        ("cap1:", 2, "code: is not whole"),
+        ("cap1:", 2, "code: is not complete"),
     ],
 )
 def test_a_code_that_is_none_says_so(code: str, exit_code: int, says: str) -> None:

@@ -198,4 +198,4 @@ def test_schema_findings_keep_place_value_and_advice() -> None:
         ("schema", "bad.yaml:5:6", "act"),
         ("schema", "bad.yaml:23:11", "score.uptime"),
     ]
-    assert found[1].happened == "'72' is not a share in percent — write 72%"
+    assert found[1].happened == "'72' is not a percentage — write 72%"

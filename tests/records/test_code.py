@@ -230,7 +230,7 @@ def test_a_bomb_is_not_opened() -> None:
     """A few letters that swell to a gigabyte."""
     packer = zlib.compressobj(9, zlib.DEFLATED, codes._RAW)
     bomb = b"".join(packer.compress(bytes(1_000_000)) for _ in range(50)) + packer.flush()
-    assert "its content is none" in bad(spelled(b"\1" + bomb))
+    assert "its content is no run" in bad(spelled(b"\1" + bomb))
 
 
 # ── anything

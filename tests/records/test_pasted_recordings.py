@@ -138,7 +138,7 @@ def test_all_codes_of_a_text_are_verified(
     verified = [line.split(": verified")[0] for line in said.out.splitlines()]
     assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", "3 of 5 verified"]
     assert f"{chat}:2: not verified\n  score: the replay claims 31, the run has" in said.err
-    assert f"{chat}:4: is not whole" in said.err
+    assert f"{chat}:4: is not complete" in said.err
 
 
 @pytest.mark.parametrize(

@@ -260,7 +260,7 @@ def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:
     end = text.index("second: 1 ")
     for length in range(0, end, 7):
         bad(text[:length])
-    assert "is not whole without `digest:`" in bad(text[: text.index("digest: ", text.index("history_digest") + 9)])
+    assert "is not complete without `digest:`" in bad(text[: text.index("digest: ", text.index("history_digest") + 9)])
 
 
 def test_ten_megabytes_are_refused_unread() -> None:
@@ -281,7 +281,7 @@ def test_strange_characters_are_named_with_their_line(text: str, character: str)
     ("old", "new", "says"),
     [
         ("score: ", "scroe: ", "mine:12: key: 'scroe' is not a key of a replay — did you mean score"),
-        ("seed: KIWI", "seed: FULL", "mine:6: seed: 'FULL' is not a seed: U is not in it"),
+        ("seed: KIWI", "seed: FULL", "mine:6: seed: 'FULL' is not a seed: U is not allowed in one"),
         ("seed: KIWI", "seed: KIWI\nseed: MANGO", "mine:7: key: 'seed' is not given once"),
         ("move: 16s", "move: 16", "mine:7: move: time: '16' is not a time of the shift with its unit"),
         ("move: 16s", "move:", "mine:7: move: 'route eu n1' is not a move with its time"),

@@ -105,7 +105,7 @@ def test_who_puts_questions_to_the_core_is_answered_or_it_is_stuck() -> None:
     """Eight updates without an answer are enough; a node that is not of the core is no complaint."""
     setting, recovery = choose(LEVEL), Recovery(5 * SECOND, 15 * SECOND, ("n1", "n2"))
     silent = [asked(number, Completion.INFO) for number in range(8)]
-    assert "us put 8 updates to n1, n2 from 15.0 s on and none was answered" in stuck(setting, recovery, silent)
+    assert "us sent 8 updates to n1, n2 from 15.0 s on and got 0 answered" in stuck(setting, recovery, silent)
     assert not stuck(setting, recovery, [asked(number, Completion.INFO, "n3") for number in range(8)])
     assert not stuck(setting, recovery, silent[:7])
 
@@ -116,7 +116,7 @@ def test_an_answer_now_and_then_is_not_enough() -> None:
     served = [asked(number, Completion.OK) for number in range(18)]
     unlucky = [asked(number, Completion.INFO) for number in (18, 19, 20)]
     assert not stuck(setting, recovery, [*served, *unlucky[:2]])
-    assert "21 updates to n1, n2 from 15.0 s on and only 18 of them were answered" in stuck(
+    assert "21 updates to n1, n2 from 15.0 s on and got 18 answered" in stuck(
         setting, recovery, [*served, *unlucky]
     )
 
