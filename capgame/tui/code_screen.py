@@ -110,6 +110,7 @@ def look_at(screen: LongPageScreen, replay: Replay, result: Result | None, *, pl
     """A verified run from the inside, where another way may be tried."""
     played = _played(replay, screen.game.options, result)
     past = played.look_back(screen.game, 0)
+    past.verified = True
 
     def go_on(_: None) -> None:
         if past.taken is not None:

@@ -119,6 +119,7 @@ class PastScreen(PageScreen, inherit_bindings=False):
         self.moment = begin  # that is wanted
         self.taken: TakeOver | None = None
         self._played_at: float | None = None  # while it plays by itself: when it last went on
+        self.verified = False  # it is somebody's recording, which came out as it claims
         self._gone = False  # who has the pictures
         self._moved_at = 0.0  # who opens it may go on at once
         self._wanted = asyncio.Event()
@@ -166,7 +167,8 @@ class PastScreen(PageScreen, inherit_bindings=False):
     def _play_on(self, now: float, passed_s: float) -> None:
         """Once the last picture is there, and while it is seen. Where pictures are slow, each goes further."""
         if self.view is not None and self.view.now == self.moment.at and self.is_active:
-            self.go_to(self._pictures.past.moment(self.moment.at + round(min(passed_s, STRIDE_S) * SECOND_US)))
+            self.moment = self._pictures.past.moment(self.moment.at + round(min(passed_s, STRIDE_S) * SECOND_US))
+            self._wanted.set()
             self._played_at = None if self.moment == self._pictures.past.last else now
 
     def paint(self, size: Size) -> Canvas:
@@ -180,7 +182,7 @@ class PastScreen(PageScreen, inherit_bindings=False):
         stopped = GONE if self._gone else on_its_way or say("game.looking-back")
         keys, plays = KEYS if size[0] >= 110 else KEYS_BRIEF, self._played_at is not None and not self._gone
         if plays:
-            keys, stopped = PLAYING_KEYS, say("site.replay")
+            keys, stopped = PLAYING_KEYS, say("site.verified-replay") if self.verified else say("site.replay")
         look = replace(
             self.look(tuple(key for key in keys if key[0] != "↵" or self._goes_on)),
             paused=not plays, stopped=stopped, whole=self._whole, playhead=self.moment.at,
