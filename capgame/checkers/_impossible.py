@@ -19,11 +19,24 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from capgame.checkers.referee import by_key, happened, refuted
-from capgame.checkers.sentence import Context, by_node, did, explained, from_node, named, no_context, version, who
+from capgame.checkers.sentence import (
+    Context,
+    acknowledged,
+    although,
+    by_node,
+    did,
+    explained,
+    from_node,
+    had_read,
+    named,
+    no_context,
+    version,
+)
 from capgame.checkers.verdict import Anomaly, Kind, charge
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, WRITE
 from capgame.values.units import told_apart
+from capgame.words import say
 
 NO = object()  # no value
 
@@ -89,7 +102,7 @@ def _claimed(op: Operation, claimed: Any, before: list[Operation], initial: Any,
     sources = [it for it in before if it.f != READ and new(it) == claimed]
     likely = [it for it in sources if _may_have_happened(it)]
     if not likely and claimed != initial:
-        said = f"nobody had written {version(claimed, op)} to {named(op.key)}"
+        said = say("judge.unwritten", value=version(claimed, op), key=named(op.key))
         return _anomaly(Kind.PHANTOM_READ, op, sources[-1:], context, _its_refusal if op.f == READ else _refusal, said)
     over = max((_end(it) for it in likely), default=-1)
     rivals = [it for it in before if _showed(it) != (claimed,) and over < it.called and _end(it) < op.called]
@@ -97,7 +110,7 @@ def _claimed(op: Operation, claimed: Any, before: list[Operation], initial: Any,
     if written:
         return _anomaly(Kind.STALE_READ, op, written[-1:], context, _acknowledgement)
     read = [it for it in rivals if it.f == READ and happened(it)]
-    return _anomaly(Kind.NEW_OLD_INVERSION, op, read[-1:], context, _reading)
+    return _anomaly(Kind.NEW_OLD_INVERSION, op, read[-1:], context, had_read)
 
 
 def _refused(op: Operation, before: Iterable[Operation], context: Context) -> Anomaly:
@@ -108,8 +121,8 @@ def _refused(op: Operation, before: Iterable[Operation], context: Context) -> An
     if not seen:
         return _anomaly(Kind.PHANTOM_READ, op, (), context, _refusal)
     first = min(seen, key=lambda it: it.returned or 0)
-    write = f"the write of {version(new(op), op)}" if first.no else "its write"
-    said = f"{did(first)} {from_node(first)}, although {write} was then refused {by_node(op)}"
+    id_ = "judge.write-then-refused" if first.no else "judge.its-write-then-refused"
+    said = although(f"{did(first)} {from_node(first)}", say(id_, value=version(new(op), op), when=by_node(op)))
     return charge(Kind.PHANTOM_READ, explained(said, first, context), first, op, at=op.ended)
 
 
@@ -137,12 +150,12 @@ def _anomaly(
     answer, reason = f"{did(op)} {from_node(op)}", because(proof[0]) if proof else otherwise
     if not reason:
         return without_order(kind, answer, op, context)
-    return charge(kind, explained(f"{answer}, although {reason}", op, context), op, *proof)
+    return charge(kind, explained(although(answer, reason), op, context), op, *proof)
 
 
 def without_order(kind: Kind, answer: str, op: Operation, context: Context = no_context) -> Anomaly:
     """The charge for an answer that no single operation proves wrong; `explain.py` may name several."""
-    said = explained(f"{answer}, although no order of all that was asked and answered so far explains it", op, context)
+    said = explained(although(answer, say("judge.no-order")), op, context)
     return replace(charge(kind, said, op), answer=told_apart(answer))
 
 
@@ -184,19 +197,15 @@ def _claims(op: Operation) -> tuple[Any, ...]:
 
 
 def _refusal(write: Operation) -> str:
-    return f"the write of {version(new(write), write)} had been refused {by_node(write)}"
+    return say("judge.write-was-refused", value=version(new(write), write), when=by_node(write))
 
 
 def _its_refusal(write: Operation) -> str:
-    return f"its write had been refused {by_node(write)}"
+    return say("judge.its-write-was-refused", when=by_node(write))
 
 
 def _acknowledgement(write: Operation) -> str:
-    return f"{version(new(write), write)} had been acknowledged {by_node(write)}"
-
-
-def _reading(read: Operation) -> str:
-    return f"{who(read)} had read the newer {version(read.value, read)} {from_node(read)}"
+    return acknowledged(version(new(write), write), write)
 
 
 # ── Answers of registers that tell of a value which their key can never have held, whatever the order and the causes.

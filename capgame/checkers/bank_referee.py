@@ -58,6 +58,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
+from capgame.words import say
 
 READ = "read"
 UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)
@@ -227,10 +228,14 @@ class BankReferee:
     def _unfounded(self, broken: Broken, refused: Operation, account: Account, *, paid_in: bool) -> Anomaly:
         """The update failed after an accepted answer had counted on it."""
         op, lacking = broken.op, broken.lacking
-        why = f"although {phrases.who(refused)}'s {phrases.act(refused)} was then refused {phrases.by_node(refused)}"
+        why = say(
+            "judge.although-refused", who=phrases.who(refused), act=phrases.act(refused), when=phrases.by_node(refused)
+        )
         if not op.no and op.f not in (BALANCE, READ):
             account.forgiven += lacking
-            said = f"{phrases.who(op)}'s {phrases.act(op)} was acknowledged {phrases.by_node(op)}, {why}"
+            said = say(
+                "judge.acknowledged-but", who=phrases.who(op), act=phrases.act(op), when=phrases.by_node(op), why=why
+            )
             return self._say(Kind.OVERDRAFT, said, op, refused, at=refused.ended, amount=lacking)
         older = account.least < _wanted(op) if op.no else broken.older
         if older and paid_in:
@@ -241,8 +246,10 @@ class BankReferee:
         return self._say(Kind.STALE_READ if older else Kind.PHANTOM_READ, said, op, refused, at=refused.ended)
 
     def _overdrawn(self, op: Operation, amount: Any) -> Anomaly:
-        why = f"although {_account(op.key)} was {amount} short of it"
-        said = f"{phrases.who(op)}'s {phrases.act(op)} was acknowledged {phrases.by_node(op)}, {why}"
+        why = say("judge.short", account=_account(op.key), amount=amount)
+        said = say(
+            "judge.acknowledged-but", who=phrases.who(op), act=phrases.act(op), when=phrases.by_node(op), why=why
+        )
         return self._say(Kind.OVERDRAFT, said, op, amount=amount)
 
     # ── questions
@@ -252,7 +259,7 @@ class BankReferee:
             return self._balance(op, self._account(op.key), mark)
         balances = balances_of(op.value)
         if balances is None:
-            return self._say(Kind.PHANTOM_READ, f"{self._found(op)}, which is no sum", op)
+            return self._say(Kind.PHANTOM_READ, say("judge.found-no-sum", answer=self._found(op)), op)
         self._budget.step(len(balances) // 4)
         if op.key not in self._snapshots:
             self._snapshots[op.key] = Snapshots(self._total, self._negative, self._context)
@@ -278,10 +285,16 @@ class BankReferee:
         return Kind.DOUBLE_CHARGE if low - op.value <= account.retried else Kind.MONEY_LOST
 
     def _found(self, op: Operation) -> str:
-        return f"{phrases.who(op)} found {phrases.spelt(op.value)} in {_account(op.key)} {phrases.from_node(op)}"
+        return say(
+            "judge.found",
+            who=phrases.who(op),
+            value=phrases.spelt(op.value),
+            account=_account(op.key),
+            when=phrases.from_node(op),
+        )
 
     def _told(self, op: Operation) -> str:
-        return f"{phrases.who(op)}'s {phrases.act(op)} was called {op.no} {phrases.from_node(op)}"
+        return say("judge.was-called", who=phrases.who(op), act=phrases.act(op), no=op.no, when=phrases.from_node(op))
 
     def _say(
         self,
@@ -298,7 +311,7 @@ class BankReferee:
 
 
 def _account(key: str) -> str:
-    return phrases.named(key, "the account")
+    return phrases.named(key, say("judge.the-account"))
 
 
 def _wanted(op: Operation) -> Any:
@@ -307,11 +320,11 @@ def _wanted(op: Operation) -> Any:
 
 
 def _at_least(sum_: Any) -> str:
-    return f"although what had been acknowledged left {sum_} at least"
+    return say("judge.balance-at-least", sum=sum_)
 
 
 def _at_most(sum_: Any) -> str:
-    return f"although all that was paid in and out leaves {sum_} at most"
+    return say("judge.balance-at-most", sum=sum_)
 
 
 def check(recorded: Recorded, budget: Budget) -> Result:
@@ -361,10 +374,10 @@ class Snapshots:
     def read(self, op: Operation, balances: Balances) -> Anomaly | None:
         strange = next((account for account, balance in balances if not is_number(balance)), None)
         if strange is not None:
-            return self._charge(Kind.PHANTOM_READ, op, f"in which {strange} holds no sum")
+            return self._charge(Kind.PHANTOM_READ, op, say("judge.holds-no-sum", account=strange))
         below = next(((account, balance) for account, balance in balances if balance < 0), None)
         if below is not None and not self._negative:
-            why = f"in which {below[0]} holds {below[1]}, less than nothing"
+            why = say("judge.holds-less", account=below[0], balance=below[1])
             return self._charge(Kind.OVERDRAFT, op, why, amount=-below[1])
         return self._sum(op, sum(balance for _, balance in balances))
 
@@ -374,12 +387,14 @@ class Snapshots:
         if total == self._total:
             return None
         kind = Kind.MONEY_MADE if total > self._total else Kind.MONEY_LOST
-        held = f"{phrases.who(self._first)} had found" if self._first else "there are"
-        why = f"which come to {total}, although {held} {self._total} in all"
+        if self._first:
+            why = say("judge.total-changed", total=total, who=phrases.who(self._first), expected=self._total)
+        else:
+            why = say("judge.total-wrong", total=total, expected=self._total)
         return self._charge(kind, op, why, self._first, amount=abs(total - self._total))
 
     def _charge(self, kind: Kind, op: Operation, why: str, *proof: Operation | None, amount: Any = 0) -> Anomaly:
-        said = f"{phrases.who(op)} read the balances {phrases.from_node(op)}, {why}"
+        said = say("judge.read-balances", who=phrases.who(op), when=phrases.from_node(op), why=why)
         return charge(kind, phrases.explained(said, op, self._context), op, *phrases.first(proof), amount=amount)
 
 
@@ -431,9 +446,9 @@ def _below(
         if amount > 0 and debits:
             last = max(debits, key=lambda op: op.returned or 0)
             charged.add(last.id)
-            account = phrases.named(key, "the account")
-            said = f"{phrases.who(last)}'s {phrases.act(last)}, {phrases.history(last)}, left {account} below zero"
-            told = phrases.explained(f"{said}: {phrases.shown(shown)}", last, ending.context)
+            account = phrases.named(key, say("judge.the-account"))
+            said = say("judge.below-zero", update=phrases.update(last), account=account, copies=phrases.shown(shown))
+            told = phrases.explained(said, last, ending.context)
             yield charge(Kind.OVERDRAFT, told, last, at=ending.at, amount=amount)
 
 
@@ -454,8 +469,7 @@ def _torn(entries: Mapping[str, Sequence[Posting]], ending: Ending, opening: Any
     torn = [(op.value[1], op) for op in unknown.values() if not happened(op) and not refuted(op)]
     kind = Kind.MONEY_LOST if total < low else Kind.MONEY_MADE
     for op in exactly(torn, gap, gap + high - low) or at_least(torn, gap):
-        said = f"{phrases.who(op)}'s {phrases.act(op)}, {phrases.history(op)}, was booked on one side only"
-        said = f"{said}: all accounts came to {total} at the end, although there are {low if total < low else high}"
+        said = say("judge.torn", update=phrases.update(op), total=total, expected=low if total < low else high)
         yield charge(kind, phrases.explained(said, op, ending.context), op, at=ending.at, amount=op.value[1])
 
 

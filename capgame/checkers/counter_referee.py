@@ -38,6 +38,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import ADD, COUNTER_READ
+from capgame.words import say
 
 KINDS = Kinds(
     credit_lost=Kind.LOST_ADD, credit_twice=Kind.DOUBLE_ADD, debit_lost=Kind.LOST_ADD, debit_twice=Kind.DOUBLE_ADD
@@ -89,7 +90,7 @@ class CounterReferee:
 
     def _read(self, read: Operation, ledger: Ledger, mark: Mark) -> Anomaly | None:
         if not is_number(read.value):
-            return self._charge(Kind.PHANTOM_READ, "which is no sum", read)
+            return self._charge(Kind.PHANTOM_READ, say("judge.no-sum"), read)
         low, high = ledger.low(mark), ledger.high(mark)
         if low <= read.value <= high:
             ledger.on_plus.add(read, high - read.value)
@@ -100,26 +101,26 @@ class CounterReferee:
         return self._above(read, ledger, mark, high)
 
     def _below(self, read: Operation, ledger: Ledger, mark: Mark, low: Any) -> Anomaly:
-        why = f"although what had been acknowledged made it {low} at least"
+        why = say("judge.sum-at-least", sum=low)
         if read.value >= ledger.base - ledger.may[1]:
             return self._charge(Kind.STALE_READ, why, read, mark.raised)
         return self._charge(Kind.DOUBLE_ADD if ledger.may[1] else Kind.PHANTOM_READ, why, read)
 
     def _above(self, read: Operation, ledger: Ledger, mark: Mark, high: Any) -> Anomaly:
-        why = f"although all that had been added made it {high} at most"
+        why = say("judge.sum-at-most", sum=high)
         if read.value <= ledger.base + ledger.may[0]:
             return self._charge(Kind.STALE_READ, why, read, mark.lowered)
         return self._charge(Kind.DOUBLE_ADD if ledger.may[0] else Kind.PHANTOM_READ, why, read)
 
     def _refused(self, broken: Broken, add: Operation) -> Anomaly:
-        why = f"although {phrases.who(add)}'s add of {add.value} was then refused {phrases.by_node(add)}"
+        why = say("judge.add-then-refused", who=phrases.who(add), value=add.value, when=phrases.by_node(add))
         return self._charge(Kind.PHANTOM_READ, why, broken.op, add, at=add.ended)
 
     def _charge(
         self, kind: Kind, why: str, read: Operation, *proof: Operation | None, at: int | None = None
     ) -> Anomaly:
         found = f"{read.key}={phrases.plainly(read.value)}" if read.key else phrases.plainly(read.value)
-        said = f"{phrases.who(read)} read {found} {phrases.from_node(read)}, {why}"
+        said = say("judge.read", who=who(read), value=found, when=from_node(read)) + f", {why}"
         return charge(kind, phrases.explained(said, read, self._context), read, *phrases.first(proof), at=at)
 
 

@@ -52,6 +52,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.units import told_apart
+from capgame.words import say
 
 LOCK = "lock"  # the workload
 ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
@@ -189,13 +190,13 @@ class LockReferee:
             raise Undecided(f"lock: {op.value} is no token, as the parameter `tokens` promises")
         grants.add(op, self._tokens)
         if highest is not None and op.value <= highest.value:
-            why = f"although {phrases.who(highest)} had been given {highest.value} {phrases.by_node(highest)}"
-            said = f"{_acquired(op)} with token {op.value}, {why}"
+            why = say("judge.token-given", who=phrases.who(highest), token=highest.value, when=phrases.by_node(highest))
+            said = say("judge.with-token", answer=_acquired(op), token=op.value, why=why)
             return self._say(Kind.STALE_READ, said, op, highest)
         if self._jobs or not second:
             return None
         assert last is not None
-        why = f"although {phrases.who(last)} had acquired it {phrases.by_node(last)} and not released it"
+        why = say("judge.lock-held", who=phrases.who(last), when=phrases.by_node(last))
         return self._say(Kind.DOUBLE_EXECUTION, f"{_acquired(op)}, {why}", op, last)
 
     def _release(self, op: Operation) -> Anomaly | None:
@@ -215,12 +216,12 @@ class LockReferee:
         """A release by somebody who held nothing: if it was done, nobody can tell who holds the lock from now on."""
         if happened(op) and not self._jobs:
             why = f"{phrases.who(op)} released it {phrases.by_node(op)}, and had not acquired it"
-            self.unjudged[op.key] = told_apart(f"{op.key or 'the lock'} is not judged any more: {why}")
+            self.unjudged[op.key] = told_apart(f"{op.key or say('judge.the-lock')} is not judged any more: {why}")
         return None
 
     def _doubled(self, guilty: Operation, refused: Operation) -> Anomaly:
         """Somebody was given a lock whose holder seemed to have left it, and had not."""
-        why = f"although {phrases.who(refused)}'s {refused.f} was then refused {phrases.by_node(refused)}"
+        why = say("judge.although-refused", who=phrases.who(refused), act=refused.f, when=phrases.by_node(refused))
         return self._say(Kind.DOUBLE_EXECUTION, f"{_acquired(guilty)}, {why}", guilty, refused, at=refused.ended)
 
     def _job(self, op: Operation) -> Anomaly | None:
@@ -233,17 +234,23 @@ class LockReferee:
         if not before or done[before - 1].grant.called < own.returned:
             return None
         job, newer = done[before - 1]
-        did = f"{phrases.who(op)}'s job under {op.key or 'the lock'} was done {phrases.by_node(op)}"
-        given = f"{phrases.who(newer)} had been given the lock {phrases.by_node(newer)}"
-        why = f"although {given} and had done a job {phrases.ended(job)}"
+        did = say("judge.job-done", who=phrases.who(op), key=op.key or say("judge.the-lock"), when=phrases.by_node(op))
+        why = say("judge.newer-job", who=phrases.who(newer), when=phrases.by_node(newer), done=phrases.ended(job))
         return self._say(Kind.DOUBLE_EXECUTION, f"{did}, {why}", op, newer, job, own)
 
     def _not_held(self, op: Operation, refused: Operation | None = None) -> Anomaly:
         ever = bool(self._grants[op.key].returns)
-        why = "although nobody can have held it"
+        why = say("judge.lock-free")
         if refused is not None:
-            why += f": {phrases.who(refused)}'s acquire was then refused {phrases.by_node(refused)}"
-        said = f"{phrases.who(op)} was told {op.no} by {op.key or 'the lock'} {phrases.from_node(op)}, {why}"
+            why += f": {phrases.then_refused(refused, ACQUIRE)}"
+        said = say(
+            "judge.was-told",
+            who=phrases.who(op),
+            no=op.no,
+            key=op.key or say("judge.the-lock"),
+            when=phrases.from_node(op),
+            why=why,
+        )
         kind = Kind.STALE_READ if ever else Kind.PHANTOM_READ
         return self._say(kind, said, op, *phrases.first([refused]), at=refused.ended if refused else None)
 
@@ -252,7 +259,7 @@ class LockReferee:
 
 
 def _acquired(op: Operation) -> str:
-    return f"{phrases.who(op)} acquired {op.key or 'the lock'} {phrases.by_node(op)}"
+    return say("judge.acquired", who=phrases.who(op), key=op.key or say("judge.the-lock"), when=phrases.by_node(op))
 
 
 def tells(recorded: Recorded) -> Telling:

@@ -17,79 +17,101 @@ from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 from capgame.values.units import exact_seconds, told_apart
-from capgame.words import listed
+from capgame.words import listed, say
 
 __all__ = ("Context", "listed", "no_context")  # what others look for here, beside the sentences
 
 
 def stale(read: Operation, write: Operation, context: Context) -> Said:
-    return explained(f"{_read(read)}, although {_version(write)} had been acknowledged {by_node(write)}", read, context)
+    return _despite(read, acknowledged(_version(write), write), context)
 
 
 def inverted(read: Operation, seen: Operation, context: Context) -> Said:
-    newer = f"{who(seen)} had read the newer {_version(seen)} {from_node(seen)}"
-    return explained(f"{_read(read)}, although {newer}", read, context)
+    return _despite(read, had_read(seen), context)
 
 
 def inverted_by_two(read: Operation, write: Operation, seen: Operation, context: Context) -> Said:
     """A write had been acknowledged before the read was asked, and another read shows it to be the newer one."""
-    newer = f"{who(seen)}, who read {_version(seen)} {from_node(seen)}, shows it to be newer"
-    said = f"{_version(write)} had been acknowledged {by_node(write)} and {newer}"
-    return explained(f"{_read(read)}, although {said}", read, context)
+    return _despite(
+        read,
+        say(
+            "judge.shown-newer",
+            acknowledged=acknowledged(_version(write), write),
+            who=who(seen),
+            value=_version(seen),
+            when=from_node(seen),
+        ),
+        context,
+    )
 
 
 def unwritten(read: Operation, context: Context) -> Said:
-    return explained(f"{_read(read)}, although nobody had written {_version(read)} to {named(read.key)}", read, context)
+    return _despite(read, say("judge.unwritten", value=_version(read), key=named(read.key)), context)
 
 
 def refused(read: Operation, write: Operation, context: Context) -> Said:
     assert read.returned is not None
     assert write.returned is not None
-    tense = "had been" if write.returned < read.returned else "was then"
-    return explained(f"{_read(read)}, although its write {tense} refused {by_node(write)}", read, context)
+    id_ = "judge.its-write-was-refused" if write.returned < read.returned else "judge.its-write-then-refused"
+    return _despite(read, say(id_, when=by_node(write)), context)
 
 
 def lost_own(read: Operation, write: Operation, context: Context) -> Said:
-    return explained(f"{_read(read)}, although its own write {_version(write)} {_acknowledged(write)}", read, context)
+    if write.completion is Completion.OK:
+        return _despite(read, say("judge.own-acknowledged", value=_version(write), when=by_node(write)), context)
+    return _despite(read, say("judge.own-seen", value=_version(write), at=instant(write, write.at)), context)
 
 
 def went_back(read: Operation, seen: Operation, context: Context) -> Said:
-    newer = f"it had read the newer {_version(seen)} {from_node(seen)}"
-    return explained(f"{_read(read)}, although {newer}", read, context)
+    return _despite(read, say("judge.it-had-read", value=_version(seen), when=from_node(seen)), context)
 
 
 def leaked(read: Operation, effect: Operation, cause: Operation, context: Context) -> Said:
     """A session had seen an effect of the newer write: a value that was written by one who knew of it."""
-    seen = f"it had read {holding(effect, effect.value)} {from_node(effect)}"
-    said = f"{seen}, whose writer knew {holding(cause, cause.value)}"
-    return explained(f"{_read(read)}, although {said}", read, context)
+    return _despite(
+        read,
+        say(
+            "judge.leaked",
+            effect=holding(effect, effect.value),
+            when=from_node(effect),
+            cause=holding(cause, cause.value),
+        ),
+        context,
+    )
 
 
 def foreseen(read: Operation, write: Operation, context: Context) -> Said:
-    said = f"{_version(write)} was written only at {instant(write, write.at)}, by one who knew of this answer"
-    return explained(f"{_read(read)}, although {said}", read, context)
+    return _despite(read, say("judge.foreseen", value=_version(write), at=instant(write, write.at)), context)
 
 
 def outvoted(read: Operation, rivals: Sequence[Operation], context: Context) -> Said:
-    shown = listed([f"{who(it)}'s {holding(it, it.value)} {from_node(it)}" for it in rivals])
-    show = "show" if len(rivals) > 1 else "shows"
-    return explained(f"{_read(read)}, although it had lost against another write, as {shown} {show}", read, context)
+    reads = listed(
+        [say("judge.read-of", who=who(it), value=holding(it, it.value), when=from_node(it)) for it in rivals]
+    )
+    return _despite(read, say("judge.outvoted", count=len(rivals), reads=reads), context)
 
 
 def unordered(op: Operation, context: Context) -> Said:
-    said = "although no one order of all sessions' operations explains it"
-    return explained(f"{did(op)} {from_node(op)}, {said}", op, context)
+    return explained(although(f"{did(op)} {from_node(op)}", say("judge.unordered")), op, context)
 
 
 def lost(write: Operation, finals: Mapping[str, Any], context: Context) -> Said:
-    said = f"{_write(write)}, acknowledged {by_node(write)}, was gone at the end: {_finals(write, finals)}"
-    return explained(said, write, context)
+    return explained(
+        say("judge.write-gone", write=_write(write), when=by_node(write), copies=_finals(write, finals)), write, context
+    )
 
 
 def diverged(write: Operation, promoted: tuple[int, str], finals: Mapping[str, Any], context: Context) -> Said:
     at, node = promoted
-    said = f"acknowledged {by_node(write)} although {node} had been promoted at {instant(write, at)}"
-    return explained(f"{_write(write)}, {said}, was gone at the end: {_finals(write, finals)}", write, context)
+    said = say(
+        "judge.write-diverged",
+        write=_write(write),
+        when=by_node(write),
+        node=node,
+        at=instant(write, at),
+        copies=_finals(write, finals),
+    )
+    return explained(said, write, context)
 
 
 def disagreed(key: str, finals: Mapping[str, Any]) -> str:
@@ -97,22 +119,19 @@ def disagreed(key: str, finals: Mapping[str, Any]) -> str:
 
 
 def _read(op: Operation) -> str:
-    return f"{who(op)} read {holding(op, op.value)} {from_node(op)}"
+    return say("judge.read", who=who(op), value=holding(op, op.value), when=from_node(op))
+
+
+def _despite(read: Operation, proof: str, context: Context) -> Said:
+    return explained(although(_read(read), proof), read, context)
 
 
 def _write(op: Operation) -> str:
-    return f"{who(op)}'s {op.f} {holding(op, op.value[1] if op.f == CAS else op.value)}"
+    return say("judge.update", who=who(op), operation=op.f, value=holding(op, op.value[1] if op.f == CAS else op.value))
 
 
 def _version(op: Operation) -> str:
     return version(op.value, op)
-
-
-def _acknowledged(write: Operation) -> str:
-    """What a session knew of a write that its own answer should have shown."""
-    if write.completion is Completion.OK:
-        return f"had been acknowledged {by_node(write)}"
-    return f"of {instant(write, write.at)} had been seen by it"
 
 
 def _finals(write: Operation, finals: Mapping[str, Any]) -> str:
@@ -131,14 +150,7 @@ def _finals(write: Operation, finals: Mapping[str, Any]) -> str:
 
 VALUE_MAX = 40  # characters
 LIKE_A_NUMBER = re.compile(r"-?[0-9]{1,40}|nil|true|false")  # texts that would be taken for something else
-NOUNS = {
-    "add": ("add", "to"),
-    "remove": ("removal", "from"),
-    "deposit": ("deposit", "to"),
-    "withdraw": ("withdrawal", "from"),
-    "reserve": ("reservation", "for"),
-    "cancel": ("cancellation", "for"),
-}
+NOUNS = ("add", "remove", "deposit", "withdraw", "reserve", "cancel")
 
 Context = Callable[[str, int], str]  # (node, instant) to "n3 had been cut off since 12.0 s", or to nothing
 
@@ -153,28 +165,44 @@ def no_context(_node: str, _at: int) -> str:
 
 def who(op: Operation) -> str:
     """The session."""
-    return f"{op.group}{op.process}" if op.group else f"process {op.process}"
+    return f"{op.group}{op.process}" if op.group else say("judge.process", number=op.process)
 
 
 def instant(op: Operation, at: int) -> str:
     """A moment of the operation's history: "14.200000 s", or "event 17" where its source told no times."""
-    return exact_seconds(at) if op.timed else f"event {at}"
+    return exact_seconds(at) if op.timed else say("judge.event", number=at)
 
 
 def ended(op: Operation) -> str:
     """When its client learned of it."""
     assert op.ended is not None
-    return f"at {instant(op, op.ended)}"
+    return say("judge.at", instant=instant(op, op.ended))
 
 
 def from_node(op: Operation) -> str:
     """When it was answered, and who answered it: "at 14.2 s from n3"."""
-    return ended(op) + (f" from {op.node}" if op.node else "")
+    return say("judge.from", when=ended(op), node=op.node) if op.node else ended(op)
 
 
 def by_node(op: Operation) -> str:
     """When it was acknowledged, and by whom: "at 14.2 s by n3"."""
-    return ended(op) + (f" by {op.node}" if op.node else "")
+    return say("judge.by", when=ended(op), node=op.node) if op.node else ended(op)
+
+
+def although(answer: str, proof: str) -> str:
+    return say("judge.although", answer=answer, proof=proof)
+
+
+def acknowledged(value: str, write: Operation) -> str:
+    return say("judge.was-acknowledged", value=value, when=by_node(write))
+
+
+def had_read(read: Operation) -> str:
+    return say("judge.had-read", who=who(read), value=_version(read), when=from_node(read))
+
+
+def then_refused(op: Operation, what: str) -> str:
+    return say("judge.then-refused", who=who(op), what=what, when=by_node(op))
 
 
 def explained(said: str, answered: Operation, context: Context) -> Said:
@@ -201,9 +229,9 @@ def holding(op: Operation, value: Any) -> str:
     return f"{shorten(op.key, VALUE_MAX)}={version(value, op)}" if op.key else version(value, op)
 
 
-def named(key: str, otherwise: str = "the register") -> str:
-    """A key in a sentence; a history without keys has one object."""
-    return shorten(str(key), VALUE_MAX) or otherwise
+def named(key: str, otherwise: str = "") -> str:
+    """A key in a sentence; a history without keys has one object, the register unless another is said."""
+    return shorten(str(key), VALUE_MAX) or otherwise or say("judge.the-register")
 
 
 def spelt(value: Any, most: int = 8) -> str:
@@ -215,8 +243,8 @@ def spelt(value: Any, most: int = 8) -> str:
         return shorten(str(value), VALUE_MAX)
     if len(value) > most:
         shown = ", ".join(_element(element) for element in value[: most - 2])
-        return f"{shown} and {len(value) - most + 2} more"
-    return listed([_element(element) for element in value]) if value else "nothing"
+        return say("judge.and-more", elements=shown, count=len(value) - most + 2)
+    return listed([_element(element) for element in value]) if value else say("judge.nothing")
 
 
 def _element(value: Any) -> str:
@@ -232,12 +260,14 @@ def shown(finals: Mapping[str, Any], spell: Callable[[Any], str] = spelt) -> str
             holders.append((value, [node]))
         else:
             names.append(node)
-    return ", ".join(f"{listed(names)} had {spell(value) or 'nothing'}" for value, names in holders)
+    return ", ".join(
+        say("judge.had", nodes=listed(names), value=spell(value) or say("judge.nothing")) for value, names in holders
+    )
 
 
 def replicas_disagree(key: str, finals: Mapping[str, Any], spell: Callable[[Any], str] = spelt) -> str:
     """Replicas had different values at the end."""
-    return f"{named(key, 'the object')} had more than one value at the end: {shown(finals, spell)}"
+    return say("judge.disagree", key=named(key, say("judge.the-object")), copies=shown(finals, spell))
 
 
 # ── updates
@@ -246,38 +276,43 @@ def replicas_disagree(key: str, finals: Mapping[str, Any], spell: Callable[[Any]
 def did(op: Operation) -> str:
     """What a session did: "eu3 read k1=v5", "eu3 changed k1 from v5 to v6", "eu3 was told that k1 is not v5"."""
     if op.f == READ:
-        return f"{who(op)} read {holding(op, op.value)}"
+        return say("judge.did-read", who=who(op), value=holding(op, op.value))
     if op.f != CAS:
-        return f"{who(op)}'s write {holding(op, op.value)}"
+        return say("judge.write-of", who=who(op), value=holding(op, op.value))
     old, new = (version(value, op) for value in op.value)
     if op.no:
-        return f"{who(op)} was told that {named(op.key)} is not {old}"
-    return f"{who(op)} changed {named(op.key)} from {old} to {new}"
+        return say("judge.was-told-not", who=who(op), key=named(op.key), old=old)
+    return say("judge.changed", who=who(op), key=named(op.key), old=old, new=new)
 
 
 def act(op: Operation) -> str:
     """An update as a noun: "withdrawal of 70 from a3"."""
     if op.f == "transfer":
         to, amount = op.value
-        return f"transfer of {spelt(amount)} from {named(op.key)} to {to}"
-    what, preposition = NOUNS[op.f]
-    return f"{what} of {spelt(op.value)} {preposition} {named(op.key)}" if op.key else f"{what} of {spelt(op.value)}"
+        return say("judge.transfer", amount=spelt(amount), key=named(op.key), to=to)
+    if op.key:
+        return say(f"judge.act.{op.f}", value=spelt(op.value), key=named(op.key))
+    return say("judge.act-without-key", noun=noun(op), value=spelt(op.value))
+
+
+def update(op: Operation) -> str:
+    """Whose it was, what, and what became of it: the subject of what is said at the end."""
+    return say("judge.update-and-fate", who=who(op), act=act(op), fate=history(op))
 
 
 def noun(op: Operation) -> str:
-    return NOUNS[op.f][0] if op.f in NOUNS else op.f
+    return say(f"judge.noun.{op.f}") if op.f in NOUNS else op.f
 
 
 def history(op: Operation) -> str:
     """What became of an update: "acknowledged at 14.2 s by n3", "sent 3 times and acknowledged at ..."."""
-    sent = f"sent {op.attempts} times" if op.attempts > 1 else ""
     if op.completion is Completion.OK:
-        known = f"acknowledged {by_node(op)}"
+        known = say("judge.acknowledged", when=by_node(op))
     elif op.completion is Completion.FAIL:
-        known = f"refused {by_node(op)}"
+        known = say("judge.refused", when=by_node(op))
     else:
-        known = "never answered"
-    return f"{sent} and {known}" if sent else known
+        known = say("judge.unanswered")
+    return say("judge.sent-again", count=op.attempts, fate=known) if op.attempts > 1 else known
 
 
 def first(operations: Sequence[Operation | None]) -> list[Operation]:

@@ -48,6 +48,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CART_ADD, READ, REMOVE, VIEW, WRITE
+from capgame.words import say
 
 VIEWS = (VIEW, "read")
 Adds = dict[tuple[str, Element], list[Operation]]  # of each element of each key
@@ -66,7 +67,9 @@ class SetReferee:
         shelf = self._shelf(op.key)
         if op.f == CART_ADD:
             if not shelf.add(op, op.value):
-                self.unjudged.setdefault(op.key, f"set: {op.value} is added to {op.key or 'the set'} a second time")
+                self.unjudged.setdefault(
+                    op.key, f"set: {op.value} is added to {op.key or say('judge.the-set')} a second time"
+                )
         elif op.f == REMOVE:
             shelf.remove(op, op.value)
         elif op.f not in VIEWS:
@@ -97,7 +100,7 @@ class SetReferee:
 
     def _view(self, op: Operation, shelf: Shelf) -> Anomaly | None:
         if not isinstance(op.value, tuple):
-            said = f"{_viewed(op)}, which is no set: {op.value}"
+            said = say("judge.no-set", answer=_viewed(op), value=op.value)
             return charge(Kind.PHANTOM_READ, phrases.explained(said, op, self._context), op)
         self._budget.step(len(op.value) // 16)  # as long as one step of a search takes
         shown = set(op.value)
@@ -107,13 +110,13 @@ class SetReferee:
         return self._charge(fault, op.ended) if fault else None
 
     def _twice(self, op: Operation) -> Anomaly:
-        said = f"{_viewed(op)} with {repeated(op.value)} twice"
+        said = say("judge.twice", answer=_viewed(op), element=repeated(op.value))
         return charge(Kind.DOUBLE_ADD, phrases.explained(said, op, self._context), op)
 
     def _charge(self, fault: Fault, at: int | None) -> Anomaly:
         wrong, element, view, proof = fault
-        has = "without" if wrong is Wrong.MISSING else "with"
-        said = f"{_viewed(view)} {has} {phrases.plainly(element)}, although {because(fault, 'added')}"
+        answer = showing(_viewed(view), phrases.plainly(element), there=wrong is not Wrong.MISSING)
+        said = phrases.although(answer, because(fault, "judge.never-added"))
         return charge(KINDS[wrong], phrases.explained(said, view, self._context), view, *phrases.first([proof]), at=at)
 
 
@@ -127,24 +130,31 @@ def repeated(elements: tuple[Element, ...]) -> Element:
     raise AssertionError(elements)
 
 
-def because(fault: Fault, added: str) -> str:
+def because(fault: Fault, never: str) -> str:
+    """What proves it wrong; `never` is the id for an element that nobody had put there."""
     wrong, _, guilty, proof = fault
     if proof is None:
-        return "it had been there before" if wrong is Wrong.MISSING else f"nobody had {added} it"
+        return say("judge.was-there") if wrong is Wrong.MISSING else say(never)
     if wrong is Wrong.PHANTOM:
         assert guilty.returned is not None
         assert proof.returned is not None
-        tense = "had been" if proof.returned < guilty.returned else "was then"
-        return f"its {phrases.noun(proof)} {tense} refused {phrases.by_node(proof)}"
+        id_ = "judge.its-was-refused" if proof.returned < guilty.returned else "judge.its-then-refused"
+        return say(id_, noun=phrases.noun(proof), when=by_node(proof))
     if proof.f in phrases.NOUNS:
-        return f"its {phrases.noun(proof)} had been acknowledged {phrases.by_node(proof)}"
-    return (
-        f"{phrases.who(proof)} had seen it {'there' if wrong is Wrong.MISSING else 'gone'} {phrases.from_node(proof)}"
-    )
+        return say("judge.its-was-acknowledged", noun=phrases.noun(proof), when=by_node(proof))
+    return _seen(proof, there=wrong is Wrong.MISSING)
+
+
+def _seen(view: Operation, *, there: bool) -> str:
+    return say("judge.seen-there" if there else "judge.seen-gone", who=who(view), when=from_node(view))
+
+
+def showing(answer: str, element: str, *, there: bool) -> str:
+    return say("judge.with" if there else "judge.without", answer=answer, element=element)
 
 
 def _viewed(op: Operation) -> str:
-    return f"{phrases.who(op)} viewed {op.key or 'the set'} {phrases.from_node(op)}"
+    return say("judge.viewed", who=phrases.who(op), key=op.key or say("judge.the-set"), when=phrases.from_node(op))
 
 
 def check(recorded: Recorded, budget: Budget) -> Result:
@@ -162,9 +172,9 @@ def finish(ending: Ending) -> list[Anomaly]:
             adds.setdefault((op.key, op.value), []).append(op)
     undone, refused = _resurrected(ending, adds), _refused(adds, ending.finals)
     return [
-        *(ended(Kind.LOST_ADD, op, "was gone", ending) for op in lost(ending, CART_ADD, REMOVE)),
-        *(ended(Kind.RESURRECTED_ITEM, op, "was undone", ending) for op in undone),
-        *(ended(Kind.PHANTOM_READ, op, "was there", ending) for op in refused),
+        *(ended(Kind.LOST_ADD, op, "judge.gone", ending) for op in lost(ending, CART_ADD, REMOVE)),
+        *(ended(Kind.RESURRECTED_ITEM, op, "judge.undone", ending) for op in undone),
+        *(ended(Kind.PHANTOM_READ, op, "judge.there", ending) for op in refused),
         *split(ending, {place: own[-1] for place, own in adds.items()}),
     ]
 
@@ -218,9 +228,8 @@ def split(ending: Ending, added: Mapping[tuple[str, Element], Operation]) -> lis
     return anomalies
 
 
-def ended(kind: Kind, op: Operation, what: str, ending: Ending) -> Anomaly:
-    shown = phrases.shown(ending.finals[op.key])
-    said = f"{phrases.who(op)}'s {phrases.act(op)}, {phrases.history(op)}, {what} at the end: {shown}"
+def ended(kind: Kind, op: Operation, id_: str, ending: Ending) -> Anomaly:
+    said = say(id_, update=phrases.update(op), copies=phrases.shown(ending.finals[op.key]))
     return charge(kind, phrases.explained(said, op, ending.context), op, at=ending.at)
 
 
@@ -300,23 +309,25 @@ def _registers(operations: Sequence[Operation], hard: Sequence[Place]) -> Iterat
 def _charged(element: Any, op: Operation, story: Sequence[Operation], initial: Any) -> Anomaly:
     found = register_search.THING.charge(op, story, initial)
     proof = [it for it in story if it.id in found.operations[1:]]
-    has = "with" if op.value else "without"
     kind = Kind.PHANTOM_READ if found.kind is Kind.PHANTOM_READ else Kind.STALE_READ
-    said = f"{who(op)} viewed {named(op.key, 'the set')} {from_node(op)} {has} {spelt(element)}"
-    return charge(kind, f"{said}, although {_because(found, proof)}", op, *proof)
+    viewed = say("judge.viewed", who=who(op), key=named(op.key, say("judge.the-set")), when=from_node(op))
+    return charge(
+        kind,
+        phrases.although(showing(viewed, spelt(element), there=bool(op.value)), _because(found, proof)),
+        op,
+        *proof,
+    )
 
 
 def _because(found: Anomaly, proof: Sequence[Operation]) -> str:
     """What proves it of the element, as it does of its register."""
     if not proof:
-        return (
-            "nobody had added it" if found.kind is Kind.PHANTOM_READ else "no order of its adds and removes explains it"
-        )
+        return say("judge.never-added") if found.kind is Kind.PHANTOM_READ else say("judge.no-order-of-element")
     it = proof[0]
     if it.f == READ:
-        return f"{who(it)} had seen it {'there' if it.value else 'gone'} {from_node(it)}"
-    what = "add" if it.value else "removal"
-    return f"its {what} had been {'refused' if refuted(it) else 'acknowledged'} {by_node(it)}"
+        return _seen(it, there=bool(it.value))
+    noun = say("judge.noun.add" if it.value else "judge.noun.remove")
+    return say("judge.its-was-refused" if refuted(it) else "judge.its-was-acknowledged", noun=noun, when=by_node(it))
 
 
 def _both(one: Result, two: Result) -> Result:

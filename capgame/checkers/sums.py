@@ -39,6 +39,7 @@ from capgame.checkers.referee import happened, refuted
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
+from capgame.words import say
 
 SURE_MAX = 8  # charges of a key for which it is worth looking whether others would explain the gap
 
@@ -88,12 +89,17 @@ def imbalance(
         if max(sums) < low:
             reasons = list(_short(_preferred(booked, ending.promotions), kinds))
             found = _explain(reasons, low - max(sums), high - max(sums), charged)
-            proof = f"{phrases.shown(shown)}, although what was acknowledged comes to {low}{_at_least(low, high)}"
+            proof = phrases.although(
+                phrases.shown(shown),
+                say("judge.acknowledged-sum" if low == high else "judge.acknowledged-least", sum=low),
+            )
             anomalies += [_charge(it, key, proof, ending) for it in found]
         elif min(sums) > high:
             reasons = list(_over(_preferred(booked, ending.promotions), kinds))
             found = _explain(reasons, min(sums) - high, min(sums) - low, charged)
-            proof = f"{phrases.shown(shown)}, although all that was asked for comes to {high}{_at_most(low, high)}"
+            proof = phrases.although(
+                phrases.shown(shown), say("judge.asked-sum" if low == high else "judge.asked-most", sum=high)
+            )
             anomalies += [_charge(it, key, proof, ending) for it in found]
         if len(set(sums)) > 1:
             anomalies.append(disagreement(key, shown, [entry.op for entry in booked], ending.at))
@@ -207,26 +213,16 @@ def _others(reason: Reason, op: Operation, least: Any, most: Any) -> bool:
 
 def _charge(found: Found, key: str, proof: str, ending: Ending) -> Anomaly:
     op, amount, reason, alone = found
-    doubt = "" if alone else ", or others like it"
-    what = "was gone at the end" if reason.lost else "was booked more than once"
-    if refuted(op):
-        what = "was booked nevertheless"
-    said = f"{phrases.who(op)}'s {phrases.act(op)}, {phrases.history(op)}{doubt}, {what}: {proof}"
-    anomaly = charge(reason.kind, phrases.explained(said, op, ending.context), op, at=ending.at, amount=amount)
+    update = phrases.update(op) if alone else say("judge.or-others", update=phrases.update(op))
+    id_ = "judge.booked-anyway" if refuted(op) else "judge.gone" if reason.lost else "judge.booked-again"
+    said = phrases.explained(say(id_, update=update, copies=proof), op, ending.context)
+    anomaly = charge(reason.kind, said, op, at=ending.at, amount=amount)
     return anomaly if anomaly.key == key else _moved(anomaly, key)
 
 
 def _moved(anomaly: Anomaly, key: str) -> Anomaly:
     """The same on another key: the far side of a transfer."""
     return replace(anomaly, key=key)
-
-
-def _at_least(low: Any, high: Any) -> str:
-    return "" if low == high else " at least"
-
-
-def _at_most(low: Any, high: Any) -> str:
-    return "" if low == high else " at most"
 
 
 # ── What answers lean on: sums of updates that must have happened, and of those that may have.

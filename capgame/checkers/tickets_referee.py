@@ -51,12 +51,13 @@ from capgame.checkers.model import (
 )
 from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.set import because, ended, lost, repeated, split
+from capgame.checkers.set import because, ended, lost, repeated, showing, split
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
+from capgame.words import say
 
 KINDS = {Wrong.PHANTOM: Kind.PHANTOM_READ, Wrong.MISSING: Kind.STALE_READ, Wrong.BACK: Kind.STALE_READ}
 ENDLESS = sys.maxsize
@@ -151,24 +152,31 @@ class TicketsReferee:
         if happened(op) and event.seats.sure(op.value):
             first = event.shelf.flags[op.value].add
             assert first is not None
-            why = f"although {phrases.who(first)} had been given it {phrases.by_node(first)}"
+            why = say("judge.ticket-given", who=phrases.who(first), when=phrases.by_node(first))
             return self._say(Kind.OVERSOLD, f"{_reserved(op)} {phrases.by_node(op)}, {why}", op, first)
-        self.unjudged[op.key] = f"tickets: {op.value} is reserved for {op.key or 'the event'} a second time"
+        self.unjudged[op.key] = f"tickets: {op.value} is reserved for {op.key or say('judge.the-event')} a second time"
         return None
 
     def _oversold(self, op: Operation, last: Operation | None) -> Anomaly:
-        why = f"although no seat of {self._limit} was left"
+        why = say("judge.no-seat", seats=self._limit)
         if last is not None:
-            why += f": {phrases.who(last)} had been given the last {phrases.by_node(last)}"
+            why += ": " + say("judge.last-seat", who=phrases.who(last), when=phrases.by_node(last))
         proof = phrases.first([last])
         return self._say(Kind.OVERSOLD, f"{_reserved(op)} {phrases.by_node(op)}, {why}", op, *proof)
 
     def _sold_out(self, op: Operation, possible: int, ever: int, refused: Operation | None = None) -> Anomaly:
         stale = ever >= self._limit
-        why = f"although at most {possible} of {_seats(self._limit)} can have been taken"
+        why = say("judge.seats-free", taken=possible, seats=_seats(self._limit))
         if refused is not None:
-            why += f": {phrases.who(refused)}'s {phrases.act(refused)} was then refused {phrases.by_node(refused)}"
-        said = f"{phrases.who(op)} was told {op.no} by {op.key or 'the event'} {phrases.from_node(op)}, {why}"
+            why += f": {phrases.then_refused(refused, phrases.act(refused))}"
+        said = say(
+            "judge.was-told",
+            who=phrases.who(op),
+            no=op.no,
+            key=op.key or say("judge.the-event"),
+            when=phrases.from_node(op),
+            why=why,
+        )
         kind = Kind.STALE_READ if stale else Kind.PHANTOM_READ
         return self._say(kind, said, op, *phrases.first([refused]), at=refused.ended if refused else None)
 
@@ -187,7 +195,7 @@ class TicketsReferee:
             return self._charge(absent or fault, op.ended)
         if not broken:
             return None
-        why = f"although the cancellation of {op.value}, which it needed, was then refused {phrases.by_node(op)}"
+        why = say("judge.cancellation-refused", ticket=op.value, when=phrases.by_node(op))
         guilty = broken[0].op
         said = f"{_reserved(guilty)} {phrases.by_node(guilty)}, {why}"
         return self._say(Kind.OVERSOLD, said, guilty, op, at=op.ended)
@@ -209,14 +217,14 @@ class TicketsReferee:
 
     def _list(self, op: Operation, event: Event) -> Anomaly | None:
         if not isinstance(op.value, tuple):
-            return self._say(Kind.PHANTOM_READ, f"{_told(op)}, which is no list: {op.value}", op)
+            return self._say(Kind.PHANTOM_READ, say("judge.no-list", answer=_told(op), value=op.value), op)
         self._budget.step(len(op.value) // 16)
         shown = set(op.value)
         if len(shown) < len(op.value):
-            return self._say(Kind.OVERSOLD, f"{_told(op)} with {repeated(op.value)} twice", op)
+            return self._say(Kind.OVERSOLD, say("judge.twice", answer=_told(op), element=repeated(op.value)), op)
         if len(shown) > self._limit + event.forgiven:
             event.forgiven = len(shown) - self._limit
-            said = f"{_told(op)} with {len(shown)} tickets for {_seats(self._limit)}"
+            said = say("judge.too-many-listed", answer=_told(op), count=len(shown), seats=_seats(self._limit))
             return self._say(Kind.OVERSOLD, said, op)
         fault = event.shelf.view(op, shown)
         return self._charge(fault, op.ended) if fault else None
@@ -226,28 +234,34 @@ class TicketsReferee:
     def _charge(self, fault: Fault | None, at: int | None) -> Anomaly:
         assert fault is not None
         wrong, ticket, guilty, proof = fault
-        why = f"although {because(fault, 'reserved')}"
+        why = because(fault, "judge.never-reserved")
         if guilty.f == CANCEL:
-            answer = "cancelled" if wrong is not Wrong.MISSING else "was told absent of"
-            said = f"{phrases.who(guilty)} {answer} {ticket} of {guilty.key or 'the event'} {phrases.from_node(guilty)}"
+            answer = "judge.cancelled" if wrong is not Wrong.MISSING else "judge.told-absent"
+            said = say(
+                answer,
+                who=phrases.who(guilty),
+                ticket=ticket,
+                key=guilty.key or say("judge.the-event"),
+                when=phrases.from_node(guilty),
+            )
         else:
-            said = f"{_told(guilty)} {'without' if wrong is Wrong.MISSING else 'with'} {ticket}"
-        return self._say(KINDS[wrong], f"{said}, {why}", guilty, *phrases.first([proof]), at=at)
+            said = showing(_told(guilty), str(ticket), there=wrong is not Wrong.MISSING)
+        return self._say(KINDS[wrong], phrases.although(said, why), guilty, *phrases.first([proof]), at=at)
 
     def _say(self, kind: Kind, said: str, charged: Operation, *proof: Operation, at: int | None = None) -> Anomaly:
         return charge(kind, phrases.explained(said, charged, self._context), charged, *proof, at=at)
 
 
 def _seats(number: int) -> str:
-    return "1 seat" if number == 1 else f"{number} seats"
+    return say("judge.seats", count=number)
 
 
 def _reserved(op: Operation) -> str:
-    return f"{phrases.who(op)} reserved {op.value} for {op.key or 'the event'}"
+    return say("judge.reserved", who=phrases.who(op), ticket=op.value, key=op.key or say("judge.the-event"))
 
 
 def _told(op: Operation) -> str:
-    return f"{phrases.who(op)} listed {op.key or 'the event'} {phrases.from_node(op)}"
+    return say("judge.listed", who=phrases.who(op), key=op.key or say("judge.the-event"), when=phrases.from_node(op))
 
 
 def check(recorded: Recorded, budget: Budget) -> Result:
@@ -273,14 +287,14 @@ def finish(ending: Ending, seats: int = ENDLESS) -> list[Anomaly]:
     reserved = {(op.key, op.value): op for op in operations if op.f == RESERVE and (op.key, op.value) in shown_last}
     charged = _oversold_live(operations, seats)
     gone = [op for op in lost(ending, RESERVE, CANCEL) if op.id not in charged]
-    anomalies = [ended(Kind.LOST_SEAT, op, "was gone", ending) for op in gone]
+    anomalies = [ended(Kind.LOST_SEAT, op, "judge.gone", ending) for op in gone]
     for key, shown in finals.items():
         fullest = max(shown.values(), key=len, default=())
         holders = [reserved[key, ticket] for ticket in fullest if (key, ticket) in reserved]
         fresh = sorted((op for op in holders if op.id not in charged), key=_last_in)
         excess = len(fullest) - seats - (len(holders) - len(fresh))
         for op in fresh[:excess] if excess > 0 else ():
-            what = f"{len(fullest)} tickets for {_seats(seats)}"
+            what = say("judge.tickets-for", count=len(fullest), seats=_seats(seats))
             anomalies.append(_too_many(op, what, ending))
     return anomalies + split(ending, reserved)
 
@@ -297,7 +311,7 @@ def _last_in(op: Operation) -> tuple[bool, int]:
 
 
 def _too_many(op: Operation, what: str, ending: Ending) -> Anomaly:
-    said = f"{phrases.who(op)}'s {phrases.act(op)}, {phrases.history(op)}, was too many at the end: {what}"
+    said = say("judge.too-many", update=phrases.update(op), tickets=what)
     return charge(Kind.OVERSOLD, phrases.explained(said, op, ending.context), op, at=ending.at)
 
 

@@ -12,7 +12,7 @@ import pytest
 import capgame
 
 TOP = Path(capgame.__file__).parent
-DONE = ("telling/*.py", "game/refusals.py")
+DONE = ("checkers/sentence.py", "checkers/_impossible.py", "checkers/sums.py", "telling/*.py", "game/refusals.py")
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
 IDS = {"not verified", "reads {} stale", "takes over", "in time", "no ", r" at [\d.]+ s"}
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
