@@ -71,7 +71,7 @@ def _standing(sheet: Sheet, week: Week, record: WeekRecord) -> None:
         mark = record.marks[day : day + 1]
         hue = paint.text if mark else paint.you if day == week.day and not week.over else paint.muted
         marked = Span(f" {mark} ", _hue(sheet, mark), True) if mark else Span(" · ", paint.dim)
-        days += [Span(day_name(day)[:3], hue, day == week.day), marked]
+        days += [Span(day_name(day)[:3], hue, day == week.day), marked, Span(" " * (sheet.width > 90))]
     score = [Span(say("week.served", score=f"{week.score:,}"), paint.text, True)]
     coffee = Span(f"  {say('week.coffee-left') if record.coffee is None else say('week.coffee-gone')}", paint.muted)
     sheet.canvas.right(LEFT + sheet.width - 1, sheet.y, *score, coffee)
@@ -82,7 +82,7 @@ def _standing(sheet: Sheet, week: Week, record: WeekRecord) -> None:
         x, over = LEFT + place * (half + 1), int(budget.spent) - int(budget.size)
         told = say("week.over-by", over=over) if over > 0 else say("week.left", left=-over, size=int(budget.size))
         bar = sheet.canvas.put(x, sheet.y, f"{name} ", paint.text, bold=True)
-        end = x + half - 2 + place
+        end = x + half - 2
         health_bar(sheet.canvas, bar, sheet.y, end - bar - width_of(told), budget.left_ppm, sin)
         sheet.canvas.right(end, sheet.y, Span(told, sin if over > 0 else paint.text))
     sheet.y += 1

@@ -239,7 +239,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
     """Monday's briefing; then after each night its dawn, and the morning, the wait for the next day, or the story."""
 
     BINDINGS = [
-        Binding("enter", "go_on", later("keys.resume"), id="day.go_on"),
+        Binding("enter", "go_on", later("week.key.next"), id="day.go_on"),
         Binding("up,k", "turn(-1)", later("keys.up"), id="day.up"),
         Binding("down,j", "turn(1)", later("keys.down"), id="day.down"),
         *(Binding(str(n), f"mark({n - 1})", later("game.choice-n", n=n), id=f"day.choice{n}") for n in range(1, 5)),
@@ -290,7 +290,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         back = ("←", say("week.key.last-night"))
         if self._dawn and self._course is not None:
             coffee = (("c", say("week.key.coffee")),) * (record.coffee is None)
-            keys: Keys = (("↵", later("keys.resume")), *coffee, runbook, leave)
+            keys: Keys = (("↵", say("week.key.next")), *coffee, runbook, leave)
             return _framed(self, size, title, dawn_page(size, week, record, self._course, look), keys)
         if week.over:
             keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", later("keys.scroll")), back, leave)

@@ -25,12 +25,12 @@ from capgame import garbage
 from capgame.errors import BadInput, NotVerified, Problem, Undecided
 from capgame.game.result import RULES
 from capgame.records import calendar
-from capgame.records.code import WEEK, framed, unframed
+from capgame.records.code import WEEK, framed, is_code, unframed
 from capgame.records.progress import Progress
 from capgame.values.seed import canonical, seed_of_name
 from capgame.week._troubles import NIGHT_US, NIGHTS
 from capgame.week._week import MOVES_MOST, Booking, Moves, Week
-from capgame.words import say
+from capgame.words import languages, say, speaking
 
 EDITION = 1  # of how nights are composed, and what mornings and debts do
 FIRST = date(2026, 11, 30)
@@ -273,16 +273,29 @@ def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, Wee
         raise Undecided(say("week.code.rules", name=name, theirs=rules, ours=RULES, came=came(claimed)))
     if found != claimed:
         raise NotVerified(say("week.code.differs", name=name, claims=came(claimed), came=came(found)))
-    said, true = _squeezed(before).rpartition("#capgame")[2], _squeezed("".join(lines(week, found))[len("#capgame") :])
-    head = _squeezed(title_of(found.name))
-    if said.startswith(head[:4]) and said.endswith("capgamereplay") and said != f"{true}capgamereplay":
+    if not _is_told_truly(before, week, found):
         raise NotVerified(say("week.code.text", name=name, came=came(found)))
     return week, found
 
 
+def _is_told_truly(before: str, week: Week, record: WeekRecord) -> bool:
+    """Whether the lines of a week that stand right above its code are its own, in whichever language. Some may have
+    been left out; what is no such line is nobody's claim."""
+    _, head, said = before.rpartition("#capgame ")
+    told = [_squeezed(line) for line in f"{head}{said}".split("#")[1:]]
+    if not head or is_code(said) or not told[-1].endswith("capgamereplay"):
+        return True
+    told[-1] = told[-1].removesuffix("capgamereplay")
+    true = []
+    for language in languages():
+        with speaking(language):
+            true += map(_squeezed, lines(week, record))
+    return all(line in true for line in told)
+
+
 def _squeezed(text: str) -> str:
-    """What is left after a chat has wrapped and quoted it, or a table has lost its marks."""
-    return re.sub(r"[^#%0-9A-Za-z]", "", text)
+    """What is left after a chat has wrapped and quoted it, or a table has lost its marks and other letters."""
+    return re.sub(r"[^%0-9A-Za-z]", "", text)
 
 
 def came(record: WeekRecord) -> str:

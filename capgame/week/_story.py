@@ -43,7 +43,7 @@ def cost_told(cost: Cost) -> str:
 
 
 def called_told(night: Booking) -> str:
-    return "" if night.called is None else say("week.came-back", debt=night.called.told)
+    return "" if night.called is None else say(f"week.came-back.{night.called.kind}", node=night.called.node)
 
 
 def name_of(pick: str) -> str:
@@ -67,10 +67,8 @@ class Saving(NamedTuple):
         morning, name = day_name(self.morning), name_of(self.pick)
         if self.night is None:
             return say("week.saved.none", morning=morning, name=name)
-        without, cost = cost_told(self.without), cost_told(self.cost)
-        return say(
-            "week.saved.night", morning=morning, name=name, night=day_name(self.night), without=without, cost=cost
-        )
+        without = cost_told(self.without)
+        return say("week.saved.night", morning=morning, name=name, night=day_name(self.night), without=without)
 
 
 @garbage.ignored()

@@ -19,7 +19,7 @@ from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
 from capgame.week._mornings import IMPROVEMENTS
 from capgame.week._troubles import ANSWERS, TROUBLES, Night, nights_of
-from capgame.words import catalogue
+from capgame.words import catalogue, speaking
 
 SECOND = 1_000_000
 
@@ -174,6 +174,8 @@ def test_a_code_verifies_and_its_lines_give_nothing_away():
     assert (found, again.digest, again.booked) == (record, week.digest, week.booked)
     assert len(text.splitlines()) == 9
     assert not [word for word in (*TROUBLES, *IMPROVEMENTS, "promote", "route") if word in before]
+    with speaking("zh_CN"):  # a chat quotes it, somebody has left a line out, and the reader speaks another language
+        weeks.verified(code, before="\n> ".join(before.splitlines()[::2]))
     with pytest.raises(NotVerified, match="lines above the code"):
         weeks.verified(code, before=before.replace(f"{week.score:,}", "4,999"))
 
