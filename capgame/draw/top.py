@@ -16,7 +16,6 @@ from capgame.words import later, phrase, say
 
 WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
-_ROOM_FOR_LEFT = len("100% left") + 2  # so that a bar keeps its length
 _SOON_US = 15_000_000  # when "gone in 9s" appears
 
 
@@ -184,7 +183,8 @@ def _budget_in_one_row(
     then = "" if budget.as_of is None else f" {clock(budget.as_of, tenths=False)}"
     name = Span(budget.name, paint.text, bold=True)
     bar = canvas.spans(x, 1, name, Span(then, paint.unanswered), f" {percent(budget.value_ppm)} ")
-    room = x + width - bar - max(_ROOM_FOR_LEFT, measure(left) + 2)
+    most = width_of(f"100% {say('screens.left')}")  # so that a bar keeps its length
+    room = x + width - bar - max(most, measure(left)) - 2
     health_bar(canvas, bar, 1, room, budget.left_ppm, sin, budget.at_risk_ppm)
     _ghost(canvas, bar, 1, room, budget.left_ppm, rival_ppm)
     canvas.right(x + width - 2, 1, *left)

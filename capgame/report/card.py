@@ -19,7 +19,7 @@ from capgame.words import prose, say
 WIDTH, HEIGHT, EDGE = 1200, 630, 64
 CODE_MOST = 190  # characters that can be read off a picture
 LINE = 95
-SANS = "system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', sans-serif"
+SANS = "system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif"
 MONO = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace"
 STAR = "M0-20 6-7 20-6 9 4 13 18 0 10-13 18-9 4-20-6-6-7Z"
 

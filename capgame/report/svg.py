@@ -13,7 +13,7 @@ from capgame.draw.canvas import Canvas, Run
 from capgame.draw.cells import cells
 
 WIDTH, HEIGHT = 10, 20  # of a cell
-FONT = "DejaVu Sans Mono, Menlo, Consolas, monospace"
+FONT = "DejaVu Sans Mono, Menlo, Consolas, Noto Sans Mono CJK SC, PingFang SC, Microsoft YaHei, monospace"
 SIZE = 16
 BASELINE = 15
 SQUARE = 'stroke-linecap="square" shape-rendering="crispEdges"'

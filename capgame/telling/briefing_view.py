@@ -81,7 +81,7 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         heavier=rules.weights,
         truth_ppm=rules.truth_ppm,
         spares=tuple(
-            f"{about(Decimal(count)):,} {plural(kind, count)}"
+            say("briefing.so-many", number=about(Decimal(count)), kind=plural(kind, count))
             if count < requests
             else say("briefing.any-number", kind=plural(kind, count))
             for kind, count in fits.items()

@@ -17,6 +17,7 @@ from capgame.checkers.sentence import listed
 from capgame.game.session import Session
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.values.units import clock
+from capgame.words import say
 
 OnFrame = Callable[[int], Awaitable[None]]
 
@@ -101,7 +102,7 @@ class HandClock(FrameClock):
 
 STEP_US = 1_000
 STEP_US_MAX = 1_000_000
-_KINDS = {"ack": "an answer", "vote": "a vote", "hint": "a hint"}
+_KINDS = ("ack", "vote", "hint")  # all others are data
 
 
 async def step_on(session: Session) -> None:
@@ -128,10 +129,14 @@ def _half_way(session: Session, since: int) -> list[int]:
 def told(view: ShiftView, since: int) -> str:
     """What has happened since an instant: `0:14.032  n1 sends data to n2 and n3`."""
     at = f"{clock(view.now, tenths=False)}.{view.now // 1_000 % 1_000:03}"
-    faults = [f"{fault.label} begins" for fault in view.faults if fault.kind != "warning" and fault.begins > since]
+    faults = [
+        say("game.step-fault", fault=fault.label)
+        for fault in view.faults
+        if fault.kind != "warning" and fault.begins > since
+    ]
     lines = [line.text for line in reversed(view.log) if line.at > since]
     sent = [flight for flight in view.flights if flight.sent > since]
-    what = next(iter([*faults, *lines, *([_sent(sent)] if sent else [])]), "nothing that one could see")
+    what = next(iter([*faults, *lines, *([_sent(sent)] if sent else [])]), say("game.step-nothing"))
     return f"{at}  {what}"
 
 
@@ -140,7 +145,8 @@ def _sent(flights: list[FlightView]) -> str:
     first = flights[0]
     alike = [flight for flight in flights if (flight.source, flight.kind) == (first.source, first.kind)]
     others = len(flights) - len(alike)
-    more = f", and {others} more message{'s' if others > 1 else ''}" if others else ""
-    lost = ": lost" if all(flight.lost for flight in alike) else ""
     targets = listed(list(dict.fromkeys(flight.target for flight in alike)))
-    return f"{first.source} sends {_KINDS.get(first.kind, 'data')} to {targets}{lost}{more}"
+    kind = first.kind if first.kind in _KINDS else "data"
+    sends = say(f"game.step-sends-{kind}", source=first.source, targets=targets)
+    sends = say("game.step-lost", sends=sends) if all(flight.lost for flight in alike) else sends
+    return say("game.step-more", sends=sends, count=others) if others else sends

@@ -46,7 +46,7 @@ _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
     "breaks": draw_breaks, "moves": draw_moves, "command": draw_command,
 }  # fmt: skip
 
-BACK, AGAIN, HINT = ("backspace", later("keys.back")), ("ctrl+r", later("keys.again")), ("h", later("keys.hint"))
+BACK, AGAIN, HINT = ("backspace", later("keys.rewind")), ("ctrl+r", later("keys.again")), ("h", later("keys.hint"))
 LOOK_BACK = ("←", later("keys.go-back"))
 LAST = (HELP_KEY, ("esc", later("keys.leave")))
 # As many as there is room for; the rest is in the help.
@@ -64,7 +64,7 @@ NOTHING = (
 FOLDED = (
     ("space", later("keys.pause")),
     ("-+", later("keys.speed")),
-    ("←", later("keys.back")),
+    ("←", later("keys.rewind")),
     (":", later("keys.type")),
     ("i", later("keys.inspect")),
     ("g", later("keys.pager")),

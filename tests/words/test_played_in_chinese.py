@@ -1,0 +1,96 @@
+"""The game in another language: what is the same to the byte, and what changes without leaving it."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+from pathlib import Path
+
+import pytest
+from command import capgame
+from players import playing
+
+from capgame.draw.cells import width_of
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find
+from capgame.records.code import encode
+from capgame.records.progress import Progress
+from capgame.tui.settings import Options
+from capgame.words import MADE_UP, phrase, reason, say, speak, speaking, spoken
+
+ZH = "zh_CN"
+RUN = ("run", "two-rooms", "--move", "19s promote n2", "--move", "20s promote n1", "--until", "26s")
+HAN = re.compile("[\u4e00-\u9fff]")
+
+
+def test_what_scripts_read_is_the_same_in_every_language(tmp_path: Path) -> None:
+    """Of a run with pages, refusals, wrong answers and a move that is refused."""
+    files = {"--save": "run.capreplay", "--history": "run.edn", "--trace": "trace.jsonl"}
+    written, told = {}, {}
+    for language in ("en", "zh"):
+        (folder := tmp_path / language).mkdir()
+        wanted = [word for flag, name in files.items() for word in (flag, str(folder / name))]
+        told[language] = capgame(*RUN, *wanted, "--lang", language).stdout
+        written[language] = [(folder / name).read_bytes() for name in files.values()]
+    assert written["en"] == written["zh"]
+    assert HAN.search(told["zh"])
+    assert not HAN.search(told["en"])
+    english, chinese = (json.loads(capgame(*RUN, "--json", "--lang", language).stdout) for language in ("en", "zh"))
+    assert english | {"wall_s": 0} == chinese | {"wall_s": 0}
+
+
+def test_a_code_is_the_same_in_every_language() -> None:
+    def code(language: str) -> str:
+        with speaking(language):
+            level = find("first-cut")
+            return encode(run_level(level, moves=("1s route eu n1", "16s route eu n1")).result, level)
+
+    assert code("en") == code(ZH)
+
+
+def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() -> None:
+    why = "n2 has no share left, and cannot reach n1"
+    assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {why}."
+    speak(ZH)
+    assert phrase("{}: {}.", "eu", reason(why)) == "eu：n2 的份额用完了，够不着 n1。"
+    assert reason("my own strategy says no") == "my own strategy says no"
+
+
+def test_the_language_is_changed_in_the_settings_and_kept(tmp_path: Path) -> None:
+    async def main() -> None:
+        async with playing(tmp_path, won=True) as player:
+            assert "The First Cut" in player.text
+            await player.press("ctrl+o", "down", "right")
+            assert spoken() == ZH
+            await player.press("escape")
+            assert "The First Cut" not in player.text
+            assert say("keys.quit") in player.text.splitlines()[-1]
+            await player.press("ctrl+o", "down", "down", "right", "right")  # the ascii ink
+            assert spoken() == "en"
+            await player.press("escape")
+            assert player.text.isascii()
+            assert "The First Cut" in player.text
+
+    asyncio.run(main())
+    assert Progress(tmp_path).chosen("settings")["language"] == ZH
+
+
+@pytest.mark.parametrize("language", [ZH, MADE_UP])
+def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_path: Path) -> None:
+    """Home, briefing, plan, help and shift: every line is whole, and the first keys of each have room."""
+
+    async def main() -> None:
+        options = Options(language=language, reduced_motion=True, kernel="stepped", prepares=False)
+        async with playing(tmp_path, size=(80, 24), won=True, options=options) as player:
+            for key, does in (("", "play"), ("enter", "start"), ("tab", "start"), ("?", "scroll"), ("escape", "start")):
+                await player.press(*filter(None, [key]))
+                lines = player.text.splitlines()
+                assert max(map(width_of, lines)) <= 80
+                assert say(f"keys.{does}") in lines[-1], player.text
+            await player.press("enter")
+            await player.frames(1)
+            assert say("common.uptime") in player.text
+            assert say("screens.attention-head") in player.text
+
+    asyncio.run(main())
