@@ -24,7 +24,7 @@ from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.telling.causes import CauseView
 from capgame.telling.diagram import Hop, SequenceView, Step, instants
 from capgame.telling.postmortem_view import PostmortemView
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 NAME_MOST = 12
 MARKS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
@@ -167,7 +167,7 @@ def _title_row(canvas: Canvas, report: PostmortemView, cause: CauseView, view: S
     room = canvas.width - width_of(right) - width_of(title) - 16
     canvas.spans(
         1, 0, Span(say("report.show-me"), paint.text, bold=True), Span(f"  {title}", paint.text),
-        Span(clip(f"  {cause.what}: {of}", max(0, room)), hue), bg=paint.panel,
+        Span(clip("  " + phrase("{}: {}", cause.what, of), max(0, room)), hue), bg=paint.panel,
     )  # fmt: skip
     canvas.right(canvas.width - 2, 0, Span(right, paint.muted), bg=paint.panel)
 

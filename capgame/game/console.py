@@ -30,7 +30,7 @@ from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
 from capgame.values.units import parse_instant, show_duration, show_seconds
-from capgame.words import ENGLISH, each, later, reason, say, speaking, term
+from capgame.words import ENGLISH, clauses, each, later, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
 #
@@ -378,7 +378,7 @@ def found_at(service: Service, name: str) -> str:
     }
     said = [what for what, is_so in wrong.items() if is_so]
     return say(
-        "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=listed(said)
+        "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=clauses(said)
     )
 
 

@@ -6,7 +6,6 @@ from bisect import bisect_right
 from dataclasses import replace
 from typing import NamedTuple
 
-from capgame.checkers.sentence import listed
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, Run
 from capgame.game.result import Result
@@ -16,7 +15,7 @@ from capgame.levels.load import load_text
 from capgame.levels.night import as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.values.units import SECOND_US
-from capgame.words import joined, phrase, prose, say
+from capgame.words import clauses, joined, phrase, prose, say
 
 # ── the same moves, another cause
 
@@ -60,7 +59,7 @@ def short_of_the_best(level: Level, run: Run) -> str:
         said = say("verdict.behind-the-best", count=points)
     else:
         said = say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
-    return joined(said, say("verdict.the-best-has", what=listed(behind))) if behind else said
+    return joined(said, say("verdict.the-best-has", what=clauses(behind))) if behind else said
 
 
 def _best(level: Level, seed: str) -> Run | None:

@@ -52,7 +52,7 @@ def worth(result: Result) -> str:
     """`733 points, ★★`. Stars are for a shift that is over."""
     if result.outcome is Outcome.PENDING:
         return say("postmortem.points-so-far", points=say("common.points", count=result.score))
-    return ", ".join((say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star")))
+    return phrase("{}, {}", say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star"))
 
 
 # ── The strategies a player may take again, as the postmortem offers them: `1`, `2`, ...
@@ -224,7 +224,10 @@ def postmortem_view(
         wrong=wrong_answers(result),
         unanswered=unanswered(result),
         frontier=_points(
-            result, frontier, [offer.name for offer in offers], say("postmortem.watched") if watched else "you"
+            result,
+            frontier,
+            [offer.name for offer in offers],
+            say("postmortem.watched") if watched else say("postmortem.you"),
         ),
         frontier_note=_frontier_note(result, frontier),
         aha=prose(level.debrief.aha).strip(),

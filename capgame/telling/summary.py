@@ -44,7 +44,7 @@ from capgame.telling.causes import Impact, broken_contracts, called, ending, imp
 from capgame.telling.other_nights import short_of_the_best
 from capgame.telling.postmortem_view import Summary, worth
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import joined, listed, phrase, say
+from capgame.words import clauses, joined, listed, phrase, say
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -418,7 +418,7 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
     return joined(
-        phrase("{}.", listed(things)) if things else say("summary.no-cost"),
+        phrase("{}.", clauses(things)) if things else say("summary.no-cost"),
         _weighed(run, unserved),
         say("summary.makes", worth=worth(run.result)),
     )

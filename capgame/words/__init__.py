@@ -13,6 +13,7 @@ Rules:
 from capgame.words._catalogues import ENGLISH, FOLDER, MADE_UP, PROSE, catalogue, languages, names_in, translation
 from capgame.words._choice import VARIABLE, language_named, language_of_locale, own_name
 from capgame.words._speech import (
+    clauses,
     each,
     joined,
     later,
@@ -35,6 +36,7 @@ __all__ = [
     "PROSE",
     "VARIABLE",
     "catalogue",
+    "clauses",
     "each",
     "joined",
     "language_named",

@@ -156,6 +156,13 @@ def listed(names: Sequence[str], last: str = "and") -> str:
     return say("words.and", others=others, last=names[-1]) if last else f"{others}{say('words.comma')}{names[-1]}"
 
 
+def clauses(told: Sequence[str]) -> str:
+    """Whole clauses as one sentence: not every language joins them as it joins names."""
+    if len(told) < 2:
+        return "".join(told)
+    return say("words.and-also", others=say("words.pause").join(told[:-1]), last=told[-1])
+
+
 def each(names: Sequence[str]) -> str:
     """The same without commas, where they would be taken for those around it: "n1 and n2 and n3"."""
     return reduce(lambda others, last: listed((others, last)), map(str, names)) if names else ""

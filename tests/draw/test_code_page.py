@@ -8,6 +8,7 @@ from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.look import Look
 from capgame.draw.page import code_page, draw_long_page, rows_above
 from capgame.telling.shared_code import CodeState, CodeView, verdict
+from capgame.words import say
 
 LINE = "cap1:" + "0123456789ABCDEF" * 150 + " ★★☆ 750 night KIWI"
 FACTS = (("level", "The First Cut (first-cut)"), ("moves", "16s route eu n1 · 20s route eu home · and 12 more"))
@@ -42,7 +43,7 @@ def test_a_short_one_needs_no_scrolling() -> None:
 def test_every_standing_is_said_in_every_ink(ink: Ink, standing: CodeState) -> None:
     """In words, not in colour alone; ascii ink is ascii."""
     text = screen((80, 24), page(standing), Look(ink=ink)).text()
-    assert f" {standing.value} " in text
+    assert f" {say(f'shared.tag-{standing.value}')} " in text
     assert "Sent to the clipboard." in text
     assert ink is not Ink.ASCII or text.isascii()
 

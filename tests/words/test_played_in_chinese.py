@@ -60,7 +60,7 @@ def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() ->
 def test_the_language_is_changed_in_the_settings_and_kept(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path, won=True) as player:
-            assert "The First Cut" in player.text
+            await player.until(lambda: "The First Cut" in player.text)
             await player.press("ctrl+o", "down", "right")
             assert spoken() == ZH
             await player.press("escape")
