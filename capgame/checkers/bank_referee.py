@@ -58,7 +58,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
-from capgame.words import say
+from capgame.words import phrase, say
 
 READ = "read"
 UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)
@@ -219,7 +219,7 @@ class BankReferee:
             account.ledger.on_minus.add(op, wanted - low - isinstance(wanted - low, int))  # it held less, not as much
             return None
         kind = Kind.STALE_READ if account.least < wanted else Kind.PHANTOM_READ
-        return self._say(kind, f"{self._told(op)}, {_at_least(low)}", op, mark.raised)
+        return self._say(kind, phrase("{}, {}", self._told(op), _at_least(low)), op, mark.raised)
 
     def _note_retries(self, key: str, op: Operation, amount: Any) -> None:
         if amount < 0 and op.attempts > 1:
@@ -242,7 +242,7 @@ class BankReferee:
             why = _at_most(op.value - lacking)
         elif older:
             why = _at_least(_wanted(op) + lacking - isinstance(lacking, int) if op.no else op.value + lacking)
-        said = f"{self._told(op) if op.no else self._found(op)}, {why}"
+        said = phrase("{}, {}", self._told(op) if op.no else self._found(op), why)
         return self._say(Kind.STALE_READ if older else Kind.PHANTOM_READ, said, op, refused, at=refused.ended)
 
     def _overdrawn(self, op: Operation, amount: Any) -> Anomaly:
@@ -271,10 +271,10 @@ class BankReferee:
         if op.value > high:
             stale = op.value <= ledger.base + ledger.may[0]
             kind = Kind.STALE_READ if stale else Kind.MONEY_MADE
-            return self._say(kind, f"{self._found(op)}, {_at_most(high)}", op)
+            return self._say(kind, phrase("{}, {}", self._found(op), _at_most(high)), op)
         if op.value < low:
             kind = self._too_little(op, account, low)
-            return self._say(kind, f"{self._found(op)}, {_at_least(low)}", op, mark.raised)
+            return self._say(kind, phrase("{}, {}", self._found(op), _at_least(low)), op, mark.raised)
         ledger.on_plus.add(op, high - op.value, older=mark.minus)
         ledger.on_minus.add(op, op.value - low, older=mark.plus)
         return None

@@ -38,7 +38,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import ADD, COUNTER_READ
-from capgame.words import say
+from capgame.words import phrase, say
 
 KINDS = Kinds(
     credit_lost=Kind.LOST_ADD, credit_twice=Kind.DOUBLE_ADD, debit_lost=Kind.LOST_ADD, debit_twice=Kind.DOUBLE_ADD
@@ -120,7 +120,7 @@ class CounterReferee:
         self, kind: Kind, why: str, read: Operation, *proof: Operation | None, at: int | None = None
     ) -> Anomaly:
         found = f"{read.key}={phrases.plainly(read.value)}" if read.key else phrases.plainly(read.value)
-        said = say("judge.read", who=who(read), value=found, when=from_node(read)) + f", {why}"
+        said = say("judge.read", who=who(read), value=found, when=from_node(read)) + phrase(", {}", why)
         return charge(kind, phrases.explained(said, read, self._context), read, *phrases.first(proof), at=at)
 
 

@@ -52,7 +52,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.units import told_apart
-from capgame.words import say
+from capgame.words import phrase, say
 
 LOCK = "lock"  # the workload
 ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
@@ -197,7 +197,7 @@ class LockReferee:
             return None
         assert last is not None
         why = say("judge.lock-held", who=phrases.who(last), when=phrases.by_node(last))
-        return self._say(Kind.DOUBLE_EXECUTION, f"{_acquired(op)}, {why}", op, last)
+        return self._say(Kind.DOUBLE_EXECUTION, phrase("{}, {}", _acquired(op), why), op, last)
 
     def _release(self, op: Operation) -> Anomaly | None:
         seats, name = self._seats[op.key], self._releasing.pop(op.id)
@@ -222,7 +222,9 @@ class LockReferee:
     def _doubled(self, guilty: Operation, refused: Operation) -> Anomaly:
         """Somebody was given a lock whose holder seemed to have left it, and had not."""
         why = say("judge.although-refused", who=phrases.who(refused), act=refused.f, when=phrases.by_node(refused))
-        return self._say(Kind.DOUBLE_EXECUTION, f"{_acquired(guilty)}, {why}", guilty, refused, at=refused.ended)
+        return self._say(
+            Kind.DOUBLE_EXECUTION, phrase("{}, {}", _acquired(guilty), why), guilty, refused, at=refused.ended
+        )
 
     def _job(self, op: Operation) -> Anomaly | None:
         own, done = self._grants[op.key].of.get(op.process), self._done.setdefault(op.key, [])
@@ -236,13 +238,13 @@ class LockReferee:
         job, newer = done[before - 1]
         did = say("judge.job-done", who=phrases.who(op), key=op.key or say("judge.the-lock"), when=phrases.by_node(op))
         why = say("judge.newer-job", who=phrases.who(newer), when=phrases.by_node(newer), done=phrases.ended(job))
-        return self._say(Kind.DOUBLE_EXECUTION, f"{did}, {why}", op, newer, job, own)
+        return self._say(Kind.DOUBLE_EXECUTION, phrase("{}, {}", did, why), op, newer, job, own)
 
     def _not_held(self, op: Operation, refused: Operation | None = None) -> Anomaly:
         ever = bool(self._grants[op.key].returns)
         why = say("judge.lock-free")
         if refused is not None:
-            why += f": {phrases.then_refused(refused, ACQUIRE)}"
+            why += phrase(": {}", phrases.then_refused(refused, ACQUIRE))
         said = say(
             "judge.was-told",
             who=phrases.who(op),

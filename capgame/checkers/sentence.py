@@ -17,7 +17,7 @@ from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 from capgame.values.units import exact_seconds, told_apart
-from capgame.words import listed, say
+from capgame.words import listed, phrase, say
 
 __all__ = ("Context", "listed", "no_context")  # what others look for here, beside the sentences
 
@@ -208,7 +208,9 @@ def then_refused(op: Operation, what: str) -> str:
 def explained(said: str, answered: Operation, context: Context) -> Said:
     """The finished sentence, with what the world knows about the node that answered as its last clause."""
     clause = context(answered.node, answered.ended) if answered.node and answered.ended is not None else ""
-    return Said(told_apart(f"{said}; {clause}"), told_apart(clause, said)) if clause else Said(told_apart(said))
+    return (
+        Said(told_apart(phrase("{}; {}", said, clause)), told_apart(clause, said)) if clause else Said(told_apart(said))
+    )
 
 
 # ── what
@@ -260,7 +262,7 @@ def shown(finals: Mapping[str, Any], spell: Callable[[Any], str] = spelt) -> str
             holders.append((value, [node]))
         else:
             names.append(node)
-    return ", ".join(
+    return say("words.pause").join(
         say("judge.had", nodes=listed(names), value=spell(value) or say("judge.nothing")) for value, names in holders
     )
 

@@ -57,7 +57,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
-from capgame.words import say
+from capgame.words import phrase, say
 
 KINDS = {Wrong.PHANTOM: Kind.PHANTOM_READ, Wrong.MISSING: Kind.STALE_READ, Wrong.BACK: Kind.STALE_READ}
 ENDLESS = sys.maxsize
@@ -153,7 +153,7 @@ class TicketsReferee:
             first = event.shelf.flags[op.value].add
             assert first is not None
             why = say("judge.ticket-given", who=phrases.who(first), when=phrases.by_node(first))
-            return self._say(Kind.OVERSOLD, f"{_reserved(op)} {phrases.by_node(op)}, {why}", op, first)
+            return self._say(Kind.OVERSOLD, phrase("{} {}, {}", _reserved(op), phrases.by_node(op), why), op, first)
         self.unjudged[op.key] = f"tickets: {op.value} is reserved for {op.key or say('judge.the-event')} a second time"
         return None
 
@@ -162,13 +162,13 @@ class TicketsReferee:
         if last is not None:
             why += ": " + say("judge.last-seat", who=phrases.who(last), when=phrases.by_node(last))
         proof = phrases.first([last])
-        return self._say(Kind.OVERSOLD, f"{_reserved(op)} {phrases.by_node(op)}, {why}", op, *proof)
+        return self._say(Kind.OVERSOLD, phrase("{} {}, {}", _reserved(op), phrases.by_node(op), why), op, *proof)
 
     def _sold_out(self, op: Operation, possible: int, ever: int, refused: Operation | None = None) -> Anomaly:
         stale = ever >= self._limit
         why = say("judge.seats-free", taken=possible, seats=_seats(self._limit))
         if refused is not None:
-            why += f": {phrases.then_refused(refused, phrases.act(refused))}"
+            why += phrase(": {}", phrases.then_refused(refused, phrases.act(refused)))
         said = say(
             "judge.was-told",
             who=phrases.who(op),
@@ -197,7 +197,7 @@ class TicketsReferee:
             return None
         why = say("judge.cancellation-refused", ticket=op.value, when=phrases.by_node(op))
         guilty = broken[0].op
-        said = f"{_reserved(guilty)} {phrases.by_node(guilty)}, {why}"
+        said = phrase("{} {}, {}", _reserved(guilty), phrases.by_node(guilty), why)
         return self._say(Kind.OVERSOLD, said, guilty, op, at=op.ended)
 
     def _cancelled(self, op: Operation, event: Event) -> Anomaly | None:

@@ -12,9 +12,32 @@ import pytest
 import capgame
 
 TOP = Path(capgame.__file__).parent
-DONE = ("checkers/sentence.py", "checkers/_impossible.py", "checkers/sums.py", "telling/*.py", "game/refusals.py")
+DONE = (
+    "checkers/sentence.py",
+    "checkers/_impossible.py",
+    "checkers/sums.py",
+    "telling/*.py",
+    "game/refusals.py",
+    "draw/*.py",
+    "workloads/*.py",
+)
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
-IDS = {"not verified", "reads {} stale", "takes over", "in time", "no ", r" at [\d.]+ s"}
+IDS = {
+    " esc ",
+    " of ",
+    "LETTER SMALL",
+    "list change",
+    "list changes",
+    "conditional write",
+    "conditional writes",
+    "not verified",
+    "reads {} stale",
+    "takes over",
+    "in time",
+    "no ",
+    r" at [\d.]+ s",
+}
+TYPED = ("capgame new ", "capgame soak ", "capgame check ", "LATIN (")
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
 UNITS = {"ms"}
 
@@ -31,7 +54,7 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
             parts = node.values if isinstance(node, ast.JoinedStr) else [node]
             skipped.update(parts)
             text = "".join(str(part.value) if isinstance(part, ast.Constant) else "{}" for part in parts)
-            if " " in text and set(WORD.findall(text)) - UNITS and text not in IDS:
+            if " " in text and set(WORD.findall(text)) - UNITS and text not in IDS and not text.startswith(TYPED):
                 yield node.lineno, text
 
 
