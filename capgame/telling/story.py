@@ -28,6 +28,7 @@ from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
+from capgame.nemesis.words import FAULTS
 from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
@@ -335,7 +336,8 @@ class Context:
                 or any(one in ends and other in others for one, other in active.pairs)
             )
         ]
-        return found[-FAULTS_MOST:]
+        # What a protocol rests on is often taken away early, and shows late: without it the story makes no sense.
+        return [active for active in found if active in found[-FAULTS_MOST:] or FAULTS[active.fault.word].defies]
 
     def fault_steps(self, faults: Sequence[Active], ops: Sequence[Operation]) -> Iterator[Step]:
         """Each at its beginning, on the lines of the nodes that it befell; or of the worker between two of these
