@@ -92,7 +92,7 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     coming = [column_of(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
     newest = lasting[-1]
-    label = each([fault.label for fault in lasting])
+    label = each(list(dict.fromkeys(fault.label for fault in lasting)))
     label = label if width_of(label) <= room_after else newest.label
     room_before = now - column_of(view, canvas.width, newest.begins) - 2
     if width_of(label) <= room_after:

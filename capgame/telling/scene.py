@@ -189,7 +189,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         headline=headline(session, nodes, groups, cuts, tally, stands.live[session.shown]),
         log=tuple(line for line in _pager(session) if not fog or is_known(line, stands.at)),
         seconds=_seconds(session)[: stands.at // SECOND_US + 1],
-        faults=tuple(fault for fault in faults_of(session) if fault.kind == "warning" or not fog),
+        faults=tuple(_veiled(session, fault) for fault in faults_of(session) if fault.kind == "warning" or not fog),
         moves=tuple(MoveMark(r.at, r.move.text, r.done) for r in session.operator.records if r.done or r.pending),
         verbs=_verbs(session, nodes),
         knobs=_knobs(session),
@@ -339,6 +339,13 @@ def _seconds(session: Session) -> tuple[SecondView, ...]:
     return tuple(
         SecondView(r.offered, max(0, r.in_time - r.wrong), r.late, max(0, r.missed - r.late), r.wrong) for r in rows
     )
+
+
+def _veiled(session: Session, fault: FaultSpan) -> FaultSpan:
+    """Where a page has several causes, the timeline shows that something is wrong; what it is, the postmortem tells."""
+    if not session.level.causes or fault.kind == "warning":
+        return fault
+    return fault._replace(label=say("evidence.some-fault"))
 
 
 def faults_of(session: Session) -> tuple[FaultSpan, ...]:

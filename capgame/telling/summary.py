@@ -497,7 +497,7 @@ def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     if fewer is None:
         return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
     id_ = "summary.star-right" if worst.charged else "summary.star-served"
-    return joined(say(id_, stars=stars, wanted=wanted, fewer=fewer, total=worst.count), best)
+    return joined(say(id_, stars=stars, wanted=wanted, fewer=fewer), best)
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

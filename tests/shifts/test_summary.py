@@ -129,7 +129,7 @@ def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.next == (
         "You are 11 points short of the best run known for this night. "
-        "It needs 2 moves fewer and serves 6 more requests."
+        "It needs 2 fewer moves and serves 6 more requests."
     )
 
 
@@ -162,7 +162,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "25s route a n2")
-    assert lines.next.startswith("★★★ takes 800 points: 163 of those 362 would have to be served in time. You are 106")
+    assert lines.next.startswith("★★★ takes 800 points: serving 163 more requests in time would do it. You are 106")
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
