@@ -4,7 +4,6 @@ import json
 import shutil
 from dataclasses import replace
 from datetime import date, timedelta
-from functools import cache
 from pathlib import Path
 
 import pytest
@@ -17,6 +16,7 @@ from capgame.records.progress import Progress
 from capgame.values.seed import sayable
 from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
+from capgame.week._measure import is_fit
 from capgame.week._mornings import IMPROVEMENTS
 from capgame.week._troubles import ANSWERS, TROUBLES, Night, nights_of
 from capgame.words import catalogue, speaking
@@ -37,12 +37,6 @@ def night(week, *moves, pick=""):
     for move in moves:
         assert week.submit(week.tonight.aim.fill(move)).accepted, move
     return week.end()
-
-
-@cache
-def played(policy):
-    week = play_week(Week("KIWI"), load_policy(policy))
-    return week, WeekRecord("KIWI").of(week)
 
 
 # ── nights
@@ -146,11 +140,17 @@ def test_a_loan_is_attention_now_and_two_wrong_clocks_tomorrow(monkeypatch):
     assert week.copy().debts == week.debts
 
 
-def test_the_story_says_which_morning_saved_which_night():
-    week, _ = played("spare")
-    saved = [one for one in weeks.savings(week.seed, tuple(week.booked)) if one.night is not None]
-    assert saved
-    assert all(one.night >= one.morning and sum(one.without) > sum(one.cost) for one in saved)
+def test_the_story_says_which_morning_saved_which_night(monkeypatch):
+    only(monkeypatch, "door", "port", "cable")
+    monkeypatch.setattr(_week, "offers", lambda *_: ("cable", "generator"))
+    week = Week("A")
+    night(week, "route us n3")
+    night(week, "drain n2", "drain n3", pick="cable")
+    night(week, pick="generator")
+    cable, generator = weeks.savings(week.seed, tuple(week.booked))
+    assert (cable.night, generator.night) == (2, None)
+    assert cable.without.uptime > 10 * cable.cost.uptime
+    assert "Tuesday: A second sea cable. That saved Wednesday" in cable.told
 
 
 # ── the same to the last byte
@@ -167,15 +167,18 @@ def test_a_trial_leaves_nothing_behind_and_is_the_same_without_fork(monkeypatch)
 
 
 def test_a_code_verifies_and_its_lines_give_nothing_away():
-    week, record = played("spare")
+    week = Week("KIWI")
+    night(week, "route eu n1")
+    night(week, pick=week.offers[0])
+    record = WeekRecord("KIWI").of(week)
     text = weeks.shared(week, record)
     before, _, code = text.rpartition(" ")
     again, found = weeks.verified(code, before=f"Ann: {before} ")
     assert (found, again.digest, again.booked) == (record, week.digest, week.booked)
-    assert len(text.splitlines()) == 9
+    assert len(text.splitlines()) == 4
     assert not [word for word in (*TROUBLES, *IMPROVEMENTS, "promote", "route") if word in before]
     with speaking("zh_CN"):  # a chat quotes it, somebody has left a line out, and the reader speaks another language
-        weeks.verified(code, before="\n> ".join(before.splitlines()[::2]))
+        weeks.verified(code, before="\n> ".join(before.splitlines()[::3]))
     with pytest.raises(NotVerified, match="lines above the code"):
         weeks.verified(code, before=before.replace(f"{week.score:,}", "4,999"))
 
@@ -239,6 +242,12 @@ def test_what_is_no_week_in_a_save_is_passed_over(tmp_path):
 # ── commands
 
 
+def test_the_policy_that_searches_wins_a_week_that_the_one_that_serves_at_any_price_loses():
+    searched, served = (play_week(Week("JENO8"), load_policy(name)) for name in ("search", "serve"))
+    assert (searched.won, served.won) == (True, False)
+    assert any(one.called for one in served.booked)
+
+
 def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp_path, capsys):
     (tmp_path / "mine.py").write_text("def page(desk):\n    print(desk.page)\n    desk.move('promote n3')\n")
     assert run(["week", "--seed", "kiwi", "--policy", str(tmp_path / "mine.py"), "--json"]) == 0
@@ -276,6 +285,12 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     assert "They part on Monday night." in capsys.readouterr().out
     assert run(["replay", codes[1]]) == 0
     assert run(["try", codes[1]]) == 2
+
+
+@pytest.mark.soak
+def test_the_weeks_of_dates_are_fit():
+    for on in (0, 4, 40):
+        assert is_fit(weeks.measure("check", weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on)))))
 
 
 @pytest.mark.soak
