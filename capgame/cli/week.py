@@ -55,7 +55,7 @@ def act(options: argparse.Namespace) -> int:
         raise BadInput(Problem("--weeks", options.weeks, say("cli.without-measure"), say("cli.measure-advice")))
     name = next((weeks.week_named(getattr(options, by), f"--{by}") for by in ("seed", "date") if by in given), "")
     if options.policy is not None:
-        return _headless(name or weeks.this_week(), options)
+        return _headless(name, options)
     if options.json:
         raise BadInput(Problem("--json", "", say("cli.for-screen"), say("cli.policy-advice")))
     return open_week(options, name)
@@ -76,6 +76,8 @@ def open_week(options: argparse.Namespace, name: str) -> int:
 
 def _headless(name: str, options: argparse.Namespace) -> int:
     """What a program has played is practice. What it prints is no part of the answer."""
+    if not name or weeks.open_nights(WeekRecord(name)) < weeks.NIGHTS:  # it would tell of nights that are to come
+        raise BadInput(Problem("--policy", options.policy, say("week.policy-for"), say("week.policy-advice")))
     with redirect_stdout(sys.stderr):
         week = weeks.play_week(Week(weeks.seed_of(name)), weeks.load_policy(options.policy))
     record = WeekRecord(name, practice=True).of(week)

@@ -270,6 +270,13 @@ def test_a_policy_that_fails_is_told_why(source, said, tmp_path, capsys):
     assert said in capsys.readouterr().err
 
 
+def test_no_policy_tells_of_nights_that_are_not_open_yet(monkeypatch, capsys):
+    monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 23))
+    for week in ([], ["--date", "2026-12-22"]):
+        assert run(["week", "--policy", "spare", *week]) == 2
+        assert "--seed KIWI" in capsys.readouterr().err
+
+
 def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     codes = []
     for move in ((), ("route eu n1",)):
