@@ -20,6 +20,7 @@ from capgame.history.formats._pair import pair
 from capgame.history.formats.edn import BLANK
 from capgame.history.formats.source import Dialect, Entry, Source
 from capgame.history.operation import Recorded
+from capgame.words import later, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,11 +33,11 @@ class Format:
 
 
 FORMATS = {
-    "jepsen-edn": Format("EDN of Jepsen and Knossos, a vector or a map a line", jepsen_edn.entries, jepsen_edn.dialect),
-    "jepsen-log": Format("what Jepsen prints: jepsen.log, history.txt", jepsen_log.entries, jepsen_log.dialect),
-    "porcupine-kv": Format("Porcupine's key-value text", porcupine.kv_entries, porcupine.kv_dialect),
-    "porcupine-json": Format("Porcupine's operations as Go writes them", porcupine.entries, porcupine.dialect),
-    "json-lines": Format("JSON, an object a line or one array", json_lines.entries, json_lines.dialect),
+    "jepsen-edn": Format(later("formats.jepsen-edn"), jepsen_edn.entries, jepsen_edn.dialect),
+    "jepsen-log": Format(later("formats.jepsen-log"), jepsen_log.entries, jepsen_log.dialect),
+    "porcupine-kv": Format(later("formats.porcupine-kv"), porcupine.kv_entries, porcupine.kv_dialect),
+    "porcupine-json": Format(later("formats.porcupine-json"), porcupine.entries, porcupine.dialect),
+    "json-lines": Format(later("formats.json-lines"), json_lines.entries, json_lines.dialect),
 }
 KEY = re.compile(r":key\s")
 KEY_VALUE = re.compile(r":f\s+:(?:get|put|append)\b")
@@ -78,7 +79,7 @@ def recognize(source: Source) -> str:
         pass  # the first piece may be all blanks
     head = source.head()
     if not head.strip():
-        source.refuse(source.base, "history", "", "there: the file is empty", "did what should have written it fail?")
+        source.refuse(source.base, "history", "", say("formats.empty"), say("formats.empty-advice"))
     blank = BLANK.match(head)
     begin = head[blank.end() : blank.end() + 1] if blank else ""
     if begin not in ("{", "[", "(", "#", "") and jepsen_log.OPERATION.search(head):
@@ -87,12 +88,12 @@ def recognize(source: Source) -> str:
         return "porcupine-json" if CALLED.search(head) else "json-lines"
     if begin in ("{", "[", "(", "#", ""):
         return "porcupine-kv" if KEY.search(head) and KEY_VALUE.search(head) else "jepsen-edn"
-    advice = f"--format says which it is: {', '.join(FORMATS)}"
-    return source.refuse(source.base, "history", head[:40], "a history of a known format", advice)
+    advice = say("formats.format-advice", formats=", ".join(FORMATS))
+    return source.refuse(source.base, "history", head[:40], say("formats.a-known-format"), advice)
 
 
 def format_named(name: str) -> str:
     """The name, if there is such a format. Raises BadInput."""
     if name not in FORMATS:
-        raise BadInput(Problem("--format", name, "a format of histories", nearest(name, FORMATS)))
+        raise BadInput(Problem("--format", name, say("formats.a-format"), nearest(name, FORMATS)))
     return name

@@ -21,6 +21,7 @@ from capgame.levels.level import Level
 from capgame.levels.load import load_bytes, load_file
 from capgame.levels.names import BYTES_MAX
 from capgame.levels.value_types import read_slug
+from capgame.words import say
 
 SUFFIX = ".yaml"
 PLAYTEST = ".playtest.yaml"  # plays for any level, and no level
@@ -37,8 +38,8 @@ def find(text: str, folders: Sequence[Path] = ()) -> Level:
         return load_file(Path(text), is_shipped(Path(text)))
     files = _files(folders, CHAIR) | _files(folders)
     if text not in files:
-        advice = f"{nearest(text, files)}; a file ends in {SUFFIX}"
-        raise BadInput(Problem("level", text, "the id of a level", advice))
+        advice = say("cli.file-suffix", text=nearest(text, files), suffix=SUFFIX)
+        raise BadInput(Problem("level", text, say("records.a-level-id"), advice))
     return load_named(text, files[text])
 
 
@@ -104,7 +105,8 @@ def named_for(name: str, level: Level) -> Level:
         lines = level.source.splitlines()
         row = next((row for row, line in enumerate(lines, start=1) if line.startswith("id:")), 1)
         where = f"{level.path}:{row}:{1 + max(0, lines[row - 1].find(level.id))}"
-        raise BadInput(Problem("id", level.id, f"the name of its file, {plain(name)}", "give both one name", where))
+        expected = say("loader.file-name", name=plain(name))
+        raise BadInput(Problem("id", level.id, expected, say("loader.one-name"), where))
     return level
 
 
@@ -125,7 +127,7 @@ def _files(folders: Sequence[Path], below: str = "") -> dict[str, Path]:
     """Every level's file by its id, or those in a folder below; the first folder that has it wins."""
     for folder in folders:
         if not folder.is_dir():
-            raise BadInput(Problem("--levels", str(folder), "a folder", "name the folder that has the .yaml files"))
+            raise BadInput(Problem("--levels", str(folder), say("errors.a-folder"), say("loader.folder-advice")))
     files: dict[str, Path] = {}
     for folder in (*folders, shipped_folder()):
         for path in level_files(folder / below):
@@ -161,12 +163,13 @@ _SCHEMA = re.compile(rf"(?<=\$schema=)\S*{re.escape(SCHEMA)}")
 def id_for(path: Path) -> str:
     """The id of a level in a new file: its name. Raises BadInput."""
     if not path.name.lower().endswith(SUFFIX) or path.name.lower().endswith(PLAYTEST):
-        raise BadInput(Problem("PATH", str(path), f"a path that ends in {SUFFIX}", "write for example my-level.yaml"))
+        advice = say("loader.example", example="my-level.yaml")
+        raise BadInput(Problem("PATH", str(path), say("loader.a-path", suffix=SUFFIX), advice))
     try:
         return read_slug(path.stem)
     except BadInput:
-        advice = "use small letters, digits and dashes: my-level.yaml"
-        raise BadInput(Problem("PATH", str(path), "named as a level's id", advice)) from None
+        advice = say("loader.slug-advice", example="my-level.yaml")
+        raise BadInput(Problem("PATH", str(path), say("loader.named-as-id"), advice)) from None
 
 
 def begin(name: str, like: str = "") -> str:

@@ -17,12 +17,13 @@ from capgame.levels.key import ConvertedFrom, Key, ValueType
 from capgame.levels.names import Names
 from capgame.levels.shapes import RATE, steps
 from capgame.levels.value_types import Line, choose, named
+from capgame.words import say
 
 IF, OR = "if", "or"
 CAUSES_MAX = 8
 
 Rates = Annotated[tuple[RateStep, ...], ValueType(read_clients, steps(RATE))]
-Group = Annotated[str, named(lambda text, names: choose(text, names.groups, "a region with customers"))]
+Group = Annotated[str, named(lambda text, names: choose(text, names.groups, say("loader.a-region-with-customers")))]
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,16 +42,25 @@ class RootCause:
 def listed(found: Mapping[str, RootCause]) -> tuple[RootCause, ...]:
     """Each with its name, which `if` has to be able to say."""
     if not 2 <= len(found) <= CAUSES_MAX:
-        raise refuse(Problem("", "", f"2 to {CAUSES_MAX} causes by name", "write {cut: {was: ...}, dead: {was: ...}}"))
+        raise refuse(
+            Problem(
+                "",
+                "",
+                say("loader.some-causes", causes_max=CAUSES_MAX),
+                say("loader.write", example="{cut: {was: ...}, dead: {was: ...}}"),
+            )
+        )
     for name in (name for name in found if len(name.split()) != 1 or name in (IF, OR)):
-        raise refuse(Problem("", name, f"one word, and neither {IF} nor {OR}", "write for example disk-full"))
+        raise refuse(
+            Problem("", name, say("loader.a-cause-name", one=IF, other=OR), say("loader.example", example="disk-full"))
+        )
     return tuple(replace(cause, name=str(name)) for name, cause in found.items())
 
 
 def read_cause(text: str, names: Names) -> str:
     if not names.causes:
-        raise BadInput(Problem("", text, "a cause: this level has none", "declare them under `causes`"))
-    return choose(text, names.causes, "a cause of this level")
+        raise BadInput(Problem("", text, say("loader.no-causes"), say("loader.causes-advice")))
+    return choose(text, names.causes, say("loader.a-cause"))
 
 
 def read_if(text: str, names: Names) -> tuple[str, ...]:

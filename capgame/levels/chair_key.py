@@ -27,6 +27,7 @@ from capgame.nemesis.cuts import HOLDER, Topology, asks, parse_cut, parse_link, 
 from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.sentences import label, spell
 from capgame.nemesis.words import COMMON_KEYS, FAULTS, Fault, Target
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -47,12 +48,12 @@ def read_open_fault(node: Node, info: "ValidationInfo") -> Fault:
     names, notes = names_in(info), Notes()
     keys = node if isinstance(node, Mapping) else Mapping()
     for key in (key for key in CHOSEN if key in keys):
-        notes.note(keys.key_marks[key], Problem("", key, "a key of a word", "whoever plays it decides: take it out"))
+        notes.note(keys.key_marks[key], Problem("", key, say("loader.a-word-key"), say("loader.player-decides")))
     found = None if notes.found else fault_of(_begun(node), _with_places(names), notes)
     if found is not None and found.chance is not None:
-        notes.note(node.mark, Problem("", found.target, "decided: a night draws nothing here", "write one value"))
+        notes.note(node.mark, Problem("", found.target, say("loader.decided"), say("loader.one-value")))
     elif found is not None and not fills(found, names.topology):
-        notes.note(node.mark, Problem("", found.target, "possible on this cluster", "leave fewer places open"))
+        notes.note(node.mark, Problem("", found.target, say("loader.possible-on-cluster"), say("loader.fewer-places")))
     notes.close()
     assert found is not None, "a fault that is none was noted"
     return found
@@ -144,8 +145,8 @@ def _cost(fault: Fault, words: Words, topology: Topology) -> int:
     prices = [word.price for _, word in words if _allows(word.fault, fault, topology)]
     if not prices:
         known = ", ".join(name for name, _ in words)
-        advice = f"there is {known}; one fault for each machine, none longer than its word"
-        raise BadInput(Problem("chair", label(fault), "a fault that its words allow", advice))
+        advice = say("loader.words-advice", known=known)
+        raise BadInput(Problem("chair", label(fault), say("loader.an-allowed-fault"), advice))
     return min(prices)
 
 
@@ -210,10 +211,12 @@ def check_chair(chair: Chair, info: "ValidationInfo") -> Chair:
     """Its scripts are made of its words, and it is of one mind about the claim."""
     notes = Notes()
     if chair.par and chair.holds:
-        notes.note(None, Problem("", "", "of one mind: it has a par, and it holds", "take one of them away"))
+        notes.note(None, Problem("", "", say("loader.par-and-holds"), say("loader.remove-one")))
     price = _price(chair.script, "script", chair, info, notes)
     if chair.script and price and price != chair.par:
-        notes.within(".par").note(None, Problem("", str(chair.par), "what `script` costs", f"write {price}"))
+        notes.within(".par").note(
+            None, Problem("", str(chair.par), say("loader.script-cost"), say("loader.write", example=price))
+        )
     for name, script in chair.obvious:
         _price(script, f"obvious.{name}", chair, info, notes)
     notes.close()

@@ -23,7 +23,7 @@ from capgame.nemesis.cuts import NAME, RESERVED
 from capgame.nemesis.words import Span, When, parse_when
 from capgame.strategies import STRATEGIES
 from capgame.values.sequential import Sequential
-from capgame.values.units import is_paged, on_night, parse_duration, parse_instant, show_count, show_duration
+from capgame.values.units import is_paged, on_night, parse_duration, parse_instant, show_duration
 from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
@@ -54,7 +54,7 @@ def _called(tree: Mapping) -> Iterator[Found]:
     """Whoever waits for the pager has to hear it once."""
     moves = tree.get("moves")
     if isinstance(moves, Mapping) and moves.get("from") == FIRST_PAGE and not (tree.get("faults") or tree.get("pages")):
-        problem = Problem("moves.from", FIRST_PAGE, "possible here: nothing ever pages", "add a fault, or leave it out")
+        problem = Problem("moves.from", FIRST_PAGE, say("loader.nothing-pages"), say("loader.add-fault"))
         yield moves["from"].mark, problem
 
 
@@ -68,9 +68,7 @@ def _protected(tree: Mapping, names: Names) -> Iterator[Found]:
     """Locks protect something: the jobs under them are done there."""
     workload = tree.get("workload")
     if isinstance(workload, Mapping) and workload.get("kind") == LockWorkload.id and not names.topology.resource:
-        problem = Problem(
-            "cluster", "", "complete for locks: resource is missing", "add `resource: [NODE]`, one of its own"
-        )
+        problem = Problem("cluster", "", say("loader.resource-missing"), say("loader.resource-advice"))
         yield workload["kind"].mark, problem
 
 
@@ -80,14 +78,19 @@ def _one_speed(cluster: Mapping) -> Iterator[Found]:
         mark = max(
             cluster.key_marks["capacity"], cluster.key_marks["service"], key=lambda mark: (mark.line, mark.column)
         )
-        yield mark, Problem("cluster", "", "of one speed: it has a capacity and a service", "take one of them away")
+        yield mark, Problem("cluster", "", say("loader.one-speed"), say("loader.remove-one"))
 
 
 def _eyes(cluster: Mapping) -> Iterator[Found]:
     """Through fog one sees with somebody's eyes."""
     if "fog" in cluster and "monitor" not in cluster:
         mark = cluster.key_marks["fog"]
-        yield mark, Problem("cluster.fog", "", "without a monitor to look through", "add `monitor: {sites: [cloud]}`")
+        yield (
+            mark,
+            Problem(
+                "cluster.fog", "", say("loader.no-monitor"), say("loader.add", example="monitor: {sites: [cloud]}")
+            ),
+        )
 
 
 def _places(cluster: Node | None) -> Iterator[Found]:
@@ -96,8 +99,13 @@ def _places(cluster: Node | None) -> Iterator[Found]:
     if not isinstance(regions, Mapping):
         return
     if not regions:
-        yield regions.mark, Problem("cluster.regions", "", "one region or more", "write {us: {nodes: n1 n2}}")
-    taken = dict.fromkeys(regions, "a region")
+        yield (
+            regions.mark,
+            Problem(
+                "cluster.regions", "", say("loader.some-regions"), say("loader.write", example="{us: {nodes: n1 n2}}")
+            ),
+        )
+    taken = dict.fromkeys(regions, say("loader.a-region"))
     for region, mark in regions.key_marks.items():
         yield from _name(region, mark, f"cluster.regions.{region}")
     for region, keys in regions.items():
@@ -114,15 +122,15 @@ def _nodes(nodes: Scalar, thing: str, taken: dict[str, str]) -> Iterator[Found]:
         at += len(node)
         yield from _name(node, mark, thing)
         if node in taken:
-            yield mark, Problem(thing, node, f"a new name: it is {taken[node]} already", "every name stands for one")
-        taken[node] = "a node"
+            yield mark, Problem(thing, node, say("loader.name-taken", taken=taken[node]), say("loader.names-advice"))
+        taken[node] = say("loader.a-node")
 
 
 def _name(name: str, mark: Mark, thing: str) -> Iterator[Found]:
     if name in RESERVED or name == INSIDE:
-        yield mark, Problem(thing, name, "a free name: it means something in faults and tables", "choose another")
+        yield mark, Problem(thing, name, say("loader.name-reserved"), say("loader.choose-another"))
     elif not re.fullmatch(NAME, name):
-        yield mark, Problem(thing, name, "a name", "use letters, digits and single dashes: n1, us-east")
+        yield mark, Problem(thing, name, say("loader.a-name"), say("loader.name-advice"))
 
 
 def _pairs(table: Node | None, key: str, names: Names) -> Iterator[Found]:
@@ -134,9 +142,9 @@ def _pairs(table: Node | None, key: str, names: Names) -> Iterator[Found]:
     for pair, mark in table.key_marks.items():
         both = "~".join(sorted(pair.split("~")))
         if pair not in known and "~".join(reversed(pair.split("~"))) not in known:
-            yield mark, Problem(f"cluster.{key}", pair, "inside or a pair of regions", nearest(pair, known))
+            yield mark, Problem(f"cluster.{key}", pair, say("loader.a-pair"), nearest(pair, known))
         elif both in taken:
-            yield mark, Problem(f"cluster.{key}", pair, "a new pair: it stands here the other way round", "keep one")
+            yield mark, Problem(f"cluster.{key}", pair, say("loader.pair-twice"), say("loader.keep-one"))
         taken.add(both)
 
 
@@ -147,7 +155,12 @@ def _all_pairs(table: Node | None, names: Names) -> Iterator[Found]:
     wanted = {INSIDE: "2ms", **{f"{one}~{other}": "80ms" for one, other in combinations(names.regions, 2)}}
     for pair, example in wanted.items():
         if pair not in table and "~".join(reversed(pair.split("~"))) not in table:
-            yield table.mark, Problem("cluster.rtt", "", f"complete: {pair} is missing", f"add `{pair}: {example}`")
+            yield (
+                table.mark,
+                Problem(
+                    "cluster.rtt", "", say("loader.missing", key=pair), say("loader.add", example=f"{pair}: {example}")
+                ),
+            )
 
 
 def play_names(plays: Node | None) -> Iterator[Found]:
@@ -158,7 +171,7 @@ def play_names(plays: Node | None) -> Iterator[Found]:
         if not isinstance(name, Scalar):
             continue
         if str(name) in first:
-            problem = Problem("plays", name, f"a new name: the play on line {first[str(name)]} has it", "rename one")
+            problem = Problem("plays", name, say("loader.play-twice", line=first[str(name)]), say("loader.rename-one"))
             yield name.mark, problem
         first.setdefault(str(name), name.mark.line)
 
@@ -173,10 +186,10 @@ def _refused_offers(tree: Mapping) -> Iterator[tuple[Mark, Problem]]:
     for name, keys in offers.items():
         strategy = _strategy(name, keys)
         if reason := STRATEGIES[strategy].refuses(thing) if strategy in STRATEGIES else "":
-            expected = f"for a {workload.kind} workload: {reason}"
+            expected = say("loader.for-workload", kind=workload.kind, reason=reason)
             yield (
                 offers.key_marks[name],
-                Problem(f"strategies.{name}", strategy, expected, "offer another strategy"),
+                Problem(f"strategies.{name}", strategy, expected, say("loader.offer-another-strategy")),
             )
 
 
@@ -204,7 +217,7 @@ def check_after_faults(tree: Mapping, names: Names) -> Iterator[FoundTime]:
         thing, said = f"faults[{place}]", fault.get("at")
         when, problem = _read(said), None
         if when is not None and when.after > place:
-            problem = Problem(f"{thing}.at", str(said), "after a fault that stands before it", _advice(place))
+            problem = Problem(f"{thing}.at", str(said), say("loader.after-earlier-fault"), _advice(place))
         at = None if problem else _resolved(when, begins)
         begins.append(at)
         if when is not None and when.after and at is not None:
@@ -220,7 +233,7 @@ def _of_page(thing: str, said: Node | None, begins: list[Span | None], names: Na
     if said is None or when is None or not when.after:
         return
     if when.after > len(begins):
-        yield said.mark, Problem(thing, str(said), "after a fault of this level", _advice(len(begins)))
+        yield said.mark, Problem(thing, str(said), say("loader.after-a-fault"), _advice(len(begins)))
     elif (at := _resolved(when, begins)) and (problem := _outside(thing, said, at, names)):
         yield said.mark, problem
 
@@ -248,9 +261,12 @@ def _resolved(when: When | None, begins: list[Span | None]) -> Span | None:
 def _outside(thing: str, said: Node | None, at: Span, names: Names) -> Problem | None:
     if names.duration_us is None or at.high < names.duration_us:
         return None
-    latest = f"on some nights it is {show_duration(at.high)}"
+    latest = say("loader.some-nights", at=show_duration(at.high))
     return Problem(
-        thing, str(said), f"within the shift of {show_duration(names.duration_us)}", f"{latest}: begin earlier"
+        thing,
+        str(said),
+        say("loader.within-shift-of", duration=show_duration(names.duration_us)),
+        say("loader.start-earlier-than", latest=latest),
     )
 
 
@@ -260,13 +276,13 @@ def _warned_early(thing: str, said: Node | None, at: Span) -> Problem | None:
         warn_us = parse_duration(str(said)) if isinstance(said, Scalar) else 0
     except BadInput:
         return None
-    return Problem(thing, str(said), "within the shift", "warn at most `at` before") if warn_us > at.low else None
+    return (
+        Problem(thing, str(said), say("loader.within-shift"), say("loader.warn-advice")) if warn_us > at.low else None
+    )
 
 
 def _advice(there: int) -> str:
-    return (
-        f"there {'is' if there == 1 else 'are'} {show_count(there, 'fault')} to count from" if there else "give a time"
-    )
+    return say("loader.faults-to-count", count=there) if there else say("loader.give-time")
 
 
 def check_after_pages(level: Level, plays: tuple[Play, ...], tree: Mapping, name: str) -> None:
@@ -274,7 +290,9 @@ def check_after_pages(level: Level, plays: tuple[Play, ...], tree: Mapping, name
     problems = []
     for place, play in enumerate(plays):
         if play.cause and play.seed:
-            both = Problem(f"plays[{place}].cause", play.cause, "for use with `seed`", "a seed has its cause: drop one")
+            both = Problem(
+                f"plays[{place}].cause", play.cause, say("cli.with", other="`seed`"), say("loader.seed-has-cause")
+            )
             problems.append(located(node_at(tree, ("plays", place, "cause")).mark, both, name)[1])
         for key, number, problem in dict.fromkeys(_of_play(level, play)):
             mark = node_at(tree, ("plays", place, key, number)).mark
@@ -307,5 +325,9 @@ def _of_night(level: Level, play: Play, claims: tuple[str, ...]) -> Iterator[tup
                 yield from ((key, number, problem) for problem in bad.problems)
                 continue
             if at >= level.duration_us:
-                advice = f"that night it is {show_duration(at)}: choose an earlier time"
-                yield key, number, Problem("", text, f"within the shift of {show_duration(level.duration_us)}", advice)
+                advice = say("loader.that-night", at=show_duration(at))
+                yield (
+                    key,
+                    number,
+                    Problem("", text, say("loader.within-shift-of", duration=show_duration(level.duration_us)), advice),
+                )

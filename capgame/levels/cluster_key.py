@@ -30,6 +30,7 @@ from capgame.sim.capacity import QUEUE_US
 from capgame.sim.cluster import Monitor
 from capgame.strategies import STRATEGIES
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, parse_instant, parse_rate, show_rate
+from capgame.words import listed, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -43,13 +44,13 @@ def read_site(text: str, names: Names) -> str:
     if text in (*names.regions, *names.nodes):
         return text
     if not re.fullmatch(NAME, text) or (text in RESERVED and text != OPS):
-        raise BadInput(Problem("", text, "a region, a node, or a free name", "write for example cloud"))
+        raise BadInput(Problem("", text, say("loader.a-site"), say("loader.example", example="cloud")))
     return text
 
 
 def read_seat(text: str, names: Names) -> str:
     """The site from which the player sees the cluster."""
-    return choose(text, names.topology.sites, "one of the monitor's sites")
+    return choose(text, names.topology.sites, say("loader.a-monitor-site"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +82,8 @@ class MonitorKeys:
 def make_monitor(keys: MonitorKeys) -> Monitor:
     """With a quorum that its sites can be; who sees through one site alone has no other."""
     if keys.sites and keys.quorum > len(keys.sites):
-        advice = "ask for fewer, or list more sites"
-        raise refuse(Problem("", str(keys.quorum), f"a quorum of {len(keys.sites)} sites at most", advice))
+        advice = say("loader.quorum-advice")
+        raise refuse(Problem("", str(keys.quorum), say("loader.a-quorum", count=len(keys.sites)), advice))
     sites = keys.sites or ((keys.at,) if keys.at else ())
     return Monitor(sites, keys.quorum, keys.at, keys.auto, keys.detect_us)
 
@@ -104,7 +105,8 @@ class RateStep:
 def read_nodes(text: str) -> tuple[str, ...]:
     nodes = tuple(text.split())
     if not 1 <= len(nodes) <= NODES_MAX:
-        raise BadInput(Problem("", text, f"1 to {NODES_MAX} nodes", "write for example n1 n2"))
+        expected = say("loader.some-nodes", nodes_max=NODES_MAX)
+        raise BadInput(Problem("", text, expected, say("loader.example", example="n1 n2")))
     return nodes
 
 
@@ -132,23 +134,24 @@ def _step(at: str, steps: Mapping, notes: Notes) -> RateStep:
 def _rate(text: str) -> int:
     milli = parse_rate(text)
     if milli > RATE_MAX_MILLI:
-        raise BadInput(Problem("", text, f"a rate up to {show_rate(RATE_MAX_MILLI)}", "a shift is simulated, not run"))
+        expected = say("loader.a-rate-up-to", most=show_rate(RATE_MAX_MILLI))
+        raise BadInput(Problem("", text, expected, say("loader.rate-advice")))
     return milli
 
 
 def read_capacity(text: str) -> int:
     milli = _rate(text)
     if not milli:
-        raise BadInput(Problem("", text, "a rate above 0/s", "without capacity an operation takes no time"))
+        raise BadInput(Problem("", text, say("loader.a-positive-rate"), say("loader.capacity-advice")))
     return milli
 
 
 def read_region(text: str, names: Names) -> str:
-    return choose(text, names.regions, "a region of this level")
+    return choose(text, names.regions, say("loader.a-region-here"))
 
 
 def read_node(text: str, names: Names) -> str:
-    return choose(text, names.nodes, "a node of this level")
+    return choose(text, names.nodes, say("loader.a-node-here"))
 
 
 def read_witness(text: str, names: Names) -> str:
@@ -156,7 +159,7 @@ def read_witness(text: str, names: Names) -> str:
     read_node(text, names)
     for strategy in names.offers.values():
         if strategy in STRATEGIES and not STRATEGIES[strategy].witnesses:
-            raise BadInput(Problem("", text, f"a node with data: {strategy} has no use for a witness", "offer another"))
+            raise BadInput(Problem("", text, say("loader.no-witness", strategy=strategy), say("loader.offer-another")))
     return text
 
 
@@ -169,8 +172,10 @@ def read_shard(nodes: tuple[str, ...], info: "ValidationInfo") -> tuple[str, ...
     for region, home in names.topology.regions.items():
         holders = [node for node in home if node not in info.data.get("resource", ())]
         if whole and nodes and holders and not set(holders) & set(nodes):
-            expected = f"in every region: {whole[0]} keeps each key in all of them, and {region} has no node of these"
-            raise refuse(Problem("", " ".join(nodes), expected, f"add {' or '.join(holders)}"))
+            expected = say("loader.in-every-region", whole=whole[0], region=region)
+            raise refuse(
+                Problem("", " ".join(nodes), expected, say("loader.add-nodes", holders=listed(list(holders), "or")))
+            )
     return nodes
 
 

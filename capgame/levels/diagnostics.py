@@ -18,6 +18,8 @@ from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
 
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.names import Mapping, Mark, Node, Scalar, Sequence, place
+from capgame.nemesis.fault import column_pattern
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationError
@@ -82,12 +84,12 @@ class Notes:
 
 def without_column(expected: str) -> str:
     """What was expected, without the column that the language of the text tells."""
-    return _COLUMN.sub("", expected)
+    return column_pattern().sub("", str(expected))
 
 
 def _offset(problem: Problem, text: str) -> int:
     """How far into its text a problem is: where it says so, else where its value stands, if only once."""
-    if found := _COLUMN.search(problem.expected):
+    if found := column_pattern().search(str(problem.expected)):
         return int(found["inside"] or found["before"]) - 1
     value = problem.value
     return text.index(value) if value and text.count(value) == 1 else 0
@@ -157,15 +159,15 @@ def _missing(made: type, loc: Loc) -> Problem:
     field = _keys_at(made, loc[:-1])[key]
     example = field.examples[0] if field.examples else "..."
     thing = path_of(loc[:-1]) or made.__name__.lower()
-    return Problem(thing, "", f"complete: {key} is missing", f"add `{key}: {example}`")
+    return Problem(thing, "", say("loader.missing", key=key), say("loader.add", example=f"{key}: {example}"))
 
 
 def _unknown(made: type, loc: Loc) -> Problem:
     home = path_of(loc[:-1])
-    expected = f"a key of {home or 'a ' + made.__name__.lower()}"
+    expected = say("loader.a-key-of", home=home) if home else say("loader.a-key-of-a", what=made.__name__.lower())
     key = str(loc[-1])
     if " " in key:  # the rest of a text
-        return Problem("key", key, expected, "within {...} a comma ends a text, unless there are quotes around it")
+        return Problem("key", key, expected, say("loader.comma-advice"))
     return Problem("key", key, expected, nearest(key, _keys_at(made, loc[:-1])))
 
 
@@ -194,8 +196,8 @@ def not_a_text(node: Mapping | Sequence) -> Problem:
     """A list or a mapping where one text belongs; often a cut that lacks its quotes."""
     if isinstance(node, Sequence) and all(isinstance(item, Scalar) for item in node):
         text = f"[{', '.join(map(str, node))}]"
-        return Problem("", text, "a text: YAML reads it as a list", f"quote this: {quoted(text)}")
-    return Problem("", _shown(node), "a text", "write one value on this line")
+        return Problem("", text, say("loader.read-as-list"), say("loader.quote-this", text=quoted(text)))
+    return Problem("", _shown(node), say("loader.a-text"), say("loader.one-value-here"))
 
 
 def _shown(node: Node) -> str:
@@ -210,14 +212,14 @@ def _shown(node: Node) -> str:
 
 def _shape(kind: str) -> str:
     return {
-        "model_type": "keys with values",
-        "dict_type": "keys with values",
-        "tuple_type": "a list",
-    }.get(kind, f"valid ({kind})")
+        "model_type": say("loader.a-mapping"),
+        "dict_type": say("loader.a-mapping"),
+        "tuple_type": say("loader.a-list"),
+    }.get(kind, say("loader.valid", kind=kind))
 
 
 def _shape_advice(kind: str) -> str:
-    return "write [a, b], or one `- ` a line" if kind == "tuple_type" else "write {key: value}, or one key a line"
+    return say("loader.list-advice") if kind == "tuple_type" else say("loader.mapping-advice")
 
 
 # ── Advice for values that YAML reads as something else: it shows the line's value in quotes.
@@ -242,7 +244,7 @@ def quote_this(line: str, column: int) -> str:
 
 
 def _advice(head: str, value: str) -> str:
-    return f"quote this: {head}{quoted(value)}" if MISREAD.search(value) else ""
+    return say("loader.quote-this", text=head + quoted(value)) if MISREAD.search(value) else ""
 
 
 def quoted(value: str) -> str:

@@ -27,6 +27,7 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
 from capgame.nemesis.cuts import LETTER
 from capgame.values.units import WHOLE_PPM, on_night, parse_duration, parse_instant, parse_share
+from capgame.words import later, say
 
 Value: TypeAlias = Fraction | str | None
 Argument: TypeAlias = str | int
@@ -35,10 +36,10 @@ Argument: TypeAlias = str | int
 class Kind(Enum):
     """What a subject is measured in."""
 
-    SHARE = "a share such as 99%"
-    NUMBER = "a number such as 20"
-    WORD = "a word"
-    ANSWER = "yes or no"
+    SHARE = "share"
+    NUMBER = "number"
+    WORD = "word"
+    ANSWER = "answer"
 
 
 class World(Protocol):
@@ -80,7 +81,7 @@ class Failed:
     figure: str = field(default="", compare=False)  # would make it true in the place of its own; empty: none should
 
     def __str__(self) -> str:
-        return f"expected {self.expected}, got {self.got}"
+        return say("loader.expected-got", expected=self.expected, got=self.got)
 
 
 Judgement: TypeAlias = Held | Failed
@@ -129,7 +130,7 @@ _SENTENCE = re.compile(
 )
 _NUMBER = re.compile(r"-?[0-9]{1,12}(?:\.[0-9]{1,9})?")
 _WORD = re.compile(rf"(?!_){LETTER}(?:{LETTER}|[.-])*")
-_EXAMPLE = "write for example `stars is 3` or `24s served(eu, 2s) >= 99%`"
+_EXAMPLE = later("loader.expect-advice")
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,8 +150,12 @@ class Expectation:
         found = _SENTENCE.fullmatch(on_night(text, rings, "expectation").strip())
         if found is None:
             # In a YAML list the comma of `served(eu, 2s)` ends the text, unless there are quotes around it.
-            advice = 'quote this: "24s served(eu, 2s) >= 99%"' if text.count("(") != text.count(")") else _EXAMPLE
-            raise BadInput(Problem("expectation", text, "PATH OP VALUE or AT FUNCTION OP VALUE", advice))
+            advice = (
+                say("loader.quote-this", text='"24s served(eu, 2s) >= 99%"')
+                if text.count("(") != text.count(")")
+                else _EXAMPLE
+            )
+            raise BadInput(Problem("expectation", text, say("loader.an-expectation"), advice))
         if found["at"] is None and found["call"] is None and found["subject"] not in ("leader", "primary"):
             return _on_result(text, found)
         return _at_instant(text, found)
@@ -174,16 +179,17 @@ class Expectation:
 def _on_result(text: str, found: re.Match[str]) -> Expectation:
     path = SHORT.get(found["subject"], found["subject"])
     if path not in PATHS:
-        raise BadInput(Problem("path", found["subject"], "a key of the result", nearest(path, PATHS)))
+        raise BadInput(Problem("path", found["subject"], say("loader.a-result-key"), nearest(path, PATHS)))
     return Expectation(text, None, path, (), *_claim(found, PATHS[path]))
 
 
 def _at_instant(text: str, found: re.Match[str]) -> Expectation:
     name = found["subject"]
     if name not in FUNCTIONS:
-        raise BadInput(Problem("function", name, "one that can be asked of an instant", nearest(name, FUNCTIONS)))
+        raise BadInput(Problem("function", name, say("loader.a-function"), nearest(name, FUNCTIONS)))
     if found["at"] is None:
-        raise BadInput(Problem("expectation", text, "complete: it has no instant", f"write for example `24s {text}`"))
+        advice = say("loader.example", example=f"`24s {text}`")
+        raise BadInput(Problem("expectation", text, say("loader.no-instant"), advice))
     names, kind = FUNCTIONS[name]
     arguments = _arguments(name, names, found["call"])
     return Expectation(text, parse_instant(found["at"]), name, arguments, *_claim(found, kind))
@@ -194,7 +200,7 @@ def _arguments(name: str, names: tuple[str, ...], call: str | None) -> tuple[Arg
     given = [part.strip() for part in inside.split(",")] if inside else []
     shape = f"{name}({', '.join(names)})" if names else name
     if len(given) != len(names) or not all(given):
-        raise BadInput(Problem(name, inside or "nothing", shape, f"write {shape}"))
+        raise BadInput(Problem(name, inside or "nothing", shape, say("loader.write", example=shape)))
     return tuple(_argument(text, kind) for text, kind in zip(given, names, strict=True))
 
 
@@ -206,7 +212,7 @@ def _claim(found: re.Match[str], kind: Kind) -> tuple[str, Value]:
     """The operator and the value, where both fit what is measured."""
     op, text = found["op"], found["value"]
     if op in ORDERS and (kind in (Kind.WORD, Kind.ANSWER) or text == "none"):
-        raise BadInput(Problem("operator", op, f"usable here: {found['subject']} has no order", "write is or is not"))
+        raise BadInput(Problem("operator", op, say("loader.no-order", found=found["subject"]), say("loader.is-advice")))
     return op, _value(text, kind)
 
 
@@ -222,7 +228,7 @@ def _value(text: str, kind: Kind) -> Value:
             return text
         case Kind.WORD if _WORD.fullmatch(text):
             return text
-    raise BadInput(Problem("value", text, kind.value, "compare with one"))
+    raise BadInput(Problem("value", text, say(f"loader.kind-{kind.value}"), say("loader.compare-advice")))
 
 
 def _look_up(result: object, path: str) -> object:

@@ -16,6 +16,7 @@ from capgame.levels.value_types import names_in
 from capgame.nemesis.fault import parse_open_fault
 from capgame.nemesis.words import FAULTS, FLAP_KEYS, Fault, Target
 from capgame.values.units import show_duration
+from capgame.words import listed, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -46,7 +47,10 @@ def _without(node: Mapping, key: str) -> Mapping:
 def fault_of(node: Node, names: Names, notes: Notes) -> Fault | None:
     """The same below any key; what is wrong is noted."""
     if not isinstance(node, Mapping):
-        notes.note(node.mark, Problem("", "", "a fault", "write for example {at: 12s, for: 30s, cut: n3 | n1 n2}"))
+        notes.note(
+            node.mark,
+            Problem("", "", say("cli.a-fault"), say("loader.example", example="{at: 12s, for: 30s, cut: n3 | n1 n2}")),
+        )
         return None
     readable = {key: value for key, value in node.items() if key != FLAP or _flap_reads(value, notes.within(".flap"))}
     try:
@@ -56,7 +60,12 @@ def fault_of(node: Node, names: Names, notes: Notes) -> Fault | None:
             _blame(problem, node, notes)
         return None
     if names.duration_us is not None and _latest(fault) >= names.duration_us:
-        late = Problem("", str(node["at"]), f"within the shift of {show_duration(names.duration_us)}", "begin earlier")
+        late = Problem(
+            "",
+            str(node["at"]),
+            say("loader.within-shift-of", duration=show_duration(names.duration_us)),
+            say("loader.start-earlier"),
+        )
         notes.within(".at").note(node["at"].mark, late)
     return fault
 
@@ -97,7 +106,12 @@ def _flap_reads(flap: Node, notes: Notes) -> bool:
         for key, value in bent:
             notes.within(f".{key}").note(value.mark, not_a_text(value))
         return not bent
-    notes.note(flap.mark, Problem("", "", f"a mapping of {' and '.join(FLAP_KEYS)}", "write {down: 3s, every: 6s}"))
+    notes.note(
+        flap.mark,
+        Problem(
+            "", "", say("loader.a-flap", keys=listed(FLAP_KEYS)), say("loader.write", example="{down: 3s, every: 6s}")
+        ),
+    )
     return False
 
 

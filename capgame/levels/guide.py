@@ -7,7 +7,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from itertools import combinations
 from pathlib import Path
@@ -199,9 +199,9 @@ def _instants(level: Level, tree: Mapping) -> Iterator[tuple[int, int | None]]:
 
 def _mistake(problem: Problem) -> Mistake:
     _, line, column = problem.where.rsplit(":", 2) if problem.where.count(":") >= 2 else ("", "1", "1")
-    value = f"{problem.value!r} " if problem.value and problem.thing != "YAML" else ""  # that is the whole line
-    says = plain(f"{value}is not {problem.expected}")
-    return Mistake(int(line), int(column), plain(problem.thing), says, plain(problem.advice))
+    value = problem.value if problem.value and problem.thing != "YAML" else ""  # that is the whole line
+    says = replace(problem, value=value).complaint
+    return Mistake(int(line), int(column), plain(problem.thing), says, plain(str(problem.advice)))
 
 
 # ── Where in a level a cursor is, by the text before it: the path of keys, and whether a key is typed there or a value.

@@ -52,6 +52,7 @@ from capgame.nemesis.words import Fault
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.units import SECOND_US, on_night, show_duration
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -70,17 +71,17 @@ def read_offer_name(text: str, names: Names) -> str:
     parts = set(text.split(","))
     if all("=" in part for part in parts):
         return next((name for name in names.offers if parts <= set(name.split(","))), None) or choose(
-            text, names.offers, "offers of this level"
+            text, names.offers, say("loader.offers-here")
         )
     first = next((offer for offer, strategy in names.offers.items() if strategy == text), None)
-    return first if first and text not in names.offers else choose(text, names.offers, "an offer of this level")
+    return first if first and text not in names.offers else choose(text, names.offers, say("loader.an-offer-here"))
 
 
 def read_knobs(node: Node, info: "ValidationInfo") -> tuple[tuple[str, str], ...]:
     """The knobs that a play sets: in range first, then allowed by the plan."""
     names, notes = names_in(info), Notes()
     if not isinstance(node, Mapping):
-        notes.note(node.mark, Problem("", "", "keys with values", "write {knob: value}"))
+        notes.note(node.mark, Problem("", "", say("loader.a-mapping"), say("loader.write", example="{knob: value}")))
         notes.close()
         return ()
     strategy = _strategy(info, names)
@@ -88,7 +89,7 @@ def read_knobs(node: Node, info: "ValidationInfo") -> tuple[tuple[str, str], ...
         check_knobs(strategy, dict(node), node, names, notes)
     for knob in node:
         if knob not in names.planned and not notes.found:
-            problem = Problem("", knob, "a knob that plan.knobs lists", nearest(knob, names.planned))
+            problem = Problem("", knob, say("loader.a-planned-knob"), nearest(knob, names.planned))
             notes.note(node.key_marks[knob], problem)
     notes.close()
     return texts(dict(node))
@@ -107,16 +108,16 @@ def read_claim(text: str, names: Names) -> str:
     claim = Expectation.parse(text, None)
     if claim.at is None:
         if claim.subject == "offer" and claim.value is not None:
-            choose(str(claim.value), names.offers, "an offer of this level")
+            choose(str(claim.value), names.offers, say("loader.an-offer-here"))
         return text
     _check_time(claim.at, text, names)
     for kind, word in zip(FUNCTIONS[claim.subject][0], claim.arguments, strict=True):
         if kind == "node":
-            choose(str(word), names.nodes, "a node of this level")
+            choose(str(word), names.nodes, say("loader.a-node-here"))
         elif kind == "group":
-            choose(str(word), names.groups, "a client group of this level")
+            choose(str(word), names.groups, say("loader.a-group-here"))
     if claim.subject in ("leader", "primary") and claim.value is not None:
-        choose(str(claim.value), names.nodes, "a node of this level")
+        choose(str(claim.value), names.nodes, say("loader.a-node-here"))
     return text
 
 
@@ -137,8 +138,8 @@ def _check_move(text: str, names: Names, strategy: str | None) -> Move:
 
 def _check_time(at: int, text: str, names: Names) -> None:
     if names.duration_us is not None and at > names.duration_us:
-        within = f"within the shift of {show_duration(names.duration_us)}"
-        raise BadInput(Problem("", text, within, "choose an earlier time"))
+        within = say("loader.within-shift-of", duration=show_duration(names.duration_us))
+        raise BadInput(Problem("", text, within, say("loader.earlier-time")))
 
 
 def _strategy(info: "ValidationInfo", names: Names) -> str | None:

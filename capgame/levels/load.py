@@ -24,6 +24,7 @@ from capgame import sealed
 from capgame.errors import BadInput, Problem
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX
+from capgame.words import say
 
 KEPT_MAX = 64
 
@@ -32,7 +33,7 @@ _kept: OrderedDict[tuple[str, str], Level] = OrderedDict()
 
 def load_file(path: Path, shipped: bool = False) -> Level:
     """The level in a file. Raises BadInput with everything that is wrong with it."""
-    return load_bytes(read_file(path, "level", "capgame levels lists those there are"), str(path), shipped)
+    return load_bytes(read_file(path, "level", say("loader.levels-advice")), str(path), shipped)
 
 
 def read_file(path: Path, thing: str, advice: str = "") -> bytes:
@@ -42,7 +43,7 @@ def read_file(path: Path, thing: str, advice: str = "") -> bytes:
             return file.read(BYTES_MAX + 1)  # the cap refuses the rest without reading it
     except (OSError, ValueError) as error:  # a path with a NUL is a ValueError
         why = str(getattr(error, "strerror", None) or error).lower()
-        raise BadInput(Problem(thing, str(path), f"a file that can be read: {why}", advice)) from None
+        raise BadInput(Problem(thing, str(path), say("loader.readable", why=why), advice)) from None
 
 
 def load_text(text: str, name: str = "level") -> Level:

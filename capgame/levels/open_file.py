@@ -26,6 +26,7 @@ from capgame.errors import BadInput, Problem
 from capgame.files import free, replace, target
 from capgame.levels.load import read_file
 from capgame.levels.names import BYTES_MAX
+from capgame.words import say
 
 DRAFTS = "drafts"  # in the folder of saves
 THEIRS = ".theirs"  # what a file held that was overwritten
@@ -85,7 +86,7 @@ class OpenFile:
         return kept
 
     def _refusal(self, why: str) -> BadInput:
-        return BadInput(Problem("file", str(self.path), f"one that can be written: {why}", "the text is still here"))
+        return BadInput(Problem("file", str(self.path), say("loader.writable", why=why), say("loader.text-kept")))
 
     # ── others
 
@@ -132,7 +133,8 @@ class OpenFile:
 def _content(path: Path) -> bytes:
     data = read_file(path, "level")
     if len(data) > BYTES_MAX:  # the rest was not read, and would be gone when it is saved
-        raise BadInput(Problem("level", str(path), f"at most {BYTES_MAX:,} bytes", "a level needs some 4,000"))
+        expected = say("records.within-bytes", bytes_max=BYTES_MAX)
+        raise BadInput(Problem("level", str(path), expected, say("loader.usual-size")))
     return data
 
 

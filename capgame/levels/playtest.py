@@ -23,6 +23,7 @@ from capgame.levels.night import play_on
 from capgame.levels.products import named_twice, placed, read_checked
 from capgame.levels.shapes import TEXT
 from capgame.levels.yaml_reader import read_yaml
+from capgame.words import say
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +55,8 @@ def _level(tree: Mapping, path: Path, folders: Sequence[Path]) -> Level:
     said = tree.get("level")
     if not isinstance(said, Scalar):
         where = place(str(path), said.mark if said is not None else tree.mark)
-        raise BadInput(Problem("level", "", "the id of a level, or a path", "add `level: first-cut`", where))
+        advice = say("loader.add", example="level: first-cut")
+        raise BadInput(Problem("level", "", say("loader.an-id-or-path"), advice, where))
     try:
         return find(str(path.parent / said) if said.lower().endswith(SUFFIX) else str(said), folders)
     except BadInput as error:

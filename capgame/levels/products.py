@@ -17,6 +17,7 @@ from capgame.levels.key import Key
 from capgame.levels.level import LEAST, MOST, Level, Offer, Play, Product
 from capgame.levels.names import Mapping, Mark, Names, Scalar, Sequence, names_of, place, scalar
 from capgame.values.units import WHOLE_PPM, parse_share, show_share
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 
 PRODUCTS = "products"
@@ -89,20 +90,31 @@ def check_products(tree: Mapping, name: str) -> None:
 def _wrong(tree: Mapping) -> Iterator[Found]:
     products = tree[PRODUCTS]
     if not isinstance(products, Mapping) or not LEAST <= len(products) <= MOST:
-        yield products.mark, Problem(PRODUCTS, "", f"{LEAST} to {MOST} products by name", f"write {EXAMPLE}")
+        yield (
+            products.mark,
+            Problem(
+                PRODUCTS, "", say("loader.some-products", least=LEAST, most=MOST), say("loader.write", example=EXAMPLE)
+            ),
+        )
         return
     for key in ("workload", "strategies"):
         if key in tree:
-            yield tree.key_marks[key], Problem("level", key, f"below each of {PRODUCTS}", "move it there")
+            yield (
+                tree.key_marks[key],
+                Problem("level", key, say("loader.below-each", products=PRODUCTS), say("loader.move-there")),
+            )
     total = 0
     for product, keys in products.items():
         thing = f"{PRODUCTS}.{product}"
         if not isinstance(keys, Mapping):
-            yield products.key_marks[product], Problem(thing, "", "keys with values", f"write {EXAMPLE}")
+            yield (
+                products.key_marks[product],
+                Problem(thing, "", say("loader.a-mapping"), say("loader.write", example=EXAMPLE)),
+            )
             continue
         for key in keys:
             if key not in OWN:
-                yield keys.key_marks[key], Problem(thing, key, "a key of a product", nearest(key, OWN))
+                yield keys.key_marks[key], Problem(thing, key, say("loader.a-product-key"), nearest(key, OWN))
         share = keys.get("share", scalar("", keys.mark))
         try:
             total += parse_share(str(share), f"{thing}.share")
@@ -110,7 +122,7 @@ def _wrong(tree: Mapping) -> Iterator[Found]:
             yield share.mark, bad.problems[0]
             return
     if total != WHOLE_PPM:
-        yield products.mark, Problem(PRODUCTS, show_share(total), "shares that add up to 100%", "share out all of it")
+        yield products.mark, Problem(PRODUCTS, show_share(total), say("loader.whole-shares"), say("loader.share-all"))
 
 
 def shares_of(tree: Mapping) -> dict[str, int]:

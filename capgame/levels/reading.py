@@ -18,7 +18,8 @@ from capgame.levels.night import as_if, as_written, night, play_on
 from capgame.levels.products import PRODUCTS, read_level, read_products
 from capgame.levels.yaml_reader import read_yaml, refuse_hard_blanks
 from capgame.nemesis.words import Fault
-from capgame.values.units import PER_SECOND_MILLI, SECOND_US, show_count, show_duration
+from capgame.values.units import PER_SECOND_MILLI, SECOND_US, show_duration
+from capgame.words import say
 
 SAY = "say"  # the prose of faults, whose fields are no keys
 
@@ -98,10 +99,15 @@ def check_work(level: Level, tree: Mapping, name: str) -> None:
     if (events := events_of(level)) <= EVENTS_MAX:
         return
     asked, nodes = operations_of(level), len(level.cluster.nodes)
-    what = f"{asked:,} operations, {show_count(nodes, 'node')}, {show_count(len(level.faults), 'fault')}"
+    what = say(
+        "loader.work",
+        asked=asked,
+        nodes=say("soak.nodes", count=nodes),
+        faults=say("soak.faults", count=len(level.faults)),
+    )
     takes, most = (show_duration(each * EVENT_US // ROUND_US * ROUND_US) for each in (events, EVENTS_MAX))
-    expected = f"a run of at most some {most}: it would take some {takes}"
-    advice = "shorten `duration`, or lower what `clients` ask and how often faults come and go"
+    expected = say("loader.too-much-work", most=most, takes=takes)
+    advice = say("loader.work-advice")
     raise BadInput(located(tree.key_marks["duration"], Problem("level", what, expected, advice), name)[1])
 
 

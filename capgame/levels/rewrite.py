@@ -16,6 +16,7 @@ from capgame.levels.names import Mapping as NamesMapping
 from capgame.levels.names import Mapping as Tree
 from capgame.levels.names import Scalar, Sequence, place
 from capgame.levels.yaml_reader import read_yaml
+from capgame.words import say
 
 
 def rewritten(text: str, keys: Mapping[str, Any]) -> str:
@@ -84,7 +85,11 @@ def write_figures(path: Path, figures: Iterable[Figure]) -> list[str]:
             where = place(str(path), claim.mark)
             if claim.steady:
                 changes.append((claim.mark.line, claim.mark.column, claim, figure.figure))
-            says = f"now {figure.figure}" if claim.steady else f"change it by hand to {figure.figure}"
+            says = (
+                say("loader.figure-now", figure=figure.figure)
+                if claim.steady
+                else say("loader.figure-by-hand", figure=figure.figure)
+            )
             said.append(f"{where}: {figure.play}: {claim.strip()}: {says}")
     for line, column, claim, text in sorted(changes, reverse=True):  # from the right, so that no column moves
         row = 2 * (line - 1)

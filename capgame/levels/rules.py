@@ -31,6 +31,7 @@ from capgame.levels.workload_key import ALL_OPERATIONS, ANOMALIES, CONTRACTS, FI
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.words import When, parse_when
 from capgame.values.units import SECOND_US
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -64,22 +65,29 @@ def read_page_time(text: str, names: Names) -> When:
     """An instant of the shift, or what a night makes one of."""
     when = parse_when(text, "")
     if names.duration_us is not None and when.span.high >= names.duration_us:
-        raise BadInput(Problem("", text, "within the shift", "choose an earlier time"))
+        raise BadInput(Problem("", text, say("loader.within-shift"), say("loader.earlier-time")))
     return when
 
 
 def read_from(text: str) -> bool:
     """Whether the console takes moves only from the first page on."""
-    return choose(text, (START, FIRST_PAGE), "when moves are first taken") == FIRST_PAGE
+    return choose(text, (START, FIRST_PAGE), say("loader.a-moves-from")) == FIRST_PAGE
 
 
 def read_stars(stars: tuple[int, ...]) -> tuple[int, int]:
     """Two thresholds: the second star's, and the third's above it."""
     if len(stars) != 2 or not stars[0] < stars[1]:
         shown = ", ".join(map(str, stars))
-        raise refuse(Problem("", f"[{shown}]", "two rising scores", "write for example [700, 850]"))
+        raise refuse(Problem("", f"[{shown}]", say("loader.two-scores"), say("loader.example", example="[700, 850]")))
     if stars[1] < THIRD_STAR_MIN:
-        raise refuse(Problem("", str(stars[1]), f"at least {THIRD_STAR_MIN} for the third star", "ask for mastery"))
+        raise refuse(
+            Problem(
+                "",
+                str(stars[1]),
+                say("loader.third-star", third_star_min=THIRD_STAR_MIN),
+                say("loader.third-star-advice"),
+            )
+        )
     return stars[0], stars[1]
 
 
@@ -88,14 +96,16 @@ def read_without(node: Node, info: "ValidationInfo") -> tuple[str, ...]:
     names, notes = names_in(info), Notes()
     if isinstance(node, Sequence):
         for place, verb in enumerate(node):
-            notes.within(f"[{place}]").attempt(verb, lambda text: choose(text, names.verbs, "a verb that moves allow"))
-    elif notes.attempt(node, lambda text: choose(text, (PLAN,), "a list of verbs, or plan")) and not names.planned:
-        notes.note(node.mark, Problem("", PLAN, "possible here: no knob is in plan.knobs", "list those that matter"))
+            notes.within(f"[{place}]").attempt(
+                verb, lambda text: choose(text, names.verbs, say("loader.an-allowed-verb"))
+            )
+    elif notes.attempt(node, lambda text: choose(text, (PLAN,), say("loader.verbs-or-plan"))) and not names.planned:
+        notes.note(node.mark, Problem("", PLAN, say("loader.no-plan"), say("loader.plan-advice")))
     notes.close()
     return tuple(map(str, node)) if isinstance(node, Sequence) else (str(node),)
 
 
-VerbName = Annotated[str, one_of(VERBS, "a verb")]
+VerbName = Annotated[str, one_of(VERBS, later("loader.a-verb"))]
 _ONE = time(1, DURATION_MAX_US)
 DEADLINE = either(_ONE, keyed(dict.fromkeys(OPERATIONS, _ONE), OPERATIONS))
 

@@ -17,6 +17,7 @@ from capgame.levels.value_types import choose, names_in
 from capgame.levels.workload_key import UNLOCKS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, parse_knob
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -47,7 +48,7 @@ def read_offers(node: Node, info: ValidationInfo) -> tuple[Offer, ...]:
     if isinstance(node, Mapping) and node:
         offers = [_offer(name, node, names, notes.within(f".{name}")) for name in node]
     else:
-        notes.note(node.mark, Problem("", "", "one offer or more, each with its name", f"write for example {EXAMPLE}"))
+        notes.note(node.mark, Problem("", "", say("loader.some-offers"), say("loader.example", example=EXAMPLE)))
     notes.close()
     return tuple(offers)
 
@@ -56,7 +57,7 @@ def _offer(name: str, offers: Mapping, names: Names, notes: Notes) -> Offer:
     keys = offers[name]
     if not isinstance(keys, Mapping):
         if keys:  # `raft:` and nothing more presets nothing
-            notes.note(keys.mark, Problem("", "", "keys with values", f"write for example {EXAMPLE}"))
+            notes.note(keys.mark, Problem("", "", say("loader.a-mapping"), say("loader.example", example=EXAMPLE)))
         keys = Mapping()
     said = keys.get("is", scalar(name, offers.key_marks[name]))
     strategy = notes.attempt(said, _strategy)
@@ -75,14 +76,17 @@ def check_knobs(strategy: str, knobs: dict[str, Node], home: Mapping, names: Nam
             notes.within(f".{knob}").attempt(value, partial(_check_value, declared, str(knob), names))
         else:
             known = (*declared, *OWN_KEYS) if "is" in home else tuple(declared)
-            notes.note(home.key_marks[knob], Problem("", knob, f"a knob of {strategy}", nearest(knob, known)))
+            notes.note(
+                home.key_marks[knob],
+                Problem("", knob, say("loader.a-knob-of", strategy=strategy), nearest(knob, known)),
+            )
 
 
 def _check_value(declared: dict[str, Knob], name: str, names: Names, text: str) -> None:
     parse_knob(declared, name, text, names.topology.homes)
     if text == declared[name].needs == DIRECTORY and not names.directory:
-        expected = "there: no other product has compare-and-set that all its offers agree on"
-        raise BadInput(Problem("", text, expected, "add a config product with raft, or write off"))
+        expected = say("loader.no-directory")
+        raise BadInput(Problem("", text, expected, say("loader.directory-advice")))
 
 
 def texts(knobs: dict[str, Node]) -> tuple[tuple[str, str], ...]:
@@ -94,9 +98,9 @@ def read_offered_knob(text: str, names: Names) -> str:
     """A knob that some offered strategy has."""
     strategies = [strategy for strategy in names.offers.values() if strategy in STRATEGIES]
     known = {name: knob for strategy in strategies for name, knob in STRATEGIES[strategy].knobs.items()}
-    choose(text, known, "a knob of an offered strategy")
+    choose(text, known, say("loader.an-offered-knob"))
     if known[text].needs == DIRECTORY and DIRECTORY in known[text].steps(()) and not names.directory:
-        raise BadInput(Problem("", text, "a choice where no product can be the directory", "take it away"))
+        raise BadInput(Problem("", text, say("loader.directory-choice"), say("loader.remove-it")))
     return text
 
 
@@ -106,15 +110,15 @@ def read_live_knob(text: str, names: Names) -> str:
     strategies = [strategy for strategy in names.offers.values() if strategy in STRATEGIES]
     rows = [knob for strategy in strategies for knob in STRATEGIES[strategy].knobs.values()]
     live = dict.fromkeys(knob.name for knob in rows if knob.live)
-    return choose(text, live, "a knob that can be turned while the cluster runs")
+    return choose(text, live, say("loader.a-live-knob"))
 
 
 def _strategy(text: str) -> str:
-    return choose(text, STRATEGIES, "a strategy")
+    return choose(text, STRATEGIES, say("cli.a-strategy"))
 
 
 def _unlock(text: str) -> str:
-    return choose(text, UNLOCKS, "a way to unlock an offer")
+    return choose(text, UNLOCKS, say("loader.an-unlock"))
 
 
 # ── their shapes, for editors

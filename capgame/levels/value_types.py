@@ -18,6 +18,7 @@ from capgame.levels.names import Names, Node
 from capgame.levels.shapes import PROMISE, SHARE, SWITCH, TEXT, WORDS, Shape, among, matching, time, whole
 from capgame.values.seed import canonical
 from capgame.values.units import MINUTE_US, WHOLE_PPM, parse_duration, parse_share, show_duration, show_share
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -65,7 +66,8 @@ def names_in(info: ValidationInfo) -> Names:
 def count(low: int, high: int) -> ValueType:
     def read(text: str) -> int:
         if not _COUNT.fullmatch(text) or not low <= int(text) <= high:
-            raise BadInput(Problem("", text, f"a whole number from {low} to {high}", "write it in digits"))
+            expected = say("errors.a-number-between", least=low, most=high)
+            raise BadInput(Problem("", text, expected, say("cli.in-digits")))
         return int(text)
 
     return parsed(read, whole(low, high), f"{low} to {high}")
@@ -83,7 +85,8 @@ def length_within(low_us: int, high_us: int) -> Callable[[str], int]:
         us = parse_duration(text)
         if not low_us <= us <= high_us:
             low, high = show_duration(low_us), show_duration(high_us)
-            raise BadInput(Problem("", text, f"a time from {low} to {high}", "choose one within"))
+            expected = say("loader.a-time-between", low=low, high=high)
+            raise BadInput(Problem("", text, expected, say("loader.within-advice")))
         return us
 
     return read
@@ -109,19 +112,19 @@ def code(word: str) -> str:
 
 def read_slug(text: str) -> str:
     if not _SLUG.fullmatch(text) or len(text) > SLUG_MAX:
-        raise BadInput(Problem("", text, "a kebab-case name", "use small letters, digits and dashes: first-cut"))
+        raise BadInput(Problem("", text, say("loader.a-slug"), say("loader.slug-advice", example="first-cut")))
     return text
 
 
 def _line(text: str) -> str:
     if not text.strip() or len(text) > LINE_MAX or "\n" in text:
-        raise BadInput(Problem("", text, f"one line of 1 to {LINE_MAX} characters", "write a short one"))
+        raise BadInput(Problem("", text, say("loader.a-line", line_max=LINE_MAX), say("loader.line-advice")))
     return text.strip()
 
 
 def _prose(text: str) -> str:
     if len(text) > TEXT_MAX:
-        raise BadInput(Problem("", text, f"at most {TEXT_MAX:,} characters long", "a player reads this at night"))
+        raise BadInput(Problem("", text, say("loader.a-short-text", text_max=TEXT_MAX), say("loader.text-advice")))
     return text.strip()
 
 
@@ -129,20 +132,18 @@ def _slo(text: str) -> int:
     """A promise below 100%: an error budget of zero would divide."""
     ppm = parse_share(text)
     if not 0 < ppm < WHOLE_PPM:
-        raise BadInput(
-            Problem("", text, "a share above 0% and below 100%", "a budget of zero cannot be spent: write 99.9%")
-        )
+        raise BadInput(Problem("", text, say("loader.a-promise"), say("loader.promise-advice")))
     return ppm
 
 
 def _price(text: str) -> str:
     if not _DECIMAL.fullmatch(text) or Decimal(text) <= 0:
-        raise BadInput(Problem("", text, "a price above zero, in served operations", "write for example 2 or 0.5"))
+        raise BadInput(Problem("", text, say("loader.a-price"), say("loader.price-advice")))
     return text
 
 
 def read_switch(text: str) -> bool:
-    return choose(text, ("on", "off"), "on or off") == "on"
+    return choose(text, ("on", "off"), say("loader.on-or-off")) == "on"
 
 
 def _seed(text: str) -> str:
@@ -154,7 +155,7 @@ def read_distinct(names: tuple[str, ...]) -> tuple[str, ...]:
     """An order of things, each of which has one place in it."""
     twice = next((name for name in names if names.count(name) > 1), "")
     if twice:
-        raise refuse(Problem("", twice, "named once", "take the second one away"))
+        raise refuse(Problem("", twice, say("loader.named-once"), say("loader.remove-second")))
     return names
 
 

@@ -23,6 +23,7 @@ from capgame.levels.names import Mapping, Node
 from capgame.levels.shapes import LENGTH, RATE, SHARE, SWITCH, Shape, among, either, keyed, matching, whole
 from capgame.levels.value_types import choose, code, read_switch
 from capgame.values.units import WHOLE_PPM, parse_duration, parse_rate, parse_share, show_share, whole_number
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Parameter, Workload
 
@@ -72,12 +73,14 @@ def read_workload(node: Node, _: ValidationInfo) -> WorkloadSpec:
 def read_spec(node: Node, notes: Notes) -> WorkloadSpec | None:
     """The same below any key; what is wrong is noted."""
     if not isinstance(node, Mapping):
-        notes.note(node.mark, Problem("", "", "keys with values", f"write for example {EXAMPLE}"))
+        notes.note(node.mark, Problem("", "", say("loader.a-mapping"), say("loader.example", example=EXAMPLE)))
         return None
     if "kind" not in node:
-        notes.note(node.mark, Problem("", "", "complete: kind is missing", "add `kind: register`"))
+        notes.note(
+            node.mark, Problem("", "", say("loader.missing", key="kind"), say("loader.add", example="kind: register"))
+        )
         return None
-    kind = notes.within(".kind").attempt(node["kind"], lambda text: choose(text, WORKLOADS, "a workload"))
+    kind = notes.within(".kind").attempt(node["kind"], lambda text: choose(text, WORKLOADS, say("loader.a-workload")))
     if kind is None:
         return None
     workload = WORKLOADS[kind]
@@ -90,8 +93,10 @@ def read_spec(node: Node, notes: Notes) -> WorkloadSpec | None:
     if values[HOT.name] is None:
         del values[HOT.name]  # a level that does not say it keeps its hash
     elif node.get("keys") == FRESH:
-        expected = "possible here: with fresh keys every write has one of its own"
-        notes.note(node.key_marks[HOT.name], Problem("", HOT.name, expected, "write for example `keys: 8`"))
+        expected = say("loader.hot-fresh")
+        notes.note(
+            node.key_marks[HOT.name], Problem("", HOT.name, expected, say("loader.example", example="`keys: 8`"))
+        )
     return WorkloadSpec(kind, values.get("keys"), shares, retry, identity is not False, values)
 
 
@@ -111,7 +116,7 @@ def _unknown(node: Mapping, workload: type[Workload], notes: Notes) -> None:
     known = keys_of(workload)
     for key in node:
         if key not in known:
-            expected = f"a key of a {workload.id} workload"
+            expected = say("loader.a-workload-key", id=workload.id)
             notes.note(node.key_marks[key], Problem("", str(key), expected, nearest(str(key), known)))
 
 
@@ -120,7 +125,7 @@ def _shares(node: Mapping, workload: type[Workload], notes: Notes) -> tuple[tupl
     said = {f: notes.within(f".{f}").attempt(node[f], parse_share) for f in workload.operations if f in node}
     if READS in node and "write" in workload.operations:
         if said:
-            notes.note(node.key_marks[READS], Problem("", READS, "alone: shares are written one by one", "drop one"))
+            notes.note(node.key_marks[READS], Problem("", READS, say("loader.reads-alone"), say("loader.drop-one")))
         reads = notes.within(f".{READS}").attempt(node[READS], parse_share) or 0
         return ("read", reads), ("write", WHOLE_PPM - reads)
     shares = tuple((f, said.get(f) or 0) for f in workload.operations)
@@ -129,10 +134,13 @@ def _shares(node: Mapping, workload: type[Workload], notes: Notes) -> tuple[tupl
     total = sum(ppm for _, ppm in shares)
     if not said:
         example = READS if "write" in workload.operations else next(iter(workload.operations))
-        notes.note(node.mark, Problem("", "", f"complete: {example} is missing", f"add `{example}: 70%`"))
+        notes.note(
+            node.mark, Problem("", "", say("loader.missing", key=example), say("loader.add", example=f"{example}: 70%"))
+        )
     elif total != WHOLE_PPM and None not in said.values():
         notes.note(
-            node.mark, Problem("", show_share(total), "shares that add up to 100%", f"share out {', '.join(said)}")
+            node.mark,
+            Problem("", show_share(total), say("loader.whole-shares"), say("loader.share-out", said=", ".join(said))),
         )
     return shares
 
@@ -146,7 +154,12 @@ def _value(row: Parameter, node: Mapping, notes: Notes) -> Any:
     if row.default is None:
         notes.note(
             node.mark,
-            Problem("", "", f"complete: {row.name} is missing", f"add `{row.name}: {TAKES[row.takes].example}`"),
+            Problem(
+                "",
+                "",
+                say("loader.missing", key=row.name),
+                say("loader.add", example=f"{row.name}: {TAKES[row.takes].example}"),
+            ),
         )
         return None
     return TAKES[row.takes].read(row, row.default)
@@ -158,7 +171,7 @@ def _value(row: Parameter, node: Mapping, notes: Notes) -> Any:
 def _whole(low: int, row: Parameter, text: str) -> int:
     number = whole_number(text, low, row.high)
     if number is None:
-        raise BadInput(Problem("", text, f"a whole number from {low} to {row.high:,}", row.help))
+        raise BadInput(Problem("", text, say("errors.a-number-between", least=low, most=f"{row.high:,}"), row.help))
     return number
 
 
@@ -167,7 +180,8 @@ def _fresh(row: Parameter, text: str) -> int | None:
         return None
     number = whole_number(text, 1, row.high)
     if number is None:
-        raise BadInput(Problem("", text, f"a number of keys up to {row.high:,}, or {FRESH}", "write for example 8"))
+        expected = say("loader.some-keys", high=row.high, fresh=FRESH)
+        raise BadInput(Problem("", text, expected, say("loader.example", example=8)))
     return number
 
 
@@ -175,9 +189,7 @@ def _span(row: Parameter, text: str) -> tuple[int, int]:
     found = SPAN.fullmatch(text)
     low, high = map(int, found.groups()) if found else (0, 0)
     if not 1 <= low <= high <= row.high:
-        raise BadInput(
-            Problem("", text, f"a span of sums up to {row.high:,}, least and most", "write for example 20..100")
-        )
+        raise BadInput(Problem("", text, say("loader.a-span", high=row.high), say("loader.example", example="20..100")))
     return low, high
 
 

@@ -33,6 +33,7 @@ from capgame.errors import BadInput, Problem, shorten
 from capgame.files import decoded
 from capgame.levels.diagnostics import quote_this
 from capgame.levels.names import BYTES_MAX, Mapping, Mark, Node, Scalar, Sequence, place, scalar
+from capgame.words import later, say
 
 HARD = "[\u00a0\u202f]"  # blanks that are none to YAML
 _KEY = "[a-z][a-z_-]*:"
@@ -43,7 +44,7 @@ NODES_MAX = 20_000
 
 # Controls, and the other ends of lines that YAML knows: they would make our lines and an editor's differ.
 UNREADABLE = re.compile(r"[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
-README = "levels/README.md has the keys of one"
+README = later("loader.readme")
 
 
 def read_yaml(data: bytes, name: str) -> Mapping:
@@ -65,19 +66,19 @@ class Reader:
         event = self._next()
         while not isinstance(event, NodeEvent):
             if isinstance(event, StreamEndEvent):
-                self._refuse(Mark(1, 1), "file", "", "a level: it is empty", README)
+                self._refuse(Mark(1, 1), "file", "", say("loader.empty"), README)
             event = self._next()
         root = self._node(event, 0)
         self._expect_end()
         if not isinstance(root, Mapping):
-            self._refuse(root.mark, "file", "", "a level: it has to be keys with values", "begin with `capgame: 1`")
+            self._refuse(root.mark, "file", "", say("loader.no-mapping"), say("loader.begin-advice"))
         return root
 
     def _expect_end(self) -> None:
         event = self._next()
         while not isinstance(event, StreamEndEvent):
             if isinstance(event, DocumentStartEvent):
-                self._refuse(_begin(event), "document", "---", "the only one of its file", "one file, one level")
+                self._refuse(_begin(event), "document", "---", say("loader.only-document"), say("loader.one-file"))
             event = self._next()
 
     def _node(self, event: Event, depth: int) -> Node:
@@ -118,35 +119,37 @@ class Reader:
     def _key(self, event: Event, mapping: Mapping, depth: int) -> Scalar:
         key = self._node(event, depth)
         if not isinstance(key, Scalar):
-            self._refuse(key.mark, "key", "", "one word: it is a list or a mapping", self._quote(key.mark))
+            self._refuse(key.mark, "key", "", say("loader.key-word"), self._quote(key.mark))
         if found := re.search(HARD, key):
             self._refuse(key.mark, *_hard_blank(key[: found.start()]))
         if key == "<<":
-            self._refuse(key.mark, "key", key, "allowed: levels have no merge keys", "write the keys out")
+            self._refuse(key.mark, "key", key, say("loader.no-merge"), say("loader.write-keys"))
         if key in mapping:
             first = mapping.key_marks[key].line
-            self._refuse(key.mark, "key", key, f"new here: line {first} has it already", "keep one of the two")
+            self._refuse(key.mark, "key", key, say("loader.key-twice", first=first), say("loader.keep-one-of-two"))
         return key
 
     def _refuse_extras(self, event: NodeEvent) -> None:
         """Tags, anchors and aliases: none is needed, and each is somebody's way to hurt a reader."""
         mark = _begin(event)
         if isinstance(event, AliasEvent):
-            advice = self._quote(mark) or "write the value out, or quote it"
-            self._refuse(mark, "alias", f"*{event.anchor}", "allowed: levels have no aliases", advice)
+            advice = self._quote(mark) or say("loader.alias-advice")
+            self._refuse(mark, "alias", f"*{event.anchor}", say("loader.no-alias"), advice)
         if event.anchor is not None:
-            advice = self._quote(mark) or "write the value without it, or quote it"
-            self._refuse(mark, "anchor", f"&{event.anchor}", "allowed: levels have no anchors", advice)
+            advice = self._quote(mark) or say("loader.anchor-advice")
+            self._refuse(mark, "anchor", f"&{event.anchor}", say("loader.no-anchor"), advice)
         if isinstance(event, ScalarEvent | CollectionStartEvent) and event.ctag is not None:
             written = self._line(mark)[mark.column - 1 :].split(" ")[0]
-            self._refuse(mark, "tag", written, "allowed: levels have no tags", "write the value without it")
+            self._refuse(mark, "tag", written, say("loader.no-tag"), say("loader.tag-advice"))
 
     def _count(self, event: Event, depth: int) -> None:
         self._nodes += 1
         if depth > DEPTH_MAX:
-            self._refuse(_begin(event), "nesting", "", f"at most {DEPTH_MAX} deep", "a level needs six")
+            self._refuse(
+                _begin(event), "nesting", "", say("loader.depth", depth_max=DEPTH_MAX), say("loader.depth-advice")
+            )
         if self._nodes > NODES_MAX:
-            self._refuse(_begin(event), "file", "", f"at most {NODES_MAX} values", "a level needs some two hundred")
+            self._refuse(_begin(event), "file", "", say("loader.size", nodes_max=NODES_MAX), say("loader.size-advice"))
 
     def _next(self) -> Event:
         return next(self._events)
@@ -164,9 +167,9 @@ class Reader:
     def _refuse_syntax(self, error: MarkedYAMLError) -> NoReturn:
         at = error.problem_mark or error.context_mark
         mark = Mark(at.line + 1, at.column + 1) if at else Mark(1, 1)
-        why = str(error.problem or error.context or "it cannot be read")
-        advice = self._quote(mark) or "look for a missing quote, bracket or space before this place"
-        self._refuse(mark, "YAML", self._line(mark).strip(), f"readable: {why}", advice)
+        why = str(error.problem or error.context or say("loader.unreadable"))
+        advice = self._quote(mark) or say("loader.syntax-advice")
+        self._refuse(mark, "YAML", self._line(mark).strip(), say("loader.parsed", why=why), advice)
 
     def _quote(self, mark: Mark) -> str:
         return quote_this(self._line(mark), mark.column)
@@ -185,20 +188,22 @@ def _begin(event: Event) -> Mark:
 def _decode(data: bytes, name: str) -> str:
     """The bytes as text with `\\n` ends of lines; refuses what is too big or holds what no level needs."""
     if len(data) > BYTES_MAX:
-        raise BadInput(Problem("file", "", f"at most {BYTES_MAX:,} bytes", "a level needs some 4,000", f"{name}:1:1"))
+        expected = say("records.within-bytes", bytes_max=BYTES_MAX)
+        raise BadInput(Problem("file", "", expected, say("loader.usual-size"), f"{name}:1:1"))
     try:
         text = decoded(data)
     except UnicodeDecodeError as error:
         mark = _mark_of(data[: error.start].decode("utf-8", "replace"))
         bad = f"byte 0x{data[error.start]:02x}"
-        raise BadInput(Problem("text", bad, "UTF-8", "save the file as UTF-8", place(name, mark))) from None
+        raise BadInput(Problem("text", bad, "UTF-8", say("loader.utf-8-advice"), place(name, mark))) from None
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     if found := UNREADABLE.search(text):
         raise BadInput(_unreadable(text, found.start(), name))
     for number, line in enumerate(text.split("\n"), 1):
         if len(line) > LINE_MAX:
             where = place(name, Mark(number, LINE_MAX + 1))
-            raise BadInput(Problem("line", "", f"at most {LINE_MAX:,} characters long", "break it", where))
+            expected = say("loader.a-short-line", line_max=LINE_MAX)
+            raise BadInput(Problem("line", "", expected, say("loader.break-line"), where))
     return text
 
 
@@ -212,16 +217,16 @@ def refuse_hard_blanks(data: bytes, name: str) -> None:
 
 def _hard_blank(before: str) -> tuple[str, str, str, str]:
     """What is wrong with one, by what stands before it."""
-    expected = "followed by a plain blank" if before else "allowed: levels are indented with spaces"
-    return "no-break space", before, expected, "type the blank anew"
+    expected = say("loader.plain-space") if before else say("loader.indent")
+    return say("loader.no-break-space"), before, expected, say("loader.retype")
 
 
 def _unreadable(text: str, offset: int, name: str) -> Problem:
     where = place(name, _mark_of(text[:offset]))
     if text[offset] == "\t":
-        return Problem("tab", "", "allowed: levels are indented with spaces", "put spaces in its place", where)
+        return Problem("tab", "", say("loader.indent"), say("loader.tab-advice"), where)
     code = f"U+{ord(text[offset]):04X}"
-    return Problem("character", code, "one that a level may hold", "take it out", where)
+    return Problem("character", code, say("loader.a-character"), say("loader.take-out"), where)
 
 
 def _mark_of(before: str) -> Mark:

@@ -282,9 +282,8 @@ class _FaultReader:
 def _factor(text: str, thing: str) -> int:
     factor = whole_number(text, 2, FACTOR_MAX)
     if factor is None:
-        raise BadInput(
-            Problem(thing, text, say("faults.factor", factor_max=FACTOR_MAX), say("moves.for-example", example=20))
-        )
+        expected = say("faults.factor", factor_max=FACTOR_MAX)
+        raise BadInput(Problem(thing, text, expected, say("moves.for-example", example=20)))
     return factor
 
 
@@ -292,23 +291,16 @@ def _drift(text: str, thing: str) -> int:
     ppm = parse_share(text, thing, signed=True)
     if ppm < SLOWEST_PPM:
         slowest = f"{SLOWEST_PPM // PERCENT_PPM}%"
-        raise BadInput(
-            Problem(thing, text, say("faults.slowest", slowest=slowest), say("moves.write-usage", usage=slowest))
-        )
+        advice = say("moves.write-usage", usage=slowest)
+        raise BadInput(Problem(thing, text, say("faults.slowest", slowest=slowest), advice))
     return ppm
 
 
 def _rate(text: str, thing: str) -> int:
     milli = parse_rate(text, thing)
     if not 0 < milli <= RATE_MAX_MILLI:
-        raise BadInput(
-            Problem(
-                thing,
-                text,
-                say("faults.rate", rate_max_milli=show_rate(RATE_MAX_MILLI)),
-                say("moves.write-usage", usage="72/s"),
-            )
-        )
+        expected = say("faults.rate", rate_max_milli=show_rate(RATE_MAX_MILLI))
+        raise BadInput(Problem(thing, text, expected, say("moves.write-usage", usage="72/s")))
     return milli
 
 
@@ -321,7 +313,6 @@ def _rate(text: str, thing: str) -> int:
 Plain = dict[str, str | Mapping[str, str]]
 Alternative = tuple[int, str]  # where in the text it begins, and what it says
 
-_COLUMN = re.compile(r"(?<=column )[0-9]+")
 _LATE = show_duration(HOUR_US)  # stands for a time that another fault decides: a warning has room before it
 
 
@@ -417,7 +408,15 @@ def _of_others(word: str, targets: list[Alternative], plain: Plain, topology: To
 
 
 def _moved(expected: str, by: int) -> str:
-    return _COLUMN.sub(lambda found: str(int(found[0]) + by), expected)
+    return column_pattern().sub(lambda told: re.sub("[0-9]+", lambda it: str(int(it[0]) + by), told[0]), str(expected))
+
+
+def column_pattern() -> re.Pattern[str]:
+    """How a problem says its column, counted from the beginning of its text, in the language that is spoken."""
+    inside = say("faults.column", expected="", column=0)
+    before = say("faults.at-column", kind="", column=0, complaint="").lstrip(":\uff1a ")
+    told = {"inside": inside, "before": before}
+    return re.compile("|".join(re.escape(words).replace("0", f"(?P<{name}>[0-9]+)") for name, words in told.items()))
 
 
 # ── Does a cut make sense on this cluster? Everything that is wrong with it, at once.

@@ -17,11 +17,12 @@ from urllib.parse import urlsplit
 from capgame.edition import edition
 from capgame.errors import BadInput, Problem
 from capgame.pool.pool import Children, Gone, Lost, Pool, packed, read
+from capgame.words import later, say
 
 T = TypeVar("T")
 PATIENCE_S = 5
 EXAMPLE = "tcp://127.0.0.1:8786"
-GONE = "--dask: the scheduler is gone"
+GONE = later("pool.scheduler-gone")
 
 _there = Children()  # those of a worker, one for each of its threads
 
@@ -34,15 +35,15 @@ class DaskCluster(Pool):
             dask: Any = import_module("distributed")  # others need not have it, nor its types
         except ImportError:
             advice = "pip install 'capgame[dask]'"
-            raise BadInput(Problem("--dask", address, "of use without Dask", advice)) from None
+            raise BadInput(Problem("--dask", address, say("pool.without-dask"), advice)) from None
         for name in ("distributed", "distributed.client"):  # the client's has a level of its own
             logging.getLogger(name).setLevel(logging.CRITICAL)  # what matters is said below
         try:
             _knock(address)
             self._client = dask.Client(address, timeout=PATIENCE_S, set_as_default=False)
         except (OSError, ValueError, TypeError):
-            advice = f"begin one with `dask scheduler`; it says its address, such as {EXAMPLE}"
-            raise BadInput(Problem("--dask", address, "the address of a Dask scheduler that answers", advice)) from None
+            advice = say("pool.scheduler-advice", example=EXAMPLE)
+            raise BadInput(Problem("--dask", address, say("pool.a-scheduler"), advice)) from None
         try:
             self._look_at_scheduler(address)
             self._look_at_workers(address)
@@ -50,7 +51,8 @@ class DaskCluster(Pool):
         except BaseException as error:
             self.close()
             if isinstance(error, OSError):  # it was there a moment ago
-                raise BadInput(Problem("--dask", address, "a scheduler that stays", "look at what it says")) from None
+                expected = say("pool.a-lasting-scheduler")
+                raise BadInput(Problem("--dask", address, expected, say("pool.look-at-output"))) from None
             raise
         self._jobs = 1
         self._gone = False
@@ -62,18 +64,18 @@ class DaskCluster(Pool):
         except OSError:
             raise
         except Exception:  # whatever becomes of a function that it cannot read
-            advice = "pip install the same capgame where the scheduler runs, and begin it anew"
-            raise BadInput(Problem("--dask", address, "a scheduler that has capgame", advice)) from None
+            advice = say("pool.install-at-scheduler")
+            raise BadInput(Problem("--dask", address, say("pool.a-scheduler-with-capgame"), advice)) from None
 
     def _look_at_workers(self, address: str) -> None:
         found = self._client.run(edition, on_error="return")
         if not found:
-            advice = f"begin one with `dask worker {address}`"
-            raise BadInput(Problem("--dask", address, "a cluster that has workers", advice))
+            advice = say("pool.worker-advice", address=address)
+            raise BadInput(Problem("--dask", address, say("pool.a-cluster-with-workers"), advice))
         for worker, said in found.items():
             if said != edition():
-                advice = f"{worker} has none, or another one: install the same there, and begin it anew"
-                raise BadInput(Problem("--dask", address, "a cluster with this capgame", advice))
+                advice = say("pool.install-at-worker", worker=worker)
+                raise BadInput(Problem("--dask", address, say("pool.a-cluster-with-capgame"), advice))
 
     # Dask has many errors for a scheduler that is gone. None of them is raised where work is handed out: what was done
     # before is still to be taken. Whoever waits for a task learns of it.
@@ -93,7 +95,7 @@ class DaskCluster(Pool):
         try:
             theirs = self._executor.submit(_do_there, edition(), pickled)
         except Exception:
-            ours.set_exception(Gone(GONE))
+            ours.set_exception(Gone(str(GONE)))
         else:
             theirs.add_done_callback(partial(_pass_on, ours))
         return ours
@@ -116,7 +118,7 @@ def _knock(address: str) -> None:
 def _do_there(wanted: str, task: bytes) -> bytes:
     """In a thread of a worker."""
     if edition() != wanted:
-        raise Gone("--dask: a worker that came later has another capgame: install the same there")
+        raise Gone(say("pool.late-worker"))
     return _there.do(task)
 
 
@@ -138,4 +140,4 @@ def _pass_on(ours: Future[Any], theirs: Future[bytes]) -> None:
 def _in_our_words(error: Exception) -> Exception:
     if type(error).__name__ == "KilledWorker":  # Dask's word for a task that has cost several workers
         return Lost()
-    return Gone(GONE) if isinstance(error, (CancelledError, OSError)) else error
+    return Gone(str(GONE)) if isinstance(error, (CancelledError, OSError)) else error

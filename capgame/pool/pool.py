@@ -33,7 +33,7 @@ from typing import Any, TypeVar, cast
 
 from capgame import garbage
 from capgame.errors import CapgameError, Undecided
-from capgame.words import speak, spoken
+from capgame.words import say, speak, spoken
 
 T = TypeVar("T")
 AHEAD = 4  # tasks that wait for each worker, so that none is idle
@@ -43,7 +43,7 @@ class Lost(Undecided):
     """Nobody could do a task."""
 
     def __init__(self) -> None:
-        super().__init__("the process that played it was ended, maybe for want of memory")
+        super().__init__(say("pool.killed"))
 
 
 class Gone(CapgameError):

@@ -23,6 +23,7 @@ from capgame.files import replace
 from capgame.records.progress import Best, BestRun, Progress
 from capgame.report.spreadsheet import csv_line
 from capgame.values.seed import ALIKE, ALPHABET, seed_of_name
+from capgame.words import say
 
 SECRET, PLAYERS, ABOUT = "secret", "players", "player.json"
 NAME_MOST = 40
@@ -85,9 +86,8 @@ class Players:
             self._folder.mkdir(parents=True, exist_ok=True)
             self.keys = Keys(_secret(folder / SECRET))
         except OSError as error:
-            raise BadInput(
-                Problem("--saves", str(folder), "a folder that can be written", error.strerror or "")
-            ) from None
+            expected = say("errors.a-writable-folder")
+            raise BadInput(Problem("--saves", str(folder), expected, error.strerror or "")) from None
 
     def add(self, name: str) -> Player | None:
         """A new player; None where there is no room: there are too many, or the disk is full."""

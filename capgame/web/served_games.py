@@ -19,6 +19,7 @@ from typing import Any, TypeAlias
 
 from capgame.web.processes import Forks, kill, megabytes_of
 from capgame.web.visitor import Visit
+from capgame.words import say
 
 AWAY_S = 300.0
 MOST_EACH_MB = 500  # a runaway's
@@ -46,9 +47,9 @@ class ServedGames:
     def _full(self, others: Collection[ServedGame], coming: int) -> str:
         taken = len(others) + coming
         if taken >= self.players:
-            return f"{taken} of {self.players} places are taken"
+            return say("web.places-taken", taken=taken, players=self.players)
         if sum(game.megabytes for game in others) + EACH_MB * (1 + coming) > self.megabytes:
-            return "the machine's memory is in use"
+            return say("web.no-memory")
         return ""
 
     @asynccontextmanager
@@ -127,7 +128,7 @@ class ServedGames:
             for player, game in on:
                 game.megabytes = sum(taken.get(group, 0) for group in game.groups) or game.megabytes
                 if game.megabytes > MOST_EACH_MB:
-                    print(f"a game took more than {MOST_EACH_MB} MB and was ended", file=sys.stderr)
+                    print(say("web.game-ended", most_each_mb=MOST_EACH_MB), file=sys.stderr)
                     await self.end(player, game)
 
 

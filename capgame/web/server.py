@@ -29,6 +29,7 @@ from capgame.errors import BadInput, Problem
 from capgame.web.players import Evening, Player, Players, Row, played_by_any, results, shown_name, table
 from capgame.web.served_games import ServedGame, ServedGames
 from capgame.web.visitor import Visit
+from capgame.words import say
 
 # Cookies: a browser has one jar for all servers of a machine, so the name of each ends with what is the server's own.
 PLAYER, TEACHER = "capgame-player", "capgame-teacher"
@@ -81,9 +82,9 @@ class Server:
         origin = request.headers.get("Origin")
         acts = request.method != "GET" or "Upgrade" in request.headers
         if acts and origin is None:
-            raise web.HTTPForbidden(text="This has no Origin header: browsers say there which page it comes from.\n")
+            raise web.HTTPForbidden(text=say("web.no-origin"))
         if not self._is_our_name(request.host) or (acts and not self._is_our_page(origin, request.host)):
-            raise web.HTTPForbidden(text="This is no address of the game: open the link as you got it.\n")
+            raise web.HTTPForbidden(text=say("web.no-address"))
         response = await handler(request)
         if not response.prepared:
             response.headers.update(HEADERS)
@@ -127,21 +128,19 @@ class Server:
         try:
             form = await request.post()
         except (ValueError, LookupError):  # half a form, or letters that nobody knows
-            raise web.HTTPBadRequest(text="This is no form: open the link as you got it.\n") from None
+            raise web.HTTPBadRequest(text=say("web.no-form")) from None
         key, name = str(form.get("key", "")), shown_name(str(form.get("name", "")))
         keys = self._players.keys
         if keys.is_results(key):
             return self._let_in("results", request, TEACHER, keys.cookie(TEACHER))
         if not keys.is_play(key):
-            wrong = "That key is not right: ask for the link once more."
+            wrong = say("web.wrong-key")
             return self._page("join.html", 403, wrong=wrong, name=name, teacher="name" not in form)
         if not name:
-            return self._page("join.html", 400, wrong="Write your name.", key=key)
+            return self._page("join.html", 400, wrong=say("web.no-name"), key=key)
         player = self._players.add(name)
         if player is None:
-            return self._page(
-                "join.html", 503, wrong="There is no room for another player: tell whoever gave you the link."
-            )
+            return self._page("join.html", 503, wrong=say("web.no-more-players"))
         return self._let_in(".", request, PLAYER, keys.cookie(player.id))
 
     def _let_in(self, where: str, request: web.Request, cookie: str, value: str) -> web.Response:
@@ -171,9 +170,9 @@ class Server:
     async def _socket(self, request: web.Request) -> web.StreamResponse:
         player = self._player(request)
         if player is None:
-            raise web.HTTPForbidden(text="Open the link first.\n")
+            raise web.HTTPForbidden(text=say("web.link-first"))
         if self.games.full(player.id):
-            raise web.HTTPServiceUnavailable(text="There is no room.\n")
+            raise web.HTTPServiceUnavailable(text=say("web.no-room"))
         browser = web.WebSocketResponse(heartbeat=HEARTBEAT_S, compress=False, max_msg_size=TYPED_MOST)
         await browser.prepare(request)
         evening, size = self._evening, _size(request.query.get("width"), request.query.get("height"))
@@ -197,7 +196,7 @@ class Server:
 
     async def _table(self, request: web.Request) -> web.Response:
         if not self._is_teacher(request):
-            raise web.HTTPForbidden(text="The results have a link of their own.\n")
+            raise web.HTTPForbidden(text=say("web.results-link"))
         headers = {"Content-Disposition": 'attachment; filename="capgame.csv"'}
         return web.Response(text=table(await self._rows()), content_type="text/csv", headers=headers)
 
@@ -277,7 +276,7 @@ async def serve(server: Server, host: str, port: int, begun: Callable[[], None])
 
 def _refused(error: OSError, host: str, port: int) -> BadInput:
     if error.errno == errno.EADDRINUSE:
-        return BadInput(Problem("--port", str(port), "free", f"something else listens there: try --port {port + 1}"))
+        return BadInput(Problem("--port", str(port), say("web.free"), say("web.port-advice", port=port + 1)))
     if error.errno == errno.EACCES:
-        return BadInput(Problem("--port", str(port), "one that you may use", "choose one from 1024 on"))
-    return BadInput(Problem("--host", host, "an address of this machine", error.strerror or str(error)))
+        return BadInput(Problem("--port", str(port), say("web.an-allowed-port"), say("web.allowed-advice")))
+    return BadInput(Problem("--host", host, say("web.an-own-address"), error.strerror or str(error)))

@@ -31,6 +31,7 @@ from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.terminal import crashed, heard
 from capgame.web.driver import driver_of
+from capgame.words import say
 
 OPTIONS = Options(map_fps=12, rest_fps=3, prepares=False, kernel="stepped")  # what ten at once on two cores can have
 # A visitor's terminal is a browser, and not where the server was started.
@@ -57,7 +58,7 @@ def play(wire: socket, visit: Visit, keeper: Connection, worker: Connection) -> 
     progress = Progress(Path())  # messages name it, and where the server keeps it is nobody's business
     app = CapgameApp(
         level, progress, at_once=bool(visit.level), seed=visit.seed, folders=visit.folders,
-        options=OPTIONS, outside={"map_fps": "The machine that serves"}, platform=Platform(desktop=False),
+        options=OPTIONS, outside={"map_fps": say("web.the-server")}, platform=Platform(desktop=False),
     )  # fmt: skip
     app.keeper.adopt(ForkedWorker(keeper))
     app.postmortems.adopt(ForkedWorker(worker))
@@ -112,7 +113,7 @@ def confine(folder: Path) -> None:
         if isinstance(path, str | bytes) and path:
             real = os.path.realpath(os.fsdecode(path))
             if real != os.devnull and not Path(real).is_relative_to(home):
-                raise PermissionError(1, "a browser's player may only write where their save is")
+                raise PermissionError(1, say("web.no-writing"))
 
     def hear(event: str, given: tuple[object, ...]) -> None:
         if event == "open":
@@ -123,7 +124,7 @@ def confine(folder: Path) -> None:
             if event in {"os.link", "os.rename", "os.symlink"}:
                 check(given[1])
         elif event in STARTING or (event == "subprocess.Popen" and given[0] != sys.executable):
-            raise PermissionError(1, "a browser's player may start no program")
+            raise PermissionError(1, say("web.no-programs"))
 
     sys.addaudithook(hear)
 

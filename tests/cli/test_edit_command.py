@@ -29,7 +29,7 @@ def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | N
     ("said", "told"),
     [
         ("first-cutt", "did you mean first-cut?; a file ends in .yaml"),
-        ("My Night.yaml", "use small letters, digits and dashes"),
+        ("My Night.yaml", "use lowercase letters, digits and dashes"),
         ("night.yaml", "needs a terminal"),
     ],
 )

@@ -93,7 +93,7 @@ def test_a_run_without_a_result_is_named(monkeypatch: pytest.MonkeyPatch, capsys
     monkeypatch.setattr("capgame.game.grid.run_level", lose)
     asked = ("--strategies", "raft", "--seeds", "1", "--jobs", "1", "--knob", "pre-vote=off")
     assert run(["sweep", str(SMALL), *asked]) == 3
-    assert "raft, pre-vote=off, night KIWI: no result: the process that played it was ended" in capsys.readouterr().err
+    assert "raft, pre-vote=off, night KIWI: no result: the process that played it was killed" in capsys.readouterr().err
 
 
 def test_what_begins_like_a_formula_stays_text() -> None:

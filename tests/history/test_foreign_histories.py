@@ -180,7 +180,7 @@ REFUSED = {
     ),
     "the results of a test": (
         "{:stats {:valid? true}, :valid? false}",
-        "the map has :stats :valid? — these are a test's results: check the history.edn beside them",
+        "the map has :stats :valid? — these are a test's results: check the history.edn next to them",
     ),
     "no process at all": (
         '{"type":"invoke","f":"write","value":1}',

@@ -88,7 +88,7 @@ def test_an_answer_of_nil_without_a_key_says_nothing() -> None:
 def test_an_update_that_nobody_names_the_key_of_may_have_been_of_any(values: dict[str, str]) -> None:
     found = history(edn(without(**values)))
     assert judged(found) == "valid"
-    assert "neither question nor answer names it" in found.notes[0]
+    assert "neither request nor answer names it" in found.notes[0]
     assert [found.lines[op.id - 1] for op in found.operations] == list(found.lines)
 
 
@@ -106,7 +106,7 @@ def test_an_answer_about_another_key_is_refused() -> None:
 def test_a_file_with_keys_in_a_few_lines_is_refused_unless_somebody_says_what_they_are() -> None:
     plain = [(0, "invoke", "write", "9"), (0, "ok", "write", "9"), (0, "invoke", "read", "nil"), (0, "ok", "read", "9")]
     text = edn([*plain, *plain, *KEYED[:2], *KEYED[4:6]])
-    with pytest.raises(BadInput, match=r"h:11:1: value: '\[6 2\]' .* --values keyed or plain says how to take it"):
+    with pytest.raises(BadInput, match=r"h:11:1: value: '\[6 2\]' .* --values keyed or plain says how to read it"):
         history(text)
     assert judged(history(text, keyed=True)) == "valid"
     assert history(text, keyed=False).operations[-1].value == (6, 2)

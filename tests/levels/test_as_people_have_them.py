@@ -34,15 +34,15 @@ def test_a_no_break_space_after_a_key_is_named(key: str) -> None:
     """Nobody can see it, and what YAML says of it helps nobody."""
     text = FIRST.source.replace(f"{key}: ", f"{key}:\u00a0", 1)
     line = text.split(f"{key}:\u00a0")[0].count("\n") + 1
-    with pytest.raises(BadInput, match=rf"^mine:{line}:\d+: no-break space: '{key}:' is not followed by a plain blank"):
+    with pytest.raises(BadInput, match=rf"^mine:{line}:\d+: no-break space: '{key}:' is not followed by a plain space"):
         load_text(text, "mine")
 
 
 @pytest.mark.parametrize(
     ("good", "typed", "told"),
     [
-        ("\ntitle: ", "\ntitle\u00a0: ", "'title' is not followed by a plain blank"),
-        ("{nodes: ", "{nodes:\u00a0", "'nodes:' is not followed by a plain blank"),
+        ("\ntitle: ", "\ntitle\u00a0: ", "'title' is not followed by a plain space"),
+        ("{nodes: ", "{nodes:\u00a0", "'nodes:' is not followed by a plain space"),
         ("\n  rtt: ", "\n\u00a0 rtt: ", "is not allowed: levels are indented with spaces"),
         ("\n  - at: ", "\n  -\u00a0at: ", "is not allowed: levels are indented with spaces"),
     ],

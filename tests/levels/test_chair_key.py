@@ -78,7 +78,7 @@ def test_a_script_costs_what_its_words_do() -> None:
     ("was", "now", "says"),
     [
         ("par: 3", "par: 2", "chair.par: '2' is not what `script` costs — write 3"),
-        ("par: 3", "par: 3\n  holds: 2", "chair: is not of one mind: it has a par, and it holds"),
+        ("par: 3", "par: 3\n  holds: 2", "chair: is not consistent: it has a par, and it holds"),
         ("cut: n2 n1 | *", "cut: n2 | n1", "chair.script: 'cut n2 | n1' is not a fault that its words allow"),
         ("{pause: X, for: 6s}", "{pause: W}", "c.yaml:18:35: chair.words.pause.is.pause: 'W' is not a node or region"),
         ("{pause: X, for: 6s}", "{pause: X, at: 6s}", "chair.words.pause.is: 'at' is not a key of a word"),

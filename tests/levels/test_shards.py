@@ -24,7 +24,7 @@ def test_a_shard_that_a_region_lacks_is_refused_where_every_region_keeps_every_k
         load_text(sharded("[n1, n2]", "causal"), "harbour.yaml")
     assert str(bad.value) == (
         "harbour.yaml:6:16: cluster.shards.k1: 'n1 n2' is not in every region: causal keeps each key in all of them, "
-        "and eu has no node of these — add n3"
+        "and eu has none of these nodes — add n3"
     )
 
 

@@ -39,12 +39,12 @@ def test_a_level_that_would_run_for_hours_is_refused_with_what_to_do():
     (problem,) = refused.value.problems
     assert problem.where == "shift.yaml:13:1"
     assert problem.value == "1,800,000 operations, 15 nodes, 1 fault"
-    assert problem.expected == "a run of at most some 12m: it would take some 17m"
+    assert problem.expected == "a run of about 12m at most: it would take about 17m"
     assert "shorten `duration`" in problem.advice
 
 
 def test_a_cut_that_comes_and_goes_all_the_time_is_counted_each_time():
-    with pytest.raises(BadInput, match="would take some"):
+    with pytest.raises(BadInput, match="would take about"):
         shift(rate=1, flap=", flap: {down: 10us, every: 20us}")
 
 

@@ -172,7 +172,7 @@ def test_a_level_that_costs_processes_is_named() -> None:
             lost.set_exception(Lost())
             return lost
 
-    with pytest.raises(Undecided, match=r"first-cut\.yaml: not linted: the process that played it was ended"):
+    with pytest.raises(Undecided, match=r"first-cut\.yaml: not linted: the process that played it was killed"):
         lint(FIRST_CUT, Fragile(), Remembered(None))
 
 

@@ -129,7 +129,7 @@ def test_a_scheduler_may_go_at_any_moment(dask: mock.MagicMock, part: str, error
 
 def test_a_worker_with_another_capgame_does_nothing() -> None:
     """It may have come after the cluster was looked at; what others have done stays good."""
-    with pytest.raises(Gone, match="has another capgame"):
+    with pytest.raises(Gone, match="has a different capgame"):
         _do_there("another", b"")
 
 

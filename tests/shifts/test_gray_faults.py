@@ -107,7 +107,7 @@ def test_a_slow_machine_is_seen() -> None:
         ("capacity: 150/s", "capacity: 0/s", "17:13: cluster.capacity: '0/s' is not a rate above 0/s"),
         ("capacity: 150/s", "capacity: 150", "17:13: cluster.capacity: '150' is not a rate a second — write 150/s"),
         ("queue: 300ms", "queue: 0s", "18:10: cluster.queue: '0s' is not a time from 1us to 15m"),
-        ("queue: 300ms", "service: 5ms", "18:3: cluster: is not of one speed: it has a capacity and a service"),
+        ("queue: 300ms", "service: 5ms", "18:3: cluster: is not of one speed: it has both a capacity and a service"),
     ],
 )  # fmt: skip
 def test_a_mistake_is_told_with_its_place(was: str, now: str, told: str) -> None:

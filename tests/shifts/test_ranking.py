@@ -247,7 +247,7 @@ def test_a_lost_process_loses_one_run_at_most(monkeypatch: pytest.MonkeyPatch) -
     judged = list(judge_all([Recording(name, BadInput()) for name in names], Fragile()))
     assert [one.recording.name for one in judged] == names
     assert [one.recording.name for one in judged if not one.result] == ["bomb"]
-    assert "the process that played it was ended" in judged[2].why
+    assert "the process that played it was killed" in judged[2].why
 
 
 def test_ctrl_c_ranks_what_is_done(

@@ -38,6 +38,7 @@ from capgame.history.formats.source import (
 )
 from capgame.history.formats.steps import REBALANCES, SEEK, with_what_stands_beside
 from capgame.history.operation import TRUE, Literal
+from capgame.words import later, say
 
 NEEDED = ("process", "type", "f")
 TYPE_OF: dict[Any, str] = {Literal(f":{name}"): name for name in TYPES} | {name: name for name in TYPES}
@@ -45,7 +46,7 @@ OURS, OWN = re.compile(rf":process\s+:{ABOUT}\b"), re.compile(rf"{BLANK.pattern}
 INDEXED, TIMED = re.compile(r":index\s"), re.compile(r":time\s")
 TXN = Literal(":txn")  # Elle's histories say no more than a list of steps
 OPERATION = "{:process 0, :type :invoke, :f :read, :value nil}"
-EXAMPLE = f"each is a map, {OPERATION}"
+EXAMPLE = later("formats.each-a-map", operation=OPERATION)
 Values = dict[str, Any]
 Refuse = Callable[[str, str], NoReturn]  # (key, what its value should have been)
 
@@ -108,15 +109,15 @@ def _at_map(reader: Reader, close: str) -> bool:
             _nothing_follows(reader)
         return False
     if character == "":
-        source.refuse(place, "EDN", "", f"whole: its {close} is missing", "is the file cut off?")
-    return source.refuse(place, "history", reader.take()[1], "an operation", EXAMPLE)
+        source.refuse(place, "EDN", "", say("formats.unclosed", close=close), say("formats.cut-off"))
+    return source.refuse(place, "history", reader.take()[1], say("formats.an-operation"), EXAMPLE)
 
 
 def _nothing_follows(reader: Reader) -> None:
     reader.skip_discarded()
     if reader.peek():
         place = reader.source.base + reader.source.at
-        reader.source.refuse(place, "EDN", reader.take()[1], "the end", "the vector of operations was closed before")
+        reader.source.refuse(place, "EDN", reader.take()[1], say("formats.the-end"), say("formats.closed-before"))
 
 
 def _whole(reader: Reader, shapes: EdnShapes) -> tuple[Values, int, Refuse]:
@@ -127,10 +128,10 @@ def _whole(reader: Reader, shapes: EdnShapes) -> tuple[Values, int, Refuse]:
     for key, place, value_place in zip(form.items[::2], form.places[::2], form.places[1::2], strict=True):
         name = key.keyword if isinstance(key, Literal) else key
         if not isinstance(name, str) or not name:
-            source.refuse(place, "key", spell(key), "a keyword", "write it as :process")
+            source.refuse(place, "key", spell(key), say("formats.a-keyword"), say("formats.keyword-advice"))
         name = name.rpartition("/")[2] or name  # :op/process
         if name in names:
-            source.refuse(place, "key", f":{name}", "given once in a map", "drop one of the two")
+            source.refuse(place, "key", f":{name}", say("formats.once-in-map"), say("formats.drop-one"))
         names[name] = value_place
     values = dict(zip(names, form.items[1::2], strict=True))
     shapes.learn(list(names))
@@ -141,8 +142,10 @@ def _whole(reader: Reader, shapes: EdnShapes) -> tuple[Values, int, Refuse]:
     def refuse(name: str, expected: str) -> NoReturn:
         if name in names:
             source.refuse(names[name], f":{name}", spell(values[name]), expected)
-        known = " ".join(f":{key}" for key in list(names)[:10]) or "no keys"
-        source.refuse(form.place, f":{name}", "", f"there: the map has {known}", advice_without(name, names, OPERATION))
+        known = " ".join(f":{key}" for key in list(names)[:10]) or say("formats.no-keys")
+        source.refuse(
+            form.place, f":{name}", "", say("formats.in-map", known=known), advice_without(name, names, OPERATION)
+        )
 
     return values, form.place, refuse
 
@@ -167,13 +170,13 @@ def _entry(values: Values, place: int, refuse: Refuse, source: Source, number: i
         if group:
             values["group"] = _group(values) + group
     if type(process) is not int:
-        refuse("process", "a whole number, or :nemesis")
+        refuse("process", say("formats.a-process"))
     if type_ is None:
-        refuse("type", ":invoke, :ok, :fail or :info")
+        refuse("type", say("formats.a-type"))
     f = values.get("f", TXN if type(values.get("value")) is tuple else None) or _needed(values, refuse, "f")
     f = f.keyword if isinstance(f, Literal) else f
     if not isinstance(f, str) or not f:
-        refuse("f", "a keyword")
+        refuse("f", say("formats.a-keyword"))
     key = values.get("key")
     entry = Entry(
         line,
@@ -227,7 +230,7 @@ def _instant(values: Values, refuse: Refuse) -> int | None:
     if isinstance(value, str):
         return None  # an #inst, whose seconds tell no more than the order of the lines
     if value is not None and type(value) not in (int, float):
-        refuse("time", "a number of nanoseconds")
+        refuse("time", say("formats.nanoseconds"))
     return None if value is None else int(value // NANOSECONDS)
 
 

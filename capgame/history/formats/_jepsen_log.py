@@ -23,6 +23,7 @@ from capgame.history.formats.edn import Reader, spell
 from capgame.history.formats.source import ETCD, JEPSEN, TYPES, Dialect, Entry, Source
 from capgame.history.operation import Literal
 from capgame.values.sequential import READS
+from capgame.words import say
 
 COLUMNS = r"(?:-?[0-9]+|:[\w-]+)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:[A-Za-z]"
 OLD = r"jepsen\.util\s+-\s+"
@@ -57,16 +58,20 @@ def _entry(
     source: Source, values: Values, line: int, index: int, begin: int, fields: list[str], *, tabs: bool
 ) -> Entry:
     if len(fields) < len(FIELDS):
-        expected = "PROCESS, :TYPE, :F and VALUE with tabs between them"
+        expected = say("formats.a-log-line")
         source.refuse_at(line, begin + 1, Problem("operation", "\t".join(fields), expected))
     process, type_, f, text = (field.strip() for field in fields[:4])
     if not PROCESS.fullmatch(process):
-        source.refuse_at(line, begin + 1, Problem("process", process, "a whole number, or :nemesis"))
+        source.refuse_at(line, begin + 1, Problem("process", process, say("formats.a-process")))
     if type_ not in TYPE_OF:
         column = _column(begin, fields, 1)
-        source.refuse_at(line, column, Problem("type", type_, f"one of {' '.join(TYPE_OF)}", nearest(type_, TYPE_OF)))
+        source.refuse_at(
+            line,
+            column,
+            Problem("type", type_, say("formats.one-of", types=" ".join(TYPE_OF)), nearest(type_, TYPE_OF)),
+        )
     if not KEYWORD.fullmatch(f):
-        source.refuse_at(line, _column(begin, fields, 2), Problem("f", f, "a keyword, :read"))
+        source.refuse_at(line, _column(begin, fields, 2), Problem("f", f, say("formats.an-f")))
     value = values.read(text, line, _column(begin, fields, 3), alone=tabs)
     error = fields[4].strip().removeprefix(":") if len(fields) > len(FIELDS) else ""
     return Entry(line, begin + 1, index, int(process), TYPE_OF[type_], f[1:], None, value, None, error=error)
@@ -106,7 +111,9 @@ class Values:
             return self._source.refuse_at(line, column, error.problems[0])
         if rest:
             self._source.refuse_at(
-                line, column, Problem("value", text, "one value", f"{spell(value)} is followed by more")
+                line,
+                column,
+                Problem("value", text, say("check.one-value"), say("formats.more-follows", value=spell(value))),
             )
         if len(self._known) < 10_000:
             self._known[text] = value

@@ -34,9 +34,10 @@ from capgame.history.formats.steps import POLL, SEND, Answers, as_far_as_told, i
 from capgame.history.formats.values import Shapes, is_pair, meant, values_compared
 from capgame.history.operation import NIL, TXN, About, Completion, Literal, Operation, Recorded, Remark
 from capgame.values.sequential import CAS, DIFFERS, READS, TRANSFER, WRITE
+from capgame.words import later, say
 
 REMARKS_MAX = 1_000
-OVERLAP = "only answers are here, so no transaction is known to have ended before one of another process began"
+OVERLAP = later("formats.overlap")
 ALIKE = {"broadcast": "add"}  # Maelstrom's name for it
 MEANT = (CAS, TRANSFER)
 ON_LOGS = frozenset((SEND, POLL, TXN))
@@ -147,25 +148,23 @@ class Pairing:
         """An answer is one to its question: the same operation on the same key, which the question may have lost."""
         line = self._lines[op.id - 1]
         if op.f not in (entry.f, TXN, ALIKE.get(entry.f)):
-            asked = f"{op.f}, which process {op.process} invoked in line {line}"
+            asked = say("formats.invoked", f=op.f, process=op.process, line=line)
             self._source.refuse_entry(entry, "f", entry.f, asked)
         if entry.key is None or entry.key == op.key:
             return
         if op.key:
-            self._source.refuse_entry(entry, "key", str(entry.key), f"{op.key}, which line {line} asked about")
+            self._source.refuse_entry(entry, "key", str(entry.key), say("formats.asked-about", key=op.key, line=line))
         op.key = sys.intern(entry.key)
         self._shapes.keyless.append(line)
 
     def _refuse_second(self, entry: Entry) -> None:
         first = self._lines[self._open[entry.process].id - 1]
-        expected = f"free to invoke: its operation of line {first} has not completed"
-        self._source.refuse_entry(
-            entry, "process", str(entry.process), expected, "give each client a process of its own"
-        )
+        expected = say("formats.free", first=first)
+        self._source.refuse_entry(entry, "process", str(entry.process), expected, say("formats.process-advice"))
 
     def _refuse_unasked(self, entry: Entry) -> None:
-        expected = f"waiting for an answer, and here is its {entry.type} {entry.f}"
-        self._source.refuse_entry(entry, "process", str(entry.process), expected, "is a part of the file missing?")
+        expected = say("formats.waiting", type=entry.type, f=entry.f)
+        self._source.refuse_entry(entry, "process", str(entry.process), expected, say("formats.part-missing"))
 
     def _refuse_alone(self) -> None:
         """There are invocations after all, and these answers had none."""
@@ -185,7 +184,7 @@ class Pairing:
         notes = [] if by_lines else self._put_in_order()
         if alone:
             self._overlap()
-            notes.append(OVERLAP)
+            notes.append(str(OVERLAP))
         found = meant(self._operations, self._lines, self._shapes, keyed, self._source)
         operations = found.operations
         if found.keyed and not (dialect.sure or self.about.workload):
@@ -231,7 +230,7 @@ class Pairing:
         self._lines = array("q", [self._lines[op.id - 1] for op in self._operations])
         for identity, op in enumerate(self._operations, 1):
             op.id = identity
-        return [f"the lines are not in the order of their {told}, and were put in it; --order lines leaves them"]
+        return [say("formats.sorted", told=told)]
 
     def _remark(self, entry: Entry) -> Remark:
         at = entry.at if self._timed and entry.at is not None else entry.number

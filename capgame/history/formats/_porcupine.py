@@ -26,6 +26,7 @@ from capgame.history.formats import _jepsen_edn as jepsen_edn
 from capgame.history.formats.json_lines import frozen, objects
 from capgame.history.formats.source import INVOKE, KNOSSOS, NANOSECONDS, TEXTS, Dialect, Entry, Source
 from capgame.values.sequential import CAS, READ, READS, WRITE
+from capgame.words import say
 
 NEVER = (1 << 63) - 1  # what Go has for the end of time
 OPERATION = ("op", "type", "kind", "operation", "f")
@@ -84,13 +85,13 @@ def _told(source: Source, line: int, found: Mapping[str, Any]) -> Iterator[Told]
     whole = _small(found)
     call, end = whole.get("call"), whole.get("return")
     if type(call) is not int or not (end is None or type(end) is int) or (end is not None and end < call):
-        expected = "a number of nanoseconds, and not after Return"
-        source.refuse_at(line, 1, Problem("Call", f"{call}, and Return {end}", expected))
+        expected = say("formats.a-call")
+        source.refuse_at(line, 1, Problem("Call", say("formats.call-and-return", call=call, end=end), expected))
     end = None if end == NEVER else end
     asked, answer = whole.get("input"), whole.get("output")
     if not isinstance(asked, dict):
-        expected = "an object with Op, Key and Value"
-        source.refuse_at(line, 1, Problem("Input", str(asked), expected, "are the fields of its type exported?"))
+        expected = say("formats.an-input")
+        source.refuse_at(line, 1, Problem("Input", str(asked), expected, say("formats.exported")))
     etcds = _small(asked).get("type") in REQUESTS
     for meant in _request(asked, answer) if etcds else [_input(source, line, asked, answer)]:
         yield Told(line, whole.get("process"), call, end, *meant)
@@ -123,10 +124,12 @@ def _operation(source: Source, line: int, told: Mapping[str, Any]) -> str:
     if isinstance(op, str) and op:
         return spelt
     if op is None:
-        known = ", ".join(told) or "no fields"
-        source.refuse_at(line, 1, Problem("Op", "", f"there: the Input has {known}", "are the others exported?"))
-    advice = f"only its author knows: say --operation {spelt}=read, or what else it is, and the same of the others"
-    return source.refuse_at(line, 1, Problem("Op", spelt, "the name of an operation", advice))
+        known = ", ".join(told) or say("formats.no-fields")
+        source.refuse_at(
+            line, 1, Problem("Op", "", say("formats.in-input", known=known), say("formats.others-exported"))
+        )
+    advice = say("formats.operation-advice", spelt=spelt)
+    return source.refuse_at(line, 1, Problem("Op", spelt, say("formats.an-operation-name"), advice))
 
 
 def _request(asked: Mapping[str, Any], answer: Any) -> Iterator[Meant]:
@@ -175,7 +178,7 @@ def kv_entries(source: Source) -> Iterator[Entry]:
     """What clients began and learned, in the order of the file. Raises BadInput."""
     for entry in jepsen_edn.entries(source):
         if entry.key is None:
-            source.refuse_entry(entry, ":key", "", "there", "each operation of a key-value history names its key")
+            source.refuse_entry(entry, ":key", "", say("formats.there"), say("formats.key-advice"))
         if entry.f not in WORDS:
-            source.refuse_entry(entry, ":f", entry.f, "put, append or get")
+            source.refuse_entry(entry, ":f", entry.f, say("formats.a-kv-operation"))
         yield entry

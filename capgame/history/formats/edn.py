@@ -23,6 +23,7 @@ from typing import Any
 
 from capgame.history.formats.source import Source
 from capgame.history.operation import Literal
+from capgame.words import say
 
 DEPTH = 100
 KNOWN_MAX = 10_000  # spellings whose values are remembered
@@ -99,11 +100,13 @@ class Reader:
         if match is None or match.lastgroup is None:
             self.blank()
             place = source.base + source.at
-            source.refuse(place, "EDN", "", "whole", "the file ends in the middle of a form: is it cut off?")
+            source.refuse(place, "EDN", "", say("formats.whole"), say("formats.ends-early"))
         kind = match.lastgroup
         place = source.base + match.start(kind)
         if kind == "torn":
-            source.refuse(place, "EDN", match[kind][:SHOWN], "a string that ends", 'a closing " is missing')
+            source.refuse(
+                place, "EDN", match[kind][:SHOWN], say("formats.a-closed-string"), say("formats.quote-missing")
+            )
         source.at = match.end()
         return kind, match[kind], place
 
@@ -160,25 +163,25 @@ class Reader:
 
     def _deeper(self, stack: list[Open], begin: str, place: int) -> None:
         if len(stack) > DEPTH:
-            self.source.refuse(place, "EDN", begin, f"nested at most {DEPTH} deep", "no operation looks like that")
+            self.source.refuse(place, "EDN", begin, say("formats.nested", depth=DEPTH), say("formats.no-operation"))
         stack.append(Open(begin, place))
 
     def _close(self, stack: list[Open], text: str, place: int) -> Open:
         if len(stack) == 1:
-            self.source.refuse(place, "EDN", text, "the end of anything", "nothing is open here")
+            self.source.refuse(place, "EDN", text, say("formats.an-end"), say("formats.nothing-open"))
         top = stack.pop()
         if CLOSES[top.begin] != text:
-            opened = f"the {top.begin} of line {self.source.locate(top.place)[0]} is open"
+            opened = say("formats.still-open", begin=top.begin, line=self.source.locate(top.place)[0])
             self.source.refuse(place, "EDN", text, CLOSES[top.begin], opened)
         if top.discard:
-            self.source.refuse(place, "EDN", text, "a form", "#_ takes away the form after it, and there is none")
+            self.source.refuse(place, "EDN", text, say("formats.a-form"), say("formats.discard-advice"))
         return top
 
     def _collection(self, done: Open) -> Any:
         if done.begin in ("[", "("):
             return tuple(done.items)
         if done.begin == "#{":
-            self._distinct(done.items, done.place, "element once in a set")
+            self._distinct(done.items, done.place, "formats.once-per-set")
             return tuple(sorted(done.items, key=order))
         self._complete(done)
         return tuple(sorted(zip(done.items[::2], done.items[1::2], strict=True), key=order))
@@ -186,15 +189,15 @@ class Reader:
     def _complete(self, done: Open) -> None:
         """A map has a value for every key, and every key once."""
         if len(done.items) % 2:
-            self.source.refuse(done.place, "EDN", "{", "a map: a key has no value", "keys and values come in pairs")
-        self._distinct(done.items[::2], done.place, "key once in a map")
+            self.source.refuse(done.place, "EDN", "{", say("formats.a-whole-map"), say("formats.pairs"))
+        self._distinct(done.items[::2], done.place, "formats.once-per-map")
 
     def _distinct(self, items: Sequence[Any], place: int, rule: str) -> None:
         if len(set(items)) == len(items):
             return
         for one, two in pairwise(sorted(items, key=order)):
             if one == two:
-                self.source.refuse(place, "EDN", spell(one), f"given once: every {rule}", "drop one of the two")
+                self.source.refuse(place, "EDN", spell(one), say(rule), say("formats.drop-one"))
 
     def _atom(self, kind: str, text: str, place: int) -> Any:
         if text in self._known:
@@ -213,7 +216,11 @@ class Reader:
             return str(json.loads(text, strict=False))  # EDN's escapes are JSON's
         except ValueError:
             return self.source.refuse(
-                place, "EDN", text[:SHOWN], "a string with EDN's escapes", r"they are \t \r \n \\ \" \uXXXX"
+                place,
+                "EDN",
+                text[:SHOWN],
+                say("formats.escapes"),
+                say("formats.escapes-are", escapes=r"\t \r \n \\ \" \uXXXX"),
             )
 
     def _parse(self, text: str, place: int) -> Any:
@@ -223,12 +230,12 @@ class Reader:
                 if pattern.fullmatch(text):
                     return value(text)
         except (ValueError, ZeroDivisionError, OverflowError):
-            self.source.refuse(place, "EDN", text[:SHOWN], "a finite number of at most 4,000 digits")
+            self.source.refuse(place, "EDN", text[:SHOWN], say("formats.a-short-number"))
         if text.startswith("##"):
-            self.source.refuse(place, "EDN", text[:SHOWN], "a finite number", "no operation can have done that")
+            self.source.refuse(place, "EDN", text[:SHOWN], say("formats.a-finite-number"), say("formats.impossible"))
         if ODD.fullmatch(text):
             return Literal(text)
-        return self.source.refuse(place, "EDN", text[:SHOWN], "a number, a keyword, a string or a collection")
+        return self.source.refuse(place, "EDN", text[:SHOWN], say("formats.a-value"))
 
 
 def _integer(text: str) -> int:

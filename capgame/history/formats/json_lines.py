@@ -40,6 +40,7 @@ from capgame.history.formats.source import (
 )
 from capgame.history.formats.steps import REBALANCES, SEEK, with_what_stands_beside
 from capgame.history.operation import FALSE, TRUE, TXN
+from capgame.words import say
 
 NEEDED = ("process", "type", "f")
 PLAIN = frozenset({*NEEDED, "key", "value", "at_us", "time", "index"})
@@ -131,7 +132,7 @@ def _objects(source: Source, decoder: Decoder) -> Iterator[tuple[int, str]]:
         if begin == "]":
             return
         if begin != "{":
-            source.refuse(place, "JSON", begin, "an object, an operation", "" if begin else "is the file cut off?")
+            source.refuse(place, "JSON", begin, say("formats.an-object"), "" if begin else say("formats.cut-off"))
         try:
             end = decoder.end(source.text, source.at)
         except (ValueError, RecursionError) as error:
@@ -160,7 +161,7 @@ def _parse(source: Source, decoder: Decoder, line: str, number: int) -> dict[str
     except (ValueError, RecursionError) as error:
         _refuse(source, error, line, number, 1)
     if not isinstance(found, dict):
-        source.refuse_at(number, 1, Problem("JSON", line, "an object, an operation"))
+        source.refuse_at(number, 1, Problem("JSON", line, say("formats.an-object")))
     _usual(found)
     return found
 
@@ -172,15 +173,13 @@ def _refuse(source: Source, error: Exception, text: str, line: int, column: int)
         at = error.pos - begin
         newlines = text.count("\n", 0, at)
         line, column = line + newlines, at - text.rfind("\n", 0, at) if newlines else column + at
-        source.refuse_at(
-            line, column, Problem("JSON", text[at:][:40], "one object a line, or an array of them", error.msg)
-        )
+        source.refuse_at(line, column, Problem("JSON", text[at:][:40], say("formats.objects"), error.msg))
     if isinstance(error, Twice):
-        problem = Problem("key", str(error), "given once in an object", "drop one of the two")
+        problem = Problem("key", str(error), say("formats.once-in-object"), say("formats.drop-one"))
     elif isinstance(error, RecursionError):
-        problem = Problem("JSON", text[:40], f"nested at most {DEPTH} deep", "no operation looks like that")
+        problem = Problem("JSON", text[:40], say("formats.nested", depth=DEPTH), say("formats.no-operation"))
     else:
-        problem = Problem("number", str(error), "finite, of at most 4,000 digits")
+        problem = Problem("number", str(error), say("formats.finite"))
     source.refuse_at(line, column, problem)
 
 
@@ -207,9 +206,9 @@ def _entry(source: Source, found: dict[str, Any], line: int, index: int, clients
     def refuse(name: str, expected: str) -> NoReturn:
         if name in found:
             source.refuse_at(line, 1, Problem(f'"{name}"', json.dumps(found[name])[:80], expected))
-        known = ", ".join(list(found)[:10]) or "no keys"
+        known = ", ".join(list(found)[:10]) or say("formats.no-keys")
         advice = advice_without(name, found, OPERATION)
-        source.refuse_at(line, 1, Problem(f'"{name}"', "", f"there: the object has {known}", advice))
+        source.refuse_at(line, 1, Problem(f'"{name}"', "", say("formats.in-object", known=known), advice))
 
     for name in NEEDED:
         if name not in found:
@@ -218,12 +217,12 @@ def _entry(source: Source, found: dict[str, Any], line: int, index: int, clients
     if process is None:
         return _remark(found, line, index)
     if type_ not in TYPES:
-        refuse("type", f"one of {', '.join(TYPES)}")
+        refuse("type", say("formats.one-of", types=", ".join(TYPES)))
     if not isinstance(f, str) or not f:
-        refuse("f", "the name of an operation")
+        refuse("f", say("formats.an-operation-name"))
     at = found.get("at_us")
     if at is not None and type(at) not in (int, float):
-        refuse("at_us", "a number of microseconds")
+        refuse("at_us", say("formats.microseconds"))
     key = found.get("key")
     entry = Entry(
         line,
@@ -257,7 +256,7 @@ def _process(found: dict[str, Any], clients: Clients, refuse: Refuse) -> int | N
         group, process = clients.numbered(process)
         if group:
             found["group"] = _text(found, "group") + group
-    return process if type(process) is int else refuse("process", 'a whole number, or "nemesis"')
+    return process if type(process) is int else refuse("process", say("formats.a-json-process"))
 
 
 def _places(found: dict[str, Any]) -> dict[str, Any]:
@@ -301,7 +300,7 @@ def _freeze(value: Any, refuse: Any, depth: int = 0) -> Any:
     if type(value) in SIMPLE:
         return value
     if depth > DEPTH:
-        refuse("value", f"nested at most {DEPTH} deep")
+        refuse("value", say("formats.nested", depth=DEPTH))
     if isinstance(value, bool):
         return TRUE if value else FALSE
     if isinstance(value, list):

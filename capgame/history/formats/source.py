@@ -22,6 +22,7 @@ from gzip import BadGzipFile
 from typing import Any, BinaryIO, NamedTuple, NoReturn, Protocol, TypeVar
 
 from capgame.errors import BadInput, Problem, close_to, nearest
+from capgame.words import say
 
 Found = TypeVar("Found")
 
@@ -119,7 +120,7 @@ class Source:
         try:
             return read()
         except (EOFError, BadGzipFile, zlib.error) as error:
-            return self._bad("", "gzip", "whole", f"{error}: is the file cut off?")
+            return self._bad("", "gzip", say("formats.whole"), say("formats.gzip-cut-off", error=error))
 
     def _decode(self, piece: bytes) -> str:
         try:
@@ -127,9 +128,9 @@ class Source:
         except UnicodeDecodeError as error:
             known = error.object[: error.start].decode(error.encoding)
             value = f"byte 0x{error.object[error.start]:02x}"
-            self._bad(known, value, f"text in {error.encoding.upper()[:6]}", "convert it, say with iconv")
+            self._bad(known, value, say("formats.text-in", encoding=error.encoding.upper()[:6]), say("formats.convert"))
         if "\0" in text:
-            self._bad(text[: text.index("\0")], "NUL", "a character of a text", "is this a binary file?")
+            self._bad(text[: text.index("\0")], "NUL", say("formats.a-character"), say("formats.binary"))
         return text
 
     def _bad(self, before: str, value: str, expected: str, advice: str) -> NoReturn:
@@ -204,8 +205,8 @@ def client_name(names: Iterable[str]) -> str | None:
 def advice_without(name: str, known: Collection[str], example: str) -> str:
     """What to do about a line that lacks what every operation has."""
     if "valid?" in known:
-        return "these are a test's results: check the history.edn beside them"
-    return nearest(name, known) if close_to(name, known) else f"an operation is {example}"
+        return say("formats.results")
+    return nearest(name, known) if close_to(name, known) else say("formats.operation-example", example=example)
 
 
 class Entry(NamedTuple):

@@ -13,13 +13,13 @@ from capgame.errors import Problem, shorten
 from capgame.history.formats.edn import NAMES, spell
 from capgame.history.formats.source import Source
 from capgame.history.operation import TRUE, Literal, Operation
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 STEPS = ("r", "w", "append", "add", "inc", "read", "write", "cas")
 SHORT = {"read": "r", "write": "w"}
 WRITES = ("w", "append")
 READ = NAMES["r"]  # the quick reader's own object, which `is` tells five times sooner
-ADVICE = "a client answers with the steps that it was asked, and puts into each read what it found"
+ADVICE = later("formats.steps-advice")
 
 
 def is_transaction(value: Any) -> bool:
@@ -54,18 +54,18 @@ class Answers:
 
     def _refuse(self, asked: Any, told: Any, line: int, asked_line: int, same: Callable[[Any, Any], bool]) -> None:
         thing, value = "transaction", told
-        expected = f"an answer to each of the steps that line {asked_line} asked, {shorten(spell(asked))}"
+        expected = say("formats.all-steps", asked_line=asked_line, asked=shorten(spell(asked)))
         if type(told) is tuple and len(told) == len(asked):
             place = next(place for place, pair in enumerate(zip(asked, told, strict=True)) if not same(*pair))
-            thing, value = f"step {place + 1}", told[place]
-            expected = f"an answer to {shorten(spell(asked[place]))}, which line {asked_line} asked"
+            thing, value = say("formats.step", place=place + 1), told[place]
+            expected = say("formats.one-step", asked=shorten(spell(asked[place])), asked_line=asked_line)
         self._source.refuse_at(line, 1, Problem(thing, spell(value), expected, ADVICE))
 
     def notes(self) -> list[str]:
         """How answers were taken that might have said more."""
         if not self._silent:
             return []
-        return [f"{show_count(self._silent, 'transaction')} answered with ok and no value: what was read is unknown"]
+        return [say("formats.silent", count=self._silent)]
 
 
 def may_answer(asked: Any, told: Any) -> bool:

@@ -24,13 +24,14 @@ from capgame.history.formats.edn import spell
 from capgame.history.formats.source import Source
 from capgame.history.operation import NIL, TXN, Completion, Literal, Operation
 from capgame.values.sequential import CAS, READ, READS, WRITE
+from capgame.words import later, say
 
 REGISTER = (READ, WRITE, CAS)
 UNASKED = (None, (None, None))  # what a read of [key value] knows of the value, without a version and with one
 VERSIONS = frozenset({"value", "version", "revision", "mod-revision", "mod_revision"})
 NAMES = (str, Literal)
 LINES_MAX = 5  # that a note names
-NAMELESS = "neither question nor answer names it, so it may have been any"
+NAMELESS = later("formats.nameless")
 NOTHING: Final = object()
 
 
@@ -165,7 +166,7 @@ def meant(operations: list[Operation], lines: array[int], shapes: Shapes, keyed:
                 answer.op.value = answer.value
         versions = versions or (keyed is None and not apart and shapes.mean_versions())
     if _without_versions(found.operations, pairs=versions, maps=not shapes.dated):
-        found.notes.append("values have versions, and were judged without them")
+        found.notes.append(say("formats.versions"))
     return found
 
 
@@ -173,8 +174,8 @@ def _refuse_mixed(found: Meant, source: Source) -> None:
     """Some questions ask for a key, and most have none."""
     for op in found.operations:
         if op.f in READS and may_be_keyed(op.f, None, op.value):
-            expected = "like most others here, which have no [key value]"
-            advice = "are these two histories? --values keyed or plain says how to take it"
+            expected = say("formats.like-others")
+            advice = say("formats.values-advice")
             source.refuse_at(found.lines[op.id - 1], 1, Problem("value", spell(op.value), expected, advice))
 
 
@@ -198,12 +199,12 @@ class _Keys:
                 self._nameless.append(op)
         if not self._names and self._nameless:
             op = self._nameless[0]
-            problem = Problem("value", spell(op.value), "[key value]", "say --values plain")
+            problem = Problem("value", spell(op.value), "[key value]", say("formats.plain-advice"))
             self._source.refuse_at(lines[op.id - 1], 1, problem)
         self._found_out += [lines[op.id - 1] for op in self._late]
         for answer in self._apart:
             self._complete(answer)
-        self._note(self._found_out, "it was taken from the question or its answer")
+        self._note(self._found_out, say("formats.key-from-either"))
         if self._nameless:
             self._note([lines[op.id - 1] for op in self._nameless], NAMELESS)
             self._spread()
@@ -215,10 +216,10 @@ class _Keys:
         self._nameless = [op for op in operations if not op.key and op.f in kinds and op.f != TXN]
         if 2 * len(self._nameless) > len(operations):
             return
-        self._note(keyless, "it was taken from the answer", "")
+        self._note(keyless, say("formats.key-from-answer"), keyed=False)
         if self._nameless:
             self._names = {op.key: op.key for op in operations if op.key}
-            self._note([lines[op.id - 1] for op in self._nameless], NAMELESS, "")
+            self._note([lines[op.id - 1] for op in self._nameless], NAMELESS, keyed=False)
             self._spread()
 
     def _split(self, op: Operation) -> None:
@@ -235,7 +236,7 @@ class _Keys:
             self._found_out += [answer.line] if value == op.value else []
             return
         if may_be_keyed(op.f, None, value) and value[0] in self._names:
-            expected = f"about {op.key}, which process {op.process} asked for in line {self._found.lines[op.id - 1]}"
+            expected = say("formats.about-key", key=op.key, process=op.process, line=self._found.lines[op.id - 1])
             self._source.refuse_at(answer.line, 1, Problem("answer", spell(value), expected))
         self._found_out.append(answer.line)
         op.value = value
@@ -256,13 +257,14 @@ class _Keys:
         for identity, op in enumerate(found.operations, 1):
             op.id = identity
 
-    def _note(self, lines: Iterable[int], what: str, read: str = "values are [key value], and ") -> None:
+    def _note(self, lines: Iterable[int], what: str, *, keyed: bool = True) -> None:
         known = sorted(set(lines))
         if known:
             named = ", ".join(map(str, known[:LINES_MAX]))
-            more = f" and {len(known) - LINES_MAX:,} more" if len(known) > LINES_MAX else ""
-            where = f"line{'s' if len(known) > 1 else ''} {named}{more}"
-            self._found.notes.append(f"{read}the key is missing in {where}: {what}")
+            if len(known) > LINES_MAX:
+                named = say("check.and-more", names=named, count=len(known) - LINES_MAX)
+            note = say("formats.key-missing", lines=named, what=what, count=len(known))
+            self._found.notes.append(say("formats.keyed-and", note=note) if keyed else note)
 
 
 # ── versions
