@@ -93,12 +93,10 @@ class Bar:
 def _of_many(kind: str, total: int) -> Progress:
     from rich.progress import BarColumn, TextColumn, TimeElapsedColumn, TimeRemainingColumn
 
+    done = say("cli.bar-of", done="{task.fields[whole]}", total="{task.total}", kind=say(f"cli.bar-kind-{kind}"))
     progress = _progress(
         BarColumn(bar_width=WIDTH),
-        TextColumn(
-            say("cli.bar-of", done="{task.fields[whole]}", total="{task.total}", kind=say(f"cli.bar-kind-{kind}"))
-            + kind
-        ),
+        TextColumn(done),
         TimeElapsedColumn(),
         TextColumn(say("cli.bar-left")),
         TimeRemainingColumn(),

@@ -32,7 +32,9 @@ def test_unknown_command_names_the_nearest(capsys: pytest.CaptureFixture[str]) -
 @pytest.mark.parametrize("words", [["--saves", "mine", "run", "first-cut"], ["--ink", "line", "run", "--seed", "7"]])
 def test_a_command_after_an_option_is_told_to_come_first(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert run(words) == 2
-    assert capsys.readouterr().err == "capgame: 'run' is not an option — the command comes first: capgame run [options]\n"
+    assert (
+        capsys.readouterr().err == "capgame: 'run' is not an option — the command comes first: capgame run [options]\n"
+    )
 
 
 def test_unknown_argument_names_the_nearest() -> None:

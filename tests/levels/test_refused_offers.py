@@ -48,7 +48,8 @@ def test_a_lease_is_refused_where_no_directory_can_keep_it() -> None:
     """Its primary would never serve; nor may a plan choose it."""
     leased = HARBOUR.replace("  plain:", "  pb: {is: primary-backup, lease: directory}\n  plain:")
     assert complaint_of(leased) == (
-        "harbour.yaml:13:35: strategies.pb.lease: 'directory' is not available: no other product has a compare-and-set that "
+        "harbour.yaml:13:35: strategies.pb.lease: 'directory' is not available: no other product has "
+        "a compare-and-set that "
         "all its offers agree on — add a config product with raft, or write off"
     )
     planned = leased.replace("lease: directory", "lease: off").replace(
