@@ -144,7 +144,7 @@ def test_a_timed_claim_knows_its_instant_and_arguments() -> None:
         ("star is 3", "path: 'star' is not a key of the result — did you mean stars?"),
         ("counts.stale is 3", "path: 'counts.stale' is not a key of the result — did you mean counts.stale-read"),
         ("stars is high", "value: 'high' is not a number such as 20"),
-        ("uptime >= 0.93", "share: '0.93' is not a share in percent — write 93%"),
+        ("uptime >= 0.93", "share: '0.93' is not a percentage — write 93%"),
         ("outcome > lost", "operator: '>' is not usable here: outcome has no order"),
         ("uptime >= none", "operator: '>=' is not usable here"),
         ("leader is n1", "expectation: 'leader is n1' is not complete: it has no instant — write for example `24s"),

@@ -16,7 +16,7 @@ TEXT = (Path(__file__).parent / "two-products.yaml").read_text(encoding="utf-8")
     ("was", "now", "complaint"),
     [
         ("share: 60%", "share: 50%", "level:11:3: products: '90%' is not shares that add up to 100%"),
-        ("    share: 60%\n", "", "level:12:5: products.prices.share: is not a share"),
+        ("    share: 60%\n", "", "level:12:5: products.prices.share: is not a percentage"),
         (
             "deadline: 400ms\n    score: {uptime: 93%}", "deadlin: 400ms\n    score: {uptime: 93%}",
             "level:15:5: products.prices: 'deadlin' is not a key of a product",

@@ -62,7 +62,7 @@ def test_a_directory_agrees_whatever_is_chosen_for_it() -> None:
     bank = (Path(__file__).parent / "leased-bank.yaml").read_text(encoding="utf-8")
     either = bank.replace("{raft: {leader: c1}}", "{raft: {leader: c1}, majority: {}}")
     assert load_text(bank)
-    assert "strategies.pb.lease: 'directory' is not there" in complaint_of(either)
+    assert "strategies.pb.lease: 'directory' is not available" in complaint_of(either)
 
 
 def test_a_lock_without_agreement_is_refused() -> None:
