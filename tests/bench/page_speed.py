@@ -16,7 +16,7 @@ from typing import BinaryIO
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "site"))
 
-from browser import Files, Visitor, profile, served
+from browser import STANDS, Files, Visitor, profile, served
 
 BYTES_A_SECOND, PIECE = 20_000_000 / 8, 32_768
 HEAVIEST = "#level=the-long-night&seed=OWL"
@@ -65,8 +65,8 @@ def play(visitor: Visitor) -> None:
     most = 0.0
     visitor.page.evaluate(COUNT_FRAMES)
     visitor.press("Enter")
-    while (found := visitor.until("Postmortem", "space go on", "▸ ")) != "Postmortem":
-        visitor.press(*["Space"] * (found == "space go on"))
+    while (found := visitor.until("Postmortem", *STANDS, "▸ ")) != "Postmortem":
+        visitor.press(*["Space"] * (found in STANDS))
         visitor.page.wait_for_timeout(1_500)
         most = max(most, megabytes())
     seen = visitor.page.evaluate("frames_at")

@@ -22,6 +22,7 @@ FLAGS = (
     "--no-first-run", "--disable-gpu", "--disable-3d-apis",
 )  # fmt: skip
 PATIENT_S = 90
+STANDS = ("‖ 0:", "‖ 1:")  # the clock
 
 
 class Files(SimpleHTTPRequestHandler):
@@ -82,7 +83,7 @@ class Visitor:
 
     def to_the_postmortem(self) -> None:
         """Whatever stops the clock."""
-        while self.until("Postmortem", "space go on") != "Postmortem":
+        while self.until("Postmortem", *STANDS) != "Postmortem":
             self.press("Space")
             self.page.wait_for_timeout(500)
 
