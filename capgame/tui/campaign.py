@@ -154,8 +154,8 @@ class Campaign:
         return _kept_run(self.progress, self.level.id)
 
     def _kept_plan(self) -> tuple[str, Knobs]:
-        """The plan that an earlier game kept, if the level still has it; else its first offer."""
-        first: tuple[str, Knobs] = self.level.offers[0].name, {}
+        """The plan that an earlier game kept, if the level still has it; else its first offer that can win."""
+        first: tuple[str, Knobs] = self._hopeful(), {}
         try:
             plan = self.progress.chosen(PLANS)[self.level.id]
             knobs = dict(plan["knobs"])
@@ -163,6 +163,13 @@ class Campaign:
         except (BadInput, TypeError, KeyError, ValueError, AttributeError):  # whatever is in the file
             return first
         return (offer, knobs) if self.progress.unlocked(self.level, offer) else first
+
+    def _hopeful(self) -> str:
+        if len(self.unlocked) < 2:
+            return self.level.offers[0].name
+        from capgame.telling.advice import cannot_win  # the first shift has no choice, and is not to wait for this
+
+        return next((name for name in self.unlocked if not cannot_win(self.level, name)), self.unlocked[0])
 
     @property
     def unlocked(self) -> list[str]:
