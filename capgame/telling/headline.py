@@ -232,6 +232,8 @@ class _Scene:
                 "{}. {}", cut_in_words(self.cuts[0]), self._felt_since(self.session.now - self.cuts[0].age_us)
             )
             return Headline(say("headline.tag-cut"), "trouble", sentence)
+        if self.session.level.causes:  # who is slow, or whose clock is wrong, is for the player to find
+            return None
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
         if slow:

@@ -9,7 +9,7 @@ teaches: >
   each side can make alone.
 story: >
   330 seats for the farewell tour of a band that has said farewell before. Each continent has 110 to sell. The sale opens
-  at 0:30, and nobody knows where the 250 fans will turn up. What do you tell two people with one seat?
+  at 0:30, and nobody knows where the fans will turn up. What do you tell two people with one seat?
 
 cluster:
   regions:

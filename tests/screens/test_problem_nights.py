@@ -12,15 +12,18 @@ from players import playing
 from results import made
 
 from capgame.game.headless import run_level
+from capgame.levels.catalogue import find
 from capgame.levels.load import load_text
 from capgame.levels.night import nights_with
 from capgame.records.chat import told as in_a_chat
 from capgame.records.progress import Progress, join
 from capgame.records.recordings import recordings
 from capgame.records.verification import verify
+from capgame.telling.advice import cannot_win
 from capgame.telling.evidence import told
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shared_code import judged
+from capgame.tui.campaign import Campaign
 from capgame.tui.frames import READ_US
 from capgame.tui.shift_screen import ShiftScreen
 
@@ -158,3 +161,20 @@ def test_the_timeline_does_not_name_the_cause():
     session = run_level(LEVEL).session
     assert {fault.label for fault in view(session).faults} == {"trouble"}
     assert "trouble" not in {fault.label for fault in faults_of(session)}
+
+
+def test_a_headline_tells_what_customers_feel_and_not_whose_clock_is_wrong():
+    level, said = find("tomorrows-writes"), []
+    run_level(
+        level,
+        until_us=25 * S,
+        hooks=[(at * S, lambda session: said.append(view(session).headline)) for at in range(25)],
+    )
+    assert any(headline.mood == "trouble" for headline in said)
+    assert not [headline for headline in said if "clock" in headline.sentence]
+
+
+def test_the_plan_begins_with_an_offer_that_can_win(tmp_path):
+    level = find("r-plus-w")
+    assert cannot_win(level, level.offers[0].name)
+    assert not cannot_win(level, Campaign(level, Progress(tmp_path), tuple).offer)

@@ -43,7 +43,7 @@ def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
         ({}, (), ("18 wrong answers",), ()),
         ({"lost-write": "8", "stale-read": "3"}, (), ("2 lost writes", "6 stale reads"), ()),
         ({"lost-write": "8", "stale-read": "0.1"}, ("no-lost-writes",), ("180 stale reads",), ("lost writes",)),
-        ({"leak": "20", "stale-read": "0.01"}, (), ("any number of stale reads",), ("leaks",)),
+        ({"leak": "20", "stale-read": "0.01"}, (), ("as many stale reads as there are requests",), ("leaks",)),
         ({"leak": "20"}, (), (), ("leaks",)),
     ],
 )
