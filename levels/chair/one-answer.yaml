@@ -5,8 +5,8 @@ title: One Answer Is Enough
 act: 3
 number: 1
 story: >
-  Three copies in three rooms, a, b and c. A write is done when one of them has it, and a read asks one of them. Fast,
-  always open, and they catch up with each other all the time. Customers are named after their room: a3, b1.
+  Three copies: n1, n2 and n3, in rooms a, b and c. A write is done when one of them has it, and a read asks one of
+  them. Fast, always open, and they catch up with each other all the time. Customers are named after their room: a3, b1.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
