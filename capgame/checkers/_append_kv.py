@@ -32,6 +32,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import State
+from capgame.words import later, say
 
 APPEND = "append"
 GET = "get"
@@ -91,10 +92,10 @@ def _charge(op: Operation, story: Sequence[Operation], context: Context) -> Anom
     """An impossible get: it lacks what was there for certain, or it ends with what nobody had appended."""
     assert op.ended is not None
     kind, proof, reason = _reason(op, [it for it in story if it is not op and it.called < (op.returned or 0)])
-    did = f"{who(op)}'s {op.f} to {named(op.key, 'the text')}"
+    did = say("checkers.text-update", who=who(op), f=op.f, key=named(op.key, say("checkers.the-text")))
     if op.f == GET:
-        did = f"{who(op)} got {f'{op.key}=' if op.key else ''}{_shown(op.value)}"
-    said = explained(f"{did} {from_node(op)}, although {reason}", op, context)
+        did = say("checkers.text-got", who=who(op), value=_shown(op.value), key=f"{op.key}=" if op.key else "")
+    said = explained(say("checkers.did-although", did=did, when=from_node(op), reason=reason), op, context)
     nodes = dict.fromkeys(it.node for it in (op, *proof) if it.node)
     return Anomaly(
         kind, op.ended, op.key, (op.id, *(it.id for it in proof)), tuple(nodes), said.sentence, because=said.because
@@ -103,21 +104,25 @@ def _charge(op: Operation, story: Sequence[Operation], context: Context) -> Anom
 
 def _reason(op: Operation, before: list[Operation]) -> tuple[Kind, list[Operation], str]:
     if op.f != GET:
-        return Kind.PHANTOM_READ, [], "its text had been read before it was refused"
+        return Kind.PHANTOM_READ, [], say("checkers.text-read-refused")
     over = [it for it in before if it.completion is Completion.OK and it.returned is not None]
     over = [it for it in over if it.returned is not None and it.returned < op.called]
     puts = [it for it in before if it.f == PUT]
     lacking = [it for it in over if it.f == APPEND and it.value not in op.value]
     if lacking and not puts:
         it = lacking[-1]
-        return Kind.STALE_READ, [it], f"{_shown(it.value)} had been appended {by_node(it)}"
+        return Kind.STALE_READ, [it], say("checkers.text-appended", value=_shown(it.value), when=by_node(it))
     if op.value and not any(op.value.endswith(it.value) for it in before if it.f != GET and it.value):
-        return Kind.PHANTOM_READ, [], "nobody had written what it ends with"
+        return Kind.PHANTOM_READ, [], say("checkers.text-unwritten")
     longer = [it for it in over if it.f == GET and it.value is not None and not op.value.startswith(it.value)]
     if longer and not puts:
         it = longer[-1]
-        return Kind.NEW_OLD_INVERSION, [it], f"{who(it)} had got {_shown(it.value)} {from_node(it)}"
-    return Kind.NEW_OLD_INVERSION, [], "no order of all that was asked and answered so far explains it"
+        return (
+            Kind.NEW_OLD_INVERSION,
+            [it],
+            say("checkers.text-had-got", who=who(it), value=_shown(it.value), when=from_node(it)),
+        )
+    return Kind.NEW_OLD_INVERSION, [], say("judge.no-order")
 
 
 def _shown(text: str) -> str:
@@ -126,13 +131,12 @@ def _shown(text: str) -> str:
 
 # ── as `capgame check` offers it
 
-TEXT = Takes("a text", lambda value: type(value) is str)
+TEXT = Takes(later("loader.a-text"), lambda value: type(value) is str)
 TEXTS = ObjectType("texts", {"get": TEXT, "append": TEXT, "put": TEXT})
 MODEL = Model(
     id="append-kv",
-    title="Linearizable texts",
-    definition="each operation takes effect at one instant between its call and its return; a get returns what the "
-    "updates before it have made",
+    title=later("models.texts"),
+    definition=later("models.texts-definition"),
     paper="Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990; Lowe, Testing for linearizability, 2017",
     complexity="NP-complete; linear where a text can be cut into appended pieces in one way",
     judge=check,

@@ -31,6 +31,7 @@ from capgame.checkers.sentence import named
 from capgame.checkers.verdict import Budget
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import READ, WRITE
+from capgame.words import say
 
 Clock = list[int]
 ORIGIN: Clock = [0]
@@ -302,11 +303,11 @@ class Replay:
     def _unclear(self) -> str:
         read = [op for op in self._operations if op.f == READ and op.completion is Completion.OK]
         unclear = sum((op.key, op.value) in self._ambiguous for op in read)
-        return f"{unclear} of {len(read)} reads returned a value that was written more than once" if unclear else ""
+        return say("checkers.unclear-reads", unclear=unclear, count=len(read)) if unclear else ""
 
     @staticmethod
     def _foreign(foreign: dict[str, str]) -> list[str]:
-        return [f"{named(key)} was left out: {f} is neither read nor write" for key, f in foreign.items()]
+        return [say("checkers.key-left-out", key=named(key), f=f) for key, f in foreign.items()]
 
     def conflicts(self, budget: Budget) -> Iterator[Conflict]:
         """What no causal order explains, told in order. Raises Spent."""

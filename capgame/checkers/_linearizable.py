@@ -14,6 +14,7 @@ from capgame.checkers.search import Call, Search, known
 from capgame.checkers.verdict import Anomaly, Budget, Result, Spent, Verdict
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import BLIND, CAS, READS, WRITE
+from capgame.words import say
 
 # Steps that may go into finding whom to charge: for the first much, since a wrong name is worse than none,
 FIRST_STEPS = 1_000_000
@@ -69,7 +70,7 @@ class _Charging:
                 for op, story in blame(list(self._kept.values()), self._initial, self._begin, self._budget, left):
                     self._charge(op, story)
         except Spent as spent:
-            why = f"there may be more anomalies: {spent}"
+            why = say("checkers.maybe-more", spent=spent)
         if not self._charged:
             self._charge_stuck(furthest)
         return tuple(anomaly for _, anomaly in sorted(self._charged, key=lambda it: it[0])), why
@@ -96,7 +97,7 @@ class _Charging:
 
 def _why(decided: Decided) -> str:
     count = len(decided.undecided)
-    return f"{decided.why}, and {count} of {count + len(decided.legal)} keys are not decided"
+    return say("checkers.keys-undecided", why=decided.why, count=count, all=count + len(decided.legal))
 
 
 # ── Many keys, one budget: linearizability is local (Herlihy and Wing 1990, theorem 1), so each key is searched alone.
@@ -208,7 +209,7 @@ def blame(
         if whole.verdict is Verdict.VALID:
             return
         furthest = whole.furthest
-    raise Spent(f"no more than {MOST} operations are charged on one key")
+    raise Spent(say("checkers.most-charged", most=MOST))
 
 
 def set_aside(kept: dict[int, Operation], op: Operation) -> None:
@@ -248,5 +249,5 @@ def searched(
     budget.step(search.steps + 1)
     if search.verdict is None:
         budget.spent = True
-        raise Spent("the budget of steps is spent")
+        raise Spent(say("checkers.steps-spent"))
     return search

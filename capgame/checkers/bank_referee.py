@@ -58,7 +58,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
-from capgame.words import phrase, say
+from capgame.words import later, phrase, say
 
 READ = "read"
 UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)
@@ -72,7 +72,7 @@ def postings(op: Operation) -> list[tuple[str, Any]]:
         return [(op.key, -amount), (to, amount)] if to != op.key else []
     if op.f in (DEPOSIT, WITHDRAW) and is_number(value):
         return [(op.key, value if op.f == DEPOSIT else -value)]
-    raise Undecided(f"bank: {op.f} {phrases.spelt(value)} is no operation of it")
+    raise Undecided(say("checkers.bank-foreign", f=op.f, value=phrases.spelt(value)))
 
 
 def far_account(op: Operation) -> str | None:
@@ -485,7 +485,7 @@ def _is_transfer(value: Any) -> bool:
     return (is_pair(value) and is_number(value[1])) or (value != () and is_snapshot(value))
 
 
-BALANCES = Takes("a number, or a map of balances", _is_balance, judged=True)
+BALANCES = Takes(later("models.a-balance"), _is_balance, judged=True)
 BANK = ObjectType(
     "bank",
     {
@@ -493,15 +493,14 @@ BANK = ObjectType(
         "balance": BALANCES,
         "deposit": NUMBER,
         "withdraw": NUMBER,
-        "transfer": Takes("[account amount], or a map of :from :to :amount", _is_transfer),
+        "transfer": Takes(later("models.a-transfer"), _is_transfer),
     },
     {"opening": NUMBER, "total": NUMBER, "negative-balances": ANYTHING},
 )
 MODEL = Model(
     id="bank",
-    title="Bank",
-    definition="snapshots sum to one total; withdrawals are covered, and balances lie between what must and what "
-    "may have been booked",
+    title=later("models.bank"),
+    definition=later("models.bank-definition"),
     paper="Kingsbury, Jepsen's bank test; O'Neil, The Escrow Transactional Method, ACM TODS 11(4), 1986",
     complexity="O(n), and O(operations open at once) for each update that fails",
     judge=in_decimals(check),

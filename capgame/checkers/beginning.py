@@ -31,6 +31,7 @@ from capgame.checkers.verdict import Budget, Result, Verdict
 from capgame.errors import BadInput, Problem, nearest
 from capgame.history.operation import Completion, Literal, Operation, Recorded
 from capgame.values.sequential import CAS, READ
+from capgame.words import say
 
 TOGETHER = 64
 ABLE = (Verdict.VALID, Verdict.UNKNOWN)
@@ -86,20 +87,20 @@ def _note(begun: Recorded) -> Iterator[str]:
     found = {op.key: value for op in begun.operations for value in _found(op) if isinstance(value, Beginning)}
     if found:
         shown = [f"{key}={value}" if key else str(value) for key, value in islice(found.items(), SHOWN_MAX)]
-        more = f" and {len(found) - SHOWN_MAX:,} more" if len(found) > SHOWN_MAX else ""
-        yield f"found there from the beginning: {', '.join(shown)}{more}"
+        more = say("checkers.and-more", count=len(found) - SHOWN_MAX) if len(found) > SHOWN_MAX else ""
+        yield say("checkers.from-beginning", shown=", ".join(shown), more=more)
 
 
 def _expect(beginnings: Beginnings, model: Model, recorded: Recorded) -> None:
     said = "unknown" if beginnings.unknown else next(iter(beginnings.of_keys))
     if model.begins is not Begins.KEY_BY_KEY or is_feed(recorded):
         able = [it.id for it in MODELS.values() if it.begins is Begins.KEY_BY_KEY]
-        advice = f"only --model {listed(able, 'or')} takes what single keys begin with"
-        raise BadInput(Problem("--initial", said, f"for {model.id}, where all keys begin alike", advice))
+        advice = say("checkers.only-models", able=listed(able, "or"))
+        raise BadInput(Problem("--initial", said, say("checkers.all-begin-alike", id=model.id), advice))
     known = dict.fromkeys(op.key for op in recorded.operations)
     for key in beginnings.of_keys:
         if key not in known:
-            raise BadInput(Problem("--initial", key, "a key of this history", nearest(key, known), recorded.source))
+            raise BadInput(Problem("--initial", key, say("checkers.a-key"), nearest(key, known), recorded.source))
 
 
 def _telling_nil(op: Operation) -> Operation:
@@ -182,5 +183,5 @@ def _tried(
             return judged[-1]
     unsure = any(result.verdict is Verdict.UNKNOWN for _, result in judged) or next(ways, None) is not None
     if unsure and not hopeless:
-        return judged[0][0], Result(Verdict.UNKNOWN, why="there may be initial values that explain it")
+        return judged[0][0], Result(Verdict.UNKNOWN, why=say("checkers.maybe-initial"))
     return judged[0]

@@ -28,6 +28,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Result, Verdict
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE
+from capgame.words import say
 
 
 class CasRegisterReferee:
@@ -64,7 +65,7 @@ class CasRegisterReferee:
             return anomaly
         anomaly = retrial.complete(op)
         if retrial.spent and op.key not in self.unjudged:
-            self.unjudged[op.key] = f"{op.key} is not judged any more: too many orders are possible"
+            self.unjudged[op.key] = say("checkers.too-many-orders", key=op.key)
         return anomaly
 
     def _begin(self, op: Operation) -> Retrial:

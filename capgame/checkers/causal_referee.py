@@ -31,8 +31,9 @@ from capgame.checkers.sentence import named
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Said, Spent, Verdict, charge
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE
+from capgame.words import later, say
 
-SPENT = "the budget was spent before the last operation"
+SPENT = later("checkers.spent-early")
 
 
 class CausalReferee:
@@ -53,9 +54,9 @@ class CausalReferee:
             return
         causality = self._order(op.key)
         if op.f != WRITE:
-            self.unjudged[op.key] = f"{named(op.key)} is not judged any more: {op.f} is neither read nor write"
+            self.unjudged[op.key] = say("checkers.unjudged-foreign", key=named(op.key), f=op.f)
         elif op.value in causality.values(op.key):
-            self.unjudged[op.key] = f"{named(op.key)} is not judged any more: v{op.value} was written to it twice"
+            self.unjudged[op.key] = say("checkers.unjudged-twice", key=named(op.key), value=op.value)
         else:
             causality.begin(op)
 
@@ -87,7 +88,7 @@ def replayed(replay: Replay, budget: Budget, context: sentence.Context) -> tuple
     try:
         anomalies.extend(charge_for(conflict, context) for conflict in replay.conflicts(budget))
     except Spent:
-        return anomalies, SPENT
+        return anomalies, str(SPENT)
     return anomalies, replay.refusal
 
 
@@ -161,7 +162,7 @@ def causal_convergence_check(
     try:
         anomalies.extend(_disagreements(replay.causality, budget, context))
     except Spent:
-        why = SPENT
+        why = str(SPENT)
     return concluded(sorted(anomalies, key=lambda anomaly: anomaly.at), why)
 
 

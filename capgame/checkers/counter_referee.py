@@ -38,7 +38,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import ADD, COUNTER_READ
-from capgame.words import phrase, say
+from capgame.words import later, phrase, say
 
 KINDS = Kinds(
     credit_lost=Kind.LOST_ADD, credit_twice=Kind.DOUBLE_ADD, debit_lost=Kind.LOST_ADD, debit_twice=Kind.DOUBLE_ADD
@@ -63,9 +63,7 @@ class CounterReferee:
         elif op.f == ADD and is_number(op.value):
             ledger.begin(op, op.value)
         else:
-            raise Undecided(
-                f"counter: {op.f} {op.value} is no operation of it, only {ADD} with a number and {COUNTER_READ}"
-            )
+            raise Undecided(say("checkers.counter-foreign", f=op.f, value=op.value, add=ADD, counter_read=COUNTER_READ))
 
     def complete(self, op: Operation) -> Anomaly | None:
         """The charge, if a read is outside its bounds, or an add fails that a read had needed."""
@@ -153,25 +151,29 @@ def pn_check(recorded: Recorded, _budget: Budget) -> Result:
     adds = [op for op in recorded.operations if op.f == ADD]
     finals = list(filter(happened, _final_reads(recorded, adds)))
     if not finals:
-        why = "no read that is marked :final? was answered with ok"
-        return Result(Verdict.UNKNOWN, why=why if recorded.final else "nobody read it after the last add")
+        why = say("checkers.no-final-read")
+        return Result(Verdict.UNKNOWN, why=why if recorded.final else say("checkers.no-late-read"))
     anomalies = []
     added = by_key(adds)
     for key, reads in by_key(finals).items():
         own = added.get(key, [])
         sums = _sums(own, beginning(recorded.initial))
         if sums is None:
-            why = f"too many sums of {named(key, 'the counter')} are possible: {len(own):,} adds, many without an end"
+            why = say("checkers.too-many-sums", key=named(key, say("checkers.the-counter")), count=len(own))
             return Result(Verdict.UNKNOWN, why=why)
         least, most = min(sums), max(sums)
         for op in reads:
             if not is_number(op.value):
-                said = f"{who(op)} read {spelt(op.value)} {from_node(op)}, which is no sum"
+                said = say("checkers.read-no-sum", who=who(op), value=spelt(op.value), when=from_node(op))
                 anomalies.append(charge(Kind.PHANTOM_READ, said, op))
             elif op.value not in sums:
                 kind = Kind.LOST_ADD if op.value < least else Kind.DOUBLE_ADD
-                had = str(least) if least == most else f"one of {len(sums):,} sums from {least} to {most}"
-                said = f"{who(op)} read {op.value} {from_node(op)}, although all that was added makes {had}"
+                had = (
+                    str(least)
+                    if least == most
+                    else say("checkers.one-of-sums", count=len(sums), least=least, most=most)
+                )
+                said = say("checkers.counter-differs", who=who(op), value=op.value, when=from_node(op), had=had)
                 anomalies.append(charge(kind, said, op))
     return Result(Verdict.INVALID if anomalies else Verdict.VALID, tuple(anomalies))
 
@@ -197,12 +199,12 @@ def _sums(adds: list[Operation], begun: int) -> set[int] | None:
 
 # ── as `capgame check` offers them
 
-SUM = Takes("a number", is_number, judged=True)
+SUM = Takes(later("records.a-number"), is_number, judged=True)
 COUNTER = ObjectType("counter", {"read": SUM, "add": NUMBER})
 MODEL = Model(
     id="counter",
-    title="Counter",
-    definition="a read lies between what was acknowledged before it was asked and what was sent before it was answered",
+    title=later("models.counter"),
+    definition=later("models.counter-definition"),
     paper="Kingsbury, Jepsen's counter checker",
     complexity="O(n), and O(operations open at once) for each add that fails",
     judge=in_decimals(check),
@@ -213,8 +215,8 @@ MODEL = Model(
 )
 PN_MODEL = Model(
     id="pn-counter",
-    title="Counter whose reads may come late",
-    definition="a final read is the sum of what was acknowledged and some of what may have happened",
+    title=later("models.late-counter"),
+    definition=later("models.late-counter-definition"),
     paper="Kingsbury, Maelstrom's pn-counter and g-counter",
     complexity="O(n), and the number of sums that adds without an end make possible",
     judge=in_decimals(pn_check),

@@ -25,6 +25,7 @@ from capgame.checkers import sentence
 from capgame.checkers.verdict import Anomaly, Kind, Result, Verdict, charge, result
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.values.sequential import CAS, WRITE
+from capgame.words import say
 
 Finals = Mapping[str, Mapping[str, Any]]  # key: node: the value that node's replica had at the end
 Promotions = Sequence[tuple[int, str]]  # (instant, node), in order
@@ -50,7 +51,7 @@ def check(ending: Ending) -> Result:
     anomalies = losses(ending) + disagreements(ending)
     unasked = list(dict.fromkeys(op.key for op in _acknowledged(ending.operations) if not ending.finals.get(op.key)))
     if unasked and not anomalies:
-        return Result(Verdict.UNKNOWN, why=f"no replica could be asked for {sentence.listed(unasked)}")
+        return Result(Verdict.UNKNOWN, why=say("checkers.unasked", unasked=sentence.listed(unasked)))
     return result(anomalies)
 
 

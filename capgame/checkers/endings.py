@@ -33,6 +33,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdi
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
+from capgame.words import later, say
 
 Judge = Callable[[Recorded, Ending], list[Anomaly]]
 
@@ -61,7 +62,7 @@ def _within(budget: Budget, recorded: Recorded, ask: Callable[[Recorded], Result
         budget.step(len(recorded.operations))
         return ask(recorded)
     except Spent:
-        return Result(Verdict.UNKNOWN, why="the budget of steps is spent")
+        return Result(Verdict.UNKNOWN, why=say("checkers.steps-spent"))
     except Undecided as undecided:
         return Result(Verdict.UNKNOWN, why=str(undecided))
 
@@ -71,7 +72,7 @@ def _durability(recorded: Recorded) -> Result:
     judge, ending = _judge(recorded.operations, finals), Ending(recorded.operations, finals, at=at)
     wrong = [it for it in judge(recorded, ending) if it.kind is not Kind.DIVERGED_WRITE]
     promised = dict.fromkeys(key for op in _updates(recorded.operations) if happened(op) for key in _touched(op))
-    return _result(wrong, finals, promised, unread="was not read after the last update")
+    return _result(wrong, finals, promised, unread="checkers.unread")
 
 
 def _convergence(recorded: Recorded) -> Result:
@@ -81,9 +82,7 @@ def _convergence(recorded: Recorded) -> Result:
     settled = {key: shown for key, shown in finals.items() if key not in unsure or len(set(shown.values())) == 1}
     wrong = list(_apart(updates, settled, at))
     touched = dict.fromkeys(key for op in updates for key in _touched(op))
-    return _result(
-        wrong, settled, touched, unread="has no final reads, or an unknown update may have come between them"
-    )
+    return _result(wrong, settled, touched, unread="checkers.no-finals")
 
 
 def final_reads(operations: Sequence[Operation]) -> tuple[dict[str, dict[str, Any]], int]:
@@ -117,9 +116,13 @@ def _result(wrong: list[Anomaly], finals: Finals, asked: dict[str, None], unread
     if wrong:
         return Result(Verdict.INVALID, tuple(wrong), "", decided, undecided)
     if undecided:
-        names = [key or "the object" for key in undecided]
-        named = listed(names[:SHOWN_MAX]) if len(names) <= SHOWN_MAX else f"{names[0]} and {len(names) - 1} others"
-        return Result(Verdict.UNKNOWN, (), f"{named} {unread}", decided, undecided)
+        names = [key or say("judge.the-object") for key in undecided]
+        named = (
+            listed(names[:SHOWN_MAX])
+            if len(names) <= SHOWN_MAX
+            else say("checkers.and-others", names=names[0], count=len(names) - 1)
+        )
+        return Result(Verdict.UNKNOWN, (), say(unread, keys=named), decided, undecided)
     return Result(Verdict.VALID, (), "", decided)
 
 
@@ -184,8 +187,8 @@ KNOWN: tuple[tuple[Judge, frozenset[str]], ...] = (
 DURABLE = (CAS_REGISTER, sets.SET, counter_referee.COUNTER, bank_referee.BANK, tickets_referee.TICKETS)
 DURABILITY = Model(
     id="durability",
-    title="Durability",
-    definition="after the last update, final reads still show what was acknowledged",
+    title=later("models.durable"),
+    definition=later("models.durable-definition"),
     paper="Kingsbury, Jepsen's set checker",
     complexity="O(n); subset sum where money or counts are missing",
     judge=in_decimals(check_durability),
@@ -194,8 +197,8 @@ DURABILITY = Model(
 )
 CONVERGENCE = Model(
     id="convergence",
-    title="Convergence",
-    definition="after the last update, all final reads of a key are equal",
+    title=later("models.convergent"),
+    definition=later("models.convergent-definition"),
     paper="Shapiro et al., Conflict-free Replicated Data Types, SSS 2011",
     complexity="O(n)",
     judge=check_convergence,

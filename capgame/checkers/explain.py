@@ -33,6 +33,7 @@ from capgame.errors import Undecided
 from capgame.history.formats.steps import is_of_logs, messages
 from capgame.history.operation import TXN, Completion, Operation, Recorded, Remark
 from capgame.values.sequential import CAS, READ, READS, WRITE
+from capgame.words import say
 
 # ── The longest story that works up to an anomaly: what its witness adds up to, with the charged operation set aside.
 #
@@ -276,7 +277,7 @@ def _sentence(found: Witness, anomaly: Anomaly, charged: Operation | None) -> st
     others = [op for op in found.operations if op is not charged]
     if not others or len(others) > NAMED_MAX or not found.complete:
         return anomaly.sentence
-    return f"{anomaly.answer}, although no order of it and these explains it: {'; '.join(map(describe, others))}"
+    return say("checkers.no-order-of-these", answer=anomaly.answer, others="; ".join(map(describe, others)))
 
 
 # ── what happened beside
@@ -433,9 +434,9 @@ def tallied(
     if model == "bank":
         return _sums(ordered, charged, bank_referee.opening_of(recorded), bank_entries)
     if model in ("set", "tickets"):
-        return _members(ordered, charged, lambda op, how: f"{spelt(op.value)} {how}there")
+        return _members(ordered, charged, lambda op, how: say(f"checkers.there-{how}", value=spelt(op.value)))
     if model == "lock" or model.endswith("mutex"):
-        return _members(ordered, charged, lambda op, how: f"{how}held by {who(op)}")
+        return _members(ordered, charged, lambda op, how: say(f"checkers.held-{how}", who=who(op)))
     return ((op, _kept(op)) for op in ordered)
 
 
@@ -457,7 +458,11 @@ def _sums(operations: Sequence[Operation], charged: Operation | None, base: Any,
         for key, amount in entries(op):
             low, high = _within(bounds.get(key, (exact(base), exact(base))), exact(amount), op, charged)
             bounds[key] = low, high
-            said.append(f"{named(key, 'the sum')} {low}" if low == high else f"{named(key, 'the sum')} {low} to {high}")
+            said.append(
+                f"{named(key, say('checkers.the-sum'))} {low}"
+                if low == high
+                else say("checkers.sum-between", key=named(key, say("checkers.the-sum")), low=low, high=high)
+            )
         yield op, ", ".join(said) or _kept(op)
 
 
@@ -478,18 +483,20 @@ def _members(
         before = charged is None or (op.returned is not None and op.returned < charged.called)
         sure = happened(op) and before
         if op.f in TAKES:
-            yield op, says(op, "not " if refuted(op) else "" if sure else "may be ")
+            yield op, says(op, "not" if refuted(op) else "sure" if sure else "maybe")
         elif op.f in GIVES:
-            yield op, says(op, "still " if refuted(op) else "no longer " if sure else "perhaps no longer ")
+            yield op, says(op, "still" if refuted(op) else "gone" if sure else "maybe-gone")
         else:
             yield op, _kept(op)
 
 
 def _kept(op: Operation) -> str:
     if op.f in READS:
-        return f"{named(op.key, 'it')}: {spelt(op.value)}" if happened(op) else "says nothing"
+        return (
+            f"{named(op.key, say('checkers.it'))}: {spelt(op.value)}" if happened(op) else say("checkers.says-nothing")
+        )
     if refuted(op):
-        return "did not happen"
+        return say("checkers.did-not-happen")
     value = version(op.value, op) if op.f == "write" else ""
-    promised = "promised" if happened(op) else "may have happened"
+    promised = say("checkers.promised") if happened(op) else say("checkers.may-have-happened")
     return f"{value} {promised}".strip()

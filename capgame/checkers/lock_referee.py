@@ -52,7 +52,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.units import told_apart
-from capgame.words import phrase, say
+from capgame.words import later, phrase, say
 
 LOCK = "lock"  # the workload
 ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
@@ -133,7 +133,7 @@ class LockReferee:
                 self._releasing[op.id] = holding.pop(op.process)
                 seats.leave(op, self._releasing[op.id])
         elif op.f != JOB:
-            raise Undecided(f"lock: {op.f} is no operation of it, only {ACQUIRE}, {RELEASE} and {JOB}")
+            raise Undecided(say("checkers.lock-foreign", f=op.f, acquire=ACQUIRE, release=RELEASE, job=JOB))
 
     def complete(self, op: Operation) -> Anomaly | None:
         if op.key in self.unjudged:
@@ -187,7 +187,7 @@ class LockReferee:
         second = bool(seats.took(op, op.id))
         highest = grants.highest_before(op.called) if self._tokens else None
         if self._tokens and not is_number(op.value):
-            raise Undecided(f"lock: {op.value} is no token, as the parameter `tokens` promises")
+            raise Undecided(say("checkers.no-token", value=op.value))
         grants.add(op, self._tokens)
         if highest is not None and op.value <= highest.value:
             why = say("judge.token-given", who=phrases.who(highest), token=highest.value, when=phrases.by_node(highest))
@@ -215,8 +215,8 @@ class LockReferee:
     def _unheld(self, op: Operation) -> Anomaly | None:
         """A release by somebody who held nothing: if it was done, nobody can tell who holds the lock from now on."""
         if happened(op) and not self._jobs:
-            why = f"{phrases.who(op)} released it {phrases.by_node(op)}, and had not acquired it"
-            self.unjudged[op.key] = told_apart(f"{op.key or say('judge.the-lock')} is not judged any more: {why}")
+            why = say("checkers.released-unheld", who=phrases.who(op), when=phrases.by_node(op))
+            self.unjudged[op.key] = told_apart(say("checkers.unjudged", key=op.key or say("judge.the-lock"), why=why))
         return None
 
     def _doubled(self, guilty: Operation, refused: Operation) -> Anomaly:
@@ -296,9 +296,8 @@ LOCKS = ObjectType(
 )
 MODEL = Model(
     id="lock",
-    title="Lock",
-    definition="no job is done at the resource after a newer holder of the lock did one; without jobs, no two "
-    "hold it at once",
+    title=later("models.lock"),
+    definition=later("models.lock-definition"),
     paper="Burrows, The Chubby Lock Service, OSDI 2006; Kleppmann, How to do distributed locking, 2016",
     complexity="O(log n) for a job, O(1) for all else",
     judge=check,

@@ -15,6 +15,7 @@ from capgame.errors import BadInput, Problem
 from capgame.history.formats.edn import spell
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import READS
+from capgame.words import later, say
 
 # ── What operations each object has, and what they take: a history with others cannot be judged by it, and is refused.
 #
@@ -103,13 +104,13 @@ def _is_truth(value: Any) -> bool:
 
 
 ANYTHING = Takes()
-NUMBER = Takes("a number", is_number)
-ELEMENTS = Takes("its elements, a set or a vector", is_tuple, judged=True)
+NUMBER = Takes(later("records.a-number"), is_number)
+ELEMENTS = Takes(later("models.its-elements"), is_tuple, judged=True)
 
 REGISTER = ObjectType("register", {"read": ANYTHING, "write": ANYTHING})
 CAS_REGISTER = ObjectType("register", {**REGISTER.operations, "cas": Takes("[old new]", is_pair)})
-WHOLE = Takes("a whole number", _is_count)
-TRUTH = Takes("true or false", _is_truth)
+WHOLE = Takes(later("models.a-whole-number"), _is_count)
+TRUTH = Takes(later("models.a-truth"), _is_truth)
 
 
 # ── model
@@ -158,7 +159,7 @@ class Model:
         for name, parameter in self.parameters.items():
             value = recorded.parameters.get(name)
             if value is not None and parameter.fits is not None and not parameter.fits(value):
-                raise BadInput(Problem(f"parameter {name}", spell(value), parameter.said))
+                raise BadInput(Problem(say("checkers.parameter", name=name), spell(value), parameter.said))
         foreign = misfit(recorded, self.things)
         if foreign is not None:
             raise BadInput(_problem(self, recorded, foreign))
@@ -181,8 +182,8 @@ MODELS: dict[str, Model] = {}  # all of them, in the order in which help lists t
 def expect_operations(recorded: Recorded) -> None:
     """Refuse a history in which there is nothing to judge: nobody may take it for a valid one."""
     if not recorded.operations:
-        advice = "did its clients write somewhere else? --format says how to read it"
-        raise BadInput(Problem("history", "", "there: no client did anything in it", advice, recorded.source))
+        advice = say("checkers.no-clients-advice")
+        raise BadInput(Problem("history", "", say("checkers.no-clients"), advice, recorded.source))
 
 
 def able(recorded: Recorded) -> Iterator[str]:
@@ -198,12 +199,11 @@ def _problem(model: Model, recorded: Recorded, foreign: Misfit) -> Problem:
     """What is foreign, where it stands, what was expected, and which models would take the history."""
     op, known = foreign.op, foreign.thing.operations
     fitting = [name for name, _ in zip(able(recorded), range(MODELS_SHOWN), strict=False)]
-    advice = (
-        f"this history fits --model {listed(fitting, 'or')}" if fitting else "no model has all that is in this history"
-    )
+    advice = say("checkers.fits", fitting=listed(fitting, "or")) if fitting else say("checkers.fits-none")
     where = recorded.where(op.id)
     if op.f not in known:
-        return Problem(f"{model.id}: operation {op.id}", op.f, listed(list(known), "or"), advice, where)
-    what = "answer" if op.f in READS else "argument"
-    thing = f"{model.id}: the {what} of {op.f}, operation {op.id}"
+        return Problem(
+            say("checkers.operation-of", id=op.id, model=model.id), op.f, listed(list(known), "or"), advice, where
+        )
+    thing = say("checkers.answer-of" if op.f in READS else "checkers.argument-of", model=model.id, f=op.f, id=op.id)
     return Problem(thing, spell(op.value), known[op.f].said, advice, where)

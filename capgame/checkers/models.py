@@ -27,6 +27,7 @@ from capgame.checkers.verdict import Budget, Kind, Result, Verdict
 from capgame.history.formats.values import may_be_keyed
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, DIFFERS, READ, WRITE
+from capgame.words import say
 
 __all__ = ["MODELS", "Model"]
 
@@ -97,7 +98,7 @@ def otherwise(model: Model, recorded: Recorded, judged: Result, said: frozenset[
             late = [MODELS[it] for it in model.late]
             able = [it.id for it in late if not misfit(recorded, it.things) and _verdict(it, recorded) is Verdict.VALID]
             if able:
-                yield f"reads may come late under --model {listed(able, 'or')}, which it keeps"
+                yield say("checkers.late-reads", able=listed(able, "or"))
 
 
 def _verdict(model: Model, recorded: Recorded) -> Verdict:
@@ -111,7 +112,9 @@ def _initial(model: Model, recorded: Recorded, judged: Result) -> Iterator[str]:
         verdict = _verdict(model, replace(recorded, initial=other))
         if verdict not in (judged.verdict, Verdict.UNKNOWN):
             spelt = "nil" if other is None else other
-            said = f"keys were taken to begin as {taken}; if they begin as {spelt} it is {verdict.value}"
+            said = say(
+                "checkers.other-beginning", taken=taken, spelt=spelt, verdict=say(f"pages.verdict-{verdict.value}")
+            )
             yield f"{said}: --initial {spelt}"
 
 
@@ -128,7 +131,7 @@ def _keyed(model: Model, recorded: Recorded) -> Iterator[str]:
         return
     split = [replace(op, key=str(op.value[0]), value=op.value[1]) for op in told if len(op.value) == 2]
     if len(split) == len(told) and _verdict(model, replace(recorded, operations=split, initial=None)) is Verdict.VALID:
-        yield "values were taken as they are; if they are [key value] it is valid: --values keyed"
+        yield say("checkers.other-values")
 
 
 def _failed_cas(model: Model, recorded: Recorded, judged: Result) -> Iterator[str]:
@@ -139,9 +142,10 @@ def _failed_cas(model: Model, recorded: Recorded, judged: Result) -> Iterator[st
     told = [replace(op, no=no) if op.id in failed else op for op in recorded.operations]
     verdict = _verdict(model, replace(recorded, operations=told)) if failed else judged.verdict
     if verdict not in (judged.verdict, Verdict.UNKNOWN):
-        ways = ("to have found another value", "did not happen", "nothing")
-        taken, otherwise_, option = ways if differs else ("not to have happened", "found another value", "differs")
-        yield f"a failed cas was taken {taken}; if it {otherwise_} it is {verdict.value}: --failed-cas {option}"
+        yield say(
+            "checkers.cas-differed" if differs else "checkers.cas-did-nothing",
+            verdict=say(f"pages.verdict-{verdict.value}"),
+        )
 
 
 def _texts(recorded: Recorded, judged: Result) -> Iterator[str]:
@@ -154,9 +158,13 @@ def _texts(recorded: Recorded, judged: Result) -> Iterator[str]:
     other = str if type(found.value) is int else int
     alike = next((op for op in written if type(op.value) is other and str(op.value) == str(found.value)), None)
     if alike is not None:
-        where = f" (line {recorded.lines[alike.id - 1]})" if recorded.lines else ""
-        yield f"{_quoted(found.value)} was answered, and {_quoted(alike.value)} was written{where}"
+        where = say("checkers.in-line", line=recorded.lines[alike.id - 1]) if recorded.lines else ""
+        yield say("checkers.look-alike", value=_quoted(found.value), where=where, written=_quoted(alike.value))
 
 
 def _quoted(value: int | str) -> str:
-    return f'the text "{value}"' if isinstance(value, str) else f"the number {value}"
+    return (
+        say("checkers.the-text-of", value=value)
+        if isinstance(value, str)
+        else say("checkers.the-number-of", value=value)
+    )

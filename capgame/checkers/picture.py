@@ -22,6 +22,7 @@ from capgame.history.formats.steps import POLL, SEND, is_of_logs, messages
 from capgame.history.operation import TXN, Completion, Operation
 from capgame.values.sequential import CAS, READS
 from capgame.values.units import told_apart
+from capgame.words import joined, phrase, say
 
 # ── An operation in one line: in full for a list ("us0 wrote k3=v57, acknowledged at 0.3 s by n1"), or in a few cells
 # for a picture ("w k3=v57").
@@ -35,58 +36,68 @@ SHORT = {
     "post": "post", "set-acl": "acl",
 }  # fmt: skip
 REGISTERS = ("read", "write")
-NAMELESS = {"view": "the set", "balance": "the account", "list": "the event", "get": "the text"}
+NAMELESS = {
+    "view": "judge.the-set",
+    "balance": "judge.the-account",
+    "list": "judge.the-event",
+    "get": "checkers.the-text",
+}
+UPDATES = (
+    "add", "remove", "deposit", "withdraw", "reserve", "cancel", "post", "set-acl", "enqueue", "dequeue", "drain",
+    "generate", "assign", "subscribe", "crash",
+)  # fmt: skip
+PREPOSITIONS = {"deposit": "into", "remove": "from", "withdraw": "from", "reserve": "for", "cancel": "for"}
 TEXTS = ("get", "append", "put")
 
 
 def describe(op: Operation, versions: bool = True) -> str:
     """Who did what, and what became of it. `versions`: the values that are read are versions of a register."""
-    return told_apart(f"{who(op)} {_did(op, versions)}, {fate(op)}")
+    return told_apart(phrase("{}, {}", joined(who(op), _did(op, versions)), fate(op)))
 
 
 def fate(op: Operation) -> str:
     """How it ended: "acknowledged at 0.3 s by n1", "told differs at 0.4 s from n2", "sent at 0.2 s, never answered"."""
     if op.completion is None or op.ended is None:
-        return f"sent at {instant(op, op.at)}, never answered"
+        return say("checkers.sent-unanswered", at=instant(op, op.at))
     if op.no:
-        return f"told {op.no} {from_node(op)}"
+        return say("checkers.told", no=op.no, when=from_node(op))
     if op.completion is Completion.INFO:
-        return f"sent at {instant(op, op.at)}, given up {by_node(op)}"
+        return say("checkers.given-up", at=instant(op, op.at), when=by_node(op))
     if op.completion is Completion.FAIL:
-        return f"refused {by_node(op)}"
-    return f"answered {from_node(op)}" if op.f in READS or op.f == POLL else f"acknowledged {by_node(op)}"
+        return say("checkers.refused", when=by_node(op))
+    return (
+        say("checkers.answered", when=from_node(op))
+        if op.f in READS or op.f == POLL
+        else say("checkers.acknowledged", when=by_node(op))
+    )
 
 
 def _did(op: Operation, versions: bool) -> str:
     if is_of_logs(op.value):
-        return _of_logs(op, {SEND: "sent", POLL: "polled"})
+        return _of_logs(op, {SEND: say("checkers.log-sent"), POLL: say("checkers.log-polled")})
     if op.f in READS:
-        asked = {"view": "viewed", "balance": "asked for", "list": "listed", "get": "got"}.get(op.f, "read")
-        return f"{asked} {_found(op, versions)}" if op.completion is Completion.OK else f"{asked} {_asked(op)}"
+        asked = op.f if op.f in NAMELESS else "read"
+        return say(
+            f"checkers.asked-{asked}", what=_found(op, versions) if op.completion is Completion.OK else _asked(op)
+        )
     if op.f == CAS and _pair(op.value):
         old, new = (version(value, op) for value in op.value)
-        did = "changed" if happened(op) else "tried to change"
-        return f"{did} {named(op.key)} from {old} to {new}"
+        return say("checkers.did-cas" if happened(op) else "checkers.tried-cas", key=named(op.key), old=old, new=new)
     if op.f == "write":
-        return f"wrote {holding(op, op.value)}"
+        return say("checkers.did-write", value=holding(op, op.value))
     if op.f in TEXTS:
-        return f"{'appended' if op.f == 'append' else 'put'} {_quoted(op.value)} to {named(op.key, 'the text')}"
+        return say(f"checkers.text-{op.f}", value=_quoted(op.value), key=named(op.key, say("checkers.the-text")))
     if transfer := _transfer(op):
         payer, payee, amount = map(spelt, transfer)
-        return f"transferred {amount} from {named(payer)} to {payee}"
-    verb = {
-        "add": "added", "remove": "removed", "deposit": "deposited", "withdraw": "withdrew", "reserve": "reserved",
-        "cancel": "cancelled", "acquire": "acquired", "release": "released", "job": "did a job under",
-        "post": "posted", "set-acl": "set the list", "enqueue": "enqueued", "dequeue": "dequeued", "drain": "drained",
-        "generate": "generated", "assign": "was assigned", "subscribe": "subscribed to", "crash": "crashed",
-    }.get(op.f, op.f)  # fmt: skip
+        return say("checkers.did-transfer", amount=amount, key=named(payer), payee=payee)
     if op.f in ("acquire", "release", "job"):
-        return f"{verb} {named(op.key, 'the lock')}"
-    preposition = {"deposit": "into", "remove": "from", "withdraw": "from", "reserve": "for", "cancel": "for"}.get(
-        op.f, "to"
-    )
+        return say(f"checkers.lock-{op.f}", key=named(op.key, say("judge.the-lock")))
     what = spelt(op.value) if op.value is not None else ""
-    return f"{verb} {what} {preposition} {named(op.key)}" if op.key else f"{verb} {what}".strip()
+    did = say(f"checkers.update-{op.f}", what=what) if op.f in UPDATES else f"{op.f} {what}"
+    if not op.key:
+        return did.strip()
+    preposition = PREPOSITIONS.get(op.f, "to")
+    return say(f"checkers.key-{preposition}", did=did, key=named(op.key))
 
 
 def _of_logs(op: Operation, verbs: Mapping[str, str]) -> str:
@@ -96,19 +107,19 @@ def _of_logs(op: Operation, verbs: Mapping[str, str]) -> str:
         told = spelt(value) if offset is None else f"{offset}={spelt(value)}"
         steps.setdefault((verbs[step], named(key)), []).append(told)
     more = [f"{verb} {key}: {' '.join(told[:ELEMENTS_MAX])}" for (verb, key), told in steps.items()]
-    return ", ".join(more) or f"{verbs[POLL]} nothing"
+    return ", ".join(more) or joined(verbs[POLL], say("judge.nothing"))
 
 
 def _found(op: Operation, versions: bool) -> str:
     if op.f == "get":
-        return f"{named(op.key, 'the text')}={_quoted(op.value)}"
+        return f"{named(op.key, say('checkers.the-text'))}={_quoted(op.value)}"
     if op.f == "read" and not isinstance(op.value, tuple):
         return _holding(op, versions)
-    return f"{named(op.key, 'all') if isinstance(op.value, tuple) else _asked(op)}: {spelt(op.value)}"
+    return f"{named(op.key, say('checkers.all')) if isinstance(op.value, tuple) else _asked(op)}: {spelt(op.value)}"
 
 
 def _asked(op: Operation) -> str:
-    return named(op.key, NAMELESS.get(op.f, "the register"))
+    return named(op.key, say(NAMELESS.get(op.f, "judge.the-register")))
 
 
 def label(op: Operation, versions: bool = True) -> str:

@@ -41,6 +41,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdi
 from capgame.errors import Undecided
 from capgame.history.operation import FAIL, OK, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE, State
+from capgame.words import say
 
 MANY = 8  # operations of a key, below which it may well be that nothing was asked of it
 
@@ -59,7 +60,7 @@ class RegisterReferee:
         zones = self._zones(op.key)
         assert op.value is not None
         if op.value in zones.values:
-            raise Undecided(f"register: v{op.value} is written to {op.key} a second time, and zones need unique values")
+            raise Undecided(say("checkers.register-twice", value=op.value, key=op.key))
         zones.values[op.value] = Zone(op)
 
     def complete(self, op: Operation) -> Anomaly | None:

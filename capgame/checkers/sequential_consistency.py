@@ -49,9 +49,10 @@ from capgame.checkers.search import Search, known
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge, result
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import INITIAL, READ, READS, WRITE
+from capgame.words import later
 
 SATURATED = 20_000  # operations up to which the forced order is kept: a bit for each pair, 50 megabytes
-SPENT = "the budget was spent before an order was found or excluded"
+SPENT = later("checkers.spent-before-order")
 
 
 class SequentialReferee(CausalReferee):
@@ -84,7 +85,7 @@ def sequential_check(recorded: Recorded, budget: Budget, context: sentence.Conte
     aside = {anomaly.operations[0] for anomaly in anomalies}
     verdict = _charge(telling(operations), initial, aside, anomalies, budget, context)
     if verdict is Verdict.UNKNOWN and not anomalies:
-        return Result(Verdict.UNKNOWN, why=SPENT)
+        return Result(Verdict.UNKNOWN, why=str(SPENT))
     return result(sorted(anomalies, key=lambda anomaly: anomaly.at))
 
 

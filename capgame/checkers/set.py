@@ -48,7 +48,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, cha
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CART_ADD, READ, REMOVE, VIEW, WRITE
-from capgame.words import say
+from capgame.words import later, say
 
 VIEWS = (VIEW, "read")
 Adds = dict[tuple[str, Element], list[Operation]]  # of each element of each key
@@ -68,12 +68,12 @@ class SetReferee:
         if op.f == CART_ADD:
             if not shelf.add(op, op.value):
                 self.unjudged.setdefault(
-                    op.key, f"set: {op.value} is added to {op.key or say('judge.the-set')} a second time"
+                    op.key, say("checkers.set-twice", value=op.value, key=op.key or say("judge.the-set"))
                 )
         elif op.f == REMOVE:
             shelf.remove(op, op.value)
         elif op.f not in VIEWS:
-            raise Undecided(f"set: {op.f} is no operation of it, only {CART_ADD}, {REMOVE} and {VIEW}")
+            raise Undecided(say("checkers.set-foreign", f=op.f, cart_add=CART_ADD, remove=REMOVE, view=VIEW))
 
     def complete(self, op: Operation) -> Anomaly | None:
         """The charge, if a view shows what cannot be, or an update fails that a view had relied on."""
@@ -342,9 +342,8 @@ def _both(one: Result, two: Result) -> Result:
 SET = ObjectType("cart", {"read": ELEMENTS, "view": ELEMENTS, "add": ANYTHING, "remove": ANYTHING})
 MODEL = Model(
     id="set",
-    title="Set",
-    definition="each element by itself is linearizable: it is there from its add on until it is removed, and views "
-    "show it while it is there",
+    title=later("models.set"),
+    definition=later("models.set-definition"),
     paper="Kingsbury, Jepsen's set-full checker; Gibbons and Korach, Testing Shared Memories, SIAM J. Computing "
     "26(4), 1997",
     complexity="O(elements shown + elements there) for a view, O(1) for an update",

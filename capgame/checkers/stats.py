@@ -17,6 +17,7 @@ from typing import NamedTuple
 from capgame.checkers.sentence import listed
 from capgame.errors import shorten
 from capgame.history.operation import FAIL, INFO, NIL, OK, TXN, Operation, Recorded
+from capgame.words import say
 
 ENDING = attrgetter("f", "completion")
 
@@ -30,7 +31,7 @@ class Rates(NamedTuple):
 
     def __str__(self) -> str:
         counted = zip(self, ("ok", "failed", "unsure"), strict=True)
-        return ", ".join(f"{count:,} {how}" for count, how in counted if count)
+        return listed([say(f"checkers.rate-{how}", count=count) for count, how in counted if count], "")
 
 
 Stats = Mapping[str, Rates]  # by the name of the operation, in the order of the alphabet
@@ -54,7 +55,7 @@ def warnings(found: Stats) -> Iterator[str]:
     """One for each kind of which none succeeded."""
     for f, rates in found.items():
         if not rates.ok:
-            yield f"no {shorten(f)} was ever answered with ok: {rates}"
+            yield say("checkers.never-ok", f=shorten(f), rates=rates)
 
 
 # ── Whether anything was tested
@@ -76,7 +77,7 @@ def telling(name: str, tells: Callable[[Operation], bool], *, nil: bool = False)
 
 
 def answers(*names: str) -> Tells:
-    return telling(listed(names, "or"), lambda op: op.f in names)
+    return lambda _recorded: Telling(listed(names, "or"), lambda op: op.f in names)
 
 
 def untested(recorded: Recorded, wanted: Telling) -> str:
@@ -85,15 +86,19 @@ def untested(recorded: Recorded, wanted: Telling) -> str:
         return ""
     asked = [op for op in recorded.operations if wanted.tells(op)]
     if not asked:
-        said = f"nothing was tested: there is no {wanted.name} in it, and nothing else could have been wrong"
+        said = say("checkers.untested-none", name=wanted.name)
         served = any(op.completion is OK for op in recorded.operations)
-        return said if served else f"{said}; nor did anything succeed: {_look_at(recorded.operations[0], recorded)}"
+        return (
+            said
+            if served
+            else say("checkers.nor-succeeded", said=said, look=_look_at(recorded.operations[0], recorded))
+        )
     names = {op.f for op in asked}
     name = wanted.name if TXN in names else listed(sorted(names), "or")
     nil = next((op for op in asked if op.why == NIL), None)
     if nil is not None:
-        return f"nothing was tested: no {name} was answered with more than nil; see {_line(nil, recorded)}"
-    return f"nothing was tested: no {name} was ever answered with ok; {_look_at(asked[0], recorded)}"
+        return say("checkers.untested-nil", name=name, line=_line(nil, recorded))
+    return say("checkers.untested-failed", name=name, look=_look_at(asked[0], recorded))
 
 
 def _answered(op: Operation, wanted: Telling) -> bool:
@@ -103,9 +108,11 @@ def _answered(op: Operation, wanted: Telling) -> bool:
 
 def _look_at(op: Operation, recorded: Recorded) -> str:
     """Where to find why, beginning with the first of them."""
-    how = "failed" if op.completion is FAIL else "has no known end"
-    return f"see {_line(op, recorded)}, whose {shorten(op.f)} {how}{f': {shorten(op.why)}' if op.why else ''}"
+    how = "checkers.see-failed" if op.completion is FAIL else "checkers.see-open"
+    return say(how, line=_line(op, recorded), f=shorten(op.f)) + (f": {shorten(op.why)}" if op.why else "")
 
 
 def _line(op: Operation, recorded: Recorded) -> str:
-    return f"line {recorded.lines[op.id - 1]}" if recorded.lines else f"operation {op.id}"
+    return (
+        say("checkers.line", line=recorded.lines[op.id - 1]) if recorded.lines else say("checkers.operation", id=op.id)
+    )

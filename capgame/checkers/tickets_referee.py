@@ -57,7 +57,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
-from capgame.words import phrase, say
+from capgame.words import later, phrase, say
 
 KINDS = {Wrong.PHANTOM: Kind.PHANTOM_READ, Wrong.MISSING: Kind.STALE_READ, Wrong.BACK: Kind.STALE_READ}
 ENDLESS = sys.maxsize
@@ -96,7 +96,7 @@ class TicketsReferee:
             event.shelf.remove(op, op.value)
             event.seats.leave(op, op.value)
         elif op.f not in LISTS:
-            raise Undecided(f"tickets: {op.f} is no operation of it, only {RESERVE}, {CANCEL} and {LIST}")
+            raise Undecided(say("checkers.tickets-foreign", f=op.f, reserve=RESERVE, cancel=CANCEL, list=LIST))
 
     def complete(self, op: Operation) -> Anomaly | None:
         if op.key in self.unjudged:
@@ -154,7 +154,7 @@ class TicketsReferee:
             assert first is not None
             why = say("judge.ticket-given", who=phrases.who(first), when=phrases.by_node(first))
             return self._say(Kind.OVERSOLD, phrase("{} {}, {}", _reserved(op), phrases.by_node(op), why), op, first)
-        self.unjudged[op.key] = f"tickets: {op.value} is reserved for {op.key or say('judge.the-event')} a second time"
+        self.unjudged[op.key] = say("checkers.tickets-twice", value=op.value, key=op.key or say("judge.the-event"))
         return None
 
     def _oversold(self, op: Operation, last: Operation | None) -> Anomaly:
@@ -408,9 +408,8 @@ TICKETS = ObjectType(
 )
 MODEL = Model(
     id="tickets",
-    title="Box office",
-    definition="never more tickets are reserved at once than there are seats, and no acknowledged reservation is "
-    "unknown to a later list",
+    title=later("models.tickets"),
+    definition=later("models.tickets-definition"),
     paper="O'Neil, The Escrow Transactional Method, ACM TODS 11(4), 1986",
     complexity="that of a set, and O(operations open at once) for each update that fails",
     judge=check,

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from capgame.history.operation import Operation
 from capgame.values.units import told_apart
+from capgame.words import say
 
 
 class Verdict(Enum):
@@ -181,10 +182,10 @@ class Budget:
         self.steps -= steps
         if self.steps < 0:
             self.spent = True
-            raise Spent("the budget of steps is spent")
+            raise Spent(say("checkers.steps-spent"))
 
     def remember(self, remembered: int) -> None:
         """See whether so many configurations may be kept. Raises Spent."""
         if remembered > self.memory:
             self.spent = True
-            raise Spent("the budget of memory is spent")
+            raise Spent(say("checkers.memory-spent"))

@@ -33,6 +33,7 @@ from capgame.checkers.sums import beginning, is_number
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import CAS, READ, READS, WRITE
+from capgame.words import say
 
 Check = Callable[[Recorded, Budget], Result]
 
@@ -382,8 +383,8 @@ def _blamed(op: Operation, charged: Sequence[Anomaly], recorded: Recorded) -> An
     known = {other.id: other for other in recorded.operations}
     against = [known[it.operations[0]] for it in charged if it.operations[0] != op.id]
     kind = charged[0].kind if op.f in READS else LOST.get(op.f, charged[0].kind)
-    effect = "" if op.f in READS else ", and it had no effect"
-    said = f"{describe(op)}{effect}: {len(against):,} later answers contradict it, and without it all else is possible"
+    effect = "" if op.f in READS else say("checkers.no-effect")
+    said = say("checkers.contradicted", operation=describe(op), effect=effect, count=len(against))
     return charge(kind, said, op, *against)
 
 
@@ -484,7 +485,7 @@ class _Hitting:
     def _branch(self, chosen: set[int], left: list[Core]) -> None:
         self._branches -= 1
         if self._branches < 0:
-            raise Spent("too many sets hit all witnesses")
+            raise Spent(say("checkers.too-many-sets"))
         if not left:
             if len(chosen) < len(self._best) or not self._best:
                 self._best = chosen

@@ -52,7 +52,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, LogAnomaly, Phenomen
 from capgame.errors import shorten
 from capgame.history.formats.steps import POLL, SEEK, SEND, Message, are_steps, key_of, messages, rebalanced
 from capgame.history.operation import FAIL, INFO, OK, TXN, Operation, Recorded
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 ASSIGN, SUBSCRIBE, CRASH = MOVES = ("assign", "subscribe", "crash")
 NOT_POLLED: frozenset[str] = frozenset({Kind.LOST_WRITE, LogAnomaly.UNSEEN})
@@ -125,15 +125,15 @@ def check(recorded: Recorded, _budget: Budget) -> Result:
     lines = (*_no_faults(harmless, unseen), *_proof(anomalies[:1], recorded))
     verdict, why = Verdict.INVALID if found else Verdict.VALID, ""
     if not found and not any(log.polls for log in logs.values()):
-        verdict, why = Verdict.UNKNOWN, "no message was polled, and only polls tell what the logs hold"
+        verdict, why = Verdict.UNKNOWN, say("checkers.log-unpolled")
     return Result(verdict, anomalies, why, lines=lines, facts={"allowed": dict(harmless), "unseen": unseen})
 
 
 def _no_faults(allowed: Mapping[str, int], unseen: int) -> Iterator[str]:
     for kind, count in allowed.items():
-        yield f"{show_count(count, kind)}, which is no fault here"
+        yield say("checkers.log-allowed", count=count, kind=kind)
     if unseen:
-        yield f"{show_count(unseen, 'message')} had not been polled yet, which is no fault here"
+        yield say("checkers.log-unseen", count=unseen)
 
 
 def _logs(told: Told) -> Mapping[str, Log]:
@@ -183,7 +183,7 @@ def _duplicates(log: Log) -> Iterator[Anomaly]:
 def _contradiction(kind: LogAnomaly, said: list[Message]) -> Anomaly:
     """Whoever said it second is charged."""
     first, second, *_ = sorted(said, key=_known)
-    return _charge(kind, f"{_said(second)}, although {_said(first)}", second, first.op)
+    return _charge(kind, say("checkers.although", said=_said(second), why=_said(first)), second, first.op)
 
 
 def _unfounded(log: Log) -> Iterator[Anomaly]:
@@ -191,9 +191,11 @@ def _unfounded(log: Log) -> Iterator[Anomaly]:
     for value, polled in log.polls.items():
         sends = [it for it in log.sends.get(value, ()) if it.op.called < _known(polled)]
         if not sends:
-            yield _charge(Kind.PHANTOM_READ, f"{_said(polled)}, which nobody had sent", polled)
+            yield _charge(Kind.PHANTOM_READ, say("checkers.log-unsent", said=_said(polled)), polled)
         elif all(it.op.completion is FAIL for it in sends):
-            yield _charge(Phenomenon.G1A, f"{_said(polled)}, although {_said(sends[0])}", polled, sends[0].op)
+            yield _charge(
+                Phenomenon.G1A, say("checkers.although", said=_said(polled), why=_said(sends[0])), polled, sends[0].op
+            )
 
 
 def _not_polled(log: Log, final: Operation | None) -> Iterator[Anomaly]:
@@ -201,11 +203,11 @@ def _not_polled(log: Log, final: Operation | None) -> Iterator[Anomaly]:
     bounds = [(log.places[value][0], polled) for value, polled in log.polls.items() if value in log.places]
     bound, latest = max(bounds, key=itemgetter(0), default=(-1, None))
     for sent in (it for value, it in log.sure.items() if value not in log.polls):
-        said = f"{_said(sent)}, and no answered poll shows it"
+        said = say("checkers.log-lost", said=_said(sent))
         if latest is not None and log.places.get(sent.value, [bound])[-1] < bound:
-            yield _charge(Kind.LOST_WRITE, f"{said}, although {_said(latest)}", sent, latest.op)
+            yield _charge(Kind.LOST_WRITE, say("checkers.although", said=said, why=_said(latest)), sent, latest.op)
         elif final is not None and sent.op.completion is OK:
-            at_last = f"{who(final)}, who was assigned the key, found nothing more {from_node(final)}"
+            at_last = say("checkers.log-nothing-more", who=who(final), when=from_node(final))
             yield _charge(LogAnomaly.UNSEEN, f"{said}: {at_last}", sent, final)
 
 
@@ -232,7 +234,7 @@ def _precommitted(told: Told) -> Iterator[Anomaly]:
         sent = {(it.key, it.value) for it in own if it.step == SEND}
         polled = next((it for it in own if it.step == POLL and (it.key, it.value) in sent), None) if sent else None
         if polled is not None:
-            said = f"{_said(polled)}, which it had sent in the same transaction, not yet committed"
+            said = say("checkers.log-uncommitted", said=_said(polled))
             yield _charge(LogAnomaly.PRECOMMITTED_READ, said, polled)
 
 
@@ -273,14 +275,25 @@ def _step(log: Log, one: Message, two: Message) -> Iterator[Anomaly]:
         yield _charge(NONMONOTONIC[way], _after(one, first, two, second), two, one.op)
     elif skipped and way in SKIPS:
         left_out, *_ = log.at[log.offsets[log.ranks[first] + 1]].values()
-        more = f" and {skipped - 1:,} more" if skipped > 1 else ""
-        said = f"{_after(one, first, two, second)}, and left out {plainly(left_out.value)} (offset {left_out.offset})"
+        more = say("checkers.and-more", count=skipped - 1) if skipped > 1 else ""
+        said = say(
+            "checkers.log-skipped",
+            after=_after(one, first, two, second),
+            value=plainly(left_out.value),
+            offset=left_out.offset,
+        )
         yield _charge(SKIPS[way], said + more, two, one.op, left_out.op)
 
 
 def _after(one: Message, first: int, two: Message, second: int) -> str:
-    when = "in the same operation" if one.op is two.op else from_node(one.op)
-    return f"{_said(two._replace(offset=second))}, next after {plainly(one.value)} (offset {first}) {when}"
+    when = say("checkers.log-same-operation") if one.op is two.op else from_node(one.op)
+    return say(
+        "checkers.log-next-after",
+        said=_said(two._replace(offset=second)),
+        value=plainly(one.value),
+        first=first,
+        when=when,
+    )
 
 
 def _kept(op: Operation, last: Last) -> Last:
@@ -304,9 +317,9 @@ def _keys(op: Operation) -> list[str]:
 def _proof(first: Sequence[Anomaly], recorded: Recorded) -> Iterator[str]:
     """The operations of an anomaly, if there is one, with their lines."""
     for anomaly in first:
-        yield "the first is told by:"
+        yield say("checkers.log-first")
         for op in (it for it in recorded.operations if it.id in anomaly.operations):
-            place = f"line {recorded.lines[op.id - 1]}: " if recorded.lines else ""
+            place = say("check.line", line=recorded.lines[op.id - 1]) if recorded.lines else ""
             yield f"  {place}{shorten(describe(op), LINE_MAX)}"
 
 
@@ -323,28 +336,29 @@ def _charge(kind: Kind | Phenomenon | LogAnomaly, said: str, charged: Message, *
 def _said(message: Message) -> str:
     """Who sent or polled what, and when: "process 1 polled 5 (key k2, offset 3) at 2.1 s"."""
     op = message.op
-    where = f"key {named(message.key)}" + ("" if message.offset is None else f", offset {message.offset}")
+    where = say("checkers.log-key", key=named(message.key)) + (
+        "" if message.offset is None else say("checkers.log-offset", offset=message.offset)
+    )
     if message.step == SEND:
-        return f"{who(op)} sent {plainly(message.value)} ({where}), {history(op)}"
-    return f"{who(op)} polled {plainly(message.value)} ({where}) {from_node(op)}"
+        return say("checkers.log-who-sent", who=who(op), value=plainly(message.value), where=where, history=history(op))
+    return say("checkers.log-who-polled", who=who(op), value=plainly(message.value), where=where, when=from_node(op))
 
 
 # ── as `capgame check` offers it
 
-STEPS = Takes("a list of [:send key message] and [:poll {key [[offset message] ...]}]", are_steps)
+STEPS = Takes(later("models.log-steps"), are_steps)
 LOGS = ObjectType(
     "kafka",
     {
         **dict.fromkeys((SEND, POLL, TXN), STEPS),
-        **dict.fromkeys(("assign", "subscribe"), Takes("a list of keys", is_tuple)),
+        **dict.fromkeys(("assign", "subscribe"), Takes(later("models.keys"), is_tuple)),
         **dict.fromkeys(("crash", "debug-topic-partitions"), ANYTHING),
     },
 )
 MODEL = Model(
     id="kafka",
-    title="Logs that are sent to and polled",
-    definition="each offset of a log has one message, what was sent before a polled message is polled as well, and "
-    "clients go on in the order of the log",
+    title=later("models.kafka"),
+    definition=later("models.kafka-definition"),
     paper="Kingsbury, Jepsen's kafka checker",
     complexity="O(n log n)",
     judge=check,

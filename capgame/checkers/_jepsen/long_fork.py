@@ -23,13 +23,14 @@ from capgame.checkers.stats import telling
 from capgame.checkers.transactions._micro_ops import READS, REGISTERS
 from capgame.checkers.verdict import Anomaly, Budget, Phenomenon, Result, Verdict, charge, result
 from capgame.history.operation import Operation, Recorded
+from capgame.words import later, say
 
 
 def _reads_a_group(op: Operation) -> bool:
     return len(op.value) > 1 and all(name in READS for name, _, _ in op.value)
 
 
-TELLS = telling("transaction that only reads, and more than one key,", _reads_a_group)
+TELLS = telling(later("checkers.group-read"), _reads_a_group)
 
 
 def check(recorded: Recorded, _budget: Budget) -> Result:
@@ -38,9 +39,7 @@ def check(recorded: Recorded, _budget: Budget) -> Result:
     for op in recorded.operations:
         for key in (key for name, key, _ in op.value if name not in READS):
             if key in written:
-                return Result(
-                    Verdict.UNKNOWN, why=f"{spelt(key)} is written twice, and a long fork shows in keys written once"
-                )
+                return Result(Verdict.UNKNOWN, why=say("checkers.fork-twice", key=spelt(key)))
             written.add(key)
         if _reads_a_group(op) and happened(op):
             groups.setdefault(frozenset(key for _, key, _ in op.value), []).append(op)
@@ -59,22 +58,22 @@ def _seen(op: Operation) -> frozenset[Any]:
 
 def _charged(one: Operation, two: Operation) -> Anomaly:
     first, second = sorted((one, two), key=lambda op: op.returned or 0)
-    said = f"{_told(first, second)}, and {_told(second, first)}: no order of the writes explains both"
+    said = say("checkers.long-fork", one=_told(first, second), other=_told(second, first))
     return charge(Phenomenon.G_NONADJACENT, said, second, first)
 
 
 def _told(op: Operation, other: Operation) -> str:
     saw = listed([spelt(key) for key in sorted(_seen(op) - _seen(other), key=str)])
     missed = listed([spelt(key) for key in sorted(_seen(other) - _seen(op), key=str)])
-    return f"{who(op)} saw the write of {saw} and not that of {missed} {from_node(op)}"
+    return say("checkers.fork-saw", who=who(op), saw=saw, missed=missed, when=from_node(op))
 
 
 # ── as `capgame check` offers it
 
 MODEL = Model(
     id="long-fork",
-    title="No long fork",
-    definition="no two reads of some keys saw the writes to them arrive in opposite orders",
+    title=later("models.long-fork"),
+    definition=later("models.long-fork-definition"),
     paper="Kingsbury, Jepsen's long-fork; Sovran et al., Transactional Storage for Geo-replicated Systems, 2011",
     complexity="O(n log n)",
     judge=check,

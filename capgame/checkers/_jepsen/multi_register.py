@@ -21,8 +21,9 @@ from capgame.checkers.transactions._micro_ops import READS, REGISTERS, shown
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
+from capgame.words import later, say
 
-TELLS = telling("transaction that reads", lambda op: any(name in READS for name, _, _ in op.value))
+TELLS = telling(later("checkers.reading-transaction"), lambda op: any(name in READS for name, _, _ in op.value))
 
 
 def check(recorded: Recorded, budget: Budget) -> Result:
@@ -46,7 +47,7 @@ def check(recorded: Recorded, budget: Budget) -> Result:
 
 
 def _charged(op: Operation, _story: Sequence[Operation], _initial: Any) -> Anomaly:
-    said = f"{who(op)}'s transaction ({shown(op)}) was answered {from_node(op)}"
+    said = say("checkers.transaction-answered", who=who(op), shown=shown(op), when=from_node(op))
     return without_order(Kind.STALE_READ, said, op)
 
 
@@ -54,8 +55,8 @@ def _charged(op: Operation, _story: Sequence[Operation], _initial: Any) -> Anoma
 
 MODEL = Model(
     id="multi-register",
-    title="Registers read and written together",
-    definition="each transaction takes effect at one instant between its call and its return",
+    title=later("models.multi-register"),
+    definition=later("models.multi-register-definition"),
     paper="Kingsbury, Knossos' multi-register; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990",
     complexity="NP-complete; linear where the search need not guess",
     judge=check,

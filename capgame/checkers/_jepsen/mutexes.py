@@ -39,6 +39,7 @@ from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
+from capgame.words import later, say
 
 ACQUIRE, RELEASE = "acquire", "release"
 NO_TOKEN = 0
@@ -92,16 +93,20 @@ def _judge(
 
     def told(op: Operation, story: Sequence[Operation], _initial: Any) -> Anomaly:
         if op.no:
-            said = f"{who(op)} was told {op.no} by {named(op.key, 'the lock')} {from_node(op)}"
+            said = say(
+                "checkers.told-by", who=who(op), no=op.no, key=named(op.key, say("judge.the-lock")), when=from_node(op)
+            )
             return without_order(Kind.STALE_READ, said, known[op.id])
         other = _holder(known[op.id], [known[it.id] for it in story])
         if other is None and op.f != RELEASE:
             return without_order(Kind.DOUBLE_EXECUTION, describe(known[op.id]), known[op.id])
-        why = f"{who(op)} cannot have held it then"
+        why = say("checkers.cannot-have-held", who=who(op))
         if other is not None:
-            why = f"{who(other)} had acquired it {by_node(other)} and not released it"
+            why = say("checkers.still-held", who=who(other), when=by_node(other))
         proof = () if other is None else (other,)
-        return charge(Kind.DOUBLE_EXECUTION, f"{describe(known[op.id])}, although {why}", known[op.id], *proof)
+        return charge(
+            Kind.DOUBLE_EXECUTION, say("checkers.although", why=why, said=describe(known[op.id])), known[op.id], *proof
+        )
 
     asked = [replace(op, value=argument(op)) for op in recorded.operations]
     return linearizable.judge(by_key(asked), None, linearizable.Searched(begin, told), budget)
@@ -156,8 +161,8 @@ BY_SEARCH = "NP-complete; linear where the search need not guess"
 LOCKED = answers("acquire", "release")
 MODEL = Model(
     id="mutex",
-    title="Lock without leases",
-    definition="nobody is given a lock that somebody has, and nobody gives back one that nobody has",
+    title=later("models.mutex"),
+    definition=later("models.mutex-definition"),
     paper="Kingsbury, Knossos' mutex; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990",
     complexity=BY_SEARCH,
     judge=mutex,
@@ -167,8 +172,8 @@ MODEL = Model(
 )
 REENTRANT_MODEL = Model(
     id="reentrant-mutex",
-    title="Reentrant lock",
-    definition="who has the lock may be given it again, up to `times`, and gives it back as often",
+    title=later("models.reentrant"),
+    definition=later("models.reentrant-definition"),
     paper="Jepsen's tests of Hazelcast",
     complexity=BY_SEARCH,
     judge=reentrant_mutex,
@@ -179,8 +184,8 @@ REENTRANT_MODEL = Model(
 )
 FENCED_MODEL = Model(
     id="fenced-mutex",
-    title="Lock with fencing tokens",
-    definition="a lock that only its holder gives back, each time with a token above all before",
+    title=later("models.fenced"),
+    definition=later("models.fenced-definition"),
     paper="Jepsen's tests of Hazelcast; Kleppmann, How to do distributed locking, 2016",
     complexity=BY_SEARCH,
     judge=fenced_mutex,
@@ -191,8 +196,8 @@ FENCED_MODEL = Model(
 )
 REENTRANT_FENCED_MODEL = Model(
     id="reentrant-fenced-mutex",
-    title="Reentrant lock with fencing tokens",
-    definition="both: who is given the lock again keeps his token",
+    title=later("models.reentrant-fenced"),
+    definition=later("models.reentrant-fenced-definition"),
     paper="Jepsen's tests of Hazelcast",
     complexity=BY_SEARCH,
     judge=reentrant_fenced_mutex,

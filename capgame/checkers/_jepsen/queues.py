@@ -25,7 +25,7 @@ from capgame.checkers.sentence import spelt
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge, result
 from capgame.history.operation import Completion, Operation, Recorded
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 ENQUEUE, DEQUEUE, DRAIN = "enqueue", "dequeue", "drain"
 
@@ -59,12 +59,12 @@ def total_queue(recorded: Recorded, _budget: Budget) -> Result:
             if left[op.key, op.value] > 0:
                 left[op.key, op.value] -= 1
             else:
-                lost.append(charge(Kind.LOST_ADD, f"{describe(op)}, never came out", op))
+                lost.append(charge(Kind.LOST_ADD, say("checkers.never-came-out", operation=describe(op)), op))
     twice = sum((out - sent).values()) - len(anomalies)
-    again = f"{show_count(twice, 'element')} came out again, without having been sent in again: total-queue allows that"
+    again = say("checkers.came-out-again", count=twice)
     lines = (again,) if twice else ()
     if lost and any(op.f == DRAIN and op.completion in (None, Completion.INFO) for op in operations):
-        why = f"{len(lost):,} elements did not come out, but nobody knows what a drain without an end took"
+        why = say("checkers.open-drain", count=len(lost))
         return Result(Verdict.INVALID if anomalies else Verdict.UNKNOWN, tuple(anomalies), why, lines=lines)
     found = sorted([*anomalies, *lost], key=lambda anomaly: anomaly.at)
     return Result(Verdict.INVALID if found else Verdict.VALID, tuple(found), lines=lines)
@@ -80,10 +80,10 @@ def _taken(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Any]]:
 
 
 def _unfounded(op: Operation, element: Any, *, again: bool = False) -> Anomaly:
-    why = "it had come out as often as it was sent in" if again else "nobody had sent it in"
+    why = say("checkers.came-out-enough") if again else say("checkers.never-sent-in")
     kind = Kind.DOUBLE_ADD if again else Kind.PHANTOM_READ
-    which = f", with {spelt(element)}" if op.f == DRAIN else ""
-    return charge(kind, f"{describe(op)}{which}, although {why}", op)
+    which = say("checkers.among-it", element=spelt(element)) if op.f == DRAIN else ""
+    return charge(kind, say("checkers.although", why=why, said=describe(op) + which), op)
 
 
 # ── as `capgame check` offers them
@@ -91,8 +91,8 @@ def _unfounded(op: Operation, element: Any, *, again: bool = False) -> Anomaly:
 QUEUE = ObjectType("queue", {"enqueue": ANYTHING, "dequeue": ANYTHING, "drain": ANYTHING})
 MODEL = Model(
     id="queue",
-    title="Queue",
-    definition="everything that comes out was sent in before, and comes out once",
+    title=later("models.queue"),
+    definition=later("models.queue-definition"),
     paper="Kingsbury, Jepsen's queue checker",
     complexity="O(n)",
     judge=queue,
@@ -102,8 +102,8 @@ MODEL = Model(
 )
 TOTAL_MODEL = Model(
     id="total-queue",
-    title="Queue that is emptied at the end",
-    definition="everything that was acknowledged comes out, and nothing that nobody sent in",
+    title=later("models.total-queue"),
+    definition=later("models.total-queue-definition"),
     paper="Kingsbury, Jepsen's total-queue checker",
     complexity="O(n)",
     judge=total_queue,

@@ -31,7 +31,7 @@ from capgame.checkers.set import repeated
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
 from capgame.history.operation import Operation, Recorded
-from capgame.values.units import show_count
+from capgame.words import later, say
 
 ADD = "add"
 A_STEP = 64  # elements that a read compares in the time of a step
@@ -83,7 +83,7 @@ def check(recorded: Recorded, budget: Budget) -> Result:
     if anomalies:
         return Result(Verdict.INVALID, tuple(sorted(anomalies, key=lambda anomaly: anomaly.at)))
     if not any(it.stable for it in elements.values()):
-        return Result(Verdict.UNKNOWN, why="no element was read after it had been added")
+        return Result(Verdict.UNKNOWN, why=say("checkers.set-unread"))
     return Result(Verdict.VALID)
 
 
@@ -102,11 +102,11 @@ def _by_itself(op: Operation, expected: set[Any]) -> Iterator[Anomaly]:
     strange = [it for it in op.value if it not in expected]
     if strange:
         expected.update(strange)
-        more = f", and {show_count(len(strange) - 1, 'other')} like it" if len(strange) > 1 else ""
-        said = f"{who(op)} read {spelt(strange[0])} {from_node(op)}, although nobody had tried to add it{more}"
+        more = say("checkers.others-like-it", count=len(strange) - 1) if len(strange) > 1 else ""
+        said = say("checkers.set-strange", who=who(op), strange=spelt(strange[0]), when=from_node(op), more=more)
         yield charge(Kind.PHANTOM_READ, said, op)
     elif len(set(op.value)) < len(op.value):
-        said = f"{who(op)} read {spelt(repeated(op.value))} twice {from_node(op)}"
+        said = say("checkers.set-read-twice", who=who(op), value=spelt(repeated(op.value)), when=from_node(op))
         yield charge(Kind.DOUBLE_ADD, said, op)
 
 
@@ -139,11 +139,11 @@ def _asked(op: Operation | None) -> int:
 def _charged(element: Element) -> Anomaly:
     add, lacking = element.add, element.absent
     assert lacking is not None
-    missed = f"{who(lacking)} did not find it {from_node(lacking)}"
+    missed = say("checkers.set-missed", who=who(lacking), when=from_node(lacking))
     if element.lost:
-        said = f"{describe(add)}, was lost: {missed}, nor did anybody who asked later"
+        said = say("checkers.set-lost", operation=describe(add), missed=missed)
         return charge(Kind.LOST_ADD, said, add, lacking, at=lacking.ended)
-    said = f"{describe(add)}, was there, and {missed}"
+    said = say("checkers.set-stale", operation=describe(add), missed=missed)
     return charge(Kind.STALE_READ, said, lacking, add)
 
 
@@ -152,9 +152,8 @@ def _charged(element: Element) -> Anomaly:
 GROWING = ObjectType("set-full", {"read": ELEMENTS, "view": ELEMENTS, "add": ANYTHING}, {"linearizable": ANYTHING})
 MODEL = Model(
     id="set-full",
-    title="Set whose reads may come late",
-    definition="every element that was known to be there is in the last reads; before, a read may lack it, but "
-    "none shows one that nobody tried to add",
+    title=later("models.set-full"),
+    definition=later("models.set-full-definition"),
     paper="Kingsbury, Jepsen's set-full checker",
     complexity="O(reads elements)",
     judge=check,

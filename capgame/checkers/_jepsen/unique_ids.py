@@ -15,6 +15,7 @@ from capgame.checkers.sentence import from_node, spelt, who
 from capgame.checkers.stats import answers
 from capgame.checkers.verdict import Budget, Phenomenon, Result, charge, result
 from capgame.history.operation import Operation, Recorded
+from capgame.words import later, say
 
 
 def check(recorded: Recorded, _budget: Budget) -> Result:
@@ -23,7 +24,14 @@ def check(recorded: Recorded, _budget: Budget) -> Result:
     for op in sorted(filter(happened, recorded.operations), key=lambda op: op.returned or 0):
         other = first.setdefault((op.key, op.value), op)
         if other is not op:
-            said = f"{who(op)} was given {spelt(op.value)} {from_node(op)}, as {who(other)} was {from_node(other)}"
+            said = say(
+                "checkers.same-id",
+                who=who(op),
+                value=spelt(op.value),
+                when=from_node(op),
+                other=who(other),
+                then=from_node(other),
+            )
             anomalies.append(charge(Phenomenon.DUPLICATE_ELEMENTS, said, op, other))
     return result(anomalies)
 
@@ -33,8 +41,8 @@ def check(recorded: Recorded, _budget: Budget) -> Result:
 IDS = ObjectType("unique-ids", {"generate": ANYTHING})
 MODEL = Model(
     id="unique-ids",
-    title="Generator of unique ids",
-    definition="no id is given out twice",
+    title=later("models.unique-ids"),
+    definition=later("models.unique-ids-definition"),
     paper="Kingsbury, Jepsen's unique-ids checker",
     complexity="O(n)",
     judge=check,

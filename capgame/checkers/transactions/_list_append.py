@@ -32,6 +32,7 @@ from capgame.checkers.transactions._micro_ops import (
 )
 from capgame.checkers.verdict import Phenomenon
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.words import say
 
 NOBODY = -1
 
@@ -187,15 +188,17 @@ class Lists:
             for next_ in written_by(after, key):
                 place = order.get(next_, end)
                 if order.get(element, end) < place:
-                    said = f"{self._name(before)} appended {spelt(element)} to {spelt(key)} before "
-                    said += f"{self._name(after)} appended {spelt(next_)}, "
-                    yield said + (f"as {self.name(row.witness)} read" if place < end else "which no read shows earlier")
+                    said = say("txn.appended-before", before=self._name(before), element=spelt(element), key=spelt(key))
+                    said += say("txn.appended-next", after=self._name(after), next=spelt(next_))
+                    yield said + (
+                        say("txn.as-read", witness=self.name(row.witness)) if place < end else say("txn.none-earlier")
+                    )
 
     def _read_from(self, before: Operation, after: Operation, key: Any) -> Iterator[str]:
         for state in read_by(after, key):
             if state and state[-1] in written_by(before, key):
-                read = f"{self._name(after)} read {spelt(key)} as {spelt(state)}"
-                yield f"{read}, where {self._name(before)} had appended {spelt(state[-1])}"
+                read = say("txn.read-as", key=spelt(key), who=self._name(after), value=spelt(state))
+                yield say("txn.where-appended", read=read, before=self._name(before), state=spelt(state[-1]))
 
     def _did_not_see(self, before: Operation, after: Operation, key: Any) -> Iterator[str]:
         order = self.rows[key].order
@@ -204,8 +207,8 @@ class Lists:
             place = order.get(state[-1], end) + 1 if state else 0
             for element in written_by(after, key):
                 if order.get(element, end) >= min(place, end):
-                    read = f"{self._name(before)} read {spelt(key)} as {spelt(state or ())}"
-                    yield f"{read}, without the {spelt(element)} that {self._name(after)} appended"
+                    read = say("txn.read-as", key=spelt(key), who=self._name(before), value=spelt(state or ()))
+                    yield say("txn.without-appended", read=read, element=spelt(element), after=self._name(after))
 
     def name(self, number: int) -> str:
         return named(self.recorded.operations[number], self.recorded)
@@ -251,13 +254,13 @@ def _wrong_order(key: Any, row: Row, lists: Lists) -> Iterator[Finding]:
         doubled = len(set(state)) < len(state)
         if not doubled and (torn or row.longest[: len(state)] == state):
             continue
-        read = f"{lists.name(reader)} read {spelt(key)} as {spelt(state)}"
+        read = say("txn.read-as", key=spelt(key), who=lists.name(reader), value=spelt(state))
         if doubled:
             twice = spelt(next(element for place, element in enumerate(state) if element in state[:place]))
-            yield Finding(Phenomenon.DUPLICATE_ELEMENTS, f"{read}, with {twice} twice; it was appended once", (reader,))
+            yield Finding(Phenomenon.DUPLICATE_ELEMENTS, say("txn.duplicate", read=read, twice=twice), (reader,))
         else:
             torn = True
-            said = f"{read} and {lists.name(row.witness)} as {spelt(row.longest)}: one is not how the other began"
+            said = say("txn.incompatible", read=read, witness=lists.name(row.witness), longest=spelt(row.longest))
             yield Finding(Phenomenon.INCOMPATIBLE_ORDER, said, (reader, row.witness))
 
 
@@ -272,20 +275,24 @@ def _wrong_elements(key: Any, row: Row, lists: Lists) -> Iterator[Finding]:
             if element in row.writers or element in told:
                 continue
             told.add(element)
-            read = f"{lists.name(reader)} read {spelt(element)} in {spelt(key)}, which "
+            read = say("txn.read-in", reader=lists.name(reader), element=spelt(element), key=spelt(key))
             if element in row.aborted:
                 writer = row.aborted[element]
                 yield Finding(
-                    Phenomenon.G1A, f"{read}{lists.name(writer)} appended, and that one failed", (reader, writer)
+                    Phenomenon.G1A, say("txn.aborted-append", read=read, writer=lists.name(writer)), (reader, writer)
                 )
             else:
-                yield Finding(
-                    Phenomenon.GARBAGE_READ, f"{read}nobody appended; was the store empty at first?", (reader,)
-                )
+                yield Finding(Phenomenon.GARBAGE_READ, say("txn.garbage-append", read=read), (reader,))
         writer = row.writers.get(state[-1], reader) if state else reader
         if writer != reader and state[-1] in row.between:
-            said = f"{lists.name(reader)} read {spelt(key)} as {spelt(state)}, between two appends of"
-            yield Finding(Phenomenon.G1B, f"{said} {lists.name(writer)}", (reader, writer))
+            said = say(
+                "txn.intermediate-append",
+                reader=lists.name(reader),
+                key=spelt(key),
+                state=spelt(state),
+                writer=lists.name(writer),
+            )
+            yield Finding(Phenomenon.G1B, said, (reader, writer))
 
 
 def _dirty_updates(key: Any, row: Row, lists: Lists) -> Iterator[Finding]:
@@ -297,8 +304,15 @@ def _dirty_updates(key: Any, row: Row, lists: Lists) -> Iterator[Finding]:
             aborted = element if element in row.aborted else aborted
         elif aborted is not None and lists.recorded.operations[writer].completion is Completion.OK:
             failed = row.aborted[aborted]
-            said = f"{lists.name(writer)} appended {spelt(element)} to {spelt(key)} on top of the {spelt(aborted)} of"
-            yield Finding(Phenomenon.DIRTY_UPDATE, f"{said} {lists.name(failed)}, which failed", (writer, failed))
+            said = say(
+                "txn.dirty-update",
+                writer=lists.name(writer),
+                element=spelt(element),
+                key=spelt(key),
+                aborted=spelt(aborted),
+                failed=lists.name(failed),
+            )
+            yield Finding(Phenomenon.DIRTY_UPDATE, said, (writer, failed))
             aborted = None
 
 
@@ -314,15 +328,20 @@ def _inconsistent(number: int, lists: Lists) -> Iterator[Finding]:
         state, whole = known.get(key, ((), False))
         if step not in READS:
             if value in read.get(key, ()):
-                said = f"{name} read {spelt(value)} in {spelt(key)} before it appended it"
+                said = say("txn.future-append", name=name, value=spelt(value), key=spelt(key))
                 yield Finding(Phenomenon.FUTURE_READ, said, (number,))
                 return
             known[key] = (*state, value), whole
             continue
         value = value or ()
         if value != state if whole else value[len(value) - len(state) :] != state:
-            must = "" if whole else "something that ends with "
-            said = f"{name} read {spelt(key)} as {spelt(value)}; by its own steps before it was {must}{spelt(state)}"
+            said = say(
+                "txn.internal" if whole else "txn.internal-end",
+                who=name,
+                key=spelt(key),
+                value=spelt(value),
+                state=spelt(state),
+            )
             yield Finding(Phenomenon.INTERNAL, said, (number,))
             return
         known[key] = value, True
@@ -336,9 +355,9 @@ def _lost_updates(lists: Lists) -> Iterator[Finding]:
             updates.setdefault(update, []).append(number)
     for (key, element), numbers in updates.items():
         if len(numbers) > 1 and not lists.rows[key].doubled:
-            version = "empty" if element is None else f"up to {spelt(element)}"
+            version = say("txn.empty") if element is None else say("txn.up-to", element=spelt(element))
             one, two = map(lists.name, numbers[:2])
-            said = f"{one} and {two} both read {spelt(key)} {version}, and both appended to it"
+            said = say("txn.lost-append", one=one, two=two, key=spelt(key), version=version)
             yield Finding(Phenomenon.LOST_UPDATE, said, tuple(numbers))
 
 

@@ -16,6 +16,7 @@ from capgame.checkers.model import (
 from capgame.errors import shorten
 from capgame.history.formats.edn import NAMES, spell
 from capgame.history.operation import TXN, Completion, Literal, Operation, Recorded
+from capgame.words import later, say
 
 READ, APPEND, WRITE = NAMES["r"], NAMES["append"], NAMES["w"]  # the quick reader's own objects, to be told by `is`
 READS: frozenset[Any] = frozenset({READ, Literal(":read"), "r", "read"})
@@ -84,7 +85,7 @@ def shown(op: Operation) -> str:
         for name, key, value in op.value[:STEPS_MAX]
     ]
     more = len(op.value) - len(said)
-    return ", ".join(said) + (f" and {more} more" if more else "")
+    return ", ".join(said) + (say("txn.and-more", more=more) if more else "")
 
 
-REGISTERS = ObjectType("registers", {TXN: Takes("a list of [:w k v] and [:r k v]", takes(WRITES, lists=False))})
+REGISTERS = ObjectType("registers", {TXN: Takes(later("models.register-steps"), takes(WRITES, lists=False))})

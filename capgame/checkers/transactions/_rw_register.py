@@ -43,6 +43,7 @@ from capgame.checkers.transactions._micro_ops import READ, READS, keys_of, named
 from capgame.checkers.transactions._saturation import Forced, Past, Version, not_seen, saturate
 from capgame.checkers.verdict import Phenomenon
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.words import say
 
 NOBODY = -1
 LONG = 5_000  # transactions; of longer histories only the keys around what is wrong are looked at for every level
@@ -272,14 +273,17 @@ class Registers:
         """Why it is so, by the register that decided it."""
         key, operations = forced.key, self.recorded.operations
         before, after, writer = map(self.name, (forced.before, forced.after, forced.writer))
-        read = (
-            f"{self.name(forced.reader)} read {spelt(key)} as {spelt(written_by(operations[forced.writer], key)[-1])}"
+        read = say(
+            "txn.read-as",
+            key=spelt(key),
+            who=self.name(forced.reader),
+            value=spelt(written_by(operations[forced.writer], key)[-1]),
         )
         if forced.reader == forced.before:
             value = spelt(written_by(operations[forced.after], key)[-1])
-            return Because(f"{read}, and {after} wrote {value} after {writer} had written that", key)
+            return Because(say("txn.wrote-after", read=read, value=value, writer=writer, who=after), key)
         value = spelt(written_by(operations[forced.before], key)[-1])
-        return Because(f"{read} after {before} had written {value}, so {writer} overwrote that", key)
+        return Because(say("txn.overwrote", read=read, before=before, value=value, writer=writer), key)
 
     def _reasons(self, before: Operation, after: Operation, key: Any, relation: int) -> Iterator[str]:
         one, two = named(before, self.recorded), named(after, self.recorded)
@@ -287,18 +291,18 @@ class Registers:
         if relation == WR:
             for value in first_read(after, key):
                 if value in written_by(before, key):
-                    yield f"{two} read {spelt(key)} as {spelt(value)}, which {one} had written"
+                    yield say("txn.read-written", two=two, key=spelt(key), value=spelt(value), one=one)
             return
         for value in first_read(before, key) if written else ():
-            read, wrote = f"{one} read {spelt(key)} as {spelt(value)}", spelt(written[-1])
+            read, wrote = say("txn.read-as", key=spelt(key), value=spelt(value), who=one), spelt(written[-1])
             if self.is_initial(row, value):
-                yield f"{read}, as it was before {two} wrote {wrote}"
+                yield say("txn.as-before", read=read, two=two, wrote=wrote)
             elif value in first_read(after, key):
-                yield f"{read}, which {two} read as well and overwrote with {wrote}"
+                yield say("txn.read-as-well", read=read, two=two, wrote=wrote)
             elif value in row.writers:
                 writer = self.recorded.operations[row.writers[value]]
                 if writer.returned is not None and writer.returned < after.called:
-                    yield f"{read}, and {two} wrote {wrote} after {named(writer, self.recorded)} had written that"
+                    yield say("txn.wrote-after", read=read, who=two, value=wrote, writer=named(writer, self.recorded))
 
 
 def _versions(row: Row) -> list[Version]:
@@ -336,25 +340,29 @@ def _wrong_read(key: Any, value: Any, readers: list[int], registers: Registers) 
     """Reads of what was aborted, overwritten by its own transaction, or written by nobody."""
     row = registers.rows[key]
     for reader in readers:
-        read = f"{registers.name(reader)} read {spelt(key)} as {spelt(value)}, which "
+        read = say("txn.read-as", key=spelt(key), value=spelt(value), who=registers.name(reader))
         if value in row.between:
             writer = row.writers[value]
             if reader != writer:
-                yield Finding(Phenomenon.G1B, f"{read}{registers.name(writer)} overwrote itself", (reader, writer))
+                yield Finding(
+                    Phenomenon.G1B,
+                    say("txn.intermediate-write", read=read, writer=registers.name(writer)),
+                    (reader, writer),
+                )
         elif value in row.aborted:
             writer = row.aborted[value]
             yield Finding(
-                Phenomenon.G1A, f"{read}{registers.name(writer)} wrote, and that one failed", (reader, writer)
+                Phenomenon.G1A, say("txn.aborted-write", read=read, writer=registers.name(writer)), (reader, writer)
             )
         elif not registers.is_initial(row, value):
-            yield Finding(Phenomenon.GARBAGE_READ, f"{read}nobody wrote; was the store empty at first?", (reader,))
+            yield Finding(Phenomenon.GARBAGE_READ, say("txn.garbage-write", read=read), (reader,))
 
 
 def _lost_updates(key: Any, row: Row, registers: Registers) -> Iterator[Finding]:
     for value, numbers in row.overwriters.items():
         if len(numbers) > 1:
             one, two = map(registers.name, numbers[:2])
-            said = f"{one} and {two} both read {spelt(key)} as {spelt(value)}, and both overwrote it"
+            said = say("txn.lost-update", one=one, two=two, key=spelt(key), value=spelt(value))
             yield Finding(Phenomenon.LOST_UPDATE, said, tuple(numbers))
 
 
@@ -365,12 +373,14 @@ def _inconsistent(number: int, registers: Registers) -> Iterator[Finding]:
     for name, key, value in registers.recorded.operations[number].value:
         if name not in READS:
             if (key, value) in read:
-                said = f"{registers.name(number)} read {spelt(key)} as {spelt(value)} before it wrote that"
+                said = say("txn.future-write", key=spelt(key), value=spelt(value), who=registers.name(number))
                 yield Finding(Phenomenon.FUTURE_READ, said, (number,))
                 return
         elif known.get(key, value) != value:
-            said = f"{registers.name(number)} read {spelt(key)} as {spelt(value)}; by its own steps before it was"
-            yield Finding(Phenomenon.INTERNAL, f"{said} {spelt(known[key])}", (number,))
+            said = say(
+                "txn.internal", key=spelt(key), value=spelt(value), who=registers.name(number), state=spelt(known[key])
+            )
+            yield Finding(Phenomenon.INTERNAL, said, (number,))
             return
         else:
             read.add((key, value))

@@ -23,7 +23,7 @@ from capgame.checkers.transactions._micro_ops import APPENDS, REGISTERS, line_of
 from capgame.checkers.transactions._rw_register import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS, Registers
 from capgame.checkers.verdict import Budget, Phenomenon, Result, Verdict, charge
 from capgame.history.operation import TXN, Completion, Operation, Recorded
-from capgame.values.units import show_count
+from capgame.words import later, phrase, say
 
 # ── Isolation levels, which of them are stronger, and the weakest that each anomaly rules out.
 #
@@ -153,12 +153,12 @@ def judge(
         for kind, said, operations in found
         if asked in impossible([kind])
     )
-    why = f"left out: {show_count(len(unclear), 'key')} to which one value was written twice" if unclear else ""
+    why = say("txn.keys-left-out", count=len(unclear)) if unclear else ""
     tested = evidence.tested()
     if not any(op.completion is Completion.OK for op in recorded.operations):
-        why = "no transaction was answered with ok, so nothing speaks for it or against it"
+        why = say("txn.none-ok")
     elif not tested and not unclear:
-        why = "nothing was tested: no transaction read a key that another wrote to"
+        why = say("txn.untested")
     verdict = Verdict.INVALID if broken else Verdict.UNKNOWN if why else Verdict.VALID
     smallest, left = min(told, key=lambda it: len(it.names), default=None), strongest_left(out)
     untested = not_tested(
@@ -188,13 +188,13 @@ def _lines(
     lines = [] if smallest is None else list(smallest.drawing())
     left, unknown = strongest_left({*out, *untested}), strongest_left(set(LEVELS) - set(untested))
     if out:
-        lines.append(f"ruled out: {', '.join(weakest(out))}, and what is stronger")
+        lines.append(say("txn.ruled-out", out=", ".join(weakest(out))))
     if left or not unknown:
-        said = "nothing speaks against" if complete else "not ruled out"
-        lines.append(f"{said}: {', '.join(left) or 'no isolation level at all'}")
+        said = say("txn.nothing-against") if complete else say("txn.not-ruled-out")
+        lines.append(phrase("{}: {}", said, ", ".join(left) or say("txn.no-level")))
     if unknown:
-        lines.append(f"not tested: {', '.join(unknown)}")
-    return lines if asked == STRICT else [f"held to {asked}", *lines]
+        lines.append(say("txn.not-tested", unknown=", ".join(unknown)))
+    return lines if asked == STRICT else [say("txn.held-to", asked=asked), *lines]
 
 
 # ── the models
@@ -234,23 +234,23 @@ class Told:
         next_ = (place + 1) % len(self.operations)
         before, after = self.operations[place], self.operations[next_]
         if relation == PROCESS:
-            said = f"process {before.process} had its answer to {self.names[place]} before it asked {self.names[next_]}"
+            said = say("txn.process-order", process=before.process, one=self.names[place], other=self.names[next_])
             return Because(said)
         if relation == REALTIME:
-            return Because(f"{self.names[place]} was answered before {self.names[next_]} was asked")
+            return Because(say("txn.realtime-order", one=self.names[place], other=self.names[next_]))
         return evidence.because(before, after, relation)
 
     def sentence(self) -> str:
         """All of it in one sentence; of a long cycle the beginning."""
         said = [because.said for because in self._because[:SAID_MAX]]
         more = len(self._because) - len(said)
-        told = "; ".join(said) + (f"; and {more} steps more" if more else "")
-        return f"{told}: so {self.names[0]} would have to come before itself"
+        told = "; ".join(said) + (say("txn.more-steps", more=more) if more else "")
+        return say("txn.cycle", told=told, first=self.names[0])
 
     def drawing(self) -> Iterator[str]:
         """The transactions one below the other, each with the reason why it came before the next."""
-        where = f", where {self.names[0]} is what line {self._lines[0]} asked" if self._lines[0] else ""
-        yield f"the smallest cycle, {self.cycle.kind}{where}:"
+        where = say("txn.cycle-line", first=self.names[0], line=self._lines[0]) if self._lines[0] else ""
+        yield say("txn.smallest-cycle", kind=self.cycle.kind, where=where)
         width = max(map(len, self.names))
         for place, (op, relation) in enumerate(zip(self.operations, self.cycle.relations, strict=True)):
             if place:
@@ -282,10 +282,8 @@ def _key(why: Because) -> str | None:
 
 # ── as `capgame check` offers them
 
-ISOLATION = {LEVEL: Takes(f"an isolation level: {', '.join(LEVELS)}", is_level)}
-LIST_APPEND = ObjectType(
-    "list-append", {TXN: Takes("a list of [:append k v] and [:r k [v ...]]", takes(APPENDS, lists=True))}, ISOLATION
-)
+ISOLATION = {LEVEL: Takes(later("models.an-isolation-level", levels=", ".join(LEVELS)), is_level)}
+LIST_APPEND = ObjectType("list-append", {TXN: Takes(later("models.list-steps"), takes(APPENDS, lists=True))}, ISOLATION)
 RW_REGISTER = ObjectType(
     "rw-register",
     REGISTERS.operations,
@@ -293,9 +291,8 @@ RW_REGISTER = ObjectType(
 )
 LIST_APPEND_MODEL = Model(
     id="list-append",
-    title="Transactions that append to lists",
-    definition="no anomaly that the isolation level forbids, strict-serializable unless consistency-model says "
-    "another: no cycle of who overwrote, read or did not see whom, and no read of what was not committed",
+    title=later("models.list-append"),
+    definition=later("models.list-append-definition"),
     paper="Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental Observations, VLDB 14(3), "
     "2020; Adya, Weak Consistency, MIT 1999",
     complexity="O(n); to find the smallest cycle, what the budget allows",
@@ -307,9 +304,8 @@ LIST_APPEND_MODEL = Model(
 )
 RW_REGISTER_MODEL = Model(
     id="rw-register",
-    title="Transactions that overwrite registers",
-    definition="the same as list-append, as far as reads show the order of versions: the initial state came before "
-    "every write, and what a transaction read before what it wrote",
+    title=later("models.rw-register"),
+    definition=later("models.rw-register-definition"),
     paper="Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental Observations, VLDB 14(3), "
     "2020; Adya, Weak Consistency, MIT 1999",
     complexity="O(n); to find the smallest cycle, what the budget allows",
