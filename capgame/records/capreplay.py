@@ -158,8 +158,8 @@ def parse(text: str, name: str) -> Replay:
 
 
 def is_replay(text: str) -> bool:
-    """Whether it begins like one."""
-    return without_blanks(text).startswith(MAGIC)
+    """Whether it begins like one. The command that verifies a code, or a link, begins with the same words."""
+    return re.match(rf"{MAGIC}(?!\s+\S*cap[0-9]+:)", without_blanks(text), re.ASCII) is not None
 
 
 def without_blanks(text: str) -> str:

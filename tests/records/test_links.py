@@ -59,7 +59,7 @@ def test_a_link_that_says_something_else_is_refused(fragment: str, said: str) ->
 def test_a_text_with_a_link_is_verified_with_all_that_it_says() -> None:
     text = told(left_alone(), FIRST_CUT, "https://example.org/source", SITE)
     assert text.splitlines()[-1].startswith(f"capgame replay {SITE}#cap1:")
-    assert capgame("replay", text).returncode == 0
+    assert capgame("replay", text).returncode == capgame("replay", "-", given=text.splitlines()[-1]).returncode == 0
     assert capgame("replay", text.replace("lost", "won")).returncode == 1
 
 
