@@ -25,6 +25,7 @@ from capgame.words import ENGLISH, PROSE, language_named, languages, later, name
 
 FORMAT = "capgame-words-1"
 DONE, MISSING, OLDER, FAULTY = STATES = ("done", "missing", "older", "faulty")
+UNNAMED = "Playground"  # the title of the level that is being built
 TWO_FORMS = "nplurals=2; plural=(n != 1);"  # until the translator says otherwise
 ARGUMENTS = (
     Argument("LANGUAGE", later("words.help-language"), optional=True),
@@ -86,6 +87,7 @@ def originals() -> dict[str, list[polib.POEntry]]:
         for place, text in prose_of(level):
             if line := " ".join(text.split()):
                 told.setdefault(line, polib.POEntry(msgctxt=f"{level.id}.{place}", msgid=line))
+    told.setdefault(UNNAMED, polib.POEntry(msgctxt="playground.title", msgid=UNNAMED))
     return rooms | {PROSE: list(told.values())}
 
 

@@ -126,7 +126,7 @@ class Teller:
         """What somebody asked, and what came of it: of a wrong answer in the judge's own words."""
         charges = self._service.judge.charges if wrong else ()
         judged = [c.anomaly for c in charges if c.anomaly.operations[:1] == (op.id,) and c.anomaly.kind not in GONE]
-        sentence = _plain(judged[0].sentence if judged else describe(op, self._versions)).rstrip(".") + "."
+        sentence = phrase("{}.", _plain(judged[0].sentence if judged else describe(op, self._versions)).rstrip("."))
         spread = self._spread(op, asked_after(op, ops)) if op.f in TELLS else ""
         at = op.at if op.ended is None else op.ended
         touched = (who(op), op.node or op.asked or "")
@@ -211,7 +211,8 @@ def _length(us: int) -> str:
 
 def _plain(said: str) -> str:
     """Without the instants that stand beside it, and the others in tenths."""
-    return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(r" at [\d.]+ s", "", told_apart(said)))
+    instant = " ?" + re.escape(say("judge.at", instant="0")).replace("0", r"[\d.]+ s")
+    return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(instant, "", told_apart(said)))
 
 
 # ── The steps of some operations as a sequence diagram, with what happened beside them.

@@ -58,7 +58,7 @@ def test_a_wall_grows_and_a_tag_slides_in() -> None:
     """Both begin at nothing and are done within a third of a second, also when the cut has stopped the clock."""
     for speed in (1.0, 0.0):
         motion, view = Motion(), first_cut()
-        calm = view.headline._replace(tag="ALL IS WELL")
+        calm = view.headline._replace(tag="ALL GOOD")
         motion.frame(replace(view, now=view.now - 1, cuts=(), headline=calm), look(), 0.9, 1.0)
         begin, middle, done = (motion.frame(view, look(), at, speed) for at in (1.0, 1.1, 1.5))
         shares = [(seen.grown["n3 | n1 n2"], seen.tag_share) for seen in (begin, middle, done)]

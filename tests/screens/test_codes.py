@@ -19,7 +19,7 @@ from capgame.game.result import Result
 from capgame.levels.catalogue import find
 from capgame.records.code import decode, encode
 from capgame.records.verification import verify
-from capgame.telling.shared_code import CodeState, CodeView, verdict
+from capgame.telling.shared_code import CodeView, verdict
 from capgame.tui import clipboard, code_screen
 from capgame.tui.code_screen import PASTED
 from capgame.tui.events import ShiftOver
@@ -72,7 +72,7 @@ async def until(player: Player, so: Any, most_s: float = 300) -> None:
 
 
 def settled(player: Player) -> bool:
-    return player.app.screen.name == PASTED and CodeState.PLAYING.value not in player.text
+    return player.app.screen.name == PASTED and "REPLAYING" not in player.text
 
 
 def kept(sequence: str) -> str:

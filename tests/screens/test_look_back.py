@@ -92,7 +92,7 @@ def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
             await player.press("left", "end")
             await player.until(lambda: "looking back" in player.text)
             assert "play on from here" not in player.text
-            assert "NOT TO BE WON" not in player.text
+            assert "CAN'T BE WON" not in player.text
             assert "LOST FROM HERE" in player.text
             await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
             await player.until(lambda: "EU IS REFUSED" in player.text)

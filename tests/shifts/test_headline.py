@@ -138,22 +138,22 @@ def test_a_group_served_elsewhere_says_where_and_what_became_of_its_home() -> No
 def test_a_one_way_cut_is_told_in_words_and_the_first_who_wait_are_unanswered() -> None:
     """At 15.9 s nobody has been told no, and two thirds of the last two seconds are overdue."""
     fresh, waiting = heads(AUTHORS, "pb-async", 15.05, 15.9)
-    assert said(fresh) == "CUT: n1 hears no other machine. Nobody feels it yet."
+    assert said(fresh) == "CUT: n1 hears no other machine. Customers haven't noticed yet."
     assert waiting.tag == "MID IS UNANSWERED"
 
 
 def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain() -> None:
     """Above "1 unanswered" there is somebody who feels it, and a cause that will bring more."""
     nobody, first, few = heads("two-rooms", "pb-sync", 15.3, 15.5, 17)
-    assert said(nobody) == "CUT: north is cut off from south. Nobody feels it yet."
+    assert said(nobody) == "CUT: north is cut off from south. Customers haven't noticed yet."
     assert said(first) == said(few) == "NORTH IS UNANSWERED: writes at n1 wait for n2: N."
 
 
 def test_all_is_well_only_when_the_last_seconds_were() -> None:
     """The link is back, and what it kept from an answer still stands under the headline."""
     nearly, well = heads("two-rooms", "pb-sync", 30.5, 31.5)
-    assert said(nearly) == "MOST IS WELL: n1 is primary. Not served in time: N."
-    assert said(well) == "ALL IS WELL: n1 is primary. 24 requests a second, all served."
+    assert said(nearly) == "MOSTLY FINE: n1 is primary. Not served in time: N."
+    assert said(well) == "ALL GOOD: n1 is primary. 24 requests a second, all served."
 
 
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
@@ -252,7 +252,7 @@ def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_ca
     """The same machine twice: before customers ask more of it than it can, and after."""
     slow, refused = heads(GRAY, "raft", 5.1, 7)
     assert said(slow) == "N3 IS SLOW: n3 is slow. Everybody is served."
-    assert said(refused).startswith("EU IS REFUSED: n3 has more to do than it can: N.")
+    assert said(refused).startswith("EU IS REFUSED: n3 can't keep up: N.")
 
 
 # ── the worst, and why
@@ -267,7 +267,7 @@ def test_a_few_wrong_answers_do_not_hide_an_outage() -> None:
 def test_what_was_thrown_away_is_missed_wherever_it_had_been_acknowledged() -> None:
     """Nobody is cut off any more: n2 lacks what n1 had taken as the other primary."""
     (cheap,), (missing,) = (heads(each, "pb-async", 43, moves=("19s promote n2",)) for each in ("two-rooms", dear()))
-    assert cheap.tag == "MOST IS WELL"  # where an old price costs next to nothing
+    assert cheap.tag == "MOSTLY FINE"  # where an old price costs next to nothing
     assert said(missing) == "SOUTH READS THE PAST: N wrong: n2 lacks what n1 had acknowledged."
 
 
@@ -280,14 +280,16 @@ def test_a_region_that_hears_itself_and_nobody_else_reads_its_own_past() -> None
 def test_where_the_latest_time_wins_the_headline_tells_what_follows_of_a_wrong_clock() -> None:
     """Newer writes lose to those of n4, which are dated in the future. Whose clock it is, its chip says."""
     (wrong,) = heads(level("crdt", faults=("at: 5s, clock: n4, jump: 20s",)), "it", 12)
-    assert said(wrong) == "US READS THE PAST: N wrong: what was saved last gives way to something with a later date."
+    assert (
+        said(wrong) == "US READS THE PAST: N wrong: what was saved last loses to an older write with a later timestamp."
+    )
 
 
 def test_more_than_old_answers_say_what_they_are() -> None:
     """Two sides sell the same seats."""
     shift = level("crdt", "tickets", faults=("at: 2s, cut: us | eu",), rates=("40/s", "40/s"))
     (sold,) = heads(shift, "it", 16)
-    assert said(sold).startswith("US IS TOLD WRONG: N wrong: more is reserved than there is.")
+    assert said(sold).startswith("US GETS WRONG ANSWERS: N wrong: more is reserved than there is.")
 
 
 def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
@@ -328,7 +330,7 @@ def test_what_a_fault_has_done_is_not_denied() -> None:
 def test_of_several_products_one_is_well_while_another_is_not() -> None:
     """All is not well then."""
     (well,) = heads(load_text(TWO, "two.yaml"), "", 8)
-    assert well.tag == "BANK IS WELL"
+    assert well.tag == "BANK IS FINE"
     assert well.sentence.endswith("There is trouble in cart.")
 
 
@@ -342,7 +344,7 @@ def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:
 def test_a_late_verdict_is_the_headline_when_it_comes() -> None:
     """The worker that slept with its lock did its job long ago; now another one's shows that it was done twice."""
     (twice,) = heads(SLEEPER, "raft", 29)
-    assert said(twice) == "DC IS TOLD WRONG: N wrong: two holders of one lock did its job."
+    assert said(twice) == "DC GETS WRONG ANSWERS: N wrong: two holders of one lock did its job."
 
 
 def test_one_backup_of_two_is_enough_for_semi_sync() -> None:

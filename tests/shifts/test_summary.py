@@ -54,7 +54,7 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     lines = told("first-cut")
     assert lines.happened == ("At 0:12 n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader.")
     assert lines.next == (
-        "Whom could eu’s customers have asked instead? Somebody within their reach was answering others all the while."
+        "Who could eu’s customers have asked instead? A node within their reach was answering others the whole time."
     )
 
 
@@ -77,7 +77,7 @@ def test_no_strategy_is_recommended_for_a_night_that_it_was_not_seen_to_win() ->
     level = find("first-cut")
     hopeless = replace(level, faults=(replace(level.faults[0], at=0, for_us=None, target="n1 | n2 | n3", chance=None),))
     alone = run_level(hopeless, strategy="pb-async")
-    assert summary(hopeless, alone).next == "pb-async is there to be seen: no moves are known to win with it."
+    assert summary(hopeless, alone).next == "pb-async is here to be watched: nobody has found a way to win with it."
 
 
 def test_a_preset_of_the_strategy_is_nothing_to_try() -> None:

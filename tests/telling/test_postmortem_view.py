@@ -98,14 +98,14 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             result("lost", half(241, 258, 98.5), half(1000, 0, 17.9), refusals=[refused(258)]),
             "Lost on uptime.",
             (
-                "258 of 1,793 were not served in time, and 98.5 could be spared. All of them were eu’s. No answer was "
+                "258 of 1,793 were not served in time, and 98.5 were allowed. All of them were eu’s. No answer was "
                 "wrong."
             ),
         ),
         (
             result("lost", half(241, 258, 125.5), half(900, 2, 18), refusals=[refused(200), refused(58, "us")]),
             "Lost on uptime.",
-            "258 of 1,793 were not served in time, and 125.5 could be spared. 200 of them were eu’s.",
+            "258 of 1,793 were not served in time, and 125.5 were allowed. 200 of them were eu’s.",
         ),
         (
             result("lost", half(900, 1, 9), half(0, 46, 17.9), anomalies=[stale(1)] * 23, counts={"stale-read": 23}),
@@ -116,7 +116,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             result("lost", half(1, 258, 100), half(0, 20, 18), anomalies=[stale(1)], counts={"stale-read": 1}),
             "Lost on both.",
             (
-                "258 of 1,793 were not served in time, and 100 could be spared. 1 answer was wrong and costs 20 of a "
+                "258 of 1,793 were not served in time, and 100 were allowed. 1 answer was wrong and costs 20 of a "
                 "truth budget of 18."
             ),
         ),
@@ -128,7 +128,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
         (
             result("lost", half(900, 1, 9), half(900, 1, 9), contracts={"a": "kept", "money-conserved": "broken"}),
             "Lost on a contract.",
-            "Both budgets held, but money conserved was promised without exception.",
+            "Both budgets held, but you promised that no money would go missing.",
         ),
         (
             result("won", half(756, 40, 100), half(1000, 0, 18)),
@@ -148,7 +148,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
         (
             result("pending", half(1000, 0, 100), half(1000, 0, 18), virtual_s=12.25),
             "Stopped at 12.2 s.",
-            "The shift was not over: this is what it had come to.",
+            "The shift was not over: this is how it stood.",
         ),
     ],
     ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "won", "alike", "whole", "pending"],
