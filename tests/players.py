@@ -205,6 +205,7 @@ async def playing(
             await pilot.pause(0.05)
         if isinstance(app.screen, HomeScreen):
             app.screen._choose((level or FIRST_CUT).id)  # a win has marked the next one
+            await pilot.pause()  # on a busy machine it is not laid out yet
         yield Player(app, pilot, clock)
     assert app.failure.error is None, app.failure.error
 

@@ -237,7 +237,7 @@ def test_a_level_that_somebody_changed_meanwhile_is_not_saved_over(tmp_path: Pat
     form, said = saving.form(stage.level, web=False)
     assert (said["file"], form.wrong(said)) == ("mine.yaml", "")
     file.write_text(stage.text + "# A remark.\n")
-    assert "stays as it is" in form.wrong(said)
+    assert "won't be overwritten" in form.wrong(said)
     assert saving.form(stage.level, web=False)[1]["file"] == "mine-2.yaml"
 
 

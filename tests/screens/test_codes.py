@@ -166,7 +166,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
             player.app.notify = lambda words, **_: said.append(words)  # type: ignore[method-assign]
             await paste(player, "first-cut")
             await until(player, lambda: said)
-            assert said[0].endswith("one begins with cap1:")
+            assert said[0].endswith("those begin with cap1:")
             await paste(player, "")
             await until(player, lambda: said[1:])
             assert "no text on this machine's clipboard" in said[1]

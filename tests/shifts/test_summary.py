@@ -66,8 +66,8 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
 def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
     """Whoever chose it is told so, and finds the other one alone; whoever plays one that can win is not sent away."""
     assert told("first-cut", strategy="pb-async").next == (
-        "Try another strategy: one of them can win this night. pb-async is there to be seen: no moves are known to win "
-        "with it."
+        "Try another strategy: one of them can win this night. pb-async is here to be watched: "
+        "nobody has found a way to win with it."
     )
     assert "another strategy" not in told("odd-one-out", strategy="majority").next
 
