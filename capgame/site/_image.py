@@ -31,10 +31,10 @@ TOP, OUT = Path("/game"), Path("/out")
 FOLDERS = (TOP / "levels",)  # of the site's own levels
 # What no page has any use for.
 NEVER = (
-    "capgame.__main__", "capgame.cli", "capgame.pool.dask_cluster", "capgame.pytest_plugin", "capgame.report",
-    "capgame.sim.live", "capgame.soak", "capgame.tui.author_screen", "capgame.tui.guest", "capgame.tui.level_text",
-    "capgame.web", "capgame.tui.open_game", "capgame.tui.recorded",
-    "capgame.tui.workbench", "pygments.lexers",
+    *(f"capgame.{name}" for name in ("__main__", "cli", "nodes", "pytest_plugin", "report", "soak", "web")),
+    *(f"capgame.tui.{name}" for name in ("author_screen", "level_text", "nodes_screen", "recorded", "workbench")),
+    "capgame.draw.nodes", "capgame.pool.dask_cluster", "capgame.sim.live", "capgame.tui.guest", "capgame.tui.open_game",
+    "pygments.lexers",
 )  # fmt: skip
 # What reads the text of a level: modules that need it are among the rest.
 READERS = ("pydantic", "pydantic_core")

@@ -48,6 +48,7 @@ Post = Callable[..., None]
 
 LOOK_S = 0.2  # between two looks whether something was saved
 WARM_AFTER_S = 5.0
+PATIENCE_S = 90  # a telephone is some ten times as slow as a terminal
 SAVES = Path("/saves")
 ARCHIVE = "capgame-save.json"
 
@@ -99,7 +100,7 @@ class Tab:
         self._app = CapgameApp(
             find(FIRST), Progress(self._disk.folder), folders=self._folders, link=link,
             options=Options(kernel="stepped", reduced_motion=still, prepares=False),
-            platform=Platform(self._workers.another, desktop=False, site=site),
+            platform=Platform(self._workers.another, desktop=False, patience_s=PATIENCE_S, site=site),
         )  # fmt: skip
         self._app.driver_class = self._screen.driver  # type: ignore[assignment]
         self._playing = asyncio.ensure_future(self._play(self._app))

@@ -151,8 +151,6 @@ def verdict_screen(text: str, *, plays: bool = False) -> LongPageScreen:
 # Whoever made the code chose what is simulated, so it gets neither this process, which draws frames, nor all the time
 # it wants.
 
-LIMIT_S = 20.0  # a shift of a shipped level takes less than one
-
 
 def at_first(text: str) -> CodeView:
     """What can be said without playing it: what it claims, or that it is no code."""
@@ -162,9 +160,8 @@ def at_first(text: str) -> CodeView:
         return verdict(error.exit_code, None, str(error))
 
 
-async def judge(
-    text: str, platform: Platform, limit_s: float = LIMIT_S, by: Callable[[str], CodeView] = judged
-) -> CodeView:
+async def judge(text: str, platform: Platform, limit_s: float = 0, by: Callable[[str], CodeView] = judged) -> CodeView:
+    limit_s = limit_s or platform.patience_s
     try:
         with platform.worker() as worker:
             return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(by, text))), limit_s)

@@ -23,6 +23,7 @@ class Platform:
     # Another process, which does one task after the other. It begins with the first, and ends when it is closed.
     worker: Callable[[], Pool] = partial(Processes, 1)  # noqa: RUF009 (it is called, never changed)
     desktop: bool = True  # this machine's files, shell, editor and clipboard are the player's
+    patience_s: float = 20  # with a stranger's code; a shift of a shipped level takes less than one
     site: str = ""  # the address of a page that plays, for links to lead to
 
 
