@@ -22,7 +22,7 @@ from capgame.draw.cells import clip, width_of, wrap
 from capgame.draw.ending import star_spans
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
-from capgame.draw.shift import TALL, WIDE
+from capgame.draw.shift import TALL
 from capgame.telling.chair_view import STEP_US, ChairView, Lane, Outcome, PuzzleView, Survivor, TrackView
 from capgame.values.units import SECOND_US, clock
 from capgame.words import joined, say
@@ -149,7 +149,7 @@ def _track(canvas: Canvas, y: int, duration: int, track: TrackView, place: int) 
 
 def _night(canvas: Canvas, y: int, view: ChairView, apart: int) -> int:
     """Every machine, with who led and who answered, and the axis; gives the row below."""
-    canvas.rule(1, y, canvas.width - 2, say("chair.night"), say("chair.legend") if canvas.width >= WIDE else "")
+    canvas.rule(1, y, canvas.width - 2, say("chair.night"), say("chair.legend"))
     wrong = None if view.wrong_at is None else column_at(canvas.width, view.duration, view.wrong_at)
     for lane in view.course.lanes:
         y += apart
@@ -168,7 +168,7 @@ def _night(canvas: Canvas, y: int, view: ChairView, apart: int) -> int:
 
 
 def _lane(canvas: Canvas, y: int, view: ChairView, lane: Lane) -> None:
-    """A crown where it begins to lead; what it was before a column began stands in that column."""
+    """A crown where it begins to lead, a ring where it steps down; what it was before a column began stands in that column."""
     canvas.put(3, y, clip(lane.name, LEFT - 4), canvas.palette.text)
     canvas.mark(Rect(1, y, LEFT - 1, 1), ("machine", lane.name))
     before = ""
@@ -187,6 +187,8 @@ def _cell(canvas: Canvas, stood: str, before: str, *, answers: int) -> tuple[str
         return (then if stood == before else first), paint.fault
     if stood == "leads" and before != "leads":
         return "♛", paint.text
+    if stood == "runs" and before == "leads":
+        return "○", paint.text
     return "━" if answers else "─", paint.ok if stood == "leads" else paint.data if answers else paint.dim
 
 

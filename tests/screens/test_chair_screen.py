@@ -115,7 +115,7 @@ def test_whoever_says_that_it_holds_is_right_or_loses_a_star(tmp_path: Path) -> 
         await player.press("n")
         await player.until(lambda: "Nothing goes wrong by itself" in player.text)
         await player.press("H", "H")
-        await player.until(lambda: "Every script up to 3 ◆ was tried" in player.text)
+        await player.until(lambda: "Every mix of faults up to 3 ◆ was tried" in player.text)
         assert won(player.app.progress) == {"small": 2, "sound": 3}
 
     sit(tmp_path, play)
