@@ -90,7 +90,7 @@ def _headless(name: str, options: argparse.Namespace) -> int:
         print(f"{day_name(night.day)} {weeks.mark_of(night)} {weeks.cost_told(night.cost)}")
         print(*(line for text in told if text for line in hang("  ", text, WIDTH)), sep="\n")
     print()
-    for saving in weeks.savings(week.seed, tuple(week.booked)):
+    for saving in (weeks.saving(week.seed, tuple(week.booked), night) for night in week.booked if night.pick):
         print(*hang("", saving.told, WIDTH), sep="\n")
     print(f"\n{weeks.shared(week, record)}")
     return 0

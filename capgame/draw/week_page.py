@@ -183,9 +183,9 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     sheet.air()
     sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
     sheet.text("; ".join(debt.told for debt in week.debts), paint.fault, label=say("week.label.debts"))
-    heard = say(f"week.rumour.{weeks.rumour(week.seed, week.day, week.offers).id}")
-    sheet.text(heard, paint.text, label=say("week.label.rumour"))
-    sheet.head(say("week.choose"), say("week.rumour-is") if week.day < weeks.SUNDAY else "")
+    for place, heard in enumerate(weeks.rumours(week.seed, week.day, week.offers)):
+        sheet.text(say(f"week.rumour.{heard.id}"), paint.text, label=" " if place else say("week.label.rumour"))
+    sheet.head(say("week.choose"), say("week.rumour-is") if week.day < weeks.SUNDAY else say("week.rumour-last"))
     for place, name in enumerate(week.offers):
         top, marked = sheet.y, place == here
         cap = Span(f" {place + 1} ", paint.background, True, paint.you if marked else paint.muted)
@@ -217,9 +217,9 @@ def waiting_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Lo
 
 
 def story_page(
-    size: tuple[int, int], week: Week, record: WeekRecord, savings: Sequence[Saving] | None, look: Look
+    size: tuple[int, int], week: Week, record: WeekRecord, savings: Sequence[Saving | None], look: Look
 ) -> Canvas:
-    """`savings` are None while they are being worked out."""
+    """`savings` are those that have been worked out so far; None: one could not be."""
     sheet = Sheet(size, look)
     paint, tally, last = sheet.paint, week.session.tally, week.booked[-1]
     _standing(sheet, week, record)
@@ -234,11 +234,12 @@ def story_page(
     won = say("week.end.nights", count=sum(night.won for night in week.booked))
     sheet.text(f"{why} {won}", indent=width_of(tag) + 4)
     sheet.head(say("week.end.mornings"))
-    if savings is None:
-        sheet.text(say("week.end.working"), paint.muted)
-    for saving in savings or ():
+    for saving in filter(None, savings):
         sheet.text(saving.told, paint.muted if saving.night is None else paint.ok)
-    sheet.text(say("week.end.no-mornings") if savings == () else "", paint.muted)
+    if len(savings) < sum(bool(night.pick) for night in week.booked):
+        sheet.text(say("week.end.working"), paint.muted)
+    elif not any(savings):
+        sheet.text(say("week.end.no-mornings"), paint.muted)
     sheet.head(say("week.end.the-nights"))
     for night in week.booked:
         mark = weeks.mark_of(night)

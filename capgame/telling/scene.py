@@ -570,6 +570,7 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) ->
         epoch=told.epoch,
         newest=told.newest if holds else None,
         lag=told.last - newest if node.epoch_letter and holds else 0,
+        own_count=node.own_count,
         meter="" if holds else say("scene.no-data"),
         tail_from=told.last,
         hears=tuple(peer for peer in node.hears if seat.in_sight(peer)),

@@ -258,7 +258,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self._dawn = bool(go.week.booked) and (fresh or not go.week.over)
         self._here = self.top = 0  # the offer that is marked; the first row that is shown
         self._course = weeks.course_of(go.week) if go.week.booked else None
-        self._savings: tuple[Saving, ...] | None = None
+        self._savings: list[Saving | None] = []
 
     @property
     def _is_open(self) -> bool:
@@ -277,9 +277,11 @@ class DayScreen(PageScreen, inherit_bindings=False):
 
     async def _find_savings(self) -> None:
         week = self.go.week
-        key = week.seed, tuple(week.booked)
-        self._savings = await self.game.postmortems.ask(key, weeks.savings, *key) or ()
-        self.repaint()
+        for night in (night for night in week.booked if night.pick):  # one by one: each takes a second
+            key = week.seed, tuple(week.booked), night
+            found = await self.game.postmortems.ask(key, weeks.saving, *key)
+            self._savings.append(found)
+            self.repaint()
 
     def paint(self, size: Size) -> Canvas:
         week, record, look = self.go.week, self.go.record, self.look()

@@ -3,7 +3,7 @@
 from capgame.week._debts import Debt
 from capgame.week._desk import SHIPPED, Desk, load_policy, play_week
 from capgame.week._measure import measure, summary, tasks
-from capgame.week._mornings import PAY, rumour
+from capgame.week._mornings import PAY, rumours
 from capgame.week._record import (
     BROKEN,
     EDITION,
@@ -44,7 +44,7 @@ from capgame.week._story import (
     name_of,
     parted,
     runbook,
-    savings,
+    saving,
 )
 from capgame.week._troubles import NIGHTS, ORDERS, OVER_US, PROFILES, SUNDAY, Aim
 from capgame.week._week import BORROW, Booking, Cost, Week, par_of
@@ -98,9 +98,9 @@ __all__ = [
     "parted",
     "play_week",
     "resume",
-    "rumour",
+    "rumours",
     "runbook",
-    "savings",
+    "saving",
     "seed_of",
     "shared",
     "summary",

@@ -22,7 +22,7 @@ from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week._debts import Debt
-from capgame.week._mornings import IMPROVEMENTS, rumour
+from capgame.week._mornings import IMPROVEMENTS, PAY, rumours
 from capgame.week._troubles import NIGHT_US, Aim
 from capgame.week._week import BORROW, Cost, Week
 
@@ -74,9 +74,9 @@ class Desk:
 
     @property
     def rumoured(self) -> tuple[str, ...]:
-        """Those of the offers that help against this morning's rumour."""
-        heard = rumour(self._week.seed, self.day, self.offers).id
-        return tuple(name for name in self.offers if name in IMPROVEMENTS and heard in IMPROVEMENTS[name].helps)
+        """Those of the offers that help against one of this morning's two rumours."""
+        heard = [trouble.id for trouble in rumours(self._week.seed, self.day, self.offers)]
+        return tuple(name for name in self.offers if name != PAY and {*heard} & {*IMPROVEMENTS[name].helps})
 
     def look(self, product: str = "orders") -> ShiftView:
         """All that the screen shows of a product, fog included."""

@@ -47,6 +47,7 @@ LAG_US = SECOND_US
 SOON_US = SECOND_US  # an absorbed trouble is over
 PAGER_US = 1_250_000  # until the better pager rings: the monitor has just missed what is gone
 ROUND_US = SECOND_US // 2  # between two looks of whatever works by itself
+ABSORBED_US = 4 * SECOND_US  # until its page: the screen shows no trace of it any more
 CALLED_US = 3 * SECOND_US  # until the page of a debt
 
 
@@ -126,7 +127,7 @@ class Tonight:
         self.aim = Aim.at(session.primary, swapped=night.swapped)
         self.fog = night.fog and "monitor" not in owned
         self.alerts: dict[int, str] = {}  # what sort of page each is, by its instant from dusk
-        self.helped: dict[str, int] = {}  # improvements that did something by themselves, and when first
+        self.helped: list[tuple[str, int]] = []  # improvements that did something by themselves, and when
         self.called: Debt | None = None
         self._standing = debts_of(session.profiles)
         self._full: Fault | None = None  # a disk that hints have filled
@@ -165,7 +166,7 @@ class Tonight:
         return " ".join(self._session.read(page))
 
     def tell(self, improvement: str) -> None:
-        self.helped.setdefault(improvement, self._session.now)
+        self.helped.append((improvement, self._session.now))
 
     # ── faults and pages
 
@@ -179,11 +180,11 @@ class Tonight:
             self._at(at, partial(self._session.orders.cluster.turn, "replication", trouble.deploys))
         if trouble.deploys and "rollback" in self._owned:
             self._at(at + SOON_US, partial(self._have, "rollback", SEMI_SYNC))
-        rings = at + (PAGER_US if "pager" in self._owned else trouble.notice_us)
         if absorbed:
             self._at(at + SOON_US, partial(self.tell, absorbed))
-            self._page(rings, "absorbed", cause_of(trouble.id, self.aim))
+            self._page(at + ABSORBED_US, "absorbed", cause_of(trouble.id, self.aim))
         else:
+            rings = at + (PAGER_US if "pager" in self._owned else trouble.notice_us)
             self._page(rings, trouble.page, say(f"week.page.{trouble.page}", **self.aim._asdict()))
 
     def _add(self, keys: dict[str, str], at: int, for_us: int | None) -> Fault:
@@ -201,7 +202,8 @@ class Tonight:
         """What has worked by itself since the page before; the last one says what is left undone."""
         pages = self._session.pages
         before = max((other.at for other in pages if other.at < page.at), default=0)
-        news = tuple(say(f"week.acts.{name}") for name, at in self.helped.items() if before < at <= page.at)
+        acted = dict.fromkeys(name for name, at in self.helped if before < at <= page.at)
+        news = tuple(say(f"week.acts.{name}") for name in acted)
         if page is not pages[-1]:
             return news
         fixes = "" if self.night.is_last else ", ".join(debt.fix for debt in self.debts)
@@ -219,7 +221,7 @@ class Tonight:
         if self.now + ROUND_US < NIGHT_US:
             self._at(self.now + ROUND_US, self._round)
         by_hand = any(record.move.verb == "promote" and record.done for record in session.operator.records)
-        if session.primary != self.aim.primary and not by_hand:
+        if session.primary != self.aim.primary and not by_hand and "robot" not in dict(self.helped):
             self.tell("robot")
         if "checks" in self._owned:
             self._check_health()

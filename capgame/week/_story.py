@@ -72,12 +72,8 @@ class Saving(NamedTuple):
 
 
 @garbage.ignored()
-def savings(seed: str, booked: tuple[Booking, ...]) -> tuple[Saving, ...]:
-    """Each is found by playing the week again without that morning, with the same moves as long after each page."""
-    return tuple(_saving(seed, booked, night) for night in booked if night.pick)
-
-
-def _saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
+def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
+    """It is found by playing the week again without that morning, with the same moves as long after each page."""
     pick = morning.pick
     helped = [night for night in booked[morning.day :] if pick in night.helped or pick in UNSEEN]
     week, found = Week(seed, without=morning.day), []
@@ -96,8 +92,8 @@ def _saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
     return best if best is not None and _saved(best) >= FELT else Saving(morning.day, pick)
 
 
-def _saved(saving: Saving) -> int:
-    uptime, truth, lost = (without - cost for without, cost in zip(saving.without, saving.cost, strict=True))
+def _saved(found: Saving) -> int:
+    uptime, truth, lost = (without - cost for without, cost in zip(found.without, found.cost, strict=True))
     return uptime + 3 * truth + 100 * lost
 
 

@@ -192,7 +192,10 @@ def nights_of(seed: str) -> tuple[Night, ...]:
     draw = dice(seed, "nights")
     first = pick(draw, FIRST)
     order = [first, *shuffled(draw, [answer for answer in ANSWERS if answer != first])]
-    answers = [*((answer,) for answer in order[:-1]), pick(draw, [pair for pair in PAIRS if order[-1] in pair])]
+    pairs = [pair for pair in PAIRS if order[-1] in pair]
+    last = pick(draw, pairs)
+    last = next((pair for pair in (last, *pairs) if order[-2] not in pair), last)  # not Saturday's once more
+    answers = [*((answer,) for answer in order[:-1]), last]
     foggy, due = shuffled(draw, range(2, NIGHTS))[:2], (SUNDAY, *shuffled(draw, range(1, SUNDAY))[:3])
     nights = []
     for day, needed in enumerate(answers):

@@ -250,7 +250,7 @@ class Week:
             offered=len(rightly),
             holds=session.tally.holds,
             called=tonight.called,
-            helped=tuple(tonight.helped),
+            helped=tuple(dict(tonight.helped)),
             debts=debts_of(session.profiles),
             loss=gone[0].sentence if gone else "",
         )

@@ -4,6 +4,7 @@ import json
 import shutil
 from dataclasses import replace
 from datetime import date, timedelta
+from itertools import chain
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ from capgame.values.seed import sayable
 from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
 from capgame.week._measure import is_fit
-from capgame.week._mornings import IMPROVEMENTS
+from capgame.week._mornings import IMPROVEMENTS, offers, rumours
 from capgame.week._troubles import ANSWERS, TROUBLES, Night, nights_of
 from capgame.words import catalogue, speaking
 
@@ -113,6 +114,16 @@ def test_an_improvement_wins_its_night_with_nobody_on_call(one, monkeypatch):
     assert (booked.won, booked.helped) == (True, (one.id,))
 
 
+def test_one_of_two_rumours_is_true_and_nothing_on_offer_takes_sundays_new_trouble():
+    for seed in map(sayable, range(100)):
+        nights = [[trouble for _, trouble in one.troubles] for one in nights_of(seed)]
+        (new,) = (one for one in nights[6] if one.answer not in [night[0].answer for night in nights[:6]])
+        for day in range(1, 7):
+            offered = offers(seed, day, ())
+            assert sum(heard in chain(*nights[day : day + 2]) for heard in rumours(seed, day, offered)) == 1
+            assert not [name for name in offered if new.id in IMPROVEMENTS[name].helps and name != "reconcile"]
+
+
 def test_what_is_not_on_offer_is_refused():
     with pytest.raises(BadInput, match="morning: 'robot' is not on offer"):
         Week("A").begin("robot")
@@ -147,7 +158,7 @@ def test_the_story_says_which_morning_saved_which_night(monkeypatch):
     night(week, "route us n3")
     night(week, "drain n2", "drain n3", pick="cable")
     night(week, pick="generator")
-    cable, generator = weeks.savings(week.seed, tuple(week.booked))
+    cable, generator = (weeks.saving(week.seed, tuple(week.booked), one) for one in week.booked[1:])
     assert (cable.night, generator.night) == (2, None)
     assert cable.without.uptime > 10 * cable.cost.uptime
     assert "Tuesday: A second sea cable. That saved Wednesday" in cable.told
