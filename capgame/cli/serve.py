@@ -42,6 +42,7 @@ ARGUMENTS = (
     Argument("--level", later("usage.serve-level"), "LEVEL"),
     Argument("--seed", later("usage.serve-seed"), "WORD"),
     Argument("--seed-per", later("usage.serve-seed-per")),
+    Argument("--week", later("week.serve"), "WEEK"),
     arguments.SAVES,
     arguments.LEVELS,
 )
@@ -77,7 +78,12 @@ def act(options: argparse.Namespace) -> int:
 def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     """What is typed is refused before anybody comes."""
     from capgame.web.players import Evening
+    from capgame.week import week_named
 
+    if options.week is not None:
+        if options.level or options.seed or options.seed_per:
+            raise BadInput(Problem("--week", "", say("cli.with", other="--level, --seed"), say("cli.leave-one-out")))
+        return Evening(folders=tuple(path.absolute() for path in more), week=week_named(options.week, "--week"))
     if options.seed and options.seed_per:
         raise BadInput(Problem("--seed-per", "", say("cli.with", other="--seed"), say("cli.leave-one-out")))
     if not options.level and (options.seed or options.seed_per):

@@ -23,6 +23,7 @@ from capgame.files import replace
 from capgame.records.progress import Best, BestRun, Progress
 from capgame.report.spreadsheet import csv_line
 from capgame.values.seed import ALIKE, ALPHABET, seed_of_name
+from capgame.week import WON, WeekRecord, all_kept
 from capgame.words import say
 
 SECRET, PLAYERS, ABOUT = "secret", "players", "player.json"
@@ -160,6 +161,7 @@ class Row:
     name: str
     playing: bool
     standings: tuple[Standing, ...]
+    weeks: tuple[WeekRecord, ...] = ()  # first goes
 
     @property
     def stars(self) -> int:
@@ -171,11 +173,14 @@ class Row:
 
 def results(players: Iterable[Player], playing: Collection[str], levels: Sequence[str]) -> list[Row]:
     """A row a player, by name; of the levels those that they have finished a shift of."""
-    return [Row(player.name, player.id in playing, tuple(_standings(player, levels))) for player in players]
+    saves = ((player, Progress(player.folder)) for player in players)
+    return [
+        Row(player.name, player.id in playing, tuple(_standings(save, levels)), tuple(all_kept(save)))
+        for player, save in saves
+    ]
 
 
-def _standings(player: Player, levels: Sequence[str]) -> Iterable[Standing]:
-    progress = Progress(player.folder)
+def _standings(progress: Progress, levels: Sequence[str]) -> Iterable[Standing]:
     for level in levels:
         best = progress.best(level)
         if best.played:
@@ -187,7 +192,7 @@ def played_by_any(rows: Sequence[Row], levels: Sequence[str]) -> list[str]:
 
 
 def table(rows: Sequence[Row]) -> str:
-    """Comma separated values: a line for each level of each player."""
+    """Comma separated values: a line for each level of each player, and for each week, which counts nights."""
     lines: list[Sequence[str | int]] = [COLUMNS]
     for row in rows:
         for standing in row.standings:
@@ -195,6 +200,10 @@ def table(rows: Sequence[Row]) -> str:
             came = (standing.level, best.stars, best.score, best.played, best.won)
             how: tuple[str | int, ...] = (run.night, run.offer, run.moves, run.uptime, run.truth) if run else ("",) * 5
             lines.append((row.name, *came, *how))
+        lines += [
+            (row.name, "week", "", week.score, len(week.nights), week.marks.count(WON), week.name, *[""] * 4)
+            for week in row.weeks
+        ]
     return "".join(map(csv_line, lines))
 
 
@@ -209,6 +218,7 @@ class Evening:
     seed: str = ""
     seed_per: bool = False
     folders: tuple[Path, ...] = ()
+    week: str = ""  # its name, where all play that instead
 
     def night(self, name: str) -> str:
         return seed_of_name(name) if self.seed_per else self.seed

@@ -176,7 +176,7 @@ class Server:
         browser = web.WebSocketResponse(heartbeat=HEARTBEAT_S, compress=False, max_msg_size=TYPED_MOST)
         await browser.prepare(request)
         evening, size = self._evening, _size(request.query.get("width"), request.query.get("height"))
-        visit = Visit(player.folder, size, evening.level, evening.night(player.name), evening.folders)
+        visit = Visit(player.folder, size, evening.level, evening.night(player.name), evening.folders, evening.week)
         async with self.games.shown(player.id, visit) as game:
             painting = asyncio.create_task(_paint(game, browser))
             try:

@@ -58,6 +58,7 @@ def play(wire: socket, visit: Visit, keeper: Connection, worker: Connection) -> 
     progress = Progress(Path())  # messages name it, and where the server keeps it is nobody's business
     app = CapgameApp(
         level, progress, at_once=bool(visit.level), seed=visit.seed, folders=visit.folders,
+        link=f"week={visit.week}" if visit.week else "",
         options=OPTIONS, outside={"map_fps": say("web.the-server")}, platform=Platform(desktop=False),
     )  # fmt: skip
     app.keeper.adopt(ForkedWorker(keeper))
@@ -178,3 +179,4 @@ class Visit:
     level: str = ""
     seed: str = ""
     folders: tuple[Path, ...] = ()
+    week: str = ""

@@ -18,6 +18,7 @@ from typing import NamedTuple, TypeVar
 from capgame import garbage
 from capgame.errors import BadInput, CapgameError, Problem, nearest
 from capgame.moves.move import parse_now
+from capgame.pool.pool import CAN_FORK
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
@@ -114,7 +115,7 @@ class Desk:
 
 def aside(week: Week, job: Callable[[Week], T]) -> T:
     """What a job says of a copy of the week: a forked process where there are such, else the week played again."""
-    if not hasattr(os, "fork"):
+    if not CAN_FORK:
         return job(week.copy())
     reader, writer = os.pipe()
     child = os.fork()

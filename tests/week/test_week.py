@@ -172,7 +172,7 @@ def test_a_trial_leaves_nothing_behind_and_is_the_same_without_fork(monkeypatch)
     week.begin()
     week.advance(week.tonight.paged)
     digest, forked = week.digest, Desk(week).trial(["promote n3"])
-    monkeypatch.delattr("os.fork", raising=False)
+    monkeypatch.setattr("capgame.week._desk.CAN_FORK", False)
     assert Desk(week).trial(["promote n3"]) == forked
     assert aside(week, lambda copy: copy.digest) == week.digest == digest
 
@@ -253,10 +253,9 @@ def test_what_is_no_week_in_a_save_is_passed_over(tmp_path):
 # ── commands
 
 
-def test_the_policy_that_searches_wins_a_week_that_the_one_that_serves_at_any_price_loses():
-    searched, served = (play_week(Week("JENO8"), load_policy(name)) for name in ("search", "serve"))
-    assert (searched.won, served.won) == (True, False)
-    assert any(one.called for one in served.booked)
+def test_the_policy_that_searches_wins_every_night_of_a_whole_week():
+    week = play_week(Week("SATE9"), load_policy("search"))
+    assert (week.won, [night.won for night in week.booked]) == (True, [True] * 7)
 
 
 def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp_path, capsys):

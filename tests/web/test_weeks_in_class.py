@@ -1,0 +1,21 @@
+"""A class plays one week, and the teacher sees how far each has come."""
+
+from pathlib import Path
+
+from capgame.cli.app import run
+from capgame.records.progress import Progress
+from capgame.web.players import Players, results, table
+from capgame.week import Week, WeekRecord, keep
+
+
+def test_the_results_have_each_players_week(tmp_path: Path) -> None:
+    ann, week = Players(tmp_path).add("Ann"), Week("KIWI")
+    week.begin()
+    week.end()
+    keep(Progress(ann.folder), WeekRecord("KIWI").of(week))
+    assert f"Ann,week,,{week.score},1,0,KIWI,,,," in table(results([ann], (), ["first-cut"]))
+
+
+def test_a_week_that_is_none_is_refused_before_anybody_comes(tmp_path: Path, capsys) -> None:
+    assert run(["serve", "--week", "2020-01-01", "--saves", str(tmp_path)]) == 2
+    assert "--week: '2020-01-01' is not a date from" in capsys.readouterr().err
