@@ -114,7 +114,7 @@ def _next_star(report: PostmortemView) -> str:
     if report.stars >= 3:
         return say("screens.all-of-them")
     if report.stars == 0:
-        return say("screens.one-star")
+        return say("screens.to-one-star")
     return say("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
 
 

@@ -17,7 +17,7 @@ from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, width_of
 from capgame.draw.palette import mix
 from capgame.telling.postmortem_view import FrontierPoint, PointKind
-from capgame.words import say
+from capgame.words import listed, say
 
 FULL = 1000  # points of a half that lost nothing
 PROMISE = 500  # points of a half whose budget is just spent
@@ -159,7 +159,7 @@ def _runs(plot: Plot, points: Points, truth_promised: str) -> None:
 
 def _name(plot: Plot, x: int, y: int, here: Points) -> None:
     mine = here[0].kind is PointKind.YOU
-    text = clip(", ".join(point.name for point in here), plot.area.width // 2)
+    text = clip(listed([point.name for point in here], ""), plot.area.width // 2)
     hue = plot.canvas.palette.you if mine else plot.canvas.palette.muted
     for column, row in _spots(x, y, width_of(text)):
         if plot.offer(column, row, text, hue, bold=mine):

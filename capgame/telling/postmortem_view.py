@@ -25,7 +25,7 @@ from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_a
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
-from capgame.words import phrase, prose, say
+from capgame.words import phrase, prose, say, term
 
 # ── The first three lines of a postmortem (`telling/summary.py` finds them out).
 
@@ -218,7 +218,7 @@ def postmortem_view(
         truth=_half(say("common.truth"), result.truth),
         offered=result.uptime.offered,
         counts=tuple((fate, getattr(result.uptime, fate.name.lower())) for fate in Fate),
-        contracts=tuple((name.replace("-", " "), how == "kept") for name, how in result.contracts.items()),
+        contracts=tuple((term(name.replace("-", " ")), how == "kept") for name, how in result.contracts.items()),
         bar=reach_of(result),
         ceilings=_ceilings(result.uptime),
         wrong=wrong_answers(result),

@@ -212,7 +212,7 @@ def _broken(session: Session, tallies: Sequence[Tally]) -> str:
         for name in (name for name, kept in tally.contracts.items() if not kept):
             found = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in CONTRACTS[name])
             first = next(found, None)
-            promise = say("scene.promised", contract=name.replace("-", " ").capitalize())
+            promise = say("scene.promised", contract=term(name.replace("-", " ")).capitalize())
             return promise if first is None else joined(promise, harmed(service, first))
     return ""
 

@@ -29,7 +29,7 @@ from capgame.tui.game import CapgameApp
 from capgame.tui.game_screen import HISTORY, LongPageScreen, PageScreen, Size, help_screen
 from capgame.tui.open_game import run
 from capgame.tui.settings import HELP_KEY, Keys, options_of
-from capgame.words import later, say
+from capgame.words import later, say, term
 
 
 def run_screen(replay: Replay, result: Result) -> LongPageScreen:
@@ -137,7 +137,7 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
         shown = say("game.wrong-together") if self._alone else self._key or self._node
         only = "   " + say("game.only", shown=shown) if shown else ""
         canvas.spans(
-            1, 0, Span(f"{self._judged.verdict.value}  ", paint.wrong if wrong else paint.ok, bold=True),
+            1, 0, Span(f"{term(self._judged.verdict.value)}  ", paint.wrong if wrong else paint.ok, bold=True),
             Span(clip(self._title, canvas.width // 3), paint.text, bold=True),
             Span(f"  {self._model.id}   {count}", paint.muted), Span(only, paint.you), bg=paint.panel,
         )  # fmt: skip

@@ -480,7 +480,7 @@ class NightPicture(ShiftPicture):
                 if self.folded
                 else (("tab", later("keys.focus")), (":", later("keys.command")))
             ),
-            ("esc", "leave" if self.folded else say("week.key.leave")),
+            ("esc", say("keys.leave") if self.folded else say("week.key.leave")),
             ("-+", later("keys.speed")),
             HELP_KEY,
         )
