@@ -7,7 +7,7 @@ async function python(options) {
   const env = {
     HOME: "/game",
     PYTHONPATH: "/game/lib",
-    PYTHONNODEBUGRANGES: "1", // columns for tracebacks, which would be a tenth of the image
+    PYTHONNODEBUGRANGES: "1", // columns for tracebacks, which only make the image larger
     TERM: "xterm-256color",
     COLORTERM: "truecolor",
   };

@@ -1,6 +1,6 @@
 // The large files of a site, which are compressed: to load them, and to open them.
 
-/** Promises of blobs, by name. `sizes` are theirs by name; `told` hears of the bytes that have come, and of how many. */
+/** Promises of blobs, by the names that `sizes` has; `told` hears how many bytes have come, and of how many. */
 export function load(sizes, told) {
   const all = Object.values(sizes).reduce((sum, size) => sum + size);
   let come = 0;
@@ -22,5 +22,7 @@ export function load(sizes, told) {
 
 /** A response with what is in one of them. */
 export function opened(blob, type = "application/octet-stream") {
-  return new Response(blob.stream().pipeThrough(new DecompressionStream("gzip")), { headers: { "Content-Type": type } });
+  return new Response(blob.stream().pipeThrough(new DecompressionStream("gzip")), {
+    headers: { "Content-Type": type },
+  });
 }

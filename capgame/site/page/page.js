@@ -7,7 +7,17 @@ import { load, opened } from "./archives.js";
 
 const STORED = "capgame/"; // in localStorage, before the name of each file
 const FILE_MOST = 4_000_000; // bytes, of one that is opened: no save is larger
-const KEYS = { Escape: "\x1b", Enter: "\r", Tab: "\t", Space: " ", ArrowUp: "\x1b[A", ArrowDown: "\x1b[B", ArrowRight: "\x1b[C", ArrowLeft: "\x1b[D" };
+const SCREEN_LEAST = 1_000; // characters: what is painted before the first screen only sets the terminal up
+const KEYS = {
+  Escape: "\x1b",
+  Enter: "\r",
+  Tab: "\t",
+  Space: " ",
+  ArrowUp: "\x1b[A",
+  ArrowDown: "\x1b[B",
+  ArrowRight: "\x1b[C",
+  ArrowLeft: "\x1b[D",
+};
 
 const $ = (selector) => document.querySelector(selector);
 const helpers = new Map(); // workers that do the game's tasks, by its numbers
@@ -22,7 +32,7 @@ const asked = {
   paint(text) {
     terminal.write(text);
     $("#busy").hidden = true;
-    if (!$("#cover").hidden && text.length > 1000) begun();
+    if (!$("#cover").hidden && text.length > SCREEN_LEAST) begun();
   },
   busy: () => ($("#busy").hidden = false),
   ask(number, task) {
@@ -36,13 +46,16 @@ const asked = {
   store,
   download,
   over(report) {
-    report ? stop("capgame has crashed, which is a bug of ours. What was saved is kept.", report) : stop("The shift is handed over. Your progress is kept in this browser.");
+    if (report) stop("capgame has crashed, which is a bug of ours. What was saved is kept.", report);
+    else stop("You are off call. Your progress is kept in this browser.");
   },
   died: (why) => stop("The game has stopped. What was saved is kept.", why),
 };
 
 function worker(role, heard) {
-  const script = new Blob([`import ${JSON.stringify(new URL("worker.js", import.meta.url))};`], { type: "text/javascript" });
+  const script = new Blob([`import ${JSON.stringify(new URL("worker.js", import.meta.url))};`], {
+    type: "text/javascript",
+  });
   const one = new Worker(URL.createObjectURL(script), { type: "module", name: role });
   one.onmessage = ({ data: [kind, ...what] }) => heard[kind](...what);
   one.onerror = (event) => heard.died(event.message ?? "A script could not be loaded.");
@@ -72,11 +85,16 @@ function helper(number) {
 async function begin() {
   const loading = load(JSON.parse(document.body.dataset.first), (come, all) => {
     $("progress").value = come / all;
-    $("#status").textContent = come < all ? `Loading the game: ${(come / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB` : "Starting the cluster …";
+    $("#status").textContent =
+      come < all
+        ? `Loading the game: ${(come / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB`
+        : "Starting the cluster …";
   });
   // Whatever can be got ready is, while the image is still on its way.
   const compiled = loading["python.bin"].then((blob) => WebAssembly.compileStreaming(opened(blob, "application/wasm")));
-  const all = Promise.all(Object.entries(loading).map(async ([name, blob]) => [name, await blob])).then(Object.fromEntries);
+  const all = Promise.all(Object.entries(loading).map(async ([name, blob]) => [name, await blob])).then(
+    Object.fromEntries,
+  );
   const shown = import("./terminal.js").then(({ openTerminal }) =>
     openTerminal($("#terminal"), loading, {
       typed: (text) => tell("typed", text),
@@ -89,8 +107,8 @@ async function begin() {
   wake(game, "game");
   tell("resized", terminal.cols, terminal.rows);
   restore();
-  tell("begin", location.origin + location.pathname, location.hash, matchMedia("(prefers-reduced-motion)").matches,
-    navigator.languages.join(":"));
+  const still = matchMedia("(prefers-reduced-motion)").matches;
+  tell("begin", location.origin + location.pathname, location.hash, still, navigator.languages.join(":"));
   addEventListener("hashchange", () => location.hash && tell("follow", location.hash));
 }
 
@@ -138,7 +156,9 @@ $("#again").onclick = () => {
 
 function storedNames() {
   try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(STORED)).map((key) => key.slice(STORED.length));
+    return Object.keys(localStorage)
+      .filter((key) => key.startsWith(STORED))
+      .map((key) => key.slice(STORED.length));
   } catch {
     return []; // the first attempt to store something tells the player
   }
@@ -154,18 +174,24 @@ function store(name, text) {
   try {
     text === undefined ? localStorage.removeItem(STORED + name) : localStorage.setItem(STORED + name, text);
   } catch {
-    if (!warned) note("This browser does not let the page save, or its storage is full. You can play on: to keep your progress, export it under Files before you leave.");
+    if (!warned) note("This browser does not let the page save. To keep your progress, export it under Files.");
     warned = true;
   }
 }
 
-addEventListener("storage", ({ key, newValue }) => key?.startsWith(STORED) && tell("stored", key.slice(STORED.length), newValue));
+addEventListener(
+  "storage",
+  ({ key, newValue }) => key?.startsWith(STORED) && tell("stored", key.slice(STORED.length), newValue),
+);
 addEventListener("pageshow", (event) => event.persisted && restore()); // it has slept, and heard nothing of other tabs
 
 // ── Files, the clipboard, and the buttons around the game
 
 function download(name, text) {
-  const link = Object.assign(document.createElement("a"), { download: name, href: URL.createObjectURL(new Blob([text])) });
+  const link = Object.assign(document.createElement("a"), {
+    download: name,
+    href: URL.createObjectURL(new Blob([text])),
+  });
   link.click();
 }
 
@@ -198,8 +224,14 @@ function showKeyboard(on) {
 }
 
 $("#files").onclick = () => {
-  const levels = storedNames().filter((name) => name.endsWith(".yaml")).sort();
-  const button = (name) => Object.assign(document.createElement("button"), { textContent: name, onclick: () => download(name, localStorage.getItem(STORED + name)) });
+  const levels = storedNames()
+    .filter((name) => name.endsWith(".yaml"))
+    .sort();
+  const button = (name) =>
+    Object.assign(document.createElement("button"), {
+      textContent: name,
+      onclick: () => download(name, localStorage.getItem(STORED + name)),
+    });
   $("#levels").hidden = !levels.length;
   $("#levels span").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
   $("#drawer").showModal();
@@ -216,7 +248,8 @@ $("#drawer input").onchange = ({ target }) => {
   [...target.files].forEach(open);
   target.value = "";
 };
-for (const button of document.querySelectorAll("[data-key]")) button.onclick = () => tell("typed", KEYS[button.dataset.key]);
+for (const button of document.querySelectorAll("[data-key]"))
+  button.onclick = () => tell("typed", KEYS[button.dataset.key]);
 for (const dialog of document.querySelectorAll("dialog")) {
   dialog.querySelector(".close").onclick = () => dialog.close();
   dialog.onclose = () => terminal.focus();
@@ -229,4 +262,5 @@ addEventListener("drop", (event) => {
   if (!$("#files").disabled) [...event.dataTransfer.files].forEach(open);
 });
 
-if (!document.body.dataset.refused) begin().catch((error) => stop("The game could not be loaded. Is the network there?", error.message));
+if (!document.body.dataset.refused)
+  begin().catch((error) => stop("The game could not be loaded. Is the network there?", error.message));

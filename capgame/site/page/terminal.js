@@ -25,7 +25,10 @@ export async function openTerminal(element, files, game) {
   const fit = () => {
     terminal.options.fontSize = fontSizeFor(element.clientWidth, element.clientHeight);
     const cell = cellOf(terminal);
-    terminal.resize(Math.floor(element.clientWidth / cell.width) || 1, Math.floor(element.clientHeight / cell.height) || 1);
+    terminal.resize(
+      Math.floor(element.clientWidth / cell.width) || 1,
+      Math.floor(element.clientHeight / cell.height) || 1,
+    );
     game.resized(terminal.cols, terminal.rows);
   };
   fit();
@@ -34,8 +37,13 @@ export async function openTerminal(element, files, game) {
 }
 
 async function loadFonts(files) {
-  for (const [name, weight] of [["mono.bin", "normal"], ["mono-bold.bin", "bold"]]) {
-    document.fonts.add(await new FontFace("capgame mono", await opened(await files[name]).arrayBuffer(), { weight }).load());
+  for (const [name, weight] of [
+    ["mono.bin", "normal"],
+    ["mono-bold.bin", "bold"],
+  ]) {
+    document.fonts.add(
+      await new FontFace("capgame mono", await opened(await files[name]).arrayBuffer(), { weight }).load(),
+    );
   }
   await document.fonts.load('16px "capgame braille"', "⣀");
 }
@@ -44,7 +52,9 @@ async function loadFonts(files) {
 async function speedUp(terminal) {
   const context = document.createElement("canvas").getContext("webgl2", { failIfMajorPerformanceCaveat: true });
   if (!context) return;
-  const card = context.getParameter(context.getExtension("WEBGL_debug_renderer_info")?.UNMASKED_RENDERER_WEBGL ?? context.RENDERER);
+  const card = context.getParameter(
+    context.getExtension("WEBGL_debug_renderer_info")?.UNMASKED_RENDERER_WEBGL ?? context.RENDERER,
+  );
   context.getExtension("WEBGL_lose_context")?.loseContext();
   if (/swiftshader|llvmpipe|basic render/i.test(card)) return;
   try {
@@ -65,7 +75,10 @@ function isTheBrowsers(event, terminal) {
 
 function cellOf(terminal) {
   const screen = terminal.element.querySelector(".xterm-screen");
-  return { width: parseFloat(screen.style.width) / terminal.cols, height: parseFloat(screen.style.height) / terminal.rows };
+  return {
+    width: parseFloat(screen.style.width) / terminal.cols,
+    height: parseFloat(screen.style.height) / terminal.rows,
+  };
 }
 
 // A cell is a whole number of the device's pixels wide: else lines show between blocks.
@@ -77,6 +90,7 @@ function fontSizeFor(width, height) {
   };
   const usual = sizeOf(Math.floor(USUAL_PX * WIDE * devicePixelRatio));
   const ample = most({ columns: 160, rows: 50 });
-  const fontSize = most(ROOMY) >= ROOMY.leastPx ? Math.min(most(ROOMY), Math.max(usual, ample)) : Math.min(most(LEAST), usual);
+  const fontSize =
+    most(ROOMY) >= ROOMY.leastPx ? Math.min(most(ROOMY), Math.max(usual, ample)) : Math.min(most(LEAST), usual);
   return Math.max(fontSize, sizeOf(3));
 }

@@ -23,10 +23,15 @@ function died(error) {
 }
 
 async function wake(role, code, files) {
-  const [head, data] = await Promise.all([files["head.bin"], files["data.bin"]].map((file) => opened(file).arrayBuffer()));
-  // Pyodide would fetch its code, which the page has compiled for all, and its library, which is in the image or the rest.
+  const [head, data] = await Promise.all(
+    [files["head.bin"], files["data.bin"]].map((file) => opened(file).arrayBuffer()),
+  );
+  // Pyodide would fetch its code, which the page has compiled, and its library, which is in the image or the rest.
   self.fetch = async () => new Response();
-  WebAssembly.instantiateStreaming = async (_, imports) => ({ module: code, instance: await WebAssembly.instantiate(code, imports) });
+  WebAssembly.instantiateStreaming = async (_, imports) => ({
+    module: code,
+    instance: await WebAssembly.instantiate(code, imports),
+  });
   const py = await loadPyodide({
     indexURL: new URL(".", import.meta.url).href,
     lockFileContents: { info: { abi_version: ABI }, packages: {} },
@@ -48,8 +53,9 @@ async function wake(role, code, files) {
     return (whole = true);
   });
 
-  const toPython = (value) => (value instanceof Uint8Array ? py.toPy(value) : value ?? undefined);
-  const post = (...message) => postMessage(message.map((value) => (value instanceof py.ffi.PyBuffer ? value.toJs() : value)));
+  const toPython = (value) => (value instanceof Uint8Array ? py.toPy(value) : (value ?? undefined));
+  const post = (...message) =>
+    postMessage(message.map((value) => (value instanceof py.ffi.PyBuffer ? value.toJs() : value)));
   const hear = py.pyimport("capgame.site._tab")[role](post);
   return (...message) => {
     const given = message.map(toPython);
@@ -69,7 +75,7 @@ async function fill(module, image) {
   const { port1: nowhere, port2 } = new MessageChannel();
   port2.close();
   const pieces = opened(image).body.getReader();
-  for (let at = 0, piece; (piece = (await pieces.read()).value); ) {
+  for (let at = 0, piece; (piece = (await pieces.read()).value);) {
     const place = module.HEAPU8.subarray(at, (at += piece.length));
     if (!isEmpty(piece) || !isEmpty(place)) place.set(piece);
     nowhere.postMessage(null, [piece.buffer]); // that frees it: a worker that waits never searches for garbage
@@ -101,7 +107,7 @@ function fetchRest(py) {
 // A tar of plain files, as _image.py writes it. Python's own tarfile would take over a second.
 function unpack(FS, tar) {
   const field = (at, length) => new TextDecoder().decode(tar.subarray(at, at + length)).split("\0")[0];
-  for (let at = 0; tar[at]; ) {
+  for (let at = 0; tar[at];) {
     const path = "/" + [field(at + 345, 155), field(at, 100)].filter(Boolean).join("/");
     const [size, time] = [parseInt(field(at + 124, 12), 8), 1000 * parseInt(field(at + 136, 12), 8)];
     FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
