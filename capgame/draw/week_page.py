@@ -5,7 +5,7 @@ A page is as high as it needs to be; `draw_long_page` shows as much of it as the
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -23,7 +23,7 @@ LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
 ROOMY = 32  # rows of a screen on which paragraphs have air
 ROWS_MOST = 200
-SCORE = 18  # cells in which a shift has its score
+SCORE, STOPPED = 18, 5  # cells in which a shift has its score; that a narrow screen has for why the clock stands
 
 
 class Sheet:
@@ -97,7 +97,12 @@ def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: L
     sheet.air(always=True)
     sheet.text(say("week.brief.story"))
     sheet.air(always=True)
-    budgets = say("week.brief.budgets", uptime=int(tally.uptime.size), truth=int(tally.truth.size))
+    budgets = say(
+        "week.brief.budgets",
+        uptime=int(tally.uptime.size),
+        each=int(tally.uptime.size) // weeks.NIGHTS,
+        truth=int(tally.truth.size),
+    )
     for label, text in (
         (say("week.label.budgets"), budgets),
         (say("week.label.never"), say("week.brief.never")),
@@ -111,16 +116,29 @@ def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: L
     return sheet.done()
 
 
-def runbook_page(width: int, look: Look) -> Canvas:
-    """What may be behind each page, and what helps; not which it is tonight."""
+# By the page: the answer to each cause that its sentence lists.
+RUNBOOK = {
+    "silent": ("promote", "fail-over", "route"),
+    "writes": ("promote", "tune"),
+    "some": ("detour", "drain"),
+    "old": ("clock",),
+    "last": ("",),
+}
+
+
+def runbook_page(known: Collection[str], width: int, look: Look) -> Canvas:
+    """What may be behind each page, and what helps, where that is `known`; not which it is tonight."""
     sheet = Sheet((width, 0), look)
-    for page in ("silent", "writes", "some", "old", "last"):
+    for page, answers in RUNBOOK.items():
         title, *causes = say(f"week.runbook.{page}").split("\n")
         sheet.head(title)
-        for cause in causes:
+        for cause, answer in zip(causes, answers, strict=False):
             sign, _, moves = cause.partition(" → ")
             sheet.text(sign, sheet.paint.data)
-            sheet.text(moves, sheet.paint.you, indent=4)
+            if answer in ("", *known):
+                sheet.text(moves, sheet.paint.you, indent=4)
+            else:
+                sheet.text(say("week.runbook-blank"), sheet.paint.muted, indent=4)
     return sheet.done()
 
 
@@ -150,7 +168,7 @@ def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: Shi
         (say("week.label.helped"), " ".join(say(f"week.acts.{name}") for name in night.helped), paint.ok),
         (say("week.label.called"), weeks.called_told(night), paint.fault),
         (say("week.label.you"), weeks.moves_told(night.moves), paint.you),
-        (say("week.label.runbook"), "" if night.won else weeks.runbook(night), paint.you),
+        (say("week.label.runbook"), weeks.runbook(night) if _could_be_better(night) else "", paint.you),
         (say("week.label.cost"), _against_par(night), paint.text),
         (say("week.label.never"), night.loss and say("week.order-gone", sentence=night.loss), paint.wrong),
         (say("week.label.budgets"), "" if night.holds or week.over else say("week.half"), paint.unanswered),
@@ -162,6 +180,13 @@ def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: Shi
         if text:
             sheet.air()
     return sheet.done()
+
+
+def _could_be_better(night: Booking) -> bool:
+    """It was lost, or dear without the runbook's moves."""
+    made = [move for _, move in night.moves]
+    dear = 2 * night.cost.uptime > night.par.uptime or 2 * night.cost.truth > night.par.truth
+    return not night.won or (dear and any(move not in made for move in weeks.runbook(night).split(", ")))
 
 
 def _against_par(night: Booking) -> str:
@@ -310,9 +335,10 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     """The week's budgets; tonight's cost where a shift has its score; the products, and the debts."""
     paint, y = canvas.palette, canvas.height - 1
     budgets = look.canvas(canvas.width, y)
-    draw_top(budgets, replace(view, products=()), look)
-    canvas.paste(0, 0, budgets)
     wide = canvas.width >= WIDEST
+    fits = wide or width_of(look.stopped) <= STOPPED  # the headline says it too
+    draw_top(budgets, replace(view, products=()), look if fits else replace(look, stopped=""))
+    canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
     tonight = [Span(f"{say('week.top.tonight')} " if wide else "", paint.muted)]
     for mark, spent, most, sin in (

@@ -21,7 +21,6 @@ from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.look import Look
 from capgame.draw.page import code_page, draw_long_page, rows_above
 from capgame.draw.week_page import (
-    NightTop,
     WeekRow,
     briefing_page,
     dawn_page,
@@ -32,36 +31,23 @@ from capgame.draw.week_page import (
     story_page,
     waiting_page,
 )
-from capgame.game.console import Answer
-from capgame.game.session import Session
-from capgame.moves.move import Move
 from capgame.records.code import codes_in
 from capgame.records.links import Link
 from capgame.records.progress import Progress
-from capgame.telling.scene import later as moved_on
-from capgame.telling.scene import standing, unprojected
 from capgame.telling.shared_code import CodeState, CodeView
-from capgame.telling.shift_view import Headline, ShiftView, Suggestion
-from capgame.tui.attempt import Attempt
-from capgame.tui.bridge import Bridge
+from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.clipboard import send
 from capgame.tui.code_screen import NOT_SENT, PASTED, SENDING, SENT, SHARED, judge
 from capgame.tui.events import Follow, GoHome
 from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size
-from capgame.tui.headlines import LiveView
 from capgame.tui.orders import Orders
-from capgame.tui.picking import Console, Doing
 from capgame.tui.projector import Projector
-from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys, Options
-from capgame.tui.shift_picture import ScreenState, ShiftPicture
-from capgame.tui.shift_screen import Playback, ShiftRenderer, ShiftScreen, is_probed
-from capgame.tui.stops import Stops
+from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
+from capgame.tui.shift_screen import ShiftRenderer, ShiftScreen
+from capgame.tui.week_night import Bleeding, NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.values.seed import sayable
-from capgame.values.units import SECOND_US
 from capgame.week import Saving, Week, WeekRecord, day_name
 from capgame.words import later, say
-
-CALM_US = 3 * SECOND_US  # for so long nothing has gone wrong, rung or been done: the night may hurry
 
 
 @dataclass(slots=True)
@@ -343,7 +329,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
             self.app.switch_screen(NightScreen(go))
 
     def action_runbook(self) -> None:
-        self.app.push_screen(_runbook())
+        self.app.push_screen(_runbook(self.go.progress))
 
     def action_share(self) -> None:
         _share(self, self.go)
@@ -365,125 +351,11 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.action_turn(1)
 
 
-def _runbook() -> LongPageScreen:
-    return LongPageScreen("runbook", say("week.runbook"), runbook_page)
+def _runbook(progress: Progress) -> LongPageScreen:
+    return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, weeks.answers_known(progress)))
 
 
 # ── the night
-
-
-class NightAttempt(Attempt):
-    """Nothing is made ready to go back to; where the clock stands the week is saved."""
-
-    def __init__(self, bridge: Bridge, options: Options, go: Go) -> None:
-        self._bridge, self._go, self._aside, self.watched = bridge, go, None, False
-        stops, session = Stops(options), go.week.session
-        if session.pages_between(session.now - 1, session.now):  # it was left at a page
-            stops.stop_for_page(session)
-        self.live = self._begin(session, stops)
-        self._turn_to_the_page()
-
-    def _on_stop(self) -> None:
-        self._turn_to_the_page()
-        self._go.save()
-
-    def _turn_to_the_page(self) -> None:
-        """The product that it is about."""
-        week = self._go.week
-        if self.live.stop is not None and (alert := week.tonight.alerts.get(week.tonight.now)):
-            week.session.shown = weeks.PROFILES if alert in ("old", "last") else weeks.ORDERS
-
-    def get_ready(self, deadline: float) -> bool:  # noqa: ARG002 (there is nothing to use it for)
-        return False
-
-    async def submit(self, move: Move) -> Answer:
-        await self.live.idle()
-        answer = self._go.week.submit(move.text)
-        if answer.accepted:
-            self._go.save()
-        return answer
-
-
-class NightView(LiveView):
-    """Of tonight alone, with its instants counted from dusk. No process looks ahead: the morning's audit does that."""
-
-    def __init__(self, projector: Projector, week: Week) -> None:
-        projector.stop()
-        self._week = week
-        super().__init__(projector, week.session, watched=False)
-
-    def renew(self, session: Session, *, everything: bool) -> None:
-        if everything:
-            self.view = self._whole(session)
-        else:
-            self.view = weeks.from_dusk(moved_on(self.view, session), self._week.day, whole=False)
-
-    def _whole(self, session: Session) -> ShiftView:
-        week = self._week
-        seen = weeks.from_dusk(super()._whole(session), week.day)
-        cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
-        debts = () if week.night.is_last and week.tonight.now > weeks.OVER_US else week.debts  # nobody calls them
-        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), debts, " · ".join(_weather(week)))
-        return replace(seen, headline=self._headline(seen))
-
-    def _headline(self, seen: ShiftView) -> Headline:
-        week = self._week
-        if not seen.now:
-            told = (
-                say("week.dusk.primary", primary=week.tonight.aim.primary),
-                *(say("week.dusk.fog"),) * week.tonight.fog,
-                *(say("week.dusk.lag", there=week.tonight.aim.there),) * week.night.lag,
-                *(say("week.dusk.sunday"),) * week.night.is_last,
-            )
-            return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
-        if seen.headline.hopeless:
-            return Headline(say("week.spent"), "calm", say("week.half"))
-        return seen.headline
-
-
-def _weather(week: Week) -> tuple[str, ...]:
-    lag = say("week.top.lag", there=week.tonight.aim.there)
-    return (*(say("week.top.fog"),) * week.tonight.fog, *(lag,) * week.night.lag)
-
-
-class NightPlayback(Playback):
-    """Between two pages a night hurries, once all is well again."""
-
-    def start(self) -> None:
-        if not self._seen.view.now and self._attempt.live.paused:
-            self.pause()
-
-    def hurry(self) -> None:
-        session = self._attempt.live.session
-        judges = [service.judge for service in session.services]
-        turns = [page.at for page in session.pages_between(-1, session.now)] or [session.now]
-        turns += [record.at + record.move.row.takes_us for record in session.operator.records if record.accepted]
-        turns += [at for judge in judges for at in judge.meters.missed_at.values()]
-        turns += [charge.anomaly.at for judge in judges for charge in judge.charges[-1:]]
-        calm = session.now > max(turns) + CALM_US and not is_probed(session)
-        self._awake = self._awake and calm
-        self._state.quiet = calm and not self._awake
-        self._set_speed()
-
-
-class NightPicture(ShiftPicture):
-    def _keys(self, view: ShiftView, console: Console, state: ScreenState, *, running: bool) -> Keys:
-        if console.doing is not Doing.NOTHING:
-            return super()._keys(view, console, state, running=running)
-        return (
-            ("space", say("keys.pause") if running else say("keys.resume")),
-            ("h", say("week.key.runbook")),
-            ("l", say("week.key.loan")),
-            ("i", later("keys.inspect")),
-            *(
-                (("g", later("keys.pager")),)
-                if self.folded
-                else (("tab", later("keys.focus")), (":", later("keys.command")))
-            ),
-            ("esc", say("keys.leave") if self.folded else say("week.key.leave")),
-            ("-+", later("keys.speed")),
-            HELP_KEY,
-        )
 
 
 class NightScreen(ShiftScreen):
@@ -495,11 +367,12 @@ class NightScreen(ShiftScreen):
     def __init__(self, go: Go) -> None:
         super().__init__(go.week.session.level, seed=go.week.seed)
         self.go, self._tonight = go, go.week.tonight
+        self._bleeding = Bleeding(go.week)
         self._offered: Headline | None = None  # the loan, while it is on the screen
 
     def compose(self) -> ComposeResult:
         game, options = self.game, self.game.options
-        self.attempt = NightAttempt(game.bridge, options, self.go)
+        self.attempt = NightAttempt(game.bridge, options, self.go.week, self.go.save)
         self._seen = seen = NightView(Projector(game.keeper), self.go.week)
         self.orders = Orders(self.attempt, seen, waits=lambda: options.stop_while_typing, changed=self.look_anew)
         self.playback = NightPlayback(self.attempt, seen, self._state, game.progress, anew=True)
@@ -510,6 +383,12 @@ class NightScreen(ShiftScreen):
 
     async def frame(self, real_us: int) -> None:
         await super().frame(real_us)
+        if self.live.running and self.game.options.stop_at_falls and (failed := self._bleeding.since_the_last_turn()):
+            self.attempt.go(False)
+            self.live.tell()
+            caps = (Suggestion("space", say("keys.resume")),)
+            self._state.told = Headline(say("week.still"), "trouble", say("week.still-is", count=failed), caps)
+            self.look_anew()
         if self._state.settling and self.go.week.by_night:
             self.game.clock.stop(self)
             self.playback.keep_speed()
@@ -540,7 +419,7 @@ class NightScreen(ShiftScreen):
         self.run_worker(self.action_look("past"))
 
     def action_hint(self) -> None:
-        self.app.push_screen(_runbook())
+        self.app.push_screen(_runbook(self.go.progress))
 
     def action_loan(self) -> None:
         """Asked for once, it says what it costs; twice, it is taken."""

@@ -7,7 +7,6 @@ returns one of `desk.offers`. Three come with capgame, in `policies/`.
 from __future__ import annotations
 
 import os
-import pickle
 import runpy
 import traceback
 from collections.abc import Callable, Sequence
@@ -18,7 +17,7 @@ from typing import NamedTuple, TypeVar
 from capgame import garbage
 from capgame.errors import BadInput, CapgameError, Problem, nearest
 from capgame.moves.move import parse_now
-from capgame.pool.pool import CAN_FORK
+from capgame.pool.pool import CAN_FORK, in_a_copy
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
@@ -115,23 +114,7 @@ class Desk:
 
 def aside(week: Week, job: Callable[[Week], T]) -> T:
     """What a job says of a copy of the week: a forked process where there are such, else the week played again."""
-    if not CAN_FORK:
-        return job(week.copy())
-    reader, writer = os.pipe()
-    child = os.fork()
-    if not child:
-        try:
-            with os.fdopen(writer, "wb") as pipe:
-                pipe.write(pickle.dumps(job(week)))
-        finally:
-            os._exit(0)
-    os.close(writer)
-    with os.fdopen(reader, "rb") as pipe:
-        said = pipe.read()
-    os.waitpid(child, 0)
-    # Where it has failed it fails here once more, and says why.
-    answer: T = pickle.loads(said) if said else job(week.copy())
-    return answer
+    return in_a_copy(partial(job, week)) if CAN_FORK else job(week.copy())
 
 
 # ── policies

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from capgame.week._troubles import TROUBLES, Trouble, dice, nights_of, pick, shuffled
+from capgame.week._troubles import SUNDAY, TROUBLES, Trouble, dice, nights_of, pick, shuffled
 
 OFFERED = 3
 ALIKE = ("door", "far-door")  # one rumour for two answers: it could be true where it is meant to be false
@@ -57,7 +57,9 @@ def offers(seed: str, day: int, owned: Collection[str]) -> tuple[str, ...]:
     (finale,) = (trouble.id for _, trouble in sunday.troubles if trouble.answer not in answered)
     coming = {trouble.id for night in nights_of(seed)[day:] for _, trouble in night.troubles}  # only for membership
     draw = dice(seed, f"offers/{day}")
-    order = [one for one in shuffled(draw, _TABLE) if one.id not in owned and (one.verb or finale not in one.helps)]
+    too_late = {"monitor": not any(night.fog for night in nights_of(seed)[day:]), "handoff": day == SUNDAY}
+    order = [one for one in shuffled(draw, _TABLE) if one.id not in owned and not too_late.get(one.id)]
+    order = [one for one in order if one.verb or finale not in one.helps]
     asked = [one for one in order if not one.helps or coming.intersection(one.helps)][: OFFERED - 1]
     others = [one for one in order if one not in asked][: OFFERED - len(asked)]
     return tuple(one.id for one in shuffled(draw, [*asked, *others]))

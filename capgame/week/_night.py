@@ -15,7 +15,7 @@ from functools import partial
 
 from capgame.game.console import TOO_SOON, Operator, offered
 from capgame.game.score import Tally
-from capgame.game.session import Session
+from capgame.game.session import Ledger, Session
 from capgame.game.setting import choose
 from capgame.levels.night import PageCall
 from capgame.moves.attention import Attention
@@ -99,7 +99,7 @@ class WeekSession(Session):
         self.operator.attention = Attention(moves.budget, 0, moves.budget, self.now)
         self.operator.records.clear()
         self.log.lines.clear()
-        self.ledger.note(self.now)
+        self.ledger = Ledger(self.services)  # it keeps up only in fog: the last such night may be long ago
         for service in self.services:
             service.level = replace(service.level, cluster=place)
             for crowd in service.clients.values():

@@ -28,7 +28,7 @@ from capgame.records import calendar
 from capgame.records.code import WEEK, framed, is_code, unframed
 from capgame.records.progress import Progress
 from capgame.values.seed import canonical, seed_of_name
-from capgame.week._troubles import NIGHT_US, NIGHTS
+from capgame.week._troubles import FIRST_ANSWERS, NIGHT_US, NIGHTS, nights_of
 from capgame.week._week import MOVES_MOST, Booking, Moves, Week
 from capgame.words import languages, say, speaking
 
@@ -234,6 +234,12 @@ def kept(progress: Progress, name: str, *, practice: bool = False) -> WeekRecord
 def all_kept(progress: Progress, *, practice: bool = False) -> list[WeekRecord]:
     table = progress.chosen(PRACTISED if practice else KEPT)
     return [record for text in (table.values() if isinstance(table, dict) else ()) if (record := _read(text))]
+
+
+def answers_known(progress: Progress) -> set[str]:
+    """Those that the runbook has: the first act's, and each that a dawn of any week has told."""
+    played = (night for one in all_kept(progress) for night in nights_of(seed_of(one.name))[: len(one.nights)])
+    return {*FIRST_ANSWERS, *(trouble.answer for night in played for _, trouble in night.troubles)}
 
 
 def seed_name(name: str) -> str:

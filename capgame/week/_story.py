@@ -17,7 +17,7 @@ from capgame.week._night import cause_of
 from capgame.week._record import WeekRecord, came, code_of, day_name, lines, outcome_of, seed_name, seed_of, verified
 from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, TROUBLES, dusk_of
 from capgame.week._week import Booking, Cost, Moves, Week
-from capgame.words import say
+from capgame.words import joined, listed, say
 
 FORMAT = "capgame-week-1"
 FELT = 10  # requests: a morning that has saved fewer has saved no night
@@ -61,14 +61,21 @@ class Saving(NamedTuple):
     night: int | None = None
     cost: Cost = Cost(0, 0, 0)
     without: Cost = Cost(0, 0, 0)
+    saves: bool = False  # that night is won with it, and would be lost without
+    others: tuple[int, ...] = ()  # nights on which it was felt as well
 
     @property
     def told(self) -> str:
         morning, name = day_name(self.morning), name_of(self.pick)
         if self.night is None:
             return say("week.saved.none", morning=morning, name=name)
-        without = cost_told(self.without)
-        return say("week.saved.night", morning=morning, name=name, night=day_name(self.night), without=without)
+        without, night = cost_told(self.without), day_name(self.night)
+        if self.saves:
+            told = say("week.saved.night", morning=morning, name=name, night=night, without=without)
+        else:
+            told = say("week.saved.helped", morning=morning, name=name, night=night, without=without)
+        others = listed([day_name(day) for day in self.others]) if self.others else ""
+        return joined(told, say("week.saved.also", nights=others)) if others else told
 
 
 @garbage.ignored()
@@ -85,11 +92,13 @@ def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
         week.play(tuple((at + later, move) for at, move in night.moves))
         other = week.end()
         if night in helped:
-            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost))
+            saves = night.won and not other.won
+            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost, saves))
         if week.over:
             break
-    best = max(found, key=_saved, default=None)
-    return best if best is not None and _saved(best) >= FELT else Saving(morning.day, pick)
+    felt = [one for one in found if _saved(one) >= FELT]
+    best = max(felt, key=lambda one: (one.saves, _saved(one)), default=Saving(morning.day, pick))
+    return best._replace(others=tuple(one.night for one in felt if one is not best and one.night is not None))
 
 
 def _saved(found: Saving) -> int:

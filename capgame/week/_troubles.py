@@ -134,7 +134,7 @@ _TABLE = (
 )  # fmt: skip
 TROUBLES = {trouble.id: trouble for trouble in _TABLE}
 ANSWERS = tuple(dict.fromkeys(trouble.answer for trouble in _TABLE))
-FIRST = ("promote", "route", "drain")  # what Monday may need: the first act teaches it
+FIRST_ANSWERS = ("promote", "route", "drain")  # what Monday may need: the first act teaches it
 # What may come together on Sunday: two that leave a primary, a backup for it, and a way to both.
 PAIRS = (
     ("promote", "tune"), ("promote", "clock"), ("route", "clock"), ("route", "tune"),
@@ -190,7 +190,7 @@ class Night(NamedTuple):
 @cache
 def nights_of(seed: str) -> tuple[Night, ...]:
     draw = dice(seed, "nights")
-    first = pick(draw, FIRST)
+    first = pick(draw, FIRST_ANSWERS)
     order = [first, *shuffled(draw, [answer for answer in ANSWERS if answer != first])]
     pairs = [pair for pair in PAIRS if order[-1] in pair]
     last = pick(draw, pairs)

@@ -14,7 +14,7 @@ from capgame.records.progress import Progress
 from capgame.tui.events import CodePasted, Follow
 from capgame.tui.week_screen import DayScreen, NightScreen, WeeksScreen, opening
 from capgame.week import Week, WeekRecord
-from capgame.week._troubles import TROUBLES
+from capgame.week._troubles import TROUBLES, Night
 
 FRAME_US = 1_500_000  # few frames: where they cut a night cannot be seen in it
 
@@ -91,6 +91,26 @@ def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp
             await player.press("enter")
             await player.until(lambda: "PAGE" in player.text)
             assert "◆◆◆◆◆◇" in player.text
+
+    asyncio.run(play())
+
+
+def test_trouble_that_goes_on_stops_the_clock_and_the_runbook_lacks_what_was_never_met(tmp_path, monkeypatch):
+    nights = [Night(((4_000_000, TROUBLES["deploy-disk"]),), False, True, None)] * 7
+    monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
+
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            await player.press("enter")
+            await to_the_next_stop(player)
+            await player.press("h")
+            assert "promote the machine beside it" in player.text
+            assert "semi-sync" not in player.text
+            await player.press("escape")
+            await player.app.screen.orders.submit(parse_now("tune orders.replication semi-sync"))
+            await player.frames(10, FRAME_US)
+            await to_the_next_stop(player)
+            assert "STILL FAILING" in player.text
 
     asyncio.run(play())
 

@@ -1,0 +1,174 @@
+"""What makes a shift a night of a week: it has no way back, counts from dusk, and hurries between its pages."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+from capgame import week as weeks
+from capgame.draw.week_page import (
+    NightTop,
+)
+from capgame.game.console import Answer
+from capgame.game.session import Session
+from capgame.moves.move import Move
+from capgame.telling.scene import later as moved_on
+from capgame.telling.scene import standing, unprojected
+from capgame.telling.shift_view import Headline, ShiftView
+from capgame.tui.attempt import Attempt
+from capgame.tui.bridge import Bridge
+from capgame.tui.headlines import LiveView
+from capgame.tui.picking import Console, Doing
+from capgame.tui.projector import Projector
+from capgame.tui.settings import HELP_KEY, Keys, Options
+from capgame.tui.shift_picture import ScreenState, ShiftPicture
+from capgame.tui.shift_screen import Playback, is_probed
+from capgame.tui.stops import Stops
+from capgame.values.units import SECOND_US
+from capgame.week import Week, day_name
+from capgame.words import later, say
+
+CALM_US = 3 * SECOND_US  # for so long nothing has gone wrong, rung or been done: the night may hurry
+BLEEDS = 6  # requests that fail after that stop the clock
+
+
+class NightAttempt(Attempt):
+    """Nothing is made ready to go back to; where the clock stands the week is saved."""
+
+    def __init__(self, bridge: Bridge, options: Options, week: Week, save: Callable[[], None]) -> None:
+        self._bridge, self._aside, self.watched = bridge, None, False
+        self._week, self._save = week, save
+        stops, session = Stops(options), week.session
+        if session.pages_between(session.now - 1, session.now):  # it was left at a page
+            stops.stop_for_page(session)
+        self.live = self._begin(session, stops)
+        self._turn_to_the_page()
+
+    def _on_stop(self) -> None:
+        self._turn_to_the_page()
+        self._save()
+
+    def _turn_to_the_page(self) -> None:
+        """The product that it is about."""
+        week = self._week
+        if self.live.stop is not None and (alert := week.tonight.alerts.get(week.tonight.now)):
+            week.session.shown = weeks.PROFILES if alert in ("old", "last") else weeks.ORDERS
+
+    def get_ready(self, deadline: float) -> bool:  # noqa: ARG002 (there is nothing to use it for)
+        return False
+
+    async def submit(self, move: Move) -> Answer:
+        await self.live.idle()
+        answer = self._week.submit(move.text)
+        if answer.accepted:
+            self._save()
+        return answer
+
+
+class NightView(LiveView):
+    """Of tonight alone, with its instants counted from dusk. No process looks ahead: the morning's audit does that."""
+
+    def __init__(self, projector: Projector, week: Week) -> None:
+        projector.stop()
+        self._week = week
+        super().__init__(projector, week.session, watched=False)
+
+    def renew(self, session: Session, *, everything: bool) -> None:
+        if everything:
+            self.view = self._whole(session)
+        else:
+            self.view = weeks.from_dusk(moved_on(self.view, session), self._week.day, whole=False)
+
+    def _whole(self, session: Session) -> ShiftView:
+        week = self._week
+        seen = weeks.from_dusk(super()._whole(session), week.day)
+        cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
+        debts = () if week.night.is_last and week.tonight.now > weeks.OVER_US else week.debts  # nobody calls them
+        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), debts, " · ".join(_weather(week)))
+        return replace(seen, headline=self._headline(seen))
+
+    def _headline(self, seen: ShiftView) -> Headline:
+        week = self._week
+        if not seen.now:
+            told = (
+                say("week.dusk.primary", primary=week.tonight.aim.primary),
+                *(say("week.dusk.fog"),) * week.tonight.fog,
+                *(say("week.dusk.lag", there=week.tonight.aim.there),) * week.night.lag,
+                *(say("week.dusk.sunday"),) * week.night.is_last,
+            )
+            return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
+        if seen.headline.hopeless:
+            return Headline(say("week.spent"), "calm", say("week.half"))
+        return seen.headline
+
+
+def _weather(week: Week) -> tuple[str, ...]:
+    lag = say("week.top.lag", there=week.tonight.aim.there)
+    return (*(say("week.top.fog"),) * week.tonight.fog, *(lag,) * week.night.lag)
+
+
+@dataclass(slots=True)
+class Bleeding:
+    """Trouble that goes on after a page and the moves for it, too little to stop the clock as a fall does."""
+
+    week: Week
+    _turn: int = 0  # the last page or move
+    _from: int | None = None  # what the night had cost when that had had its time
+    _told: bool = False
+
+    def since_the_last_turn(self) -> int:
+        """How many requests have failed since, once that is worth a stop; it is told once for each turn."""
+        session = self.week.session
+        turn = _last_turn(session)
+        if turn != self._turn:
+            self._turn, self._from, self._told = turn, None, False
+        if self._told or session.now < turn + CALM_US or self.week.tonight.now > weeks.OVER_US:
+            return 0
+        failed = sum(self.week.cost())
+        self._from = failed if self._from is None else self._from
+        self._told = failed - self._from >= BLEEDS
+        return failed - self._from if self._told else 0
+
+
+def _last_turn(session: Session) -> int:
+    """When the pager rang last, or a move takes effect; before the first page, now."""
+    turns = [page.at for page in session.pages_between(-1, session.now)] or [session.now]
+    return max(*turns, 0, *(one.at + one.move.row.takes_us for one in session.operator.records if one.accepted))
+
+
+class NightPlayback(Playback):
+    """Between two pages a night hurries, once all is well again."""
+
+    def start(self) -> None:
+        if not self._seen.view.now and self._attempt.live.paused:
+            self.pause()
+
+    def hurry(self) -> None:
+        session = self._attempt.live.session
+        judges = [service.judge for service in session.services]
+        turns = [_last_turn(session), *(at for judge in judges for at in judge.meters.missed_at.values())]
+        turns += [charge.anomaly.at for judge in judges for charge in judge.charges[-1:]]
+        calm = session.now > max(turns) + CALM_US and not is_probed(session)
+        self._awake = self._awake and calm
+        self._state.quiet = calm and not self._awake
+        self._set_speed()
+
+
+class NightPicture(ShiftPicture):
+    def _keys(self, view: ShiftView, console: Console, state: ScreenState, *, running: bool) -> Keys:
+        if console.doing is not Doing.NOTHING:
+            return super()._keys(view, console, state, running=running)
+        return (
+            ("space", say("keys.pause") if running else say("keys.resume")),
+            ("h", say("week.key.runbook")),
+            ("l", say("week.key.loan")),
+            ("i", later("keys.inspect")),
+            *(
+                (("g", later("keys.pager")),)
+                if self.folded
+                else (("tab", later("keys.focus")), (":", later("keys.command")))
+            ),
+            ("esc", say("keys.leave") if self.folded else say("week.key.leave")),
+            ("-+", later("keys.speed")),
+            HELP_KEY,
+        )
