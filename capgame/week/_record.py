@@ -292,7 +292,7 @@ def _is_told_truly(before: str, week: Week, record: WeekRecord) -> bool:
     if not head or is_code(said) or not told[-1].endswith("capgamereplay"):
         return True
     told[-1] = told[-1].removesuffix("capgamereplay")
-    true = []
+    true: list[str] = []
     for language in languages():
         with speaking(language):
             true += map(_squeezed, lines(week, record))
