@@ -43,7 +43,7 @@ def test_a_lost_worker_loses_no_result(tmp_path: Path) -> None:
     with Processes(1) as pool:
         asked = [pool.submit(task) for task in (partial(exec, once), partial(os._exit, 1), partial(int, "7"))]
         assert asked[0].result() is None
-        with pytest.raises(Lost, match="was ended"):
+        with pytest.raises(Lost, match="was killed"):
             asked[1].result()
         assert asked[2].result() == 7
 

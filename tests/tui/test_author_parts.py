@@ -75,7 +75,7 @@ def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None
             reading.again()
             for _ in range(20):
                 await asyncio.sleep(0)
-            assert "was ended" in reading.trouble
+            assert "was killed" in reading.trouble
         working.cancel()
 
     asyncio.run(main())
