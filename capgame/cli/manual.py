@@ -12,12 +12,13 @@ from capgame import __version__
 from capgame.cli.app import COMMANDS, GAME, command_of
 from capgame.cli.app import EXAMPLES as APP_EXAMPLES
 from capgame.cli.arguments import EVERYWHERE, Argument, Command, one_or_all
-from capgame.cli.output import print_table
+from capgame.cli.output import heads, print_table, remark
 from capgame.levels.catalogue import shipped_folder
-from capgame.words import later, say
+from capgame.words import ENGLISH, joined, later, phrase, say, spoken
 
 ARGUMENTS = (Argument("TOPIC", later("usage.docs-topic"), optional=True),)
 EXAMPLES = ("capgame docs levels", "capgame docs check | less")
+OF_COMMANDS = "commands"  # the topic that is no file
 WIDEST = 120  # longer lines are hard to read
 COLUMNS = 3  # that a table may have on a terminal
 CELLS = re.compile(r"(?<!\\)\|")
@@ -25,12 +26,13 @@ CELLS = re.compile(r"(?<!\\)\|")
 
 def act(options: argparse.Namespace) -> int:
     if options.topic is None:
-        print_table(
-            (say("cli.head-topic"), say("cli.head-about")), [(name, _title(path)) for name, path in topics().items()]
-        )
+        titles = {name: _title(path) for name, path in topics().items()}
+        print_table(heads("topic", "about"), [(OF_COMMANDS, say("usage.commands")), *titles.items()])
         return 0
-    (path,) = one_or_all("topic", options.topic, topics()).values()
-    text = path.read_text(encoding="utf-8")
+    (path,) = one_or_all("topic", options.topic, {OF_COMMANDS: None, **topics()}).values()
+    text = path.read_text(encoding="utf-8") if path else "\n".join(_commands_page())
+    if path and spoken() != ENGLISH:
+        remark(say("usage.english-only"))
     if sys.stdout.isatty():
         _set(text)
     else:
@@ -137,6 +139,25 @@ def _text(text: str) -> str:
     """Nothing in it is a request to troff, and a dash is the one that can be pasted."""
     plain = str(text).replace("\\", r"\e").replace("-", r"\-").replace("'", r"\(aq").replace("^", r"\(ha")
     return plain.replace("~", r"\(ti").replace("`", r"\(ga")
+
+
+# ── The same as Markdown, in the language that is spoken: `capgame docs commands`.
+
+
+def _commands_page() -> Iterator[str]:
+    yield from (f"# {say('usage.commands')}", "", str(ABOUT), "")
+    yield from _items((argument.shown, argument.help) for argument in (*GAME, *EVERYWHERE))
+    for name, summary in COMMANDS.items():
+        command = command_of(name)
+        yield from (f"## capgame {name}", "", joined(summary, *command.about), "")
+        yield from _items((argument.shown, argument.help) for argument in command.arguments)
+        yield from ("```sh", *command.examples, "```", "")
+    yield from (f"## {say('usage.exit-codes')}", "", *_items(EXIT.items()))
+    yield from (f"## {say('usage.environment')}", "", *_items(VARIABLES.items()))
+
+
+def _items(rows: Iterable[tuple[str, str]]) -> list[str]:
+    return [*(phrase("{}: {}", f"- `{typed}`", what) for typed, what in rows), ""]
 
 
 DOCS_COMMAND = Command(ARGUMENTS, EXAMPLES, act)

@@ -11,7 +11,7 @@ from capgame.checkers.picture import Bar, slice_of
 from capgame.checkers.verdict import Result, Verdict
 from capgame.history.operation import Operation, Recorded
 from capgame.report.html import page
-from capgame.words import later, say
+from capgame.words import joined, later, phrase, say
 
 FORMAT = "capgame-bars-1"
 OPERATIONS_MAX = 20_000
@@ -32,8 +32,7 @@ def history_page(name: str, model: Model, judged: Result, recorded: Recorded, wo
         "title": name,
         "verdict": judged.verdict.value,
         "verdict_said": say(f"pages.verdict-{judged.verdict.value}"),
-        "said": SAID[judged.verdict],
-        "model": f"{model.title}: {model.definition}",
+        "about": joined(SAID[judged.verdict], phrase("{}: {}.", model.title, model.definition)),
         "count": say("pages.operations", count=len(recorded.operations))
         + (say("pages.history-shown", count=len(shown)) if left_out else ""),
         "text": "\n".join(words),

@@ -20,17 +20,28 @@ from importlib.resources import files
 
 from capgame.draw.palette import DAY, NIGHT, Palette
 from capgame.errors import plain
-from capgame.words import spoken
+from capgame.words import catalogue, say, spoken, translation
 
-_FIELD = re.compile(r"\{\{(\w+)\}\}")
+_FIELD = re.compile(r"""\{\{(?:(\w+)|["']([\w.-]+)["'])\}\}""")  # a field, or in quotes the id of a sentence
+_ID = re.compile(r'"((?:browser|cli|pages|words)\.[\w-]+)"')
 
 
 def page(title: str, body: str, fields: Mapping[str, str], scripts: Sequence[str], data: object) -> str:
     """`body` and `scripts` are files of `web/`; `fields` are what stands in the body, as text."""
-    filled = _FIELD.sub(lambda found: escaped(fields[found[1]]), _file(body))
+    filled = _FIELD.sub(lambda found: escaped(fields[found[1]] if found[1] else say(found[2], **fields)), _file(body))
     tip = '<div id="tip" role="tooltip" hidden></div>'
     there = f'<script type="application/octet-stream" id="data">{packed(data)}</script>'
-    return document(title, f"{filled}\n{tip}\n{there}", "\n".join(map(_file, scripts)))
+    return document(title, f"{filled}\n{tip}\n{there}", _with_words("\n".join(map(_file, scripts))))
+
+
+def _with_words(script: str) -> str:
+    """With the sentences that it asks for, and the terms."""
+    words = {}
+    for id_ in (*_ID.findall(script), *catalogue("terms")):
+        room = id_.partition(".")[0]
+        words[id_] = translation(spoken(), room).get(id_) or catalogue(room)[id_]
+    told = json.dumps(words, ensure_ascii=False).replace("<", r"\u003c")
+    return script.replace("const WORDS = {};", f"const WORDS = {told};", 1)
 
 
 def document(title: str, body: str, script: str = "") -> str:

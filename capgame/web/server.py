@@ -29,7 +29,7 @@ from capgame.errors import BadInput, Problem
 from capgame.web.players import Evening, Player, Players, Row, played_by_any, results, shown_name, table
 from capgame.web.served_games import ServedGame, ServedGames
 from capgame.web.visitor import Visit
-from capgame.words import say
+from capgame.words import say, spoken
 
 # Cookies: a browser has one jar for all servers of a machine, so the name of each ends with what is the server's own.
 PLAYER, TEACHER = "capgame-player", "capgame-teacher"
@@ -58,6 +58,7 @@ class Server:
         self._url = urlsplit(url)
         loader = jinja2.PackageLoader("capgame.web", "pages")
         self._pages = jinja2.Environment(loader=loader, autoescape=True, trim_blocks=True)
+        self._pages.globals.update(say=say, spoken=spoken)
 
     def app(self) -> web.Application:
         app = web.Application(middlewares=[self._guard])

@@ -226,7 +226,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         (["--model", "register", "--steps", "many"], "--steps: 'many' is not a whole number"),
         (["--model", "register", "--steps", "0"], "--steps: '0' is not a whole number"),
         (["--model", "register", "--values", "k"], "--values: 'k' is not keyed or plain"),
-        (["--model", "register", "--initial", "["], "--initial:1:2: EDN: is not whole"),
+        (["--model", "register", "--initial", "["], "--initial:1:2: EDN: is not complete"),
         (["--model", "register", "--initial", "1 2"], "--initial: '1 2' is not one value"),
         (["--model", "register", "--parameter", "seats"], "--parameter: 'seats' is not KEY=VALUE"),
         (

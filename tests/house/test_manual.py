@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -32,8 +33,15 @@ def test_the_reference_of_levels_names_every_key() -> None:
     )
 
 
+def test_the_page_of_commands_is_in_the_readers_language() -> None:
+    english, chinese = (capgame("docs", "commands", "--lang", language).stdout for language in ("en", "zh"))
+    assert "## capgame rank\n\nVerify many runs and rank them." in english
+    assert "## capgame rank\n\n验证多局，排出名次。" in chinese
+    assert re.findall("`[^`]+`", english) == re.findall("`[^`]+`", chinese), "what is typed stays"
+
+
 def test_each_topic_is_listed() -> None:
-    assert {line.split()[0] for line in capgame("docs").stdout.splitlines()[1:]} == set(topics())
+    assert {line.split()[0] for line in capgame("docs").stdout.splitlines()[1:]} == {"commands", *topics()}
     assert "did you mean levels" in capgame("docs", "level").stderr
 
 

@@ -18,7 +18,12 @@ const $ = (id) => document.getElementById(id);
 const clock = (at) => `${Math.floor(at / SECOND / 60)}:${String(Math.floor((at / SECOND) % 60)).padStart(2, "0")}`;
 const tenths = (at) => `${clock(at)}.${Math.floor((at / SECOND) * 10) % 10}`;
 const percent = (share) => `${+(Math.floor(share * 10000 + 1e-6) / 100).toFixed(2)}%`; // 100% means all of it
-const plural = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+const WORDS = {}; // sentences by id, each with its forms for one and for many: html.py puts them in
+function say(id, named = {}) {
+  const form = WORDS[id].at(named.count === 1 ? 0 : -1);
+  return form.replace(/\{(\w+)\}/g, (_, name) => (name === "count" ? named.count.toLocaleString("en") : named[name]));
+}
+const term = (word) => WORDS[`terms.${word}`]?.[0] ?? word; // a role, a state, what became of a request
 // Chinese, Japanese and Korean letters and most emoji are as wide as two others; an accent belongs to its letter.
 const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Emoji_Presentation}\u3000-\u303f\uff01-\uff60]/u;
 const letters = (text) => (Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(text), (it) => it.segment) : [...text]);

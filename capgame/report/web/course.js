@@ -15,8 +15,8 @@ function drawCourse(width, film, product) {
     faults.map((fault, i) => drawFault(fault, lanes[i] * 18, across, ends(fault), width)),
     product.seconds.map((second, i) => drawSecond(second, i, across(i * SECOND), Math.max(1, one - 0.6), served, most)),
     drawBudget(product, 0, "unanswered", across, budgets), drawBudget(product, 1, "wrong", across, budgets),
-    s("text", { x: LEFT, y: budgets.top - 8, fill: "var(--muted)", "font-size": 11 }, "what is left of ",
-      s("tspan", { fill: "var(--unanswered)" }, "uptime"), " and ", s("tspan", { fill: "var(--wrong)" }, "truth")),
+    s("text", { x: LEFT, y: budgets.top - 8, fill: "var(--muted)", "font-size": 11 }, say("browser.budgets-left"),
+      s("tspan", { fill: "var(--unanswered)" }, say("cli.head-uptime")), say("browser.and"), s("tspan", { fill: "var(--wrong)" }, say("cli.head-truth"))),
     product.wrongs.map((wrong) => s("path", { d: `M${across(wrong.at)} ${moves - 9}l3.5 6h-7z`, fill: "var(--wrong)", "data-tip": `≠ ${tenths(wrong.at)} ${wrong.told}` })),
     drawMoves(film.moves, across, moves, width),
     drawAxis(span, across, moves + 44, width),
@@ -27,7 +27,7 @@ function drawCourse(width, film, product) {
 function drawFault([text, kind, begins, ends], y, across, until, width) {
   const x = across(begins), long = Math.max(3, across(until) - x), label = 7.3 * cells(text);
   const inside = x + label + 8 < width;
-  return s("g", { "data-tip": `${kind}: ${text}\n${tenths(begins)} to ${ends == null ? "the end" : tenths(ends)}` },
+  return s("g", { "data-tip": `${kind}: ${text}\n${say("browser.span", { from: tenths(begins), until: ends == null ? say("browser.the-end") : tenths(ends) })}` },
     s("rect", { x, y: y + 2, width: long, height: 14, rx: 2, fill: "var(--fault_band)" }),
     s("rect", { x, y: y + 2, width: 3, height: 14, fill: "var(--fault)" }),
     s("text", { x: inside ? x + 7 : x - 5, y: y + 13, "text-anchor": inside ? "start" : "end", "font-size": 11, fill: "var(--text)" }, text));
@@ -36,7 +36,7 @@ function drawFault([text, kind, begins, ends], y, across, until, width) {
 function drawSecond([offered, inTime, late, refused, wrong], i, x, width, { top, height }, most) {
   const parts = [["ok", Math.max(0, inTime - wrong)], ["wrong", wrong], ["late", late], ["refused", refused]].filter(([, count]) => count > 0);
   let y = top + height;
-  const tip = `second ${i}: ${plural(offered, "request")}\n${parts.map(([fate, count]) => `${count} ${fate}`).join(", ")}`;
+  const tip = `${say("browser.second", { second: i, count: offered })}\n${parts.map(([fate, count]) => `${count} ${term(fate)}`).join(", ")}`;
   return s("g", { "data-tip": tip }, s("rect", { x, y: top, width, height, fill: "transparent" }), parts.map(([fate, count]) => {
     const tall = Math.max(2, (height * count) / most);
     y -= tall;

@@ -18,7 +18,7 @@ async function start() {
   else look(begin, bars.length > 150 ? begin + (end - begin) * (150 / bars.length) : end);
 }
 
-const when = (at) => (data.timed ? `${(at / SECOND).toFixed(3)} s` : `event ${Math.round(at)}`);
+const when = (at) => (data.timed ? `${(at / SECOND).toFixed(3)} s` : say("browser.event", { number: Math.round(at) }));
 
 function choose(place) {
   chosen = (place + data.anomalies.length) % data.anomalies.length;
@@ -58,9 +58,9 @@ function show() {
   showWhole(width);
   const anomaly = data.anomalies[chosen];
   $("told").textContent = anomaly ? anomaly.told : "";
-  $("which").textContent = anomaly ? `${anomaly.kind}, ${chosen + 1} of ${data.anomalies.length}` : data.lanes.length ? "" : "Nobody did anything.";
+  $("which").textContent = anomaly ? say("browser.nth-anomaly", { kind: anomaly.kind, place: chosen + 1, all: data.anomalies.length }) : data.lanes.length ? "" : say("browser.no-operations");
   $("next").disabled = $("before").disabled = !data.anomalies.length;
-  $("span").textContent = `${when(from)} to ${when(until)}${thinned > 1 ? `, one in ${thinned} drawn` : ""}`;
+  $("span").textContent = say("browser.span", { from: when(from), until: when(until) }) + (thinned > 1 ? say("browser.thinned", { thinned }) : "");
   tell();
 }
 
@@ -70,7 +70,7 @@ function drawBar(bar, row, across, width, proof, charged) {
   const x = Math.max(LABELS, across(bar.at)), right = Math.min(width - 8, bar.ended == null ? width : across(bar.ended));
   const long = Math.max(3, right - x), y = row * ROW + 20, lit = proof.has(bar), hue = bar === charged ? "wrong" : lit ? "you" : HUES[bar.fate];
   const fits = 7.3 * cells(bar.text) + 8 < long, label = Math.min(x + 5, fits ? Infinity : width - 7.3 * cells(bar.text) - 10);
-  const tip = `${data.lanes[bar.row].name}: ${bar.text}${bar.node ? `, ${bar.node}` : ""}\n${when(bar.at)} to ${bar.ended == null ? "nobody knows when" : when(bar.ended)}\n${bar.fate}`;
+  const tip = `${data.lanes[bar.row].name}: ${bar.text}${bar.node ? `, ${bar.node}` : ""}\n${say("browser.span", { from: when(bar.at), until: bar.ended == null ? say("browser.unknown-end") : when(bar.ended) })}\n${term(bar.fate)}`;
   return s("g", { "data-tip": tip, opacity: proof.size && !lit ? 0.5 : 1 },
     s("rect", { x, y, width: long, height: 20, rx: 3, fill: `var(--${hue})`, "stroke-dasharray": "4 3", stroke: bar.ended == null ? "var(--unanswered)" : "none" }),
     lit && !fits && s("rect", { x: label - 5, y, width: 7.3 * cells(bar.text) + 10, height: 20, rx: 3, fill: `var(--${hue})` }),
@@ -86,7 +86,7 @@ function drawJoin([one, other], rowOf, across) {
 function drawHappening([text, at, ends, kind], across, width, height) {
   if (at > until || (ends ?? end) < from) return null;
   const x = Math.max(LABELS, across(at)), long = Math.max(2, Math.min(width - 8, across(ends ?? end)) - x), hue = kind === "move" ? "you" : "fault";
-  return s("g", { "data-tip": `${kind}: ${text}\n${when(at)}${ends == null ? "" : ` to ${when(ends)}`}` },
+  return s("g", { "data-tip": `${kind}: ${text}\n${ends == null ? when(at) : say("browser.span", { from: when(at), until: when(ends) })}` },
     s("rect", { x, y: 0, width: long, height, fill: `var(--${hue}_band)`, opacity: 0.4 }),
     s("text", { x: x + 4, y: 12, "font-size": 11, fill: `var(--${hue})` }, clip(text, Math.max(1, Math.floor(long / 6.8)))));
 }

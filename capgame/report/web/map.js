@@ -84,10 +84,10 @@ function drawMap(where, film, frame) {
 
 function drawRegion(where, [name, , off]) {
   const at = where.regions[name];
-  return s("g", { "data-tip": `region ${name}${off ? ": cut off from most others" : ""}` },
+  return s("g", { "data-tip": say(off ? "browser.region-off" : "browser.region", { name }) },
     s("rect", { x: at.x, y: at.y, width: at.width, height: at.height, rx: 10, fill: "var(--area)" }),
     s("text", { x: at.x + 14, y: at.y + 21, "font-weight": 700 }, name.toUpperCase(),
-      off && s("tspan", { fill: "var(--fault)", "font-weight": 400, dx: 10 }, "cut off")));
+      off && s("tspan", { fill: "var(--fault)", "font-weight": 400, dx: 10 }, say("browser.cut-off"))));
 }
 
 function drawLink(where, [one, other], down) {
@@ -102,8 +102,8 @@ function drawLink(where, [one, other], down) {
 const jag = (length) => Array.from({ length: Math.ceil(length / 11) + 1 }, (_, i) => [i % 2 ? 6 : -6, Math.min(i * 11, length)]);
 
 function drawCut(where, [text, kind, sides, links, age, flapping, open]) {
-  const label = flapping ? (open ? "FLAPS, OPEN" : "FLAPS") : `CUT ${Math.floor(age / SECOND)}s`;
-  const tip = `✕ cut: ${text}\nNothing gets through${open ? " while it is closed; just now it is open" : ""}.`;
+  const label = flapping ? (open ? say("browser.flaps-open") : say("browser.flaps")) : say("browser.cut-for", { seconds: Math.floor(age / SECOND) });
+  const tip = say(open ? "browser.cut-open" : "browser.cut", { text });
   const side = (name) => sides.findIndex((names) => names.includes(name));
   const walls = kind === "regions" ? where.gutters.filter(({ one, other }) => side(one) !== side(other)) : [];
   if (walls.length) {
@@ -154,7 +154,7 @@ function drawBroken(where, one, other, glyph, colour = "var(--fault)") {
 }
 
 function drawNoise(where, [text, , , links]) {
-  return s("g", { "data-tip": `a bad line: ${text}\nMessages there are late, lost, doubled or out of order.` },
+  return s("g", { "data-tip": say("browser.bad-link", { text }) },
     once(links).map(([one, other]) => drawBroken(where, one, other, "≈", "var(--unanswered)")));
 }
 
@@ -178,7 +178,7 @@ function drawChip(where, node, frame) {
   return s("g", { "data-tip": chipTip(node), tabindex: 0, id: `node-${node.name}`, role: "img", "aria-label": chipTip(node) },
     s("rect", { x, y, width: at.width, height: at.height, rx: 7, fill: `var(--${ground})`, stroke: gone ? `var(--${hue})` : "none", "stroke-dasharray": "4 4" }),
     s("text", { x: x + 9, y: y + 20, fill: `var(--${hue})`, "font-weight": 700 }, glyph, s("tspan", { dx: 6, fill: "var(--text)" }, name)),
-    s("text", { x: right, y: y + 20, "text-anchor": "end", fill: ill || node.leads ? `var(--${hue})` : "var(--data)" }, clip(word, 9)),
+    s("text", { x: right, y: y + 20, "text-anchor": "end", fill: ill || node.leads ? `var(--${hue})` : "var(--data)" }, clip(term(word), 9)),
     s("text", { x: x + 9, y: y + 38, fill: "var(--muted)" }, node.epoch ? `${node.epoch_letter}${node.epoch}` : ""),
     s("text", { x: right, y: y + 38, "text-anchor": "end", fill: "var(--data)" }, clip(newest, 13),
       lag && s("tspan", { dx: 5, fill: node.lag > 0 ? "var(--wrong)" : "var(--unanswered)" }, lag)),
@@ -187,19 +187,19 @@ function drawChip(where, node, frame) {
 }
 
 function chipTip(node) {
-  const held = node.newest == null ? "" : `holds ${plural(node.newest, "entry").replace("entrys", "entries")}`;
-  const apart = node.lag > 0 ? `${node.lag} of its own that another history lacks` : node.lag < 0 ? `lacks ${-node.lag} of the newest` : "";
-  const epoch = node.epoch ? `${node.epoch_letter === "t" ? "term" : "epoch"} ${node.epoch}` : "";
-  const skew = Math.abs(node.clock_us) > 50000 ? `its clock is ${(node.clock_us / SECOND).toFixed(1)} s off` : "";
-  const seen = node.seen_us_ago ? `last seen ${(node.seen_us_ago / SECOND).toFixed(1)} s ago` : "";
-  const head = `${node.name} in ${node.region}: ${[node.state === "ok" ? "" : node.state, node.role].filter(Boolean).join(", ")}`;
-  return [head, [epoch, held, apart].filter(Boolean).join(" · "), `${plural(node.per_second, "request")} in the last second`, skew, seen, ...node.notes].filter(Boolean).join("\n");
+  const held = node.newest == null ? "" : say("browser.holds", { count: node.newest });
+  const apart = node.lag > 0 ? say("browser.forked", { lag: node.lag }) : node.lag < 0 ? say("browser.behind", { lag: -node.lag }) : "";
+  const epoch = node.epoch ? `${term(node.epoch_letter === "t" ? "term" : "epoch")} ${node.epoch}` : "";
+  const skew = Math.abs(node.clock_us) > 50000 ? say("browser.skew", { seconds: (node.clock_us / SECOND).toFixed(1) }) : "";
+  const seen = node.seen_us_ago ? say("browser.last-seen", { seconds: (node.seen_us_ago / SECOND).toFixed(1) }) : "";
+  const head = say("browser.node", { name: node.name, region: node.region, is: [node.state === "ok" ? "" : node.state, node.role].filter(Boolean).map(term).join(say("words.comma")) });
+  return [head, [epoch, held, apart].filter(Boolean).join(" · "), say("browser.load", { count: node.per_second }), skew, seen, ...node.notes].filter(Boolean).join("\n");
 }
 
 // From where the monitor looks: a site of a region, or one that is in none.
 function drawSeat(where, [name, region, misses, acts]) {
   const at = where.regions[region], gutter = where.gutters[0];
-  const tip = `the monitor in ${name}: ${misses.length ? `does not see ${misses.join(", ")}` : "sees everybody"}${acts ? "\nIt replaces a missing primary." : ""}`;
+  const tip = say(misses.length ? "browser.monitor-misses" : "browser.monitor-sees", { name, nodes: misses.join(", ") }) + (acts ? `\n${say("browser.monitor-acts")}` : "");
   const place = at ? { x: at.x + at.width - 12, y: at.y + 21, "text-anchor": "end" }
     : gutter && where.beside ? { x: gutter.at, y: where.height - 6, "text-anchor": "middle" } : { x: 4, y: (gutter?.at ?? 0) + 4 };
   return s("text", { ...place, "paint-order": "stroke", stroke: at ? "none" : "var(--background)", "stroke-width": 5, fill: misses.length ? "var(--fault)" : "var(--muted)", "data-tip": tip }, at ? "◎" : `◎ ${clip(name, 6)}`);
@@ -220,17 +220,22 @@ function drawCustomers(where, group) {
     x += width;
     return s("rect", { x: x - width, y: at.y + 21, width, height: 13, fill: FILL[fate] });
   });
-  const who = group.workers ? plural(group.workers, "worker") : `${group.per_second}/s customers`;
-  const words = came.filter(([, count]) => count).map(([fate, count]) => `${count} ${fate === "refused" && group.silence ? "unanswered" : fate}`);
+  const who = group.workers ? say("browser.workers", { count: group.workers }) : say("browser.customers", { rate: group.per_second });
+  const met = came.filter(([, count]) => count).map(([fate, count]) => [fate === "refused" && group.silence ? "unanswered" : fate, count]);
+  const words = met.map(([fate, count]) => `${count} ${term(fate)}`);
   const hues = { late: "unanswered", refused: "unanswered", unanswered: "unanswered" };
-  const tip = `customers in ${group.region}: ${group.per_second} requests a second, sent to ${group.asks}${group.routed ? ", by your order" : ""}\nthe last 2 s: ${words.join(", ") || "nothing yet"}${group.why ? `\nthey are told: ${group.why}` : ""}`;
+  const tip = [
+    say(group.routed ? "browser.group-routed" : "browser.group", { region: group.region, rate: group.per_second, asks: group.asks }),
+    say("browser.lately", { fates: words.join(say("words.comma")) || say("browser.nothing-yet") }),
+    group.why && say("browser.told", { why: group.why }),
+  ].filter(Boolean).join("\n");
   return s("g", { "data-tip": tip, tabindex: 0, id: `group-${group.name}`, role: "img", "aria-label": tip },
     s("rect", { x: at.x - 4, y: at.y, width: at.width + 8, height: 54, fill: "transparent" }),
     s("text", { x: at.x, y: at.y + 14, "font-weight": 700 }, "⌂ ", who),
-    s("text", { x: at.x + at.width, y: at.y + 14, "text-anchor": "end", fill: "var(--muted)" }, at.width > 190 ? `ask ${clip(group.asks, 16)}` : ""),
+    s("text", { x: at.x + at.width, y: at.y + 14, "text-anchor": "end", fill: "var(--muted)" }, at.width > 190 ? say("browser.ask", { node: clip(group.asks, 16) }) : ""),
     s("rect", { x: at.x, y: at.y + 21, width: at.width, height: 13, fill: "var(--faint)" }), bars,
     s("text", { x: at.x, y: at.y + 49 }, words.map((word, i) => {
-      const fate = word.split(" ")[1];
+      const fate = met[i][0];
       return s("tspan", { fill: `var(--${hues[fate] ?? fate})`, dx: i ? 10 : 0 }, word);
     })));
 }

@@ -61,12 +61,12 @@ function show() {
   if ($("clock").firstChild.data === tenths(now)) return;
   $("clock").firstChild.data = tenths(now);
   $("scrub").value = now / SECOND;
-  $("scrub").setAttribute("aria-valuetext", `${tenths(now)} of ${clock(film.until)}`);
+  $("scrub").setAttribute("aria-valuetext", say("browser.moment-of", { now: tenths(now), until: clock(film.until) }));
   showButton();
 }
 
 function showButton() {
-  $("play").textContent = playing ? "❚❚ pause" : now >= film.until ? "↺ again" : "▶ play";
+  $("play").textContent = say(playing ? "browser.pause" : now >= film.until ? "browser.again" : "browser.play");
 }
 
 function showFrame(place) {
@@ -77,7 +77,7 @@ function showFrame(place) {
   const over = now >= film.until, [uptime, truth, score] = over ? came() : product.stands[place];
   showBudget("uptime", product.uptime, uptime);
   showBudget("truth", product.truth, truth);
-  $("score").textContent = over ? `score ${score}` : `score ${score} so far`;
+  $("score").textContent = say(over ? "browser.score" : "browser.score-so-far", { score });
   const [tag, mood, sentence] = frame.headline;
   $("tag").textContent = tag;
   $("tag").className = `tag ${mood}`;
@@ -96,11 +96,11 @@ function came() {
 
 function showBudget(name, half, left) {
   const lost = (1e6 - left) / 1e6 * half.budget;
-  const said = left < 0 ? `overspent: ${percent(1 - left / 1e6)} of the budget` : `${percent(left / 1e6)} left`;
+  const said = left < 0 ? say("browser.overspent", { share: percent(1 - left / 1e6) }) : say("browser.left", { share: percent(left / 1e6) });
   $(`${name}-left`).textContent = said;
   $(`${name}-came`).hidden = now < film.until; // what the whole shift came to
   $(`${name}-bar`).style.width = `${Math.max(0, left) / 1e4}%`;
-  $(name).dataset.tip = `${name}: ${percent(half.slo)} is promised, which leaves a budget of ${half.budget}.\nSpent by now: ${+lost.toFixed(1)}. Whoever overspends it has lost.`;
+  $(name).dataset.tip = say("browser.budget", { name: say(name === "uptime" ? "cli.head-uptime" : "cli.head-truth"), slo: percent(half.slo), budget: half.budget, spent: +lost.toFixed(1) });
 }
 
 const GLYPHS = { fault: "✕", late: "–", wrong: "≠", you: "▸", info: "·" };
@@ -108,15 +108,15 @@ const GLYPHS = { fault: "✕", late: "–", wrong: "≠", you: "▸", info: "·"
 function showPager() {
   const lines = film.log.filter(([at]) => at <= now || now >= film.until).slice(-9).reverse();
   $("pager").replaceChildren(...lines.map(([at, kind, text]) => h("li", { class: kind },
-    h("time", {}, at > film.until ? "after" : tenths(at)), h("span", { class: kind }, GLYPHS[kind] ?? "·"), h("span", {}, text))));
-  if (!lines.length) $("pager").append(h("p", { class: "empty" }, "Nobody has called yet."));
+    h("time", {}, at > film.until ? say("pages.after") : tenths(at)), h("span", { class: kind }, GLYPHS[kind] ?? "·"), h("span", {}, text))));
+  if (!lines.length) $("pager").append(h("p", { class: "empty" }, say("browser.no-pages")));
 }
 
 // The newest wrong answer, and the operations that cannot all be right, as bars from call to return.
 function showProof() {
   const past = product.wrongs.filter((wrong) => wrong.at <= now || now >= film.until), wrong = past.at(-1);
-  $("wrong-count").textContent = `by hindsight, ${past.length} of ${product.wrongs.length}`;
-  if (!wrong) return void $("proof").replaceChildren(h("p", { class: "empty" }, product.wrongs.length ? "None yet." : "None: every answer was right."));
+  $("wrong-count").textContent = say("browser.in-hindsight", { past: past.length, all: product.wrongs.length });
+  if (!wrong) return void $("proof").replaceChildren(h("p", { class: "empty" }, product.wrongs.length ? say("browser.none-yet") : say("pages.none-wrong")));
   $("proof").replaceChildren(h("p", {}, wrong.told), h("p", {}, `${tenths(wrong.at)} ${wrong.kind}: ${wrong.why}.`), proofBars(wrong));
 }
 
@@ -124,10 +124,10 @@ function proofBars({ proof }) {
   const operations = proof.slice(0, 5).sort((one, other) => one.at - other.at);
   const begin = Math.min(...operations.map((op) => op.at)), end = Math.max(...operations.map((op) => op.ended ?? op.at), begin + 1);
   const across = (at) => 4 + (322 * (at - begin)) / (end - begin);
-  return s("svg", { viewBox: `0 0 330 ${operations.length * 30}`, role: "img", "aria-label": "the operations that cannot all be right" }, operations.map((op, i) => {
+  return s("svg", { viewBox: `0 0 330 ${operations.length * 30}`, role: "img", "aria-label": say("browser.witness") }, operations.map((op, i) => {
     const x = across(op.at), long = Math.max(5, across(op.ended ?? end) - x), lit = op === proof[0];
     const left = x < 165;
-    return s("g", { "data-tip": `${op.f} ${op.key}\n${tenths(op.at)} by ${op.who}${op.node ? `, answered by ${op.node}` : ""}` },
+    return s("g", { "data-tip": `${op.f} ${op.key}\n${say(op.node ? "browser.asked-answered" : "browser.asked", { at: tenths(op.at), who: op.who, node: op.node })}` },
       s("rect", { x: Math.min(x, 321), y: i * 30 + 17, width: long, height: 8, rx: 2, fill: lit ? "var(--wrong)" : "var(--ok)" }),
       s("text", { x: left ? x : x + Math.min(long, 326 - x), y: i * 30 + 12, "text-anchor": left ? "start" : "end", "font-size": 11, fill: "var(--data)" }, clip(`${tenths(op.at)} ${op.f} ${op.key}${op.node ? ` ${op.node}` : ""}`, 42)));
   }));
@@ -150,7 +150,7 @@ function showCopies({ nodes, fork }) {
       if (runs.at(-1)?.hue === hue) runs.at(-1).until = at + 1;
       else runs.push({ hue, from: at, until: at + 1 });
     }
-    const tip = `${node.name} holds ${node.tail_from + node.tail.length} entries, ${node.committed} of them known to be committed`;
+    const tip = say("browser.log", { name: node.name, entries: node.tail_from + node.tail.length, committed: node.committed });
     return [s("g", { "data-tip": tip }, s("text", { x: 0, y: y + 13, "font-weight": 700 }, clip(node.name, 8)),
       s("rect", { x: 64, y: y + 2, width: 264, height: 14, fill: "var(--area)" }),
       runs.map(({ hue, from, until }) => s("rect", { x: 64 + (from - first) * wide, y: y + 2, width: (until - from) * wide, height: 14, fill: hue === "wrong" ? "url(#wrong)" : `var(--${hue})` })))];
