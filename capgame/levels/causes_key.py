@@ -17,7 +17,7 @@ from capgame.levels.key import ConvertedFrom, Key, ValueType
 from capgame.levels.names import Names
 from capgame.levels.shapes import RATE, steps
 from capgame.levels.value_types import Line, choose, named
-from capgame.words import say
+from capgame.words import later, say
 
 IF, OR = "if", "or"
 CAUSES_MAX = 8
@@ -30,11 +30,16 @@ Group = Annotated[str, named(lambda text, names: choose(text, names.groups, say(
 class RootCause:
     """One of several things that may be behind the same pages."""
 
-    was: Annotated[Line, Key("was", "what it really was: the postmortem tells", example="n1 was dead.", hashed=False)]
+    was: Annotated[Line, Key("was", later("reference.what-it-really-was"), example="n1 was dead.", hashed=False)]
     clients: Annotated[
         tuple[tuple[str, tuple[RateStep, ...]], ...],
         ConvertedFrom(dict[Group, Rates], lambda found: tuple(found.items())),
-        Key("clients", "how often customers ask on such a night", takes="`{eu: 7/s}`", unset="as in `cluster`"),
+        Key(
+            "clients",
+            later("reference.how-often-customers-ask"),
+            takes="`{eu: 7/s}`",
+            unset=later("reference.as-in-cluster"),
+        ),
     ] = ()
     name: str = ""
 

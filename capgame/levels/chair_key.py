@@ -27,7 +27,7 @@ from capgame.nemesis.cuts import HOLDER, Topology, asks, parse_cut, parse_link, 
 from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.sentences import label, spell
 from capgame.nemesis.words import COMMON_KEYS, FAULTS, Fault, Target
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -72,11 +72,13 @@ def _begun(node: Node) -> Node:
 class Word:
     """A fault on offer. Its target is as written, with its places; it begins at 0."""
 
-    price: Annotated[int, count(1, PRICE_MAX), Key("price", "what each such fault costs", example="2")]
+    price: Annotated[int, count(1, PRICE_MAX), Key("price", later("reference.what-each-such-fault"), example="2")]
     fault: Annotated[
         Fault,
         ValueType(read_open_fault, open_fault),
-        Key("is", "the fault: `X`, `Y` and `Z` are machines", takes="a fault without `at`", example="{cut: X | *}"),
+        Key(
+            "is", later("reference.the-fault-x-y"), takes=later("reference.a-fault-without-at"), example="{cut: X | *}"
+        ),
     ]
 
 
@@ -170,41 +172,51 @@ class Chair:
 
     claim: Annotated[
         Line,
-        Key("claim", "what the cluster claims, in a sentence", example="No confirmed write is lost.", hashed=False),
+        Key("claim", later("reference.what-the-cluster-claims"), example="No confirmed write is lost.", hashed=False),
     ]
     words: Annotated[
         Words,
         ConvertedFrom(dict[str, Word], lambda found: tuple(found.items())),
-        Key("words", "the faults on offer, by name", takes="keys", example="{cut: {price: 2, is: {cut: X | *}}}"),
+        Key(
+            "words",
+            later("reference.the-faults-on-offer"),
+            takes=later("reference.keys"),
+            example="{cut: {price: 2, is: {cut: X | *}}}",
+        ),
     ]
     breaks: Annotated[
         tuple[Annotated[str, one_of(BREAKS, "a contract or a kind of wrong answer")], ...],
         Key(
-            "breaks", "the wrong answers that make it false, or the contract", takes="a list", unset="any wrong answer"
+            "breaks",
+            later("reference.the-wrong-answers-that"),
+            takes=later("reference.a-list"),
+            unset=later("reference.any-wrong-answer"),
         ),
     ] = ()
     par: Annotated[
         int,
         count(1, PRICE_MAX),
-        Key("par", "the price of the cheapest script that does it", unset="none", hashed=False),
+        Key("par", later("reference.the-price-of-the"), unset=later("reference.none"), hashed=False),
     ] = 0
-    script: Annotated[Script, Key("script", "that script", takes="a list of faults", hashed=False)] = ()
+    script: Annotated[
+        Script, Key("script", later("reference.that-script"), takes=later("reference.a-list-of-faults"), hashed=False)
+    ] = ()
     holds: Annotated[
         int,
         count(1, PRICE_MAX),
-        Key("holds", "the claim is true: all scripts up to that price were tried", unset="it breaks", hashed=False),
+        Key("holds", later("reference.the-claim-is-true"), unset=later("reference.it-breaks"), hashed=False),
     ] = 0
     obvious: Annotated[
         tuple[tuple[str, tuple[Fault, ...]], ...],
         ConvertedFrom(dict[str, Script], lambda found: tuple(found.items())),
-        Key("obvious", "what one tries first, and fails", takes="scripts by name", hashed=False),
+        Key("obvious", later("reference.what-one-tries-first"), takes=later("reference.scripts-by-name"), hashed=False),
     ] = ()
     remedy: Annotated[
         str,
         named(lambda text, names: choose(text, names.offers, "an offer of this level")),
-        Key("remedy", "the offer that `script` does not break", takes="an offer", hashed=False),
+        Key("remedy", later("reference.the-offer-that-script"), takes=later("reference.an-offer"), hashed=False),
     ] = ""
-    afterwards: Annotated[Prose, Key("afterwards", "the last sentence, once it is over", hashed=False)] = ""
+    afterwards: Annotated[Prose, Key("afterwards", later("reference.the-last-sentence-once"), hashed=False)] = ""
 
 
 def check_chair(chair: Chair, info: "ValidationInfo") -> Chair:

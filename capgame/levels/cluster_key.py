@@ -30,7 +30,7 @@ from capgame.sim.capacity import QUEUE_US
 from capgame.sim.cluster import Monitor
 from capgame.strategies import STRATEGIES
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, parse_instant, parse_rate, show_rate
-from capgame.words import listed, say
+from capgame.words import later, listed, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -62,21 +62,28 @@ class MonitorKeys:
         *DISTINCT,
         Key(
             "sites",
-            "where it sits: regions, nodes, or names of their own, which cuts may name",
+            later("reference.where-it-sits-regions"),
             takes="`[east, west, cloud]`",
-            unset="the copies",
+            unset=later("reference.the-copies"),
         ),
     ] = ()
     quorum: Annotated[
-        int, count(1, NODES_MAX), Key("quorum", "how many sites must miss a machine", unset="more than half")
+        int,
+        count(1, NODES_MAX),
+        Key("quorum", later("reference.how-many-sites-must"), unset=later("reference.more-than-half")),
     ] = 0
     at: Annotated[
         str,
         named(read_seat),
-        Key("at", "through whose eyes the console sees", takes="a site", unset="the first"),
+        Key(
+            "at",
+            later("reference.through-whose-eyes-the"),
+            takes=later("reference.a-site"),
+            unset=later("reference.the-first"),
+        ),
     ] = ""
-    auto: Annotated[Switch, Key("auto", "it promotes by itself: what the knob `failover` begins with")] = False
-    detect_us: Annotated[Length, Key("detect", "for how long they must miss it: the knob `detect`")] = 3 * SECOND_US
+    auto: Annotated[Switch, Key("auto", later("reference.it-promotes-by-itself"))] = False
+    detect_us: Annotated[Length, Key("detect", later("reference.for-how-long-they"))] = 3 * SECOND_US
 
 
 def make_monitor(keys: MonitorKeys) -> Monitor:
@@ -209,16 +216,16 @@ class Region:
     nodes: Annotated[
         tuple[str, ...],
         parsed(read_nodes, NODES),
-        Key("nodes", "its machines, words with blanks between", takes="`n1 n2`", example="n1 n2"),
+        Key("nodes", later("reference.its-machines-words-with"), takes="`n1 n2`", example="n1 n2"),
     ]
     clients: Annotated[
         tuple[RateStep, ...],  # empty: nobody lives there
         ValueType(read_clients, steps(RATE)),
         Key(
             "clients",
-            "how often its customers ask",
+            later("reference.how-often-its-customers"),
             takes="`20/s`, `{0s: 1/s, 30s: 5/s}`",
-            unset="nobody",
+            unset=later("reference.nobody"),
             default=(),
         ),
     ]
@@ -238,7 +245,7 @@ class Cluster:
         ConvertedFrom(dict[str, Region], lambda found: tuple(replace(each, name=name) for name, each in found.items())),
         Key(
             "regions",
-            "the regions; each is also the name of its customers",
+            later("reference.the-regions-each-is"),
             takes="`{us: ..., eu: ...}`",
             example="{us: {nodes: n1 n2, clients: 20/s}}",
         ),
@@ -247,7 +254,7 @@ class Cluster:
         RoundTrips,
         Key(
             "rtt",
-            "round trips between machines: inside a region, and for each pair",
+            later("reference.round-trips-between-machines"),
             takes="`{inside: 2ms, us~eu: 80ms}`",
             example="{inside: 2ms, us~eu: 80ms}",
         ),
@@ -256,59 +263,57 @@ class Cluster:
         RoundTrips,
         Key(
             "client-rtt",
-            "round trips of customers, where they are not the machines'",
-            takes="like `rtt`",
-            unset="as `rtt`",
+            later("reference.round-trips-of-customers"),
+            takes=later("reference.like-rtt"),
+            unset=later("reference.as-rtt"),
             default={},
         ),
     ]
-    jitter_ppm: Annotated[Share, Key("jitter", "how much a message's way varies")] = 100_000
+    jitter_ppm: Annotated[Share, Key("jitter", later("reference.how-much-a-message"))] = 100_000
     ops: Annotated[
         str | None,
         named(read_region),
         Key(
             "ops",
-            "where the console lives; moves then need a way to their node",
-            takes="a region",
-            unset="out of band",
+            later("reference.where-the-console-lives"),
+            takes=later("reference.a-region"),
+            unset=later("reference.out-of-band"),
         ),
     ] = None
     capacity_milli: Annotated[  # operations per 1,000 seconds
         int | None,
         parsed(read_capacity, PACE, "a rate"),
-        Key("capacity", "operations that a machine can do: requests and replicated writes", unset="any"),
+        Key("capacity", later("reference.operations-that-a-machine"), unset=later("reference.any")),
     ] = None
-    queue_us: Annotated[Length, Key("queue", "the work that waits at a machine; more is refused, or dropped")] = (
-        QUEUE_US
-    )
+    queue_us: Annotated[Length, Key("queue", later("reference.the-work-that-waits"))] = QUEUE_US
     service_us: Annotated[
         int | None,
         LENGTH,
         Key(
             "service",
-            "what an operation takes, instead of `capacity`",
-            takes="a time",
-            unset="none; 1ms where it is slow",
+            later("reference.what-an-operation-takes"),
+            takes=later("reference.a-time"),
+            unset=later("reference.none-1ms-where-it"),
         ),
     ] = None
     lag_us: Annotated[
         dict[NodeName, Length],
-        Key("lag", "how old what reaches a backup asynchronously is", takes="`{n2: 800ms}`", unset="0"),
+        Key("lag", later("reference.how-old-what-reaches"), takes="`{n2: 800ms}`", unset="0"),
     ] = field(default_factory=dict)
     resource: Annotated[
-        Nodes, Key("resource", "the server that locks protect; it is no replica", takes="a list of one node")
+        Nodes, Key("resource", later("reference.the-server-that-locks"), takes=later("reference.a-list-of-one"))
     ] = ()
     witnesses: Annotated[
         tuple[Annotated[str, named(read_witness)], ...],
         *DISTINCT,
-        Key("witness", "nodes that vote, and store, serve and acknowledge nothing", takes="a list of nodes"),
+        Key("witness", later("reference.nodes-that-vote-and"), takes=later("reference.a-list-of-nodes")),
     ] = ()
     monitor: Annotated[
         Monitor | None,
         ConvertedFrom(MonitorKeys, make_monitor),
-        Key("monitor", "what looks at the machines, and may replace a primary", takes="keys"),
+        Key("monitor", later("reference.what-looks-at-the"), takes=later("reference.keys")),
     ] = None
-    fog: Annotated[Switch, Key("fog", "nodes are seen as the monitor last saw them, budgets 5 s late")] = False
+    fog: Annotated[Switch, Key("fog", later("reference.nodes-are-seen-as"))] = False
     shards: Annotated[
         tuple[tuple[str, tuple[str, ...]], ...],
         ConvertedFrom(
@@ -316,7 +321,7 @@ class Cluster:
         ),
         Key(
             "shards",
-            "which nodes hold the keys of a prefix, where not all hold all (`quorum`; `causal`, some in every region)",
+            later("reference.which-nodes-hold-the"),
             takes="`{acl: [n1, n3], posts: [n2, n4]}`",
         ),
     ] = ()
@@ -324,18 +329,18 @@ class Cluster:
         Nodes,
         Key(
             "prefer",
-            "who is to hold every key, first choice first",
-            takes="a list of nodes",
-            unset="each key has choices of its own",
+            later("reference.who-is-to-hold"),
+            takes=later("reference.a-list-of-nodes"),
+            unset=later("reference.each-key-has-choices"),
         ),
     ] = ()
     chain: Annotated[
         Nodes,
         Key(
             "chain",
-            "the order of a `chain`, head first; who is not named is outside",
-            takes="a list of nodes",
-            unset="that of the nodes",
+            later("reference.the-order-of-a"),
+            takes=later("reference.a-list-of-nodes"),
+            unset=later("reference.that-of-the-nodes"),
         ),
     ] = ()
 

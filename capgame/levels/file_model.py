@@ -11,6 +11,7 @@ from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Wit
 
 from capgame.levels.key import Checked, ConvertedFrom, Shaped, Spread, T, found_in, keys_of
 from capgame.levels.names import Mapping
+from capgame.words import ENGLISH, speaking
 
 
 class Keys(BaseModel):
@@ -27,9 +28,11 @@ def model_of(made: type) -> type[Keys]:
         key = declared.key
         default: dict[str, Any] = {} if key.example else {"default_factory": declared.default}
         examples = [key.example] if key.example else None
+        with speaking(ENGLISH):  # it is kept, and goes into the schema
+            says = declared.row().says
         rows[name] = (
             _in_file(declared.kind),
-            pydantic.Field(alias=key.name, description=declared.row().says, examples=examples, **default),
+            pydantic.Field(alias=key.name, description=says, examples=examples, **default),
         )
     return create_model(made.__name__, __base__=Keys, __doc__=made.__doc__, **rows)
 

@@ -19,11 +19,12 @@ from capgame.levels.expect import FUNCTIONS, PATHS, SHORT
 from capgame.levels.level import Level
 from capgame.levels.names import Mapping, Sequence
 from capgame.levels.reading import read_with_places
-from capgame.levels.shapes import Shape
+from capgame.levels.shapes import FAULT_KEYS, Shape, knob
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.strategies import STRATEGIES
 from capgame.values.units import parse_duration
+from capgame.words import ENGLISH, speaking, spoken
 
 ANYBODY = ("leader", "primary", "majority", "halves")  # whom a fault may mean without a name
 
@@ -63,7 +64,7 @@ def _told(path: tuple[Step, ...], shapes: list[Shape]) -> str:
     """What the innermost key is for, that says it."""
     for length in range(len(path), 0, -1):
         found = shapes if length == len(path) else list(_shapes(_schema(), path[:length]))
-        says = next((str(shape["description"]) for shape in found if "description" in shape), "")
+        says = next((_said(shape["description"]) for shape in found if "description" in shape), "")
         if says:
             return f"{path[length - 1]}: {says}" if isinstance(path[length - 1], str) else says
     return ""
@@ -121,7 +122,25 @@ def _open_keys(shapes: list[Shape], path: tuple[Step, ...], level: Level | None)
 def _descriptions(shape: Shape) -> Iterator[str]:
     for one in (shape, *shape.get("anyOf", ())):
         if "description" in one:
-            yield str(one["description"])
+            yield _said(one["description"])
+
+
+def _said(description: str) -> str:
+    """The schema is English, whatever is spoken."""
+    return description if spoken() == ENGLISH else _translated(spoken()).get(description, description)
+
+
+@cache
+def _translated(language: str) -> dict[str, str]:
+    from capgame.levels.editor_schema import rows
+
+    def every(language: str) -> list[str]:
+        with speaking(language):
+            knobs = [knob(one)["description"] for each in STRATEGIES.values() for one in each.knobs.values()]
+            faults = [one.help for word in FAULTS.values() for one in (word, *word.options)]
+            return [*(row.says for row in rows()), *map(str, (*knobs, *faults, *FAULT_KEYS.values()))]
+
+    return dict(zip(every(ENGLISH), every(language), strict=True))
 
 
 def _choices(shapes: list[Shape]) -> list[str]:

@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, get_type_hints
 
 from capgame.levels.names import Node
 from capgame.levels.shapes import Shape
+from capgame.words import say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -100,7 +101,9 @@ class Row(NamedTuple):
     @property
     def says(self) -> str:
         """What an editor shows."""
-        return f"{self.help} — {self.takes}" + (f" (default: {self.default})" if self.default else "")
+        if not self.default:
+            return say("reference.says", help=self.help, takes=self.takes)
+        return say("reference.says-default", help=self.help, takes=self.takes, default=self.default)
 
 
 class Declared(NamedTuple):
@@ -116,7 +119,9 @@ class Declared(NamedTuple):
 
     def row(self, path: str = "") -> Row:
         value = found_in(self.kind, ValueType)
-        return Row(path, self.key.takes or (value.takes if value else "keys"), self._unset(value), self.key.help)
+        return Row(
+            path, self.key.takes or (value.takes if value else say("reference.keys")), self._unset(value), self.key.help
+        )
 
     def _unset(self, value: ValueType | None) -> str:
         """What holds without it, in words."""
@@ -125,7 +130,7 @@ class Declared(NamedTuple):
         default = self.default()
         if isinstance(default, tuple) and default:
             return f"[{', '.join(map(str, default))}]"
-        return value.show(default) if value and default not in ("", (), None) else "none"
+        return value.show(default) if value and default not in ("", (), None) else say("reference.none")
 
 
 @cache

@@ -52,7 +52,7 @@ from capgame.nemesis.words import Fault
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.units import SECOND_US, on_night, show_duration
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -155,27 +155,33 @@ def _strategy(info: "ValidationInfo", names: Names) -> str | None:
 class Play:
     """A run of the level with a claim about how it ends."""
 
-    name: Annotated[Line, Key("name", "the play named `reference` proves the win", example="idle")]
+    name: Annotated[Line, Key("name", later("reference.the-play-named-reference"), example="idle")]
     strategy: Annotated[  # an offer
         str,
         named(read_offer_name),
-        Key("strategy", "what it is played with", takes="an offer", unset="the first"),
+        Key(
+            "strategy",
+            later("reference.what-it-is-played"),
+            takes=later("reference.an-offer"),
+            unset=later("reference.the-first"),
+        ),
     ] = ""
     knobs: Annotated[
         tuple[tuple[str, str], ...],
         ValueType(read_knobs, preset_shape),
-        Key("knobs", "its plan; only knobs that `plan.knobs` lists", takes="`{reads: lease}`"),
+        Key("knobs", later("reference.its-plan-only-knobs"), takes="`{reads: lease}`"),
     ] = ()
-    seed: Annotated[Seed, Key("seed", "its night", unset="the level's")] = ""
+    seed: Annotated[Seed, Key("seed", later("reference.its-night"), unset=later("reference.the-level-s"))] = ""
     cause: Annotated[
-        str, named(read_cause), Key("cause", "instead of a seed: a night with this cause", takes="a cause")
+        str, named(read_cause), Key("cause", later("reference.instead-of-a-seed"), takes=later("reference.a-cause"))
     ] = ""
     moves: Annotated[
         tuple[Annotated[str, ValueType(read_move, TEXT)], ...],
-        Key("moves", "what the operator does; a move may end with `if dead or slow`", takes="`[16s route eu n1]`"),
+        Key("moves", later("reference.what-the-operator-does"), takes="`[16s route eu n1]`"),
     ] = ()
     expect: Annotated[
-        tuple[Annotated[str, named(read_claim)], ...], Key("expect", "how it ends", takes="a list of claims")
+        tuple[Annotated[str, named(read_claim)], ...],
+        Key("expect", later("reference.how-it-ends"), takes=later("reference.a-list-of-claims")),
     ] = ()
     where: str = ""  # file:line:column
     written: tuple[str, ...] = ()  # its moves with their `if`; `moves` are those of its own night
@@ -233,26 +239,26 @@ class Level:
     capgame: Annotated[
         str,
         one_of(("1",), "the format this version reads"),
-        Key("capgame", "the format of the file; first, so that everybody knows what it is", example="1"),
+        Key("capgame", later("reference.the-format-of-the"), example="1"),
     ] = "1"
-    id: Annotated[Slug, Key("id", "its name on the command line, and the name of its file", example="first-cut")]
-    title: Annotated[Line, Key("title", "its name on the screen", example="The First Cut", hashed=False)]
-    act: Annotated[
-        int, count(1, 9), Key("act", "the act of the campaign that it belongs to", example="1", hashed=False)
+    id: Annotated[Slug, Key("id", later("reference.its-name-on-the"), example="first-cut")]
+    title: Annotated[
+        Line, Key("title", later("reference.its-name-on-the-screen"), example="The First Cut", hashed=False)
     ]
-    number: Annotated[int, count(1, 99), Key("number", "its place in the act", default=1, hashed=False)]
-    teaches: Annotated[Prose, Key("teaches", "the one sentence that stays", hashed=False)] = ""
-    story: Annotated[Prose, Key("story", "the briefing: who calls, and what is at stake", hashed=False)] = ""
+    act: Annotated[int, count(1, 9), Key("act", later("reference.the-act-of-the"), example="1", hashed=False)]
+    number: Annotated[int, count(1, 99), Key("number", later("reference.its-place-in-the"), default=1, hashed=False)]
+    teaches: Annotated[Prose, Key("teaches", later("reference.the-one-sentence-that"), hashed=False)] = ""
+    story: Annotated[Prose, Key("story", later("reference.the-briefing-who-calls"), hashed=False)] = ""
     cluster: Annotated[
         Cluster,
-        Key("cluster", "the machines, and the distances between them", example="{regions: ..., rtt: ...}"),
+        Key("cluster", later("reference.the-machines-and-the"), example="{regions: ..., rtt: ...}"),
     ]
     offers: Annotated[
         tuple[Offer, ...],
         ValueType(read_offers, offer_shape),
         Key(
             "strategies",
-            "offers by name, with the knobs they preset; `is` names the strategy, `unlock: first-win` hides one",
+            later("reference.offers-by-name-with"),
             takes="`{raft: {pre-vote: on}}`",
             example="{raft: {}}",
         ),
@@ -260,7 +266,7 @@ class Level:
     workload: Annotated[
         WorkloadSpec,
         ValueType(read_workload, workload_shape, "keys"),
-        Key("workload", "what customers ask", example=WORKLOAD),
+        Key("workload", later("reference.what-customers-ask"), example=WORKLOAD),
     ]
     deadline_us: Annotated[  # of questions and of updates: {"read": 400_000, "write": 400_000}
         dict[str, int],
@@ -273,7 +279,7 @@ class Level:
         ),
         Key(
             "deadline",
-            "by when an answer counts, from the first send",
+            later("reference.by-when-an-answer"),
             takes="`400ms`, `{read: 100ms, write: 200ms}`",
             example="400ms",
         ),
@@ -281,83 +287,84 @@ class Level:
     duration_us: Annotated[
         int,
         length(SECOND_US, DURATION_MAX_US),
-        Key("duration", "how long the shift is", takes="up to 15m", example="60s"),
+        Key("duration", later("reference.how-long-the-shift"), takes=later("reference.up-to-15m"), example="60s"),
     ]
     seed: Annotated[
         Seed,
         Key(
             "seed",
-            "the name of its night; another seed is another night of the same level",
-            takes="up to 5 letters and digits, no U",
+            later("reference.the-name-of-its"),
+            takes=later("reference.up-to-5-letters"),
             example="KIWI",
         ),
     ]
     causes: Annotated[
         tuple[RootCause, ...],
         ConvertedFrom(dict[str, RootCause], listed),
-        Key("causes", "what may be behind its pages: a night draws one", takes="`{cut: ..., dead: ...}`"),
+        Key("causes", later("reference.what-may-be-behind"), takes="`{cut: ..., dead: ...}`"),
     ] = ()
     faults: Annotated[
         tuple[Annotated[Fault, ValueType(read_fault, fault)], ...],
         Key(
             "faults",
-            "the script: `at`, `for`, a fault word with its target and options, `say`, `warn`, `page` (2s later), `if`",
-            takes="a list",
+            later("reference.the-script-at-for"),
+            takes=later("reference.a-list"),
             default=(),
         ),
     ]
     pages: Annotated[
-        tuple[Page, ...], Key("pages", "calls to the player beside those of the faults", takes="a list")
+        tuple[Page, ...], Key("pages", later("reference.calls-to-the-player"), takes=later("reference.a-list"))
     ] = ()
     moves: Annotated[
         MoveRules,
         Key(
             "moves",
-            "what the operator may do; without it nothing",
-            unset="none",
+            later("reference.what-the-operator-may"),
+            unset=later("reference.none"),
             default=MoveRules(0, 20 * SECOND_US, ()),
         ),
     ]
     plan_knobs: Annotated[
         tuple[str, ...],
         ConvertedFrom(Plan, lambda plan: plan.knobs),
-        Key("plan", "what may be set before the shift", takes="keys"),
+        Key("plan", later("reference.what-may-be-set"), takes=later("reference.keys")),
     ] = ()
-    score: Annotated[ScoreRules, Key("score", "the promises, the prices and the stars", example="{uptime: 93%}")]
+    score: Annotated[ScoreRules, Key("score", later("reference.the-promises-the-prices"), example="{uptime: 93%}")]
     products: Annotated[
         tuple[Product, ...],
         # Nothing is read here: `products.py` reads the level once for each, and puts them in.
         ValueType(lambda *_: (), {"type": "object", "minProperties": LEAST, "maxProperties": MOST}),
         Key(
             "products",
-            "several services instead of `workload` and `strategies`; a knob is then `bank.reads`",
+            later("reference.several-services-instead-of"),
             takes="`{cart: {share: 60%, workload: ..., strategies: ..., deadline: ..., score: ...}, bank: ...}`",
         ),
     ] = ()
     plays: Annotated[
         tuple[Play, ...],
-        Key("plays", "runs of the level with their claims; tests and the lint run them", takes="a list", hashed=False),
+        Key("plays", later("reference.runs-of-the-level"), takes=later("reference.a-list"), hashed=False),
     ] = ()
     lesson: Annotated[
         Lesson,
         Key(
             "lesson",
-            "what the level cannot be won without; left out, it may be won by anybody",
-            unset="none",
+            later("reference.what-the-level-cannot"),
+            unset=later("reference.none"),
             hashed=False,
         ),
     ] = field(default_factory=Lesson)
     hints: Annotated[
         tuple[Prose, ...],
-        Key("hints", "help, one more each time it is asked for", takes="a list of prose", hashed=False),
+        Key("hints", later("reference.help-one-more-each"), takes=later("reference.a-list-of-prose"), hashed=False),
     ] = ()
-    debrief: Annotated[Debrief, Key("debrief", "what the postmortem ends with", unset="none", hashed=False)] = field(
-        default_factory=Debrief
-    )
+    debrief: Annotated[
+        Debrief,
+        Key("debrief", later("reference.what-the-postmortem-ends"), unset=later("reference.none"), hashed=False),
+    ] = field(default_factory=Debrief)
     chair: Annotated[
         Chair | None,
         ConvertedFrom(Chair, check_chair),
-        Key("chair", "the puzzle of whoever breaks the cluster: what it claims, and with which faults", unset="none"),
+        Key("chair", later("reference.the-puzzle-of-whoever"), unset=later("reference.none")),
     ] = None
     cause: str = ""  # that of its night
     written: Written | None = None  # where it has causes

@@ -23,7 +23,7 @@ from capgame.levels.night import play_on
 from capgame.levels.products import named_twice, placed, read_checked
 from capgame.levels.shapes import TEXT
 from capgame.levels.yaml_reader import read_yaml
-from capgame.words import say
+from capgame.words import later, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,11 +31,11 @@ class Playtest:
     """Plays, and the level that they are of."""
 
     level: Annotated[  # found before its plays can be read
-        Level, ValueType(lambda *_: None, TEXT), Key("level", "its id, or a path from this file", example="first-cut")
+        Level, ValueType(lambda *_: None, TEXT), Key("level", later("reference.its-id-or-a"), example="first-cut")
     ]
     plays: Annotated[
         tuple[Play, ...],
-        Key("plays", "as in a level", example="[{name: idle, expect: [outcome is lost]}]"),
+        Key("plays", later("reference.as-in-a-level"), example="[{name: idle, expect: [outcome is lost]}]"),
     ]
 
 

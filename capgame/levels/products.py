@@ -17,7 +17,7 @@ from capgame.levels.key import Key
 from capgame.levels.level import LEAST, MOST, Level, Offer, Play, Product
 from capgame.levels.names import Mapping, Mark, Names, Scalar, Sequence, names_of, place, scalar
 from capgame.values.units import WHOLE_PPM, parse_share, show_share
-from capgame.words import say
+from capgame.words import later, say
 from capgame.workloads import WORKLOADS
 
 PRODUCTS = "products"
@@ -70,7 +70,7 @@ def read_together(views: dict[str, Mapping], name: str) -> dict[str, Level]:
 class Plays:
     """All that a level with several products has for itself."""
 
-    plays: Annotated[tuple[Play, ...], Key("plays", "runs of the level with their claims")] = ()
+    plays: Annotated[tuple[Play, ...], Key("plays", later("reference.runs-of-the-level-with"))] = ()
 
 
 def read_plays(tree: Mapping, offers: tuple[Offer, ...], name: str) -> tuple[Play, ...]:

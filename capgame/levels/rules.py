@@ -117,8 +117,8 @@ DEADLINE = either(_ONE, keyed(dict.fromkeys(OPERATIONS, _ONE), OPERATIONS))
 class Deadline:
     """By when an answer counts, from the first send."""
 
-    read: Annotated[Length, Key("read", "of questions", example="100ms")]
-    write: Annotated[Length, Key("write", "of every operation that changes something", example="200ms")]
+    read: Annotated[Length, Key("read", later("reference.of-questions"), example="100ms")]
+    write: Annotated[Length, Key("write", later("reference.of-every-operation-that"), example="200ms")]
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,12 +126,16 @@ class Page:
     """A call to the player at a set time; `when` is there where a night decides that time."""
 
     at: int
-    say: Annotated[Line, Key("say", "what it reads", example="eu is slow")]
+    say: Annotated[Line, Key("say", later("reference.what-it-reads"), example="eu is slow")]
     when: Annotated[
-        When | None, named(read_page_time, WHEN), Key("at", "when it rings", takes="like a fault's", example="10s")
+        When | None,
+        named(read_page_time, WHEN),
+        Key("at", later("reference.when-it-rings"), takes=later("reference.like-a-fault-s"), example="10s"),
     ] = None
     causes: Annotated[
-        tuple[str, ...], named(read_if), Key("if", "with which causes it rings", takes="`dead or slow`", unset="all")
+        tuple[str, ...],
+        named(read_if),
+        Key("if", later("reference.with-which-causes-it"), takes="`dead or slow`", unset=later("reference.all")),
     ] = ()
 
     @classmethod
@@ -144,29 +148,29 @@ class Page:
 class MoveRules:
     """Which verbs a level allows and what pays for them."""
 
-    budget: Annotated[int, count(0, 20), Key("budget", "the attention there is at first, and at most", example="3")]
+    budget: Annotated[int, count(0, 20), Key("budget", later("reference.the-attention-there-is"), example="3")]
     refill_us: Annotated[
         int,
         length(SECOND_US, DURATION_MAX_US),
-        Key("refill", "how long until one more has come back", default=20 * SECOND_US),
+        Key("refill", later("reference.how-long-until-one"), default=20 * SECOND_US),
     ]
     allow: Annotated[
         tuple[VerbName, ...],
         Key(
             "allow",
-            "`capgame moves` lists them, with their prices; undoing comes along",
-            takes="a list of verbs",
+            later("reference.capgame-moves-lists-them"),
+            takes=later("reference.a-list-of-verbs"),
             example="[route]",
         ),
     ]
     knobs: Annotated[
         tuple[Annotated[str, named(read_live_knob, knob_names)], ...],
-        Key("knobs", "what `tune` may turn during the shift", takes="a list of knobs"),
+        Key("knobs", later("reference.what-tune-may-turn"), takes=later("reference.a-list-of-knobs")),
     ] = ()
     from_page: Annotated[
         bool,
         parsed(read_from, among((START, FIRST_PAGE)), f"`{START}`, `{FIRST_PAGE}`"),
-        Key("from", "with `page` nobody is at the console before the pager rings", unset=f"`{START}`"),
+        Key("from", later("reference.with-page-nobody-is"), unset=f"`{START}`"),
     ] = False
 
 
@@ -176,7 +180,7 @@ class Plan:
 
     knobs: Annotated[
         tuple[Annotated[str, named(read_offered_knob, knob_names)], ...],
-        Key("knobs", "they are open in the plan, to `--knob` and to plays", takes="a list of knobs"),
+        Key("knobs", later("reference.they-are-open-in"), takes=later("reference.a-list-of-knobs")),
     ] = ()
 
 
@@ -187,36 +191,38 @@ class ScoreRules:
     model: Annotated[
         str,
         one_of(MODELS, "a consistency model"),
-        Key("model", "what an answer may be", unset="the workload's", default=""),
+        Key("model", later("reference.what-an-answer-may"), unset=later("reference.the-workload-s"), default=""),
     ]
-    uptime_ppm: Annotated[
-        Slo, Key("uptime", "the promise to answer in time; `truth` pays for wrong answers", example="93%")
-    ]
-    truth_ppm: Annotated[Slo, Key("truth", "the promise not to be wrong", default=990_000)]
+    uptime_ppm: Annotated[Slo, Key("uptime", later("reference.the-promise-to-answer"), example="93%")]
+    truth_ppm: Annotated[Slo, Key("truth", later("reference.the-promise-not-to"), default=990_000)]
     prices: Annotated[  # kind: price as decimal text, in units of one served operation
         tuple[tuple[str, str], ...],
         priced(ANOMALIES, "a kind of wrong answer"),
         Key(
             "prices",
-            "what a wrong answer costs, in answers not given",
+            later("reference.what-a-wrong-answer"),
             takes="`{stale-read: 2}`",
-            unset="1 each",
+            unset=later("reference.1-each"),
         ),
     ] = ()
     weights: Annotated[
         tuple[tuple[str, str], ...],
         priced(ALL_OPERATIONS, "an operation"),
-        Key("weights", "what an answer is worth, by operation", takes="`{add: 2}`", unset="1 each"),
+        Key("weights", later("reference.what-an-answer-is"), takes="`{add: 2}`", unset=later("reference.1-each")),
     ] = ()
     contracts: Annotated[
         tuple[Annotated[str, one_of(CONTRACTS, "a contract")], ...],
-        Key("contracts", f"promises that no score buys back: {', '.join(map(code, CONTRACTS))}", takes="a list"),
+        Key(
+            "contracts",
+            later("reference.contracts", contracts=", ".join(map(code, CONTRACTS))),
+            takes=later("reference.a-list"),
+        ),
     ] = ()
     stars: Annotated[
         tuple[int, int],
         ConvertedFrom(tuple[Annotated[int, count(500, 1000)], ...], read_stars),
         Shaped({"minItems": 2, "maxItems": 2, "contains": {"minimum": THIRD_STAR_MIN}}),
-        Key("stars", "the second star's and the third's; the third at least 800", takes="two scores"),
+        Key("stars", later("reference.the-second-star-s"), takes=later("reference.two-scores")),
     ] = (700, 850)
 
 
@@ -229,18 +235,21 @@ class Lesson:
         ValueType(read_without, WITHOUT),
         Key(
             "without",
-            "these moves, or any knob of the reference's plan",
-            takes="a list of verbs, or `plan`",
+            later("reference.these-moves-or-any"),
+            takes=later("reference.a-list-of-verbs-or"),
             example="[route]",
         ),
     ] = ()
-    foresight: Annotated[Prose, Key("foresight", "why a move from before the first page may win here")] = ""
+    foresight: Annotated[Prose, Key("foresight", later("reference.why-a-move-from"))] = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Debrief:
     """What the postmortem leaves the player with."""
 
-    aha: Annotated[Prose, Key("aha", "what one should have seen")] = ""
-    ask: Annotated[Prose, Key("ask", "a question to take along")] = ""
-    sources: Annotated[tuple[Prose, ...], Key("sources", "the incident, the paper", takes="a list of prose")] = ()
+    aha: Annotated[Prose, Key("aha", later("reference.what-one-should-have"))] = ""
+    ask: Annotated[Prose, Key("ask", later("reference.a-question-to-take"))] = ""
+    sources: Annotated[
+        tuple[Prose, ...],
+        Key("sources", later("reference.the-incident-the-paper"), takes=later("reference.a-list-of-prose")),
+    ] = ()

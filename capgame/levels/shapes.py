@@ -17,6 +17,7 @@ from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Opt
 from capgame.strategies.knob import OFF, Choice, Count, Duration, Interval, Knob, Switch
 from capgame.strategies.knob import SWITCH as SWITCHES
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, UNITS_US, show_duration
+from capgame.words import later
 
 # ── Regular expressions of what a level's readers take, bounds and all, for editors: they check texts by nothing else.
 #
@@ -194,7 +195,8 @@ def keyed(keys: dict[str, Shape], required: Iterable[str] = ()) -> Shape:
 
 
 def knob(declared: Knob) -> Shape:
-    return {**_knob_value(declared), "description": f"{declared.help} ({declared.takes}; default {declared.default})"}
+    said = later("reference.knob", help=declared.help, takes=declared.takes, default=declared.default)
+    return {**_knob_value(declared), "description": said}
 
 
 def _knob_value(declared: Knob) -> Shape:
@@ -223,13 +225,13 @@ def knobs(declared: Iterable[Knob]) -> dict[str, Shape]:
     return {name: either(*some) if len(some) > 1 else some[0] for name, some in found.items()}
 
 
-_COMMON = {
-    "at": "when it begins: `12s`; in `10s..16s` every night draws its own time; also `fault 1 + 20s`",
-    "for": "how long it holds: `20s` (default: until the shift is over)",
-    "warn": "how long before it the pager tells a symptom (default: not at all)",
-    "page": "how long after it has begun the pager rings (default: 2s)",
-    "say": "what the pager reads then (default: what the fault is)",
-    "if": "with which of the level's `causes` it happens: `dead or slow` (default: with all)",
+FAULT_KEYS = {
+    "at": later("reference.when-it-begins-12s"),
+    "for": later("reference.how-long-it-holds"),
+    "warn": later("reference.how-long-before-it"),
+    "page": later("reference.how-long-after-it"),
+    "say": later("reference.what-the-pager-reads"),
+    "if": later("reference.with-which-of-the"),
 }
 
 
@@ -237,13 +239,13 @@ def fault() -> Shape:
     """A fault: when, exactly one fault word with its target, and that word's options."""
     shapes = {"at": WHEN, "for": SPAN, "warn": LASTING, "page": LASTING, "say": TEXT}
     assert tuple(shapes) == COMMON_KEYS, COMMON_KEYS
-    common = {key: {**shape, "description": _COMMON[key]} for key, shape in {**shapes, "if": TEXT}.items()}
+    common = {key: {**shape, "description": FAULT_KEYS[key]} for key, shape in {**shapes, "if": TEXT}.items()}
     return {"type": "object", "oneOf": [_fault(row, common) for row in FAULTS.values()]}
 
 
 def open_fault() -> Shape:
     """A fault on offer: whoever takes it says when."""
-    common = {"for": {**LASTING, "description": "how long it holds (default: until the shift is over)"}}
+    common = {"for": {**LASTING, "description": later("reference.how-long-it-holds-default")}}
     return {"type": "object", "oneOf": [_fault(row, common) for row in FAULTS.values()]}
 
 

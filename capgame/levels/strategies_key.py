@@ -17,7 +17,7 @@ from capgame.levels.value_types import choose, names_in
 from capgame.levels.workload_key import UNLOCKS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, parse_knob
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -145,7 +145,7 @@ def _of_products() -> str:
 def offer_shape() -> Shape:
     offer = keyed(
         {
-            "is": {**among(STRATEGIES), "description": "the strategy that it is, where its name is another"},
+            "is": {**among(STRATEGIES), "description": later("reference.the-strategy-that-it")},
             "unlock": among(UNLOCKS),
             **knob_shapes(),
         }

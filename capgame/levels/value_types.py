@@ -18,7 +18,7 @@ from capgame.levels.names import Names, Node
 from capgame.levels.shapes import PROMISE, SHARE, SWITCH, TEXT, WORDS, Shape, among, matching, time, whole
 from capgame.values.seed import canonical
 from capgame.values.units import MINUTE_US, WHOLE_PPM, parse_duration, parse_share, show_duration, show_share
-from capgame.words import say
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -70,12 +70,12 @@ def count(low: int, high: int) -> ValueType:
             raise BadInput(Problem("", text, expected, say("cli.in-digits")))
         return int(text)
 
-    return parsed(read, whole(low, high), f"{low} to {high}")
+    return parsed(read, whole(low, high), later("reference.between", low=low, high=high))
 
 
 def length(low_us: int, high_us: int) -> ValueType:
     """A length of time within bounds, in microseconds."""
-    return parsed(length_within(low_us, high_us), time(low_us, high_us), "a time", show_duration)
+    return parsed(length_within(low_us, high_us), time(low_us, high_us), later("reference.a-time"), show_duration)
 
 
 def length_within(low_us: int, high_us: int) -> Callable[[str], int]:
@@ -170,14 +170,16 @@ PRICE: Shape = {
     "exclusiveMaximum": 1_000_000,
 }
 
-Slug = Annotated[str, parsed(read_slug, SLUG | {"type": ["string", "integer"], "minimum": 0}, "a kebab-case name")]
-Line = Annotated[str, parsed(_line, LINE, "a line")]
+Slug = Annotated[
+    str, parsed(read_slug, SLUG | {"type": ["string", "integer"], "minimum": 0}, later("reference.a-kebab-case-name"))
+]
+Line = Annotated[str, parsed(_line, LINE, later("reference.a-line"))]
 Prose = Annotated[str, parsed(_prose, {**TEXT, "maxLength": TEXT_MAX}, "prose")]
-Share = Annotated[int, parsed(parse_share, SHARE, "a share", show_share)]
-Slo = Annotated[int, parsed(_slo, PROMISE, "a share below 100%", show_share)]
+Share = Annotated[int, parsed(parse_share, SHARE, later("reference.a-share"), show_share)]
+Slo = Annotated[int, parsed(_slo, PROMISE, later("reference.a-share-below-100"), show_share)]
 Price = Annotated[str, parsed(_price, PRICE)]
-Switch = Annotated[bool, parsed(read_switch, SWITCH, "on or off", lambda on: "on" if on else "off")]
-Seed = Annotated[str, parsed(_seed, SEED | {"type": ["string", "integer"], "minimum": 0}, "a seed")]
+Switch = Annotated[bool, parsed(read_switch, SWITCH, later("reference.on-or-off"), lambda on: "on" if on else "off")]
+Seed = Annotated[str, parsed(_seed, SEED | {"type": ["string", "integer"], "minimum": 0}, later("reference.a-seed"))]
 LENGTH = length(1, DURATION_MAX_US)
 Length = Annotated[int, LENGTH]
 

@@ -23,7 +23,7 @@ from capgame.levels.names import Mapping, Node
 from capgame.levels.shapes import LENGTH, RATE, SHARE, SWITCH, Shape, among, either, keyed, matching, whole
 from capgame.levels.value_types import choose, code, read_switch
 from capgame.values.units import WHOLE_PPM, parse_duration, parse_rate, parse_share, show_share, whole_number
-from capgame.words import say
+from capgame.words import ENGLISH, later, say, speaking
 from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Parameter, Workload
 
@@ -37,15 +37,11 @@ READS = "reads"
 EXAMPLE = "{kind: register, keys: 8, reads: 70%}"
 SPAN = re.compile(r"([0-9]{1,9})\.\.([0-9]{1,9})")
 
-HOT = Parameter(
-    "hot", "share", "of the operations that one key gets, the first; the others share the rest", "all alike"
-)
+HOT = Parameter("hot", "share", later("reference.of-the-operations-that"), later("reference.all-alike"))
 COMMON = (
-    Parameter("retry", "retries", "how often a customer sends again", "0", high=RETRIES_MAX),
-    Parameter("identity", "switch", "a retry says that it is one", "on"),
-    Parameter(
-        "roaming", "share", "customers who ask in another region; each region then has keys of its own", "nobody"
-    ),
+    Parameter("retry", "retries", later("reference.how-often-a-customer"), "0", high=RETRIES_MAX),
+    Parameter("identity", "switch", later("reference.a-retry-says-that"), "on"),
+    Parameter("roaming", "share", later("reference.customers-who-ask-in"), later("reference.nobody")),
     HOT,
 )
 
@@ -208,20 +204,24 @@ class Takes(NamedTuple):
 
 
 TAKES = {
-    "count": Takes(partial(_whole, 1), lambda row: whole(1, row.high), "a number", "8"),
-    "money": Takes(partial(_whole, 0), lambda row: whole(0, row.high), "a number", "100"),
-    "retries": Takes(partial(_whole, 0), lambda row: whole(0, row.high), f"0 to {RETRIES_MAX}"),
-    "fresh": Takes(_fresh, lambda row: either(whole(1, row.high), among([FRESH])), "a number, or `fresh`", "8"),
+    "count": Takes(partial(_whole, 1), lambda row: whole(1, row.high), later("reference.a-number"), "8"),
+    "money": Takes(partial(_whole, 0), lambda row: whole(0, row.high), later("reference.a-number"), "100"),
+    "retries": Takes(
+        partial(_whole, 0), lambda row: whole(0, row.high), later("reference.between", low=0, high=RETRIES_MAX)
+    ),
+    "fresh": Takes(
+        _fresh, lambda row: either(whole(1, row.high), among([FRESH])), later("reference.a-number-or-fresh"), "8"
+    ),
     "span": Takes(
         _span,
         lambda _: matching(rf"^{SPAN.pattern}$", "Write a span, least and most: 20..100."),
         "`20..100`",
         "20..100",
     ),
-    "switch": Takes.plain(read_switch, SWITCH, "on or off"),
-    "share": Takes.plain(parse_share, SHARE, "a share"),
-    "duration": Takes.plain(parse_duration, LENGTH, "a time", "150ms"),
-    "rate": Takes.plain(parse_rate, RATE, "a rate", "12/s"),
+    "switch": Takes.plain(read_switch, SWITCH, later("reference.on-or-off")),
+    "share": Takes.plain(parse_share, SHARE, later("reference.a-share")),
+    "duration": Takes.plain(parse_duration, LENGTH, later("reference.a-time"), "150ms"),
+    "rate": Takes.plain(parse_rate, RATE, later("reference.a-rate"), "12/s"),
 }
 
 
@@ -230,11 +230,12 @@ TAKES = {
 
 def workload_rows() -> Iterator[Row]:
     """The keys of all workloads, as each declares its own."""
-    yield Row("kind", ", ".join(map(code, WORKLOADS)), "", "which workload")
-    yield Row(READS, "a share", "none", "of `read`, where the others are `write`; short for both")
+    yield Row("kind", ", ".join(map(code, WORKLOADS)), "", later("reference.which-workload"))
+    yield Row(READS, later("reference.a-share"), later("reference.none"), later("reference.of-read-where-the"))
     for f in ALL_OPERATIONS:
         says = {kind: each.operations[f] for kind, each in WORKLOADS.items() if f in each.operations}
-        yield Row(f, "a share", "0%", f"of the operations ({', '.join(says)}): {next(iter(says.values()))}")
+        told = say("reference.operation", workloads=", ".join(says), does=next(iter(says.values())))
+        yield Row(f, later("reference.a-share"), "0%", told)
     for row in {row.name: row for each in WORKLOADS.values() for row in each.parameters}.values():
         having = [kind for kind, each in WORKLOADS.items() if row.name in {own.name for own in each.parameters}]
         yield Row(row.name, TAKES[row.takes].says, row.default or "", f"{row.help} ({', '.join(having)})")
@@ -249,7 +250,8 @@ def workload_shape() -> Shape:
         for row in (*workload.parameters, *COMMON):
             known, own = keys.get(row.name), TAKES[row.takes].shape(row)
             keys[row.name] = own if known in (None, own) else either(known, own)  # two kinds, two meanings
-    return keyed({row.path: {**keys[row.path], "description": row.says} for row in workload_rows()}, ["kind"])
+    with speaking(ENGLISH):  # a schema is for programs
+        return keyed({row.path: {**keys[row.path], "description": row.says} for row in workload_rows()}, ["kind"])
 
 
 # ── The words a level may use for what the referee charges and what a shift promises, as far as they are built.
