@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NoReturn, TypeVar
@@ -99,6 +100,10 @@ EVERYWHERE = (VERSION, HELP)
 
 class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
+        if missing := re.fullmatch("the following arguments are required: (.+)", message):
+            message = say("cli.required", names=missing[1])
+        elif bare := re.fullmatch("argument (.+): expected one argument", message):
+            message = say("cli.needs-value", option=bare[1])
         raise CapgameError(say("cli.see-help", prog=self.prog, message=message))
 
 

@@ -13,7 +13,7 @@ from capgame.levels.acts import act_of
 from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS, Verb
-from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option
+from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option, phrase
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
@@ -90,7 +90,7 @@ def strategies_act(options: argparse.Namespace) -> int:
 
 
 def _line(strategy: type[Strategy]) -> str:
-    return f"{strategy.promises}; {strategy.fails} ({strategy.paper})"
+    return phrase("{}; {} ({})", strategy.promises, strategy.fails, strategy.paper)
 
 
 def _strategies_document(name: str, strategy: type[Strategy]) -> dict[str, object]:
@@ -142,7 +142,7 @@ def _show(name: str, strategy: type[Strategy]) -> None:
     print_table((name, strategy.title), rows)
     print()
     knobs = strategy.knobs.values()
-    table = [(knob.name, knob.default or "-", f"{knob.help}; {knob.takes}{_when(knob)}") for knob in knobs]
+    table = [(knob.name, knob.default or "-", phrase("{}; {}", knob.help, knob.takes) + _when(knob)) for knob in knobs]
     print_table(heads("knob", "default", "does"), table)
     if strategy.probes:
         print()
@@ -208,7 +208,7 @@ def _option(option: Option) -> dict[str, object]:
 def _faults_show(row: FaultWord) -> None:
     rows = [
         (say("cli.head-example"), _example(row)),
-        (say("cli.head-target"), row.target.value),
+        (say("cli.head-target"), say(f"cli.target-{row.target.name.lower()}")),
         (say("cli.head-happens"), row.help),
     ]
     rows += [(say("cli.head-pager"), row.say), (say("cli.head-beside"), ", ".join(_beside(row)))]
@@ -225,7 +225,7 @@ def _beside(row: FaultWord) -> list[str]:
 
 
 def _takes(option: Option) -> str:
-    return " | ".join(option.choices) or option.kind.value
+    return " | ".join(option.choices) or say(f"cli.option-{option.kind.name.lower()}")
 
 
 FAULTS_COMMAND = Command(FAULTS_ARGUMENTS, FAULTS_EXAMPLES, faults_act)

@@ -319,7 +319,7 @@ def _hooks(options: argparse.Namespace) -> nodes.Hooks:
 def _new_recording(options: argparse.Namespace, plan: Plan) -> Path:
     """An empty file: `--out`, or a new one in `store/`, where Maelstrom keeps its own."""
     if options.out and options.history and os.path.realpath(options.out) == os.path.realpath(options.history):
-        raise BadInput(Problem("file", options.out, say("nodes.out-twice"), "choose another name"))
+        raise BadInput(Problem("file", options.out, say("nodes.out-twice"), say("cli.another-name")))
     for named in (options.out, options.history):
         _expect_writable(named, [options.again, plan.command[0], *options.args])
     try:

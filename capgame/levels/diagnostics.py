@@ -32,9 +32,6 @@ Loc = tuple[int | str, ...]
 NOTED = "noted"
 KEY = "[key]"  # how pydantic says that it means the key
 
-# The languages within values (cuts, moves) count columns from the beginning of their text.
-_COLUMN = re.compile(r" \(column (?P<inside>\d+)\)|column (?P<before>\d+): ")
-
 
 @dataclass(frozen=True, slots=True)
 class Diagnostic:

@@ -265,7 +265,7 @@ class Level:
     ]
     workload: Annotated[
         WorkloadSpec,
-        ValueType(read_workload, workload_shape, "keys"),
+        ValueType(read_workload, workload_shape, later("reference.keys")),
         Key("workload", later("reference.what-customers-ask"), example=WORKLOAD),
     ]
     deadline_us: Annotated[  # of questions and of updates: {"read": 400_000, "write": 400_000}

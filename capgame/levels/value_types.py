@@ -174,7 +174,7 @@ Slug = Annotated[
     str, parsed(read_slug, SLUG | {"type": ["string", "integer"], "minimum": 0}, later("reference.a-kebab-case-name"))
 ]
 Line = Annotated[str, parsed(_line, LINE, later("reference.a-line"))]
-Prose = Annotated[str, parsed(_prose, {**TEXT, "maxLength": TEXT_MAX}, "prose")]
+Prose = Annotated[str, parsed(_prose, {**TEXT, "maxLength": TEXT_MAX}, later("reference.prose"))]
 Share = Annotated[int, parsed(parse_share, SHARE, later("reference.a-share"), show_share)]
 Slo = Annotated[int, parsed(_slo, PROMISE, later("reference.a-share-below-100"), show_share)]
 Price = Annotated[str, parsed(_price, PRICE)]

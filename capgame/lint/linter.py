@@ -44,14 +44,14 @@ from capgame.lint.tries import (
     trial_of,
 )
 from capgame.pool.pool import Lost, Pool
-from capgame.words import say, spoken
+from capgame.words import later, say, spoken
 
 # ── What can only be said of several levels together: which strategies win where, what is new in each, and what
 # clashes.
 #
 # Whatever a strategy is good at, it has its price: where it is offered and never loses, nobody learns that.
 
-LEFT_ALONE = "left alone"
+LEFT_ALONE = later("linter.by-itself")
 SOME = 3  # levels that offer a strategy, from which on it should not win them all: two may be about it
 
 

@@ -21,8 +21,7 @@ from capgame.levels.level import Level
 from capgame.records.chat import stars
 from capgame.records.progress import Progress
 from capgame.values.seed import sayable
-from capgame.values.units import show_count
-from capgame.words import say
+from capgame.words import listed, say
 
 KEPT = "tonight"  # in the save
 
@@ -140,6 +139,7 @@ def kept(progress: Progress, day: date) -> Kept | None:
 
 def line(day: date, best: Kept) -> str:
     """To share: it gives nothing away, and in a shell it is a comment."""
-    tries = "first try" if best.tries == 1 else f"{best.tries} tries"
-    moves = show_count(best.moves, "move") if best.moves else "no moves"
-    return f"#capgame tonight --date {day}: {stars(best.stars)} {best.score} of 1000, {moves}, {tries}"
+    tries = say("records.tries", count=best.tries)
+    moves = say("soak.moves", count=best.moves) if best.moves else say("records.no-moves")
+    score = say("pages.of-1000", score=best.score)
+    return f"#capgame tonight --date {day}: {stars(best.stars)} {listed([score, moves, tries], '')}"

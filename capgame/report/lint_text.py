@@ -9,7 +9,7 @@ from capgame.errors import plain
 from capgame.lint.linter import Pack, Report
 from capgame.lint.tries import Finding
 from capgame.report.text import WIDTH
-from capgame.words import say
+from capgame.words import phrase, say
 
 LINT_WIDTH = 80
 INDENT = 20  # of what was found, behind the rule's name and the verdict
@@ -17,7 +17,7 @@ INDENT = 20  # of what was found, behind the rule's name and the verdict
 
 def lines(report: Report) -> Iterator[str]:
     place = f" ({report.path})" if report.path != report.name else ""
-    yield plain(f"{report.name}{place}: {_verdict(report)}")
+    yield plain(phrase("{}: {}", report.name + place, _verdict(report)))
     for rule in report.rules:
         found = [finding for finding in report.findings if finding.rule == rule]
         if not found:
@@ -32,7 +32,7 @@ def pack_lines(pack: Pack) -> Iterator[str]:
     """What several levels come to: a line a strategy, then warnings."""
     yield say("pages.lint-together")
     for one in pack.standings:
-        won = [f"{level} ({how})" for level, how in one.wins.items()]
+        won = [phrase("{} ({})", level, how) for level, how in one.wins.items()]
         head = say("pages.lint-wins", strategy=one.strategy, count=len(one.levels), won=len(won))
         yield from _wrapped(pad(head, 32), ", ".join(won))
     for warning in pack.warnings:

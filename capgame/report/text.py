@@ -23,7 +23,7 @@ from capgame.levels.level import Level
 from capgame.records.chat import ENDINGS
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import summary
-from capgame.words import later, prose, say
+from capgame.words import later, phrase, prose, say
 
 WIDTH = 80
 LINES = 40
@@ -114,7 +114,7 @@ def _refusals(result: Result, most: int) -> list[str]:
         return []
     lines = [say("pages.not-served", count=sum(cause.count for cause in causes))]
     for cause in causes[:most]:
-        lines += _item(f"{cause.count:>6,}  ", f"{cause.group}: {cause.sentence}")
+        lines += _item(f"{cause.count:>6,}  ", phrase("{}: {}", cause.group, cause.sentence))
     return lines + _more(len(causes) - most, "pages.more-causes") + _could(causes)
 
 
@@ -132,7 +132,7 @@ def _wrongs(result: Result, fewest: str, most: int) -> list[str]:
         return []
     lines = [say("pages.wrong", count=len(anomalies))]
     for anomaly in _first_of_each_kind(anomalies)[:most]:
-        lines += _item(f"{result.counts[anomaly.kind]:>6,}  ", f"{anomaly.kind}: {anomaly.sentence}")
+        lines += _item(f"{result.counts[anomaly.kind]:>6,}  ", phrase("{}: {}", anomaly.kind, anomaly.sentence))
     lines += _more(len(result.counts) - most, "pages.more-kinds")
     return [*lines, *_item(f"{'':8}", fewest)] if fewest else lines
 

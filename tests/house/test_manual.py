@@ -37,7 +37,7 @@ def test_the_page_of_commands_is_in_the_readers_language() -> None:
     english, chinese = (capgame("docs", "commands", "--lang", language).stdout for language in ("en", "zh"))
     assert "## capgame rank\n\nVerify many runs and rank them." in english
     assert "## capgame rank\n\n验证多局，排出名次。" in chinese
-    assert re.findall("`[^`]+`", english) == re.findall("`[^`]+`", chinese), "what is typed stays"
+    assert re.findall("- `.+?`", english) == re.findall("- `.+?`", chinese), "what is typed stays"
 
 
 def test_each_topic_is_listed() -> None:

@@ -255,7 +255,8 @@ class Told:
         for place, (op, relation) in enumerate(zip(self.operations, self.cycle.relations, strict=True)):
             if place:
                 yield "│    ▼"
-            yield f"{'│  ' if place else '┌─▶'} {self.names[place]:{width}}  process {op.process}  {shown(op)}"
+            process = say("judge.process", number=op.process)
+            yield f"{'│  ' if place else '┌─▶'} {self.names[place]:{width}}  {process}  {shown(op)}"
             yield f"│    │  {NAMES[relation]}: {self._because[place].said}"
         yield "└────┘"
 

@@ -117,7 +117,7 @@ function showProof() {
   const past = product.wrongs.filter((wrong) => wrong.at <= now || now >= film.until), wrong = past.at(-1);
   $("wrong-count").textContent = say("browser.in-hindsight", { past: past.length, all: product.wrongs.length });
   if (!wrong) return void $("proof").replaceChildren(h("p", { class: "empty" }, product.wrongs.length ? say("browser.none-yet") : say("pages.none-wrong")));
-  $("proof").replaceChildren(h("p", {}, wrong.told), h("p", {}, `${tenths(wrong.at)} ${wrong.kind}: ${wrong.why}.`), proofBars(wrong));
+  $("proof").replaceChildren(h("p", {}, wrong.told), h("p", {}, say("browser.why-wrong", { at: tenths(wrong.at), kind: wrong.kind, why: wrong.why })), proofBars(wrong));
 }
 
 function proofBars({ proof }) {
