@@ -35,7 +35,7 @@ def chosen(words: Sequence[str]) -> tuple[str, list[str]]:
     plain = (
         any(word.partition("=")[0] in {"--json", "--junit"} for word in own)
         or _value("--ink", own) == "ascii"
-        or any(word in FOR_SCRIPTS for word in own[:1])
+        or (any(word in FOR_SCRIPTS for word in own[:1]) and "--help" not in own)
     )
     return ENGLISH if plain or not _can_print(language) else language, [*own, *words[end:]]
 

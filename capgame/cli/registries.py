@@ -13,12 +13,12 @@ from capgame.levels.acts import act_of
 from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS, Verb
-from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option, phrase
+from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import show_duration
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 ARGUMENTS = (arguments.JSON, arguments.LEVELS)
 EXAMPLES = ("capgame levels", "capgame levels --levels my-levels --json")

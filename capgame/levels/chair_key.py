@@ -185,7 +185,7 @@ class Chair:
         ),
     ]
     breaks: Annotated[
-        tuple[Annotated[str, one_of(BREAKS, "a contract or a kind of wrong answer")], ...],
+        tuple[Annotated[str, one_of(BREAKS, later("loader.a-contract-or-kind"))], ...],
         Key(
             "breaks",
             later("reference.the-wrong-answers-that"),
@@ -213,7 +213,7 @@ class Chair:
     ] = ()
     remedy: Annotated[
         str,
-        named(lambda text, names: choose(text, names.offers, "an offer of this level")),
+        named(lambda text, names: choose(text, names.offers, later("loader.an-offer-here"))),
         Key("remedy", later("reference.the-offer-that-script"), takes=later("reference.an-offer"), hashed=False),
     ] = ""
     afterwards: Annotated[Prose, Key("afterwards", later("reference.the-last-sentence-once"), hashed=False)] = ""

@@ -282,7 +282,7 @@ class Cluster:
     ] = None
     capacity_milli: Annotated[  # operations per 1,000 seconds
         int | None,
-        parsed(read_capacity, PACE, "a rate"),
+        parsed(read_capacity, PACE, later("reference.a-rate")),
         Key("capacity", later("reference.operations-that-a-machine"), unset=later("reference.any")),
     ] = None
     queue_us: Annotated[Length, Key("queue", later("reference.the-work-that-waits"))] = QUEUE_US

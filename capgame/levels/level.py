@@ -238,7 +238,7 @@ class Level:
 
     capgame: Annotated[
         str,
-        one_of(("1",), "the format this version reads"),
+        one_of(("1",), later("loader.this-format")),
         Key("capgame", later("reference.the-format-of-the"), example="1"),
     ] = "1"
     id: Annotated[Slug, Key("id", later("reference.its-name-on-the"), example="first-cut")]

@@ -190,14 +190,14 @@ class ScoreRules:
 
     model: Annotated[
         str,
-        one_of(MODELS, "a consistency model"),
+        one_of(MODELS, later("loader.a-model")),
         Key("model", later("reference.what-an-answer-may"), unset=later("reference.the-workload-s"), default=""),
     ]
     uptime_ppm: Annotated[Slo, Key("uptime", later("reference.the-promise-to-answer"), example="93%")]
     truth_ppm: Annotated[Slo, Key("truth", later("reference.the-promise-not-to"), default=990_000)]
     prices: Annotated[  # kind: price as decimal text, in units of one served operation
         tuple[tuple[str, str], ...],
-        priced(ANOMALIES, "a kind of wrong answer"),
+        priced(ANOMALIES, later("loader.a-kind")),
         Key(
             "prices",
             later("reference.what-a-wrong-answer"),
@@ -207,11 +207,11 @@ class ScoreRules:
     ] = ()
     weights: Annotated[
         tuple[tuple[str, str], ...],
-        priced(ALL_OPERATIONS, "an operation"),
+        priced(ALL_OPERATIONS, later("formats.an-operation")),
         Key("weights", later("reference.what-an-answer-is"), takes="`{add: 2}`", unset=later("reference.1-each")),
     ] = ()
     contracts: Annotated[
-        tuple[Annotated[str, one_of(CONTRACTS, "a contract")], ...],
+        tuple[Annotated[str, one_of(CONTRACTS, later("loader.a-contract"))], ...],
         Key(
             "contracts",
             later("reference.contracts", contracts=", ".join(map(code, CONTRACTS))),

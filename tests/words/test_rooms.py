@@ -16,6 +16,15 @@ DONE = (
     "checkers/sentence.py",
     "checkers/_impossible.py",
     "checkers/sums.py",
+    "errors.py",
+    "files.py",
+    "cli/app.py",
+    "cli/attack.py",
+    "cli/check_report.py",
+    "cli/output.py",
+    "report/text.py",
+    "report/markdown.py",
+    "records/verification.py",
     "telling/*.py",
     "game/refusals.py",
     "draw/*.py",
@@ -37,7 +46,7 @@ IDS = {
     "no ",
     r" at [\d.]+ s",
 }
-TYPED = ("capgame new ", "capgame soak ", "capgame check ", "LATIN (")
+TYPED = ("capgame ", "LATIN (")
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
 UNITS = {"ms"}
 
