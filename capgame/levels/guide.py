@@ -137,7 +137,7 @@ def _translated(language: str) -> dict[str, str]:
     def every(language: str) -> list[str]:
         with speaking(language):
             knobs = [knob(one)["description"] for each in STRATEGIES.values() for one in each.knobs.values()]
-            faults = [one.help for word in FAULTS.values() for one in (word, *word.options)]
+            faults = [text for word in FAULTS.values() for text in (word.help, *(it.help for it in word.options))]
             return [*(row.says for row in rows()), *map(str, (*knobs, *faults, *FAULT_KEYS.values()))]
 
     return dict(zip(every(ENGLISH), every(language), strict=True))
