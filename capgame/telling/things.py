@@ -90,7 +90,7 @@ def _gossips(node: object) -> TypeGuard[GossipStrategy]:
 def _is(node: object, module: str, name: str) -> bool:
     """Whether it is of that class. No node is, of one that nobody imported: the first frame does not wait for it."""
     found = sys.modules.get(f"capgame.strategies.{module}")
-    return found is not None and isinstance(node, getattr(found, name))
+    return isinstance(node, getattr(found, name, ()))  # another thread may be in the middle of importing it
 
 
 def _copies(service: Service, node: Strategy) -> Iterable[Any]:
