@@ -277,7 +277,9 @@ def _sentence(found: Witness, anomaly: Anomaly, charged: Operation | None) -> st
     others = [op for op in found.operations if op is not charged]
     if not others or len(others) > NAMED_MAX or not found.complete:
         return anomaly.sentence
-    return say("checkers.no-order-of-these", answer=anomaly.answer, others="; ".join(map(describe, others)))
+    return say(
+        "checkers.no-order-of-these", answer=anomaly.answer, others=say("words.semicolon").join(map(describe, others))
+    )
 
 
 # ── what happened beside

@@ -31,7 +31,7 @@ from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault
 from capgame.values.seed import canonical
 from capgame.values.units import whole_number
-from capgame.words import later, prose, say
+from capgame.words import later, phrase, prose, say
 
 USUAL_MOST = 2  # of a level that is no puzzle
 RUNS = 2_000
@@ -187,7 +187,7 @@ def _claimed(puzzle: Puzzle, claims: Sequence[str], chair: Chair | None) -> str:
         what = ", ".join(name if name in CONTRACTS else say("cli.break-no-wrong", name=name) for name in claims)
     else:
         what = prose(chair.claim) if chair is not None else say("cli.break-claims", model=puzzle.claim.model)
-    return f"{prose(puzzle.level.title)}, {puzzle.level.offers[0].name}: {what}"
+    return phrase("{}, {}: {}", prose(puzzle.level.title), puzzle.level.offers[0].name, what)
 
 
 def _told(search: Search, broken: Mapping[str, Any] | None) -> Iterator[str]:
@@ -198,7 +198,7 @@ def _told(search: Search, broken: Mapping[str, Any] | None) -> Iterator[str]:
         cheaper = say("cli.break-cheapest") if found.held >= found.price - 1 else held
         yield say("cli.break-broken", price=found.price, tried=tried, cheaper=cheaper)
         yield from (f"  {flow(Line(spell(fault)))}" for fault in found.script)
-        yield f"{broken['kind']}: {broken['sentence']}"
+        yield phrase("{}: {}", broken["kind"], broken["sentence"])
         yield say("cli.break-nights", count=len(broken["nights"]), broken=sum(broken["nights"].values()))
         yield f"  {broken['command']}"
     elif found.held >= search.most and search.place:

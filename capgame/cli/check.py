@@ -38,7 +38,7 @@ from capgame.history.formats.source import Source, unpacked
 from capgame.history.operation import FALSE, TRUE, Literal, Recorded
 from capgame.history.read import DEFAULT, format_named, read
 from capgame.values.units import whole_number
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 STDIN = "-"
 STEPS_MAX = 10**12
@@ -77,7 +77,7 @@ def act(options: argparse.Namespace) -> int:
     if options.models:
         print_table(
             (say("check.head-model"), say("check.head-valid")),
-            [(it.id, f"{it.title}: {it.definition}") for it in MODELS.values()],
+            [(it.id, phrase("{}: {}", it.title, it.definition)) for it in MODELS.values()],
         )
         return 0
     if options.look:

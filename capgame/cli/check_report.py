@@ -356,7 +356,7 @@ class Checked(NamedTuple):
         if self.refused is not None:
             return str(self.refused)
         if self.verdict == Verdict.VALID.value:
-            return "; ".join([str(total(self.stats)), *warnings(self.stats)]) if self.stats else ""
+            return say("words.semicolon").join([str(total(self.stats)), *warnings(self.stats)]) if self.stats else ""
         return self.page[1].strip() if len(self.page) > 1 else ""
 
 

@@ -327,7 +327,7 @@ def of_run(
 def ending(result: Result) -> str:
     """How a run ended, in a few words: what it lost by, or what it won, and what was refused to it."""
     refused = [say("linter.refused", line=move.line, why=move.why) for move in result.moves if move.refused]
-    return "; ".join([_win(result) if result.won else _loss(result), *refused])
+    return say("words.semicolon").join([_win(result) if result.won else _loss(result), *refused])
 
 
 def _win(result: Result) -> str:

@@ -95,7 +95,7 @@ def test_the_console_may_open_with_the_pager() -> None:
     [
         ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: '12s..8s' is not a range from low"),
         ("at: 8s..12s", "at: 30s..50s", "x:17:10: faults[0].at: '30s..50s' is not within the shift of 40s"),
-        ("fault 1 + 20s", "fault 2 + 20s", "faults[1].at: 'fault 2 + 20s' is not after a fault that is listed before it"),
+        ("fault 1 + 20s", "fault 2 + 20s", "faults[1].at: 'fault 2 + 20s' is not after a fault that is listed before"),
         ("fault 1 + 20s", "fault 1 + 30s", "x:18:10: faults[1].at: 'fault 1 + 30s' is not within the shift of 40s"),
         ("fault 1 + 20s", "fault 1 + 1s, say: x", "is not read: `warn` tells its symptom alone"),
         ("crash: n1 or n2", "crash: n1 or n7", "x:18:57: faults[1].crash: 'n7' is not a node or region"),

@@ -116,9 +116,7 @@ def test_an_answer_now_and_then_is_not_enough() -> None:
     served = [asked(number, Completion.OK) for number in range(18)]
     unlucky = [asked(number, Completion.INFO) for number in (18, 19, 20)]
     assert not stuck(setting, recovery, [*served, *unlucky[:2]])
-    assert "21 updates to n1, n2 from 15.0 s on and got 18 answered" in stuck(
-        setting, recovery, [*served, *unlucky]
-    )
+    assert "21 updates to n1, n2 from 15.0 s on and got 18 answered" in stuck(setting, recovery, [*served, *unlucky])
 
 
 def test_nothing_is_demanded_of_who_says_that_it_needs_more() -> None:

@@ -244,7 +244,7 @@ class Told:
         """All of it in one sentence; of a long cycle the beginning."""
         said = [because.said for because in self._because[:SAID_MAX]]
         more = len(self._because) - len(said)
-        told = "; ".join(said) + (say("txn.more-steps", more=more) if more else "")
+        told = say("words.semicolon").join(said) + (say("txn.more-steps", more=more) if more else "")
         return say("txn.cycle", told=told, first=self.names[0])
 
     def drawing(self) -> Iterator[str]:
