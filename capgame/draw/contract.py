@@ -61,7 +61,7 @@ def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingVie
         if tight and word == say("screens.stars"):
             continue
         y += 1
-        canvas.put(x + 1, y, word, canvas.palette.muted)
+        canvas.put(x + 1, y, clip(word, _NAMES - 2), canvas.palette.muted)
         after = left
         for item in items:
             if after > left and after + measure(item) > right:
