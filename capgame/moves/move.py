@@ -44,7 +44,8 @@ def parse_now(text: str) -> Move:
 def parse_timed(text: str, thing: str = "move") -> Move:
     move = parse_move(text, thing)
     if move.at is None:
-        raise BadInput(Problem(thing, text, say("moves.with-time"), say("moves.for-example", example=f"16s {move.text}")))
+        advice = say("moves.for-example", example=f"16s {move.text}")
+        raise BadInput(Problem(thing, text, say("moves.with-time"), advice))
     return move
 
 

@@ -53,8 +53,10 @@ def test_a_level_beside_it_is_found_from_there(tmp_path: Path) -> None:
         ("level: first-cut\nplays:\n" + LATE + LATE, "mine:4:12: plays: 'late' is not a new name"),
         (
             "level: first-cut\nplays:\n" + LATE.replace("eu n1", "eu n9"),
-            "mine:3:55: plays[0].moves[0]: 'n9' is not a NODE|home that route takes here — "
-            "choose from n1, n2, n3, home",
+            (
+                "mine:3:55: plays[0].moves[0]: 'n9' is not a NODE|home that route takes here — "
+                "choose from n1, n2, n3, home"
+            ),
         ),
         ("level: first-cut\nplays:\n" + LATE.replace("41s", "60s"), "mine:3:42: plays[0].moves[0]: '60s route eu n1'"),
         ("level: first-cut\nplays:\n" + LATE.replace("raft", "rafd"), "mine:3:28: plays[0].strategy: 'rafd'"),
