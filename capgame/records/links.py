@@ -5,7 +5,7 @@
     https://example.org/capgame/#puzzle=ID                                         a puzzle of The Other Chair
     https://example.org/capgame/#week=KIWI                                         a week on call, by seed or date
 
-A link is data from anybody. It names levels by their ids, never by a path, and what it does not know is refused.
+A link is data from anybody. It names levels by their ids, never by a path.
 """
 
 from __future__ import annotations
@@ -21,7 +21,9 @@ from capgame.values.seed import canonical
 from capgame.words import say
 
 NAMES = ("level", "puzzle", "seed", "strategy", "week")
+BEHIND = ".,;!?)>"  # what a chat may take for a part of it
 
+_ADDRESS = re.compile(r"https?://[^\s#]{1,2000}#\Z")
 _NAMING = re.compile(rf"#((?:{'|'.join(NAMES)})=[\w&=%+,-]*)")
 
 
@@ -47,15 +49,22 @@ def link_in(text: str) -> str:
     return found[1] if found else ""
 
 
+def without_address(before: str) -> str:
+    """What stands before a code, but for the rest of its link."""
+    return _ADDRESS.sub("", before)
+
+
 def read_link(fragment: str) -> Link:
     """What stands behind the `#` of an address, with it or without. Raises BadInput."""
     fragment = fragment[:TEXT_MAX].removeprefix("#")
     if is_code(code := unquote(fragment)):  # some chats escape the colon
         return Link(code=code)
-    said = dict(parse_qsl(fragment, keep_blank_values=True))
+    parts = dict(parse_qsl(fragment.rstrip(BEHIND), keep_blank_values=True))
+    said = {name: value for name, value in parts.items() if name in NAMES}  # others add their own, to count clicks
+    if parts and not said:
+        name = next(iter(parts))
+        raise BadInput(Problem("link", name, say("site.link-part"), nearest(name, NAMES)))
     for name, value in said.items():
-        if name not in NAMES:
-            raise BadInput(Problem("link", name, say("site.link-part"), nearest(name, NAMES)))
         _check(name, value)
     if said and sum(name in said for name in ("level", "puzzle", "week")) != 1:
         raise BadInput(Problem("link", fragment, say("site.link-one"), say("site.link-example")))

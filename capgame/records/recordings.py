@@ -13,6 +13,7 @@ from capgame.errors import CapgameError
 from capgame.records.capreplay import Replay, is_replay, parse
 from capgame.records.chat import with_what_was_said
 from capgame.records.code import codes_in, decode, is_code
+from capgame.records.links import without_address
 
 _LINE = re.compile(r":\d+\Z")
 
@@ -46,7 +47,7 @@ def recordings(text: str, name: str) -> list[Recording]:
         return [_recording(name, lambda: parse(text, name))]
     found, end, line, author = [], 0, 1, ""
     for begin, code in codes:
-        before = text[end:begin]
+        before = without_address(text[end:begin])
         author = last_author(before) or author
         line += before.count("\n")
         called = name if len(codes) == 1 else f"{name}:{line}"

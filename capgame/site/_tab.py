@@ -28,8 +28,7 @@ from capgame import files
 from capgame.errors import BadInput, CapgameError, Problem, plain
 from capgame.levels.catalogue import SUFFIX, find
 from capgame.levels.load import load_bytes
-from capgame.playground.archive import archive_of, take_in, told
-from capgame.playground.drafts import remember
+from capgame.playground.archive import add_level, archive_of, take_in, told
 from capgame.pool.pool import TRIES, Lost, Pool, answer, packed, read
 from capgame.records.capreplay import is_replay
 from capgame.records.code import is_code
@@ -132,7 +131,7 @@ class Tab:
 
     def _open(self, name: str, data: bytes | memoryview) -> None:
         """A file of the visitor's: a level, a run, or a save."""
-        if name.lower().endswith(SUFFIX):
+        if name.lower().endswith((SUFFIX, ".yml")):
             self._add_level(name, bytes(data))
             return
         try:
@@ -150,13 +149,8 @@ class Tab:
             raise BadInput(Problem("file", name, say("site.openable"), say("site.openable-advice")))
 
     def _add_level(self, name: str, data: bytes) -> None:
-        """One that is there under its name stays, if it is another: it may be the player's only copy."""
         level = load_bytes(data, name)
-        names = (f"{level.id}{f'-{number}' if number > 1 else ''}{SUFFIX}" for number in count(1))
-        paths = (self._disk.folder / name for name in names)
-        file = next(path for path in paths if not path.exists() or path.read_bytes() == level.source.encode())
-        files.replace(file, level.source)
-        remember(self.app.progress, file, level.title)
+        add_level(self.app.progress, level.id, level.title, level.source)
         self._tell(say("site.level-added", title=level.title))
         if self.app.may_leave:
             self.app.post_message(Edit(None))

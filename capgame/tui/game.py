@@ -328,7 +328,9 @@ class CapgameApp(App[int], inherit_bindings=False):
 
         while any(screen.name == PASTED for screen in self.screen_stack):
             await self.pop_screen()
-        await self.push_screen(pasted(message.text) or verdict_screen(message.text, plays=message.plays))
+        page = pasted(message.text) or verdict_screen(message.text, plays=message.plays)
+        self._navigation.followed = (message.text, page) if message.plays else None
+        await self.push_screen(page)
 
     async def on_follow(self, message: Follow) -> None:
         await self._navigation.follow(message.link)

@@ -11,15 +11,16 @@ import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
+from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from textual.app import App
 from textual.screen import Screen
 
-from capgame.errors import BadInput, plain
+from capgame.errors import BadInput, Problem, nearest, plain
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, puzzles
 from capgame.levels.level import Level
 from capgame.moments.race import Opponent
 from capgame.tui.attempt import Start
@@ -52,6 +53,7 @@ class Navigation:
         self._at_once = at_once
         self._briefing: Screen[None] | None = None  # the last one
         self._watching = False  # the shift that is on, or was
+        self.followed: tuple[str, Screen[None]] | None = None  # the code of the last link to a run, and its page
         self._borrowed = False  # it began in somebody else's run
 
     @property
@@ -167,7 +169,7 @@ class Navigation:
                 from capgame.tui.week_screen import linked
 
                 return linked(link.week, self._progress)
-            level = find(link.level or link.puzzle, self._folders)
+            level = self._named(link.level or link.puzzle)
             offer = choose(level, offer=link.strategy, seed=link.seed).offer.name
             if level.is_puzzle:
                 check_scored(level)
@@ -177,6 +179,14 @@ class Navigation:
             return None
         self._own.ask_for(level, offer if link.strategy else "", link.seed)
         return self._brief_on(self._own)
+
+    def _named(self, name: str) -> Level:
+        """Whoever follows a link has no use for the names of all levels, nor for files."""
+        known = [level.id for level in (*self._own.levels, *puzzles(self._folders))]
+        if name not in known:
+            advice = nearest(name, known) if get_close_matches(name, known) else ""
+            raise BadInput(Problem("link", name, say("site.link-level"), advice))
+        return find(name, self._folders)
 
     def _refuse(self, bad: BadInput) -> None:
         title = say("site.link-refused")
@@ -191,6 +201,8 @@ class Navigation:
         from capgame.tui.week_screen import DayScreen, NightScreen
 
         screen, campaign = self._app.screen_stack[1], self.campaign
+        if self.followed is not None and self.followed[1] in self._app.screen_stack:
+            return Link(code=self.followed[0])
         if isinstance(screen, DayScreen | NightScreen):
             return Link(week=screen.go.record.name)
         if isinstance(screen, ChairScreen):
@@ -202,7 +214,9 @@ class Navigation:
             seed = campaign.named_night
         else:
             return Link()
-        return Link(level=campaign.level.id, seed=seed) if self._is_known(campaign.level) else Link()
+        level = campaign.level
+        strategy = "" if campaign.offer == level.offers[0].name else campaign.offer
+        return Link(level=level.id, seed=seed, strategy=strategy) if self._is_known(level) else Link()
 
     def _is_known(self, level: Level) -> bool:
         with suppress(BadInput):

@@ -9,7 +9,9 @@ from players import FIRST_CUT, left_alone
 from capgame.cli import play
 from capgame.errors import BadInput
 from capgame.records.chat import told
+from capgame.records.code import encode
 from capgame.records.links import Link, link_in, read_link
+from capgame.records.recordings import recordings
 from capgame.tui.platform import site_of
 
 SITE = "https://example.org/capgame/"
@@ -32,6 +34,7 @@ def test_a_link_is_read_as_it_is_written(fragment: str, link: Link) -> None:
 
 def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
     assert read_link("#cap1%3A0RNG") == Link(code="cap1:0RNG")
+    assert read_link("#level=two-rooms&utm_source=x") == read_link("#level=two-rooms).") == Link(level="two-rooms")
     assert link_in(f"try (<{SITE}#level=two-rooms&seed=KIWI>)") == "level=two-rooms&seed=KIWI"
     assert link_in(f"try {SITE}#level=two-rooms.") == "level=two-rooms"
 
@@ -61,6 +64,11 @@ def test_a_text_with_a_link_is_verified_with_all_that_it_says() -> None:
     assert text.splitlines()[-1].startswith(f"capgame replay {SITE}#cap1:")
     assert capgame("replay", text).returncode == capgame("replay", "-", given=text.splitlines()[-1]).returncode == 0
     assert capgame("replay", text.replace("lost", "won")).returncode == 1
+
+
+def test_the_address_is_nobodys_name() -> None:
+    link = Link(encode(left_alone(), FIRST_CUT)).at(SITE)
+    assert [one.said for one in recordings(f"{link}\n\nBob {link}\nAda: {link}", "chat")] == ["", "Bob", "Ada"]
 
 
 def test_play_takes_a_link(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -70,7 +70,7 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
         assert "digest" in here.stdout
 
         later = Visitor(context, link)  # the server is gone
-        later.until("VERIFIED")
+        assert later.until("NOT VERIFIED", "NOT JUDGED", "verified replay") == "verified replay", later.text
         later.press("Escape", "Escape")
         later.until("★ 3 of")
     assert [url for url in asked if not url.startswith(address.removesuffix(f"{site.name}/"))] == []

@@ -71,14 +71,20 @@ def visit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None
 
 
 def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -> None:
-    async def play(page: Page) -> None:
-        for link, words in (("#level=two-rooms&seed=MANGO", "Two Rooms"), ("#puzzle=sold-twice", "CLAIM")):
-            page.tab.hear("follow", link) if "puzzle" in link else None
-            await page.shows(words)
-            page.tab.hear("link")
-            await page.until(lambda link=link: page.tab.app.clipboard == SITE + link)
+    night, puzzle = "#level=two-rooms&seed=MANGO&strategy=pb-sync", "#puzzle=sold-twice"
 
-    visit(play, "#level=two-rooms&seed=MANGO")
+    async def copies(page: Page, link: str) -> None:
+        page.tab.hear("link")
+        await page.until(lambda: page.tab.app.clipboard == SITE + link)
+
+    async def play(page: Page) -> None:
+        await page.shows("Two Rooms")
+        await copies(page, night)
+        page.tab.hear("follow", puzzle)
+        await page.shows("CLAIM")
+        await copies(page, puzzle)
+
+    visit(play, night)
 
 
 def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> None:
@@ -111,13 +117,18 @@ def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path)
         await page.shows("ON CALL")
         page.tab.hear("open", "mine.json", exported.encode("utf-16"))
         await page.shows("1 run is in this browser")
+        page.tab.hear("open", "package.json", b'{"name": "left-pad"}')
+        await page.shows("package.json")
         page.tab.hear("open", "cat.png", b"\x89PNG")
         await page.shows("cat.png")
         page.tab.hear("open", "my-night (1).yaml", begin("my-night").encode())
         await page.until(lambda: "my-night.yaml" in page.stored)
         page.tab.hear("export")
+        (tmp_path / "saves" / "my-night.yaml").unlink()  # a terminal cannot see it
         back = capgame("save", "import", "-", "--saves", str(tmp_path / "back"), given=page.posted["download"][1])
         assert back.stdout.startswith("1 run is in")
+        assert (tmp_path / "back" / "my-night.yaml").read_text(encoding="utf-8") == begin("my-night")
+        assert "left-pad" not in page.stored["progress.json"]
         assert json.loads(page.stored["progress.json"])["levels"]["first-cut"]["stars"] == 2
 
     visit(play)

@@ -7,6 +7,7 @@ import { load, opened } from "./archives.js";
 
 const STORED = "capgame/"; // in localStorage, before the name of each file
 const FILE_MOST = 4_000_000; // bytes, of one that is opened: no save is larger
+const AGAIN_MS = 3_000; // between two attempts to store what was refused
 const SCREEN_LEAST = 1_000; // characters: what is painted before the first screen only sets the terminal up
 const KEYS = {
   Escape: "\x1b",
@@ -109,13 +110,22 @@ async function begin() {
   restore();
   const still = matchMedia("(prefers-reduced-motion)").matches;
   tell("begin", location.origin + location.pathname, location.hash, still, navigator.languages.join(":"));
-  addEventListener("hashchange", () => location.hash && tell("follow", location.hash));
+  addEventListener("hashchange", () => {
+    if (location.hash) tell("follow", location.hash);
+    forgetLink();
+  });
+}
+
+// Once it was followed: else a reload would follow it again, and a second click on it would not.
+function forgetLink() {
+  history.replaceState(null, "", location.pathname + location.search);
 }
 
 async function begun() {
   $("#cover").hidden = true;
   $("#link").disabled = $("#files").disabled = false;
   showKeyboard(!matchMedia("(pointer: coarse)").matches);
+  forgetLink();
   performance.mark("capgame: first screen");
   keep().catch((error) => console.warn("capgame: not kept for playing offline", error));
 }
@@ -147,42 +157,49 @@ function stop(status, report = "") {
   $("#again").focus();
 }
 
-$("#again").onclick = () => {
-  if (terminal) history.replaceState(null, "", location.pathname); // its link has been followed
-  location.reload();
-};
+$("#again").onclick = () => location.reload();
 
 // ── The disk
 
-function storedNames() {
-  try {
-    return Object.keys(localStorage)
-      .filter((key) => key.startsWith(STORED))
-      .map((key) => key.slice(STORED.length));
-  } catch {
-    return []; // the first attempt to store something tells the player
-  }
-}
+const saved = new Map(); // the game's files by name, as it has them
+const unstored = new Set(); // those that the browser has refused so far
 
 function restore() {
-  for (const name of storedNames()) tell("stored", name, localStorage.getItem(STORED + name));
+  try {
+    for (const key of Object.keys(localStorage)) changed(key, localStorage.getItem(key));
+  } catch {} // the first attempt to store something tells the player
 }
 
-let warned = false;
+// By an earlier visit, or by another tab.
+function changed(key, text) {
+  const name = key?.startsWith(STORED) && key.slice(STORED.length);
+  if (!name || unstored.has(name)) return;
+  saved.set(name, text);
+  tell("stored", name, text);
+}
 
 function store(name, text) {
-  try {
-    text === undefined ? localStorage.removeItem(STORED + name) : localStorage.setItem(STORED + name, text);
-  } catch {
-    if (!warned) note("This browser does not let the page save. To keep your progress, export it under Files.");
-    warned = true;
+  const known = unstored.size;
+  saved.set(name, text);
+  unstored.add(name);
+  catchUp();
+  if (unstored.size && !known)
+    note("This browser does not let the page save. Export your save under Files to keep it.");
+}
+
+function catchUp() {
+  for (const name of unstored) {
+    try {
+      if (saved.get(name) === undefined) localStorage.removeItem(STORED + name);
+      else localStorage.setItem(STORED + name, saved.get(name));
+      unstored.delete(name);
+    } catch {} // it is full, or blocked
   }
 }
 
-addEventListener(
-  "storage",
-  ({ key, newValue }) => key?.startsWith(STORED) && tell("stored", key.slice(STORED.length), newValue),
-);
+setInterval(catchUp, AGAIN_MS);
+addEventListener("beforeunload", (event) => (catchUp(), unstored.size && event.preventDefault()));
+addEventListener("storage", ({ key, newValue }) => changed(key, newValue));
 addEventListener("pageshow", (event) => event.persisted && restore()); // it has slept, and heard nothing of other tabs
 
 // ── Files, the clipboard, and the buttons around the game
@@ -224,13 +241,11 @@ function showKeyboard(on) {
 }
 
 $("#files").onclick = () => {
-  const levels = storedNames()
-    .filter((name) => name.endsWith(".yaml"))
-    .sort();
+  const levels = [...saved.keys()].filter((name) => name.endsWith(".yaml") && saved.get(name)).sort();
   const button = (name) =>
     Object.assign(document.createElement("button"), {
       textContent: name,
-      onclick: () => download(name, localStorage.getItem(STORED + name)),
+      onclick: () => download(name, saved.get(name)),
     });
   $("#levels").hidden = !levels.length;
   $("#levels span").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
