@@ -231,7 +231,7 @@ def replay(found: Sequence[Recording], options: argparse.Namespace) -> int:
 
 
 def rank(found: Sequence[Recording], options: argparse.Namespace) -> int:
-    """Each week by itself. Practice, and the same code once more, have no place."""
+    """Each week by itself. Practice has no place; the same moves once more share one, and take none from others."""
     checked: list[Checked] = []
     with as_far_as_it_comes(), pool_of(options, most=len(found)) as pool, Bar("weeks", len(found)) as bar:
         for answer in in_order(pool, (partial(_check, one.code, one.name, one.before) for one in found)):
@@ -260,17 +260,22 @@ def rank(found: Sequence[Recording], options: argparse.Namespace) -> int:
 
 def _ranked(good: Sequence[tuple[Recording, WeekRecord]]) -> list[tuple[Any, ...]]:
     rows: list[tuple[Any, ...]] = []
-    first: dict[WeekRecord, str] = {}
-    counted: dict[str, list[int]] = {}  # the scores that have a place, by week
-    for one, record in sorted(good, key=lambda it: (it[1].name, it[1].practice, -it[1].score)):
-        notes, scores = record.notes, counted.setdefault(record.name, [])
+    first: dict[object, str] = {}  # whose these mornings and moves were first
+    counted: dict[tuple[str, bool], list[int]] = {}  # the scores that have a place: of a week, in time or after it
+
+    def order(record: WeekRecord) -> tuple[str, bool, bool, int]:
+        return weeks.seed_name(record.name), record.practice, record.late, -record.score
+
+    for one, record in sorted(good, key=lambda it: order(it[1])):
+        week = weeks.seed_name(record.name)
+        notes, scores = record.notes, counted.setdefault((week, record.late and weeks.is_dated(week)), [])
         place: int | str = ""
-        if record in first:
-            notes = (*notes, say("week.note.same", who=first[record]))
-        elif not record.practice:
+        if (week, record.nights) in first:
+            notes = (*notes, say("week.note.same", who=first[week, record.nights]))
+        if not record.practice:  # the clock stops at each page: two who play well make the very same moves
             place = 1 + sum(score > record.score for score in scores)
-            scores.append(record.score)
-        first.setdefault(record, one.who)
+            scores += [record.score] * ((week, record.nights) not in first)
+        first.setdefault((week, record.nights), one.who)
         rows.append(
             (place, one.who, record.score, record.outcome, record.name, record.marks, ", ".join(notes), one.name)
         )

@@ -116,6 +116,20 @@ def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: L
     return sheet.done()
 
 
+def rules_page(width: int, look: Look) -> Canvas:
+    sheet = Sheet((width, ROOMY), look)
+    for label, text in (
+        (say("week.label.budgets"), say("week.rules.budgets")),
+        (say("week.label.never"), say("week.brief.never")),
+        (say("week.label.nights"), say("week.brief.nights")),
+        (say("week.label.mornings"), say("week.brief.mornings")),
+        (say("week.label.debts"), say("week.rules.debts")),
+    ):
+        sheet.text(text, sheet.paint.data, label=label)
+        sheet.air()
+    return sheet.done()
+
+
 # By the page: the answer to each cause that its sentence lists.
 RUNBOOK = {
     "silent": ("promote", "fail-over", "route"),

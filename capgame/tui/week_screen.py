@@ -27,6 +27,7 @@ from capgame.draw.week_page import (
     draw_night_top,
     list_page,
     morning_page,
+    rules_page,
     runbook_page,
     story_page,
     waiting_page,
@@ -39,7 +40,7 @@ from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.clipboard import send
 from capgame.tui.code_screen import NOT_SENT, PASTED, SENDING, SENT, SHARED, judge
 from capgame.tui.events import Follow, GoHome
-from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size
+from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size, help_screen
 from capgame.tui.orders import Orders
 from capgame.tui.projector import Projector
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
@@ -57,18 +58,43 @@ class Go:
     progress: Progress
     week: Week
     record: WeekRecord
+    known: set[WeekRecord | None]  # all that the save has held of it, as far as this go knows
+    warning: str = ""  # for the next screen to show
+    newer: WeekRecord | None = None  # what another window has made of it: nothing is saved from here any more
 
     @classmethod
     def at(cls, progress: Progress, record: WeekRecord) -> Go:
-        return cls(progress, *weeks.resume(record, watched=True))
+        week, found = weeks.resume(record, watched=True)
+        changed = record.marks and (found.score, found.marks) != (record.score, record.marks)
+        return cls(
+            progress, week, found, {None, record}, say("week.changed", was=weeks.came(record)) if changed else ""
+        )
 
     def save(self) -> None:
         self.record = self.record.of(self.week)
-        weeks.keep(self.progress, self.record)
+        stored = None if self.record.practice else weeks.kept(Progress(self.progress.folder), self.record.name)
+        self.newer = self.newer or (None if stored in self.known else stored)
+        if self.newer is None:
+            self.known.add(self.record)
+            weeks.keep(self.progress, self.record)
+
+    def with_coffee(self) -> Go:
+        return replace(Go.at(self.progress, self.record.after_coffee()), known=self.known, warning="")
+
+    def warn(self, screen: Screen[None]) -> None:
+        for warning in filter(None, (self.warning, self.progress.warning)):
+            screen.notify(warning, severity="warning", markup=False)
+        self.warning = ""
+
+    @property
+    def after_the_night(self) -> Screen[None]:
+        return self.screen if self.newer else DayScreen(self, fresh=True)
 
     @property
     def screen(self) -> Screen[None]:
         """Where it goes on."""
+        if self.newer is not None:
+            return replace(Go.at(self.progress, self.newer), warning=say("week.overtaken")).screen
         return NightScreen(self) if self.week.by_night else DayScreen(self)
 
 
@@ -146,7 +172,7 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
         Binding("a", "practise", later("keys.again-as-practice"), id="weeks.practise"),
         Binding("y", "share", later("keys.share"), id="weeks.share"),
         Binding("o", "old", later("keys.single-shifts-of-earlier-days"), id="weeks.old"),
-        Binding("question_mark", "app.help", later("keys.help"), id="weeks.help"),
+        Binding("question_mark", "rules", later("keys.help"), id="weeks.help"),
         Binding("escape,t,q", "back", later("keys.home"), id="weeks.back"),
     ]
 
@@ -187,6 +213,9 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
     def action_share(self) -> None:
         row = self._rows[self._here]
         _share(self, Go.at(self._progress, replace(row.record or WeekRecord("A"), tonight=None)))
+
+    def action_rules(self) -> None:
+        self.app.push_screen(_rules())
 
     def action_old(self) -> None:
         from capgame.tui.tonight_screen import TonightScreen
@@ -233,7 +262,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         Binding("c", "coffee", later("keys.coffee-last-night-again"), id="day.coffee"),
         Binding("h", "runbook", later("keys.runbook"), id="day.runbook"),
         Binding("y", "share", later("keys.share"), id="day.share"),
-        Binding("question_mark", "app.help", later("keys.help"), id="day.help"),
+        Binding("question_mark", "rules", later("keys.help"), id="day.help"),
         Binding("escape", "back", later("keys.the-list-of-weeks"), id="day.back"),
     ]
 
@@ -256,8 +285,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         return not self._dawn and self._is_open and bool(self.go.week.offers)
 
     def on_mount(self) -> None:
-        if self.go.progress.warning:
-            self.notify(self.go.progress.warning, severity="warning", markup=False)
+        self.go.warn(self)
         if self.go.week.over:
             self.run_worker(self._find_savings())
 
@@ -301,7 +329,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         elif self._is_open:
             week.begin(week.offers[self._here] if week.offers else "")
             self.go.save()
-            self.app.switch_screen(NightScreen(self.go))
+            self.app.switch_screen(self.go.screen)
         else:
             self.app.switch_screen(WeeksScreen(self.go.progress))
 
@@ -324,9 +352,12 @@ class DayScreen(PageScreen, inherit_bindings=False):
         if self._dawn and self.go.record.coffee is not None:
             self.notify(say("week.coffee-drunk", day=day_name(self.go.record.coffee)), markup=False)
         elif self._dawn:
-            go = Go.at(self.go.progress, self.go.record.after_coffee())
+            go = self.go.with_coffee()
             go.save()
-            self.app.switch_screen(NightScreen(go))
+            self.app.switch_screen(go.screen)
+
+    def action_rules(self) -> None:
+        self.app.push_screen(_rules())
 
     def action_runbook(self) -> None:
         self.app.push_screen(_runbook(self.go.progress))
@@ -351,6 +382,17 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.action_turn(1)
 
 
+def _rules() -> LongPageScreen:
+    def marks(page: LongPageScreen) -> None:
+        page.app.push_screen(help_screen())
+
+    async def offer_marks(page: LongPageScreen) -> None:
+        page.offer(say("week.key.marks"), partial(marks, page))
+        page.repaint()
+
+    return LongPageScreen("rules", say("week.name"), rules_page, offer_marks)
+
+
 def _runbook(progress: Progress) -> LongPageScreen:
     return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, weeks.answers_known(progress)))
 
@@ -361,7 +403,10 @@ def _runbook(progress: Progress) -> LongPageScreen:
 class NightScreen(ShiftScreen):
     """One night of a week. Leaving it loses nothing."""
 
-    BINDINGS = [Binding("l", "loan", later("keys.borrow-attention"), id="night.loan")]
+    BINDINGS = [
+        Binding("l", "loan", later("keys.borrow-attention"), id="night.loan"),
+        Binding("question_mark", "rules", later("keys.help"), id="night.help"),
+    ]
     is_saved = True
 
     def __init__(self, go: Go) -> None:
@@ -382,6 +427,10 @@ class NightScreen(ShiftScreen):
         yield self.orders.line
 
     async def frame(self, real_us: int) -> None:
+        if self.go.newer is not None:
+            self.game.clock.stop(self)
+            self.app.switch_screen(self.go.screen)
+            return
         await super().frame(real_us)
         if self.live.running and self.game.options.stop_at_falls and (failed := self._bleeding.since_the_last_turn()):
             self.attempt.go(False)
@@ -394,7 +443,10 @@ class NightScreen(ShiftScreen):
             self.playback.keep_speed()
             self.go.week.end()
             self.go.save()
-            self.app.switch_screen(DayScreen(self.go, fresh=True))
+            self.app.switch_screen(self.go.after_the_night)
+
+    def on_mount(self) -> None:  # type: ignore[override]  # Textual calls the shift's own as well
+        self.go.warn(self)
 
     def on_unmount(self) -> None:
         if self.go.week.by_night and self.go.week.tonight is self._tonight:
@@ -417,6 +469,9 @@ class NightScreen(ShiftScreen):
 
     def action_again(self) -> None:
         self.run_worker(self.action_look("past"))
+
+    def action_rules(self) -> None:
+        self.app.push_screen(_rules())
 
     def action_hint(self) -> None:
         self.app.push_screen(_runbook(self.go.progress))

@@ -25,7 +25,7 @@ from capgame import garbage
 from capgame.errors import BadInput, NotVerified, Problem, Undecided
 from capgame.game.result import RULES
 from capgame.records import calendar
-from capgame.records.code import WEEK, framed, is_code, unframed
+from capgame.records.code import WEEK, codes_in, framed, is_code, unframed
 from capgame.records.progress import Progress
 from capgame.values.seed import canonical, seed_of_name
 from capgame.week._troubles import FIRST_ANSWERS, NIGHT_US, NIGHTS, nights_of
@@ -272,8 +272,10 @@ def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, Wee
     claimed = _read(text)
     if claimed is None and re.match(r"\[\d+,", text) and not text.startswith(f"[{EDITION},"):
         raise Undecided(say("week.code.edition", name=name))
-    if claimed is None or claimed.tonight is not None:
+    if claimed is None or claimed.tonight is not None or (claimed.coffee or 0) > max(0, len(claimed.nights) - 1):
         raise BadInput(Problem(name, "", say("week.code.none"), say("week.code.ours")))
+    if is_dated(claimed.name) and (claimed.name > this_week() or len(claimed.nights) > open_nights(claimed)):
+        raise NotVerified(say("week.code.early", name=name))
     week, found = resume(claimed)
     if found != claimed and rules != RULES:
         raise Undecided(say("week.code.rules", name=name, theirs=rules, ours=RULES, came=came(claimed)))
@@ -285,23 +287,24 @@ def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, Wee
 
 
 def _is_told_truly(before: str, week: Week, record: WeekRecord) -> bool:
-    """Whether the lines of a week that stand right above its code are its own, in whichever language. Some may have
-    been left out; what is no such line is nobody's claim."""
-    _, head, said = before.rpartition("#capgame ")
-    told = [_squeezed(line) for line in f"{head}{said}".split("#")[1:]]
-    if not head or is_code(said) or not told[-1].endswith("capgamereplay"):
-        return True
-    told[-1] = told[-1].removesuffix("capgamereplay")
+    """Whether the lines of a week that stand above its code are its own, in whichever language. Some may have been left
+    out, and others may have written behind them."""
+    heads = [found.start() for found in re.finditer(r"(?i)#\s*capgame", before)]
+    said = before[heads[-1] :] if heads else before
+    if is_code(said):  # they are another code's
+        said = said[codes_in(said)[-1][0] :]
     true: list[str] = []
     for language in languages():
         with speaking(language):
-            true += map(_squeezed, lines(week, record))
-    return all(line in true for line in told)
+            true += lines(week, record)
+    claims = (line for line in said.split("#")[1:] if re.search(r"(?i)^\s*capgame|\d%", line))
+    return all(any(_begins_as(claim, line) for line in true) for claim in claims)
 
 
-def _squeezed(text: str) -> str:
-    """What is left after a chat has wrapped and quoted it, or a table has lost its marks and other letters."""
-    return re.sub(r"[^%0-9A-Za-z]", "", text)
+def _begins_as(claim: str, line: str) -> bool:
+    """Apart from what a chat does that wraps and quotes it. A table may have lost all that is not ASCII."""
+    noise = r"[^%0-9a-z]" if claim.isascii() else rf"[^%\w{WON}{LOST}{BROKEN}█░]"
+    return re.sub(noise, "", claim.lower()).startswith(re.sub(noise, "", line.lower()))
 
 
 def came(record: WeekRecord) -> str:

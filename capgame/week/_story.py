@@ -14,7 +14,18 @@ from capgame.telling.shift_view import SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock
 from capgame.week._mornings import PAY
 from capgame.week._night import cause_of
-from capgame.week._record import WeekRecord, came, code_of, day_name, lines, outcome_of, seed_name, seed_of, verified
+from capgame.week._record import (
+    WeekRecord,
+    came,
+    code_of,
+    day_name,
+    is_dated,
+    lines,
+    outcome_of,
+    seed_name,
+    seed_of,
+    verified,
+)
 from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, TROUBLES, dusk_of
 from capgame.week._week import Booking, Cost, Moves, Week
 from capgame.words import joined, listed, say
@@ -67,6 +78,8 @@ class Saving(NamedTuple):
     @property
     def told(self) -> str:
         morning, name = day_name(self.morning), name_of(self.pick)
+        if self.pick == "monitor":  # what one knows does not show where the moves are the same
+            return say("week.saved.fog", morning=morning, name=name)
         if self.night is None:
             return say("week.saved.none", morning=morning, name=name)
         without, night = cost_told(self.without), day_name(self.night)
@@ -141,7 +154,7 @@ def as_json(week: Week, record: WeekRecord) -> dict[str, Any]:
     return {
         "format": FORMAT,
         "week": record.name,
-        "seed": week.seed,
+        "seed": None if is_dated(record.name) else week.seed,
         "outcome": outcome_of(week),
         "score": week.score,
         "uptime": {"spent": int(tally.uptime.spent), "budget": int(tally.uptime.size)},

@@ -190,8 +190,11 @@ def test_a_code_verifies_and_its_lines_give_nothing_away():
     assert not [word for word in (*TROUBLES, *IMPROVEMENTS, "promote", "route") if word in before]
     with speaking("zh_CN"):  # a chat quotes it, somebody has left a line out, and the reader speaks another language
         weeks.verified(code, before="\n> ".join(before.splitlines()[::3]))
-    with pytest.raises(NotVerified, match="lines above the code"):
-        weeks.verified(code, before=before.replace(f"{week.score:,}", "4,999"))
+    weeks.verified(code, before="".join(f"<ann> {line}\n<ben> ouch! #1\n" for line in before.splitlines()))
+    higher = before.replace(f"{week.score:,}", "4,999")
+    for forged in (higher, higher.replace("capgame", "Capgame"), before.replace("✗", "✓"), before.replace("░", "█")):
+        with pytest.raises(NotVerified, match="lines above the code"):
+            weeks.verified(code, before=forged)
 
 
 def test_a_code_that_claims_more_is_refused():
@@ -209,6 +212,13 @@ def test_a_released_week_still_verifies_and_goes_on(tmp_path):
     record = weeks.kept(Progress(tmp_path), "KIWI")
     week, found = weeks.resume(record)
     assert (found, week.day, week.by_night) == (record, 1, True)
+
+
+def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
+    monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 21))
+    for record in (WeekRecord("2026-12-21", (("", ()),) * 2), WeekRecord("2027-03-01")):
+        with pytest.raises(NotVerified, match="open yet"):
+            weeks.verified(weeks.code_of(record))
 
 
 # ── dates and the save
@@ -296,7 +306,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     (tmp_path / "chat.txt").write_text(f"Ann: {codes[0]}\nBen: {codes[1]}\nCy: {codes[1]}\nDi: {codes[0][:-9]}\n")
     assert run(["rank", str(tmp_path / "chat.txt"), "--json", "--jobs", "1", "--csv", str(tmp_path / "out.csv")]) == 1
     rows = json.loads(capsys.readouterr().out)["weeks"]
-    assert [(row["rank"], row["who"]) for row in rows] == [(1, "Ben"), ("", "Cy"), (2, "Ann"), ("", "Di")]
+    assert [(row["rank"], row["who"]) for row in rows] == [(1, "Ben"), (1, "Cy"), (2, "Ann"), ("", "Di")]
     assert "the same as Ben" in (tmp_path / "out.csv").read_text(encoding="utf-8")
     assert run(["diff", *codes]) == 0
     assert "They part on Monday night." in capsys.readouterr().out

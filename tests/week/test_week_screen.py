@@ -115,6 +115,22 @@ def test_trouble_that_goes_on_stops_the_clock_and_the_runbook_lacks_what_was_nev
     asyncio.run(play())
 
 
+def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            await player.press("question_mark")
+            assert "borrow" in player.text
+            await player.press("v")
+            await player.until(lambda: player.app.screen.name == "help")
+            await player.press("escape", "escape")
+            a_week_of(tmp_path, "KIWI", 1)
+            await player.press("enter")
+            await player.until(lambda: "MONDAY COST TOO MUCH" in player.text)
+
+    asyncio.run(play())
+    assert len(weeks.kept(Progress(tmp_path), "KIWI").nights) == 1
+
+
 def test_one_coffee_gives_one_night_again(tmp_path):
     a_week_of(tmp_path, "KIWI", 1)
 
