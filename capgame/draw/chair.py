@@ -168,7 +168,7 @@ def _night(canvas: Canvas, y: int, view: ChairView, apart: int) -> int:
 
 
 def _lane(canvas: Canvas, y: int, view: ChairView, lane: Lane) -> None:
-    """A crown where it begins to lead, a ring where it steps down; what it was before a column began stands in that column."""
+    """A crown where it begins to lead, a ring where it steps down. A column shows what was so when it began."""
     canvas.put(3, y, clip(lane.name, LEFT - 4), canvas.palette.text)
     canvas.mark(Rect(1, y, LEFT - 1, 1), ("machine", lane.name))
     before = ""

@@ -246,7 +246,7 @@ def takeaway_rows(report: PostmortemView, width: int, most: int) -> int:
 
 def thought_rows(report: PostmortemView, width: int) -> int:
     """How many rows the thought takes alone, whole."""
-    return len(wrap(report.aha, width - APART))
+    return len(wrap(report.lesson.aha, width - APART))
 
 
 def draw_takeaway(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
@@ -262,12 +262,12 @@ def draw_takeaway(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
 def _lines(report: PostmortemView, width: int, most: int) -> Iterator[tuple[str, str]]:
     """Lines with their kinds. The thought comes first; what has no room after it is left out whole."""
     room = max(1, width - APART)
-    aha = wrap(report.aha, room, most)
-    ask = wrap(report.ask, room)
+    aha = wrap(report.lesson.aha, room, most)
+    ask = wrap(report.lesson.ask, room)
     ask = ask if len(aha) + len(ask) <= most else []
-    source = wrap(report.source, room)
+    source = wrap(report.lesson.source, room)
     if len(source) > 2:
-        source = wrap(report.source.partition(":")[0], room, 2)  # by whom and when: enough to find it
+        source = wrap(report.lesson.source.partition(":")[0], room, 2)  # by whom and when: enough to find it
     gap = 1 if ask and len(aha) + len(ask) + 1 <= most else 0
     yield from (("aha", line) for line in aha)
     yield from (("", "") for _ in range(gap))

@@ -119,6 +119,14 @@ class FrontierPoint:
     kind: PointKind
 
 
+class LessonView(NamedTuple):
+    """What a level ends with."""
+
+    aha: str
+    ask: str
+    source: str
+
+
 @dataclass(frozen=True, slots=True)
 class PostmortemView:
     title: str
@@ -145,9 +153,7 @@ class PostmortemView:
     unanswered: tuple[CauseView, ...]
     frontier: tuple[FrontierPoint, ...]
     frontier_note: str
-    aha: str
-    ask: str
-    source: str
+    lesson: LessonView
     duration: int
     seconds: tuple[SecondView, ...]
     faults: tuple[FaultSpan, ...]
@@ -230,9 +236,11 @@ def postmortem_view(
             say("postmortem.watched") if watched else say("postmortem.you"),
         ),
         frontier_note=_frontier_note(result, frontier),
-        aha=prose(level.debrief.aha).strip(),
-        ask=prose(level.debrief.ask).strip(),
-        source=next(iter(level.debrief.sources), "").strip(),
+        lesson=LessonView(
+            prose(level.debrief.aha).strip(),
+            prose(level.debrief.ask).strip(),
+            next(iter(level.debrief.sources), "").strip(),
+        ),
         duration=level.duration_us,
         seconds=tuple(_second(row) for row in result.timeline),
         faults=_faults(level),
