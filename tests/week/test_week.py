@@ -19,6 +19,7 @@ from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
 from capgame.week._measure import is_fit
 from capgame.week._mornings import IMPROVEMENTS, offers, rumours
+from capgame.week._record import _checked
 from capgame.week._troubles import ANSWERS, TROUBLES, Night, nights_of
 from capgame.words import catalogue, speaking
 
@@ -228,6 +229,7 @@ def test_the_seeds_of_dates_stay_and_differ():
     seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
     assert seeds[:4] == ["SATE9", "VIJE7", "NIWO6", "BOTE5"]
     assert len(set(seeds)) == len(seeds)
+    assert len(_checked()) >= 52
 
 
 def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeypatch):
