@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 from enum import Enum
+from typing import NamedTuple
 
 from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Frontier
