@@ -6,8 +6,9 @@ act: 1
 number: 4
 teaches: Automatic failover is a bet that the outage lasts longer than the cleanup.
 story: >
-  All the work is in the east. A copy in the west waits for the day the east burns down. A robot promotes whoever is
-  left, at once and without asking. Tonight somebody is working on the line between the coasts. Is everybody ready?
+  All the work is in the east. A replica in the west waits for the day the east burns down. A robot promotes whichever
+  node is left, instantly and without asking. Tonight somebody is working on the line between the coasts. Is everybody
+  ready?
 
 cluster:
   regions:
@@ -30,7 +31,7 @@ faults:
   - at: 8s..12s
     for: 1800ms
     cut: east | west cloud
-    say: Customers in the east call. Suddenly everything takes forever.
+    say: Customers in the east are calling. Suddenly everything takes forever.
   - at: fault 1 + 21s..22s
     for: 43s
     cut: east | west cloud
@@ -69,9 +70,9 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - Nothing is broken any more, and still the east is slow. Which node does it ask now, and who decided that?
+  - Nothing is broken anymore, but the east is still slow. Which node is it using now, and who decided that?
   - >
-    The robot will do it again at the next silence. Should it never replace anybody? Something in the east may really
+    The robot will do it again at the next silence. Should it never fail over at all? Something in the east may really
     die tonight.
   - "`promote n1` brings the work home. Then `tune failover-scope region`: the robot may only replace n1 with a neighbour."
 
@@ -79,7 +80,7 @@ debrief:
   aha: >
     The robot was right about the network and wrong about the price. A moment of silence hurt nobody; a primary on the
     other coast made every answer late, and every write from that moment is now somebody's long night.
-  ask: Your failover takes seconds. How long would it take to undo one that was not needed?
+  ask: Your failover takes seconds. How long would it take to undo an unnecessary one?
   sources:
     - "GitHub 2018: post-incident analysis of October 21, 43 seconds without a link and a day of repair"
     - "orchestrator documentation: settings that keep a failover inside its data centre and space failovers out"

@@ -5,7 +5,7 @@ title: The First Cut
 act: 1
 teaches: When the network is cut, someone waits or someone is wrong.
 story: >
-  02:13. One database, three copies: two in America, one in Europe. Somewhere between them an anchor goes down where no
+  02:13. One database, three replicas: two in America, one in Europe. Somewhere between them an anchor drops where no
   anchor should. Both continents want their answers tonight. Who can still give them?
 
 cluster:
@@ -29,7 +29,7 @@ faults:
   - at: 8s..14s
     for: 25s..34s
     cut: n3 | n1 n2
-    say: Europe calls. America has noticed nothing.
+    say: Europe is calling. America has noticed nothing.
 
 moves: {budget: 3, allow: [route], from: page}  # you are on call: nobody reroutes a continent before it is cut off
 
@@ -47,15 +47,15 @@ lesson: {without: [route]}
 
 hints:
   - The replica in Europe is cut off. Are its customers?
-  - A group asks the node you send it to. Far is slower than near, but faster than never.
+  - Customers use whichever node you route them to. Far is slower than near, but faster than never.
   - "Type `route eu n1`: 110 ms of ocean still fits into 400 ms."
 
 debrief:
   aha: >
     A partition separates replicas, not necessarily customers. n3 alone could only wait or be wrong; its customers had
-    another way, and nobody had to choose. Play it with pb-async too: you'll lose almost every night, and hardly anyone
-    will complain.
-  ask: Which of your own customers could reach a healthy region, if their own were cut off?
+    another route, and nobody had to choose. Play it with pb-async too: you'll lose almost every night, and hardly
+    anyone will complain.
+  ask: Which of your own customers could reach a healthy region if their own were cut off?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"
     - "Kleppmann 2015: A critique of the CAP theorem"

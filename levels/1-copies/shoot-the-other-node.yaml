@@ -6,8 +6,9 @@ act: 1
 number: 5
 teaches: Two machines that cannot see each other cannot know which of them is alive.
 story: >
-  Two file servers share a hall; n1 does the work. Each watches the other with one rule: if it is silent for a moment,
-  take over. The rule has never been needed. A third machine, w, stores nothing. What could go wrong between friends?
+  Two file servers share a server room; n1 does the work. Each watches the other with one rule: if it goes silent for a
+  moment, take over. The rule has never been needed. A third machine, w, stores nothing. What could go wrong between
+  friends?
 
 cluster:
   regions:
@@ -33,8 +34,8 @@ faults:
   - at: fault 1 + 29s..31s
     for: 13s
     cut: n1 -/- n2
-    say: Each of them reports the other dead, again. The cleaner is still in the hall.
-  - {at: fault 1 + 52s..55s, crash: primary, disk: wipe, say: "There is smoke in the hall, and a silence where the fans were."}
+    say: Each reports the other dead, again. The cleaner is still in the room.
+  - {at: fault 1 + 52s..55s, crash: primary, disk: wipe, say: "There is smoke in the server room, and the fans have gone quiet."}
 
 moves: {budget: 6, allow: [fence, promote, tune], knobs: [detect, fencing, witness-vote], from: page}
 
@@ -65,16 +66,18 @@ plays:
 lesson: {without: [promote, tune]}
 
 hints:
-  - Both say that they are primary. Which one do the customers ask, and which has their files?
+  - Both claim to be primary. Which one are the customers using, and which has their files?
   - >
-    Whoever is promoted last is right, as far as the machines care. And what would keep the other from doing it again?
+    As far as the machines are concerned, the last one promoted wins. But what would keep the other from doing it again?
     Shooting one is quick; who is left when the next one dies?
-  - "`promote n1`, which has everything. Then `tune witness-vote on`: w hears both, and says no while it hears the primary."
+  - >-
+    `promote n1`, which has everything. Then `tune witness-vote on`: w hears both, and says no as long as it can hear
+    the primary.
 
 debrief:
   aha: >
-    With two votes a tie looks the same from both sides, and each was right to think itself alone. A third that stores
-    nothing can tell a cut cable from a dead machine, if somebody gives it a vote: no while it hears the primary, yes
+    With two votes a tie looks the same from both sides, and each was right to think itself alone. A third machine that
+    stores nothing can tell a cut cable from a dead machine, if you give it a vote: no while it hears the primary, yes
     when there is smoke.
   ask: Which of your pairs can declare each other dead, and who do they ask first?
   sources:

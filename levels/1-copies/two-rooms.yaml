@@ -5,11 +5,11 @@ title: Two Rooms
 act: 1
 number: 2
 teaches: >
-  While the link is down, the cut-off side can take writes or keep its word about them. Once the writer is down, another
-  may write.
+  While the link is down, the cut-off side can take writes or keep its promises, not both. Once the writer is down,
+  another can take over.
 story: >
-  A shop keeps its prices in two rooms, a copy in each; the machine in the north takes all changes. One cable joins
-  them, and tonight there is dancing above it. Both rooms go on selling, whatever happens. At whose prices?
+  A shop keeps its prices in two rooms, a copy in each; the machine in the north handles all updates. One cable joins
+  them, and tonight people are dancing on it. Both rooms keep selling, whatever happens. At whose prices?
 
 cluster:
   regions:
@@ -31,7 +31,7 @@ faults:
   - at: 12s..17s
     for: 14s
     cut: north | south
-    say: The south room calls. It can't change prices any more.
+    say: The south room is calling. It can't change prices anymore.
   - at: 42s..47s
     for: 26s..32s
     warn: 3s
@@ -75,17 +75,17 @@ plays:
 lesson: {without: [promote]}
 
 hints:
-  - "First page: n1 still takes writes, and n2 can't hear about them. Can anything you do bring the cable back?"
-  - Promote n2 while n1 still acknowledges writes, and some of them will have to be thrown away.
+  - "First page: n1 is still taking writes, and they can't reach n2. Can anything you do bring the cable back?"
+  - Promote n2 while n1 is still acknowledging writes, and some of them will have to be thrown away.
   - >
     Second page: a machine that is down acknowledges nothing. Type `promote n2`, and tell the north room with
     `route north n2`.
 
 debrief:
   aha: >
-    The same button is wrong when the link is down and right when the machine is. Behind a cut the old writer goes on
+    The same button is wrong when the link is down and right when the machine is. Behind a cut the old writer keeps
     writing; a dead one does not. The theorem only bites the side that is cut off from the writer.
-  ask: From where you sit, how do you tell a machine that is down from a link that is?
+  ask: From where you sit, how do you tell a dead machine from a dead link?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"
     - "Abraham 2019: with two servers and one omission fault nobody can agree (decentralizedthoughts.github.io)"

@@ -7,7 +7,7 @@ number: 4
 teaches: >
   A majority waits for its fastest members, a chain for its slowest. Nobody votes out a machine that says it is fine.
 story: >
-  Four machines in a line hand every write along, and each of them answers readers. It is fast and never lies. At 0:38 the
+  Four machines in a line pass every write along, and each of them serves reads. It is fast and never lies. At 0:38 the
   match ends, and everybody looks at their phone. Until then it should be a quiet evening. Is every link holding?
 
 cluster:
@@ -28,17 +28,17 @@ duration: 60s
 seed: CHAIN
 
 causes:
-  tired: {was: "n3 took 40 times as long over its work, yet answered every heartbeat. n2 was only busy."}
-  busy: {was: "n2 was not only busy: it took 40 times as long over its work."}
-  full: {was: "The disk of n4, the tail, was full. n2 was only busy."}
+  tired: {was: "n3 was running 40 times slower, yet answered every heartbeat. n2 was only busy."}
+  busy: {was: "n2 was not just busy: it was running 40 times slower."}
+  full: {was: "The tail, n4, had a full disk. n2 was only busy."}
   cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
 
 faults:
-  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, if: tired, say: "A customer has been saving a form for a while now. Reading it works, they say."}
+  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, if: tired, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
   - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s}
-  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, if: busy, say: "A customer has been saving a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, disk-full: n4, if: full, say: "A customer has been saving a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, if: cable, say: "A customer has been saving a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, if: busy, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, disk-full: n4, if: full, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, if: cable, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
 pages:
   - {at: 37s..38s, say: The match is over.}
 
@@ -79,7 +79,7 @@ hints:
     The chain drops only a silent machine, and this one answers every heartbeat. Look for a queue, a full disk or a slow
     link. Busy is not the same as stuck.
   - >
-    Name the three that stay. n3 slow: `reconfigure n1 n2 n4`. n2 slow: n1 n3 n4. Disk of n4 full: n1 n2 n3. Slow cable
+    Name the three that stay. n3 slow: `reconfigure n1 n2 n4`. n2 slow: n1 n3 n4. n4's disk full: n1 n2 n3. Slow cable
     from n1 to n2: n2 n3 n4.
 
 debrief:
@@ -87,7 +87,7 @@ debrief:
     The protocol replaces a dead machine by itself, but cannot see one that is slow, full or hard to reach: heartbeats
     are cheap, work is not. You had to look at the work, and then ask the others for a chain without the weak link,
     since no machine may decide that alone.
-  ask: Which of your health checks asks for the work itself, and not only whether anybody is there?
+  ask: Which of your health checks does real work, instead of just asking whether anyone is home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"
     - "Terrace and Freedman 2009: Object storage on CRAQ"

@@ -4,10 +4,11 @@ id: odd-one-out
 title: Odd One Out
 act: 2
 number: 1
-teaches: A majority goes on by refusing the minority. Routing rescues customers; nothing rescues a zone that is cut off.
+teaches: >-
+  A majority keeps going by refusing the minority. Routing rescues customers; nothing rescues a zone that is cut off.
 story: >
-  Three zones of one town, a copy in each, and one of them leads. The town is mending its streets, and every digger works
-  by last year's map. Two of three are enough, says the manual. Enough for whom?
+  Three zones in one town, a replica in each, and one of them leads. The town is repairing its streets, and every digger
+  is working from last year's map. Two out of three is enough, says the manual. Enough for whom?
 
 cluster:
   regions:
@@ -31,11 +32,11 @@ seed: PEACH
 causes:
   machine: {was: n1 was cut off from the other machines. Its customers were not.}
   street:
-    was: n1 was cut off, and zone a had lost its road to c as well. Only n2 was within reach.
+    was: n1 was cut off, and zone a had lost its link to c as well. Only n2 was reachable.
     clients: {a: 24/s, b: 12/s, c: 10/s}
-  zone: {was: "Zone a was off the map, customers and all. Only later, with n1 alone cut off, was there anybody to rescue."}
+  zone: {was: "Zone a was off the map, customers and all. Only later, when just n1 was cut off, was there anybody to rescue."}
   across:
-    was: The digger was in zone c, where most customers were. n3 was cut off, and n1 went on leading.
+    was: The digger was in zone c, where most customers were. n3 was cut off, and n1 stayed leader.
     clients: {a: 12/s, b: 12/s, c: 26/s}
 
 faults:
@@ -104,17 +105,17 @@ plays:
 lesson: {without: [route]}
 
 hints:
-  - "Find the machine that is cut off. Are the customers of its zone cut off too, or is one of their roads still open?"
-  - "Two of three carry on by themselves, and serve any customer who can reach one of them."
+  - Find the machine that is cut off. Are the customers in its zone cut off too, or is one of their links still up?
+  - The other two carry on by themselves, and serve any customer who can reach one of them.
   - >
-    n1 alone: `route a n3` (n2 if the road to c is cut), and `route a home` once n1 is back. n3 alone: `route c n1`. No
+    n1 alone: `route a n3` (n2 if the link to c is cut), and `route a home` once n1 is back. n3 alone: `route c n1`. No
     move helps a whole zone that is cut off.
 
 debrief:
   aha: >
     Uptime lost to a wrong route is your doing; what nobody could have served is not. Where only the machine was cut
-    off, its customers could be rescued. Where they were cut off with it, they could not: ask who was within reach
-    before you blame the protocol.
+    off, its customers could be rescued. Where they were cut off with it, they could not: ask who was reachable before
+    you blame the protocol.
   ask: When one of your zones goes quiet, who moves its customers, and how do they know where the majority is?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm"

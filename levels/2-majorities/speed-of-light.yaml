@@ -4,10 +4,10 @@ id: speed-of-light
 title: Speed of Light
 act: 2
 number: 2
-teaches: Without any fault, agreement still costs a journey.
+teaches: Even when nothing fails, agreement costs a round trip.
 story: >
   Three continents share one ledger. The customers follow the sun, says the forecast, and it is sometimes right. A
-  reader waits 70 ms and no longer. Nothing breaks today: we have checked. So what could be late?
+  reader waits 70 ms and no longer. Nothing breaks today: we checked. So what could be late?
 
 cluster:
   regions:
@@ -36,7 +36,7 @@ causes:
       ap: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}
       eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
   holiday:
-    was: Asia had a holiday. From Europe the customers went back to America.
+    was: Asia had a holiday. The customers went from Europe back to America.
     clients:
       us: {0s: 18/s, 18s: 15/s, 25s: 0.5/s, 43s: 3/s, 50s: 18/s}
       ap: 0.5/s
@@ -90,19 +90,21 @@ lesson: {without: [transfer]}
 
 hints:
   - >
-    Look at who is late, and how far they are from the leader. The number beside each house says where the crowd is
-    growing.
+    Look at who is getting late answers, and how far they are from the leader. The number beside each house says where
+    the crowd is growing.
   - >
-    A majority always includes another continent. With a lease, the leader can answer a reader without asking there first.
+    A majority always includes another continent. With a lease, the leader can serve a read without checking with it
+    first.
   - >
-    Keep the leader with the crowd: `transfer n3` when Europe grows, `transfer n5` for Asia, `transfer n1` for America. If
-    nobody is growing, stay.
+    Keep the leader with the crowd: `transfer n3` when Europe grows, `transfer n5` for Asia, `transfer n1` for America.
+    If no crowd is growing, stay put.
 
 debrief:
   aha: >
-    Nothing was ever cut, and still you had to choose. The nearest copy was always in time and often wrong; a majority was
-    always right and hardly ever in time. Only a leader in the right place was both, for one continent at a time.
-  ask: Where does your leader stand at three in the afternoon, Tokyo time, and who put it there?
+    Nothing was ever cut, and still you had to choose. The nearest replica was always on time and often wrong; a
+    majority was always right and hardly ever on time. Only a leader in the right place was both, for one continent at a
+    time.
+  ask: Where is your leader at three in the afternoon, Tokyo time, and who put it there?
   sources:
     - "Abadi 2012: Consistency tradeoffs in modern distributed database system design (PACELC)"
     - "Attiya, Bar-Noy and Dolev 1995: Sharing memory robustly in message-passing systems"

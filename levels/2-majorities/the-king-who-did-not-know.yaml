@@ -9,8 +9,8 @@ teaches: >
   it.
 story: >
   A directory in three zones tells every service within 20 ms where the others live; one machine leads. The switches are
-  cheap and get hot under whoever is in charge. The contract promises three answers in five. The wall says 100%. What
-  does it count?
+  cheap and get hot under whichever one is in charge. The contract promises to answer three requests in five. The
+  dashboard says 100%. What is it counting?
 
 cluster:
   regions:
@@ -29,7 +29,7 @@ duration: 60s
 seed: KING
 
 causes:
-  deposed: {was: "n1 was cut off and replaced, and went on answering."}
+  deposed: {was: "n1 was cut off and replaced, but kept answering."}
   last:
     was: n2 and n3 could not even reach each other. Nobody could replace n1, so its answers were right.
     clients: {a: {0s: 36/s, 38s: 12/s}, b: {0s: 1/s, 38s: 10/s}, c: {0s: 1/s, 38s: 10/s}}
@@ -45,16 +45,16 @@ faults:
     for: 12s
     cut: leader | *
     if: deposed or spare
-    say: A switch has died. The wall says that n1 is still leading.
+    say: A switch has died. The dashboard says n1 is still the leader.
   - at: fault 1 + 21s..23s
     for: 12s
     cut: leader | *
     if: deposed
     say: Another switch has gone. Somebody is out buying fans.
-  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, if: last, say: A switch has died. The wall says that n1 is still leading.}
-  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", if: deaf, say: A switch has died. The wall says that n1 is still leading.}
+  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, if: last, say: A switch has died. The dashboard says n1 is still the leader.}
+  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", if: deaf, say: A switch has died. The dashboard says n1 is still the leader.}
   - {at: fault 1 + 31s, for: 11s, cut: leader | *, if: last or deaf, say: Another switch has gone. Somebody is out buying fans.}
-  - {at: 28s..29s, link: n1 <-> *, delay: 15ms, if: spare, say: Zone a is back on a spare switch. Its customers find everything slow.}
+  - {at: 28s..29s, link: n1 <-> *, delay: 15ms, if: spare, say: Zone a is back on a spare switch. Its customers say everything is slow.}
 
 moves: {budget: 3, allow: [tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
 
@@ -93,16 +93,16 @@ lesson: {without: [tune]}
 hints:
   - "Count the crowns. Has n1 been replaced, and could it be? Which way do messages still get through?"
   - >
-    A replaced leader is not told. It could ask a majority before each answer, but 20 ms is too short for that. A leader
-    that nobody can replace is not wrong yet.
+    Nobody tells a leader it has been replaced. It could ask a majority before each answer, but 20 ms is too short for
+    that. A leader that nobody can replace is not wrong yet.
   - >
     Two crowns: `tune reads lease`. n1 only deaf: `tune check-quorum on`. All three apart: wait for two crowns. Zone a
     slow afterwards: `transfer n1`.
 
 debrief:
   aha: >
-    The wall was greenest where the answers were worst. Writes were safe all along, since they need a majority. So do
-    reads, as soon as the leader can be replaced: either each time, which takes a round trip, or by a promise made in
+    The dashboard was greenest where the answers were worst. Writes were safe all along, since they need a majority. So
+    do reads, as soon as the leader can be replaced: either each time, which takes a round trip, or by a promise made in
     advance, which runs out. Being right cost you uptime.
   ask: Which of your dashboards would turn red if every answer were a day old?
   sources:

@@ -4,10 +4,12 @@ id: somebody-elses-disk
 title: Somebody Else's Disk
 act: 3
 number: 3
-teaches: With a sloppy quorum, strangers count. What they keep for you is on their disks alone until it is home.
+teaches: >-
+  With a sloppy quorum, stand-ins count. What they hold for you exists only on their disks until it is handed off.
 story: >
-  Your three machines stand on the left. For customers on the right you borrowed two in somebody's hall, and the road in
-  between is being dug up. "Keep them as long as you like," says the hall, looking at the clock. Where is your data?
+  Your three machines are on the left. For customers on the right you borrowed two in someone else's data center, and
+  the road in between is being dug up. "Keep them as long as you like," says the owner, looking at the clock. Where is
+  your data?
 
 cluster:
   regions:
@@ -30,7 +32,7 @@ causes:
   n5-wiped: {was: "n5 lost its disk during the cut, so only n4 had all the hints."}
   alone: {was: "n4 stayed down. That left one machine on the right, too few for a quorum of two."}
   window:
-    was: The cable held for a few seconds only, and the hall took its machines during the second cut.
+    was: The cable held for only a few seconds, and the hall took its machines during the second cut.
     clients: {left: 10/s, right: 5/s}
 
 faults:
@@ -44,19 +46,19 @@ faults:
     crash: n4
     disk: wipe
     if: n4-wiped
-    say: n4 is down. It comes back with a new disk.
+    say: n4 is down. It will come back with a new disk.
   - at: fault 1 + 40s..42s
     for: 4s
     crash: [n4, n5]
     disk: wipe
-    say: Somebody from the hall has swapped n4 and n5 for new machines. They are empty.
-  - {at: fault 2 + 0s, for: 3s, crash: n5, disk: wipe, if: n5-wiped, say: n5 is down. It comes back with a new disk.}
-  - {at: fault 1 + 4s, for: 34s, crash: n4, disk: wipe, if: alone, say: n4 is down. Nobody in the hall is picking up the phone.}
+    say: The data center has swapped n4 and n5 for new machines. They are empty.
+  - {at: fault 2 + 0s, for: 3s, crash: n5, disk: wipe, if: n5-wiped, say: n5 is down. It will come back with a new disk.}
+  - {at: fault 1 + 4s, for: 34s, crash: n4, disk: wipe, if: alone, say: n4 is down. Nobody at the data center is picking up the phone.}
   - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between left and right is cut.}
   - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable is cut again.}
 pages:
-  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back. Everybody is served on both sides.}
-  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The hall wants its machines within half a minute."}
+  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back. Customers on both sides are being served.}
+  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The data center wants its machines within half a minute."}
 
 moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
 
@@ -97,20 +99,20 @@ plays:
 lesson: {without: [repair]}
 
 hints:
-  - "While the cable is cut, who on the right says that a write is safe? None of its three homes can be asked."
+  - While the cable is cut, who on the right says that a write is safe? None of its three home replicas is reachable.
   - >
-    Look at the hints that n4 and n5 keep. Which of them has them all, and when can they go home? Are there still two to
-    ask?
+    Look at the hints that n4 and n5 are holding. Which of them has them all, and when can they be handed off? Are there
+    still two nodes to ask?
   - >
     Choose `sloppy`. Once the cable is back, `repair` the one that kept its disk. If n4 stays down: `tune r 1`, `tune w
     1`. If the digger is coming back: also `tune sloppy off`.
 
 debrief:
   aha: >
-    Writes on the right were acknowledged by machines that were not their home. That is a sloppy quorum: always there,
-    but R + W promises nothing while strangers count. The dangerous moment was not the cut but its end, when all was
-    green and the only copies still sat in somebody else's hall.
-  ask: How long do your hints lie about after an outage, and who is told before such a machine is replaced?
+    Writes on the right were acknowledged by machines that were not their home replicas. That is a sloppy quorum: always
+    available, but R + W promises nothing while stand-ins count. The dangerous moment was not the cut but its end, when
+    everything was green and the only copies still sat in somebody else's data center.
+  ask: How long do your hints sit around after an outage, and who is told before a machine holding them is replaced?
   sources:
     - "DeCandia et al. 2007: Dynamo, sections 4.6 and 4.7, on hints, and on hinted replicas that become unavailable before they are returned"
     - "Apache Cassandra documentation: Hints, which are best effort and no replacement for repair"

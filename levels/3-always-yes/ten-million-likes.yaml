@@ -4,10 +4,12 @@ id: ten-million-likes
 title: Ten Million Likes
 act: 3
 number: 4
-teaches: Choose the data type before the database. One slot per replica, and neither a retry nor a lost message can miscount.
+teaches: >-
+  Choose the data type before the database. With one slot per replica, neither a retry nor a lost message can throw off
+  the count.
 story: >
-  A cat falls off a piano, and three continents press "like". One of the ocean cables keeps dropping out, and anyone who
-  gets no answer presses again. Advertisers pay by the like. How do you write down a number?
+  A cat falls off a piano, and three continents press "like". One of the undersea cables keeps dropping out, and anyone
+  who gets no answer presses again. Advertisers pay by the like. How do you store a number?
 
 cluster:
   regions:
@@ -45,13 +47,13 @@ faults:
     cut: us | eu
     flap: {down: 3s, every: 6s}
     if: atlantic or america
-    say: The number goes up and down. One of the ocean cables keeps dropping out.
+    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - at: fault 1 + 0s
     for: 62s
     link: n1 <-> n3
     loss: 10%
     duplicate: 15%
-    say: n1 and n3 lose messages, and get some twice.
+    say: n1 and n3 are losing messages, and getting some twice.
   - at: fault 1 + 8s..10s
     for: 29s
     crash: n2
@@ -67,13 +69,13 @@ faults:
     cut: eu | ap
     flap: {down: 4s, every: 6s}
     if: suez
-    say: The number goes up and down. One of the ocean cables keeps dropping out.
+    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - at: fault 1 + 0s
     for: 62s
     cut: us | ap
     flap: {down: 4s, every: 6s}
     if: pacific
-    say: The number goes up and down. One of the ocean cables keeps dropping out.
+    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. It was the only machine in us.}
   - {at: fault 3 + 0s, for: 29s, crash: n3, if: pacific, say: n3 is down. It was ap's only machine.}
   - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "us is cut off, with its machine and its customers."}
@@ -124,7 +126,7 @@ lesson: {without: [route]}
 hints:
   - >
     A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
-  - "Watch which cable keeps dropping out. When a machine dies, which other one can its customers reach all the time?"
+  - Watch which cable keeps dropping out. When a machine dies, which other one can its customers reliably reach?
   - >
     Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`,
     `route ap n2`. Send them `home` when their host is cut off.
@@ -133,7 +135,7 @@ debrief:
   aha: >
     Nobody had to agree. Each replica counted in a slot of its own, the sum is the number, and of two messages about one
     slot the higher count is right, however often it comes. "One more" is not like that: it counts as often as it
-    arrives. And a total that is read and written back forgets whoever did the same just then.
+    arrives. And a total that is read and written back loses any update made at the same moment.
   ask: Which of your counters would notice if one message in ten arrived twice?
   sources:
     - "Shapiro, Preguiça, Baquero and Zawirski 2011: A comprehensive study of convergent and commutative replicated data types"

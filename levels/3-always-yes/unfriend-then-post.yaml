@@ -4,10 +4,12 @@ id: unfriend-then-post
 title: Unfriend, Then Post
 act: 3
 number: 5
-teaches: People notice order before they notice age. And two things, each read in order, have not been read together.
+teaches: >-
+  People notice order before they notice staleness. And reading two things in order is not the same as reading them
+  together.
 story: >
-  Alice takes her boss off her list of friends and writes what she thinks of him. Later she deletes it, and they are
-  friends again. Lists and posts live on different machines and travel by different roads. What does the boss get to
+  Alice takes her boss off her friends list and writes what she thinks of him. Later she deletes it, and they are
+  friends again. Lists and posts live on different machines and travel by different routes. What does the boss get to
   see?
 
 cluster:
@@ -41,8 +43,8 @@ causes:
 
 faults:
   - {at: 5s..7s, for: 9s, cut: us | eu, say: The cable between us and eu is cut.}
-  - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. It hears eu-lists late.}
-  - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: Posts from us arrive in eu later than lists.}
+  - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now reach it late.}
+  - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: Posts from us are arriving in eu later than lists.}
   - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, if: blip, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 33s, pause: eu-lists, if: lists, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 33s, pause: eu-posts, if: posts, page: 1s, say: Customers are staring at a spinner.}
@@ -86,9 +88,9 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - "While the cable is cut, one offer refuses, and one forgets in which order things were said. What does the third do?"
+  - While the cable is cut, one offer refuses, and one forgets what order things were said in. What does the third do?
   - >
-    A reader asks for the post, and a fifth of a second later for the list. What may Alice have done in between? And a
+    A reader asks for the post, and a fifth of a second later for the list. What might Alice have done in between? And a
     read of both waits for both machines.
   - >
     Choose `causal`, and `tune get-transactions on` before eu-door moves. At the spinner, look for a machine that stays
@@ -96,10 +98,10 @@ hints:
 
 debrief:
   aha: >
-    Causal order refuses nobody, and lets every write wait for its causes. That alone still leaks: a reader takes the
-    post, Alice deletes it and lets her boss in, and the reader takes the new list. List first and post second leaks the
-    other way round. No order of two reads is safe; only both as of one moment are.
-  ask: Where do you look up a permission and the thing it protects one after the other, and what fits in between?
+    Causal order refuses nobody, and makes every write wait for its causes. That alone still leaks: a reader fetches the
+    post, Alice deletes it and lets her boss in, and the reader fetches the new list. List first and post second leaks
+    the other way round. No order of two reads is safe; you have to read both from one snapshot.
+  ask: Where do you look up a permission and the thing it protects one after the other, and what can happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"
     - "Pang et al. 2019: Zanzibar, Google's consistent, global authorization system, on the new enemy problem"

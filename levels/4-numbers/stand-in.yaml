@@ -8,8 +8,8 @@ teaches: >
   A machine that is cut off can keep paying if you tell it how far it may go. That limit is what a wrong answer may cost,
   and it is yours to set.
 story: >
-  Market day in the valley. Two clubs keep 1,100 each at the bank and pay cash for cattle. The machine pays out a quarter
-  of it without asking; for more, it calls the bank. The hill above the line is soft. What is a cow worth?
+  Market day in the valley. Two clubs keep 1,100 each at the bank and pay cash for cattle. The ATM pays out a quarter of
+  it without asking; for more, it calls the bank. The hill above the line is soft. What is a cow worth?
 
 cluster:
   regions:
@@ -44,14 +44,14 @@ faults:
     for: 48s..52s
     cut: hub | valley
     if: landslide or early or payday
-    say: A landslide hit the line. The valley's machine gets no answer from the bank, and a queue is forming.
+    say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
   - at: fault 1 + 0s
     link: hub <-> valley
     delay: 7s
     if: sagging
-    say: A landslide hit the line. The valley's machine gets no answer from the bank, and a queue is forming.
+    say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
 pages:
-  - {at: fault 1 + 26s, say: "The road crew needs another 25 s. The bank asks how much is left, and who has it."}
+  - {at: fault 1 + 26s, say: "The road crew needs another 25 s. The bank is asking how much is left, and who has it."}
 
 moves: {budget: 3, allow: [tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
@@ -100,16 +100,16 @@ hints:
   - The money is there; the right to pay it out is beyond the landslide. Look at the map. Is the line cut, or only slow?
   - >
     The limit is per account. Add up the shares of n1 to n3 and halve that. Then subtract what the town will draw: about
-    100 for each customer a second at the hub.
+    100 for every customer per second at the hub.
   - >
     Cut: `tune stand-in-limit 675`, but 425 if the hub's shares are already low and 325 if the town is busy. Only slow: no
     limit; `rebalance n1 b1 200`, and the same from n2 and n3.
 
 debrief:
   aha: >
-    With no allowance the machine refuses money that is there; with too much it pays money that isn't. Cash machines have
-    worked this way for decades: answer, up to a sum you can afford to be wrong about. And while the line still carries
-    anything, send the money instead of guessing.
+    With no allowance the machine withholds money that is there; with too much it pays out money that isn't. Cash
+    machines have worked this way for decades: answer, up to a sum you can afford to be wrong about. And while the line
+    still carries anything, send the money instead of guessing.
   ask: Which of your refusals costs more than the mistake that it prevents, and who has ever put a number on it?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"

@@ -5,8 +5,8 @@ title: The Last Seat
 act: 4
 number: 1
 teaches: >
-  Split the promise, not the data. Rights that were handed out before the cut turn one rule for all into decisions that
-  each side can make alone.
+  Split the promise, not the data. Rights handed out before the cut turn one global rule into decisions that each side
+  can make alone.
 story: >
   330 seats for the farewell tour of a band that has said farewell before. Each continent has 110 to sell. The sale opens
   at 0:30, and nobody knows where the fans will turn up. What do you tell two people with one seat?
@@ -44,7 +44,7 @@ pages:
   - {at: 19s..21s, say: "Storm warning: in 20 s all the cables may go down, for half a minute."}
   - {at: 31s, say: The sale has opened and the fans are pouring in. Ten seconds until the storm.}
 faults:
-  - {at: 41s..44s, for: 28s..30s, cut: us | eu | ap, say: Each continent is alone now.}
+  - {at: 41s..44s, for: 28s..30s, cut: us | eu | ap, say: Each continent is on its own now.}
 
 moves: {budget: 3, allow: [rebalance], from: page}
 
@@ -84,7 +84,7 @@ lesson: {without: [rebalance]}
 hints:
   - A machine that sells from its own share asks nobody. Whose share will outlast the storm, and whose won't?
   - >
-    Wait for the sale to open, then compare the customers a second on the map and watch which share drains. Nothing moves
+    Wait for the sale to open, then compare customers per second on the map and watch which share drains. Nothing moves
     once the cables are down.
   - >
     Move seats to the crowd: with fans in eu, `rebalance n3 n2 85` and `rebalance n1 n2 30`. Do likewise for us or ap. If
@@ -92,9 +92,9 @@ hints:
 
 debrief:
   aha: >
-    No machine can count to 330 alone, but each can count to 110. Holding the right to a seat kept the rule, cable or no
-    cable. All that was left to decide was who holds how many: after you know where the buyers are, and while you can
-    still talk.
+    No machine can count to 330 alone, but each can count to 110. Holding the right to a seat enforced the limit, cable
+    or no cable. All that was left to decide was who holds how many: after you know where the buyers are, and while you
+    can still talk.
   ask: Which of your limits could be handed out in parts, and who would notice in time that one part is running low?
   sources:
     - "O'Neil 1986: The escrow transactional method"

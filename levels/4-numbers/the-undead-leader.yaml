@@ -5,11 +5,11 @@ title: The Undead Leader
 act: 4
 number: 3
 teaches: >
-  A lease is a belief about time. Only what the lock protects can keep two workers apart, with a token that it checks;
-  then the lease may be short.
+  A lease is a belief about time. Only the protected resource can keep two workers apart, by checking a token; then the
+  lease can be short.
 story: >
-  At night robots pay the bills. Each drawer has a lock, so that nobody pays twice, and the ledger books whatever it
-  is told. A lock comes back 8 s after its holder died. Some holders only doze. What do they do when they wake?
+  At night robots pay the bills. Each drawer has a lock, so that nobody pays twice, and the ledger records whatever it
+  is told. A lock is released 8 s after its holder dies. Some holders are only dozing. What do they do when they wake?
 
 cluster:
   regions:
@@ -34,7 +34,7 @@ causes:
   successor: {was: "The second quiet robot was waiting for n2, which had taken over as leader and then slowed down."}
 
 faults:
-  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It holds a lock.}
+  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It is holding a lock.}
   - {at: fault 1 + 19s..20s, crash: holder, say: A robot is gone for good. It held a lock.}
   - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet with a lock in its hand.}
   - {at: fault 1 + 46s..47s, crash: holder, say: Another robot is gone for good.}
@@ -43,7 +43,7 @@ faults:
   - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
   - {at: fault 3 + 0s, slow: n2, factor: 100, if: successor, page: 1s, say: Another one has gone quiet with a lock in its hand.}
 pages:
-  - {at: fault 1 + 10s, say: "The robot that was quiet is stirring. It looks at its bill, not at the clock."}
+  - {at: fault 1 + 10s, say: "The quiet robot is stirring. It looks at its bill, not at the clock."}
 
 moves: {budget: 4, allow: [tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
@@ -94,7 +94,8 @@ debrief:
     No lock service can stop a worker that hasn't noticed its time is up. The ledger can, because it has seen the newer
     token. Only then can the lease be short, so that nobody waits for the dead. But no lease helps when the lock service
     or the ledger is what's stuck.
-  ask: Which of your jobs run under a lock, and what would the thing behind it do with a write that comes a minute late?
+  ask: >-
+    Which of your jobs run under a lock, and what would the thing behind it do with a write that arrives a minute late?
   sources:
     - "Burrows 2006: The Chubby lock service for loosely-coupled distributed systems, on sequencers and lock-delay"
     - "Kleppmann 2016: How to do distributed locking"

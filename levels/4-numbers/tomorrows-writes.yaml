@@ -5,10 +5,10 @@ title: Tomorrow's Writes
 act: 4
 number: 4
 teaches: >
-  Where the last write wins, the fastest clock wins. Setting it right does not change what it has already written.
+  With last-write-wins, the fastest clock wins. Correcting it does not change what it has already written.
 story: >
-  Three copies of every profile; of two versions, the newer one stays. Customers change their picture, get a thank-you,
-  and see the old one again. Nobody is refused, and every light is green. So what are they complaining about?
+  Three copies of every profile; when two versions conflict, the newer one wins. Customers change their picture, get a
+  thank-you, and see the old one again. Nobody is refused, and every light is green. So what are they complaining about?
 
 cluster:
   regions:
@@ -81,20 +81,20 @@ plays:
 lesson: {without: [reconcile]}
 
 hints:
-  - Everybody gets an answer, and many are wrong. Which of two versions does a copy keep, and how does it know?
+  - Everybody gets an answer, and many are wrong. Which of two versions does a replica keep, and how does it know?
   - >
-    Check all three clocks with `i`, after each page. What a fast clock wrote at 0:16 is dated 1:01, and until then nothing
-    is newer.
+    Check all three clocks with `i`, after each page. What a fast clock wrote at 0:16 is stamped 1:01, and until then
+    nothing is newer.
   - >
-    Set each wrong clock, as in `clock n2`. If one was ahead, follow with `reconcile all lww` to redate its writes. If its
-    time server is to blame, send its customers elsewhere: `route eu n1`.
+    Correct each wrong clock, as in `clock n2`. If one was ahead, follow with `reconcile all lww` to restamp its writes.
+    If its time server is to blame, send its customers elsewhere: `route eu n1`.
 
 debrief:
   aha: >
-    Every request was answered, all night. Setting a fast clock right stops new writes from tomorrow, but the old ones keep
-    winning until tomorrow comes or you redate them. A slow clock leaves nothing to clean up: its writes simply lose,
+    Every request was answered, all night. Correcting a fast clock stops new writes from tomorrow, but the old ones keep
+    winning until tomorrow comes or you restamp them. A slow clock leaves nothing to clean up: its writes simply lose,
     until you fix it or stop using it.
-  ask: Which of your stores let a timestamp decide, and who would notice a machine that is a minute ahead?
+  ask: Which of your data stores let a timestamp decide, and who would notice a machine that is a minute ahead?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"
     - "DeCandia et al. 2007: Dynamo, section 4.4, on vector clocks"

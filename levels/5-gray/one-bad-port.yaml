@@ -5,11 +5,11 @@ title: One Bad Port
 act: 5
 number: 1
 teaches: >
-  A majority can be up and still agree on nobody. Pre-vote keeps a node that can't win from disrupting; check-quorum
-  forces out a leader that can't lead. Each closes a hole that the other leaves.
+  A majority can be up and still fail to elect a leader. Pre-vote keeps a node that can't win from disrupting the rest;
+  check-quorum forces out a leader that can't lead. Each closes a hole that the other leaves.
 story: >
-  Five machines keep the settings for everything else. A port on their switch fails, but not quite: traffic still gets
-  through, and all five lights are green. Nobody gets a setting. Who is to blame, if nobody is down?
+  Five machines hold the config for everything else. A port on their switch fails, but not quite: traffic still gets
+  through, and all five lights are green. Nobody can get their config. Who is to blame, if nobody is down?
 
 cluster:
   regions:
@@ -25,9 +25,9 @@ duration: 88s
 seed: PORT
 
 causes:
-  flapping: {was: "n4 kept calling elections it couldn't win. Later it led, but reached only n2."}
+  flapping: {was: "n4 kept calling elections it couldn't win. Later it led, but could only reach n2."}
   deaf: {was: "n3 kept sending heartbeats, but heard nobody. Later n4 led through a slow port."}
-  slow: {was: "n3 led through a slow port. Later n4 led, but reached only n2."}
+  slow: {was: "n3 led through a slow port. Later n4 led, but could only reach n2."}
   restless: {was: "n1 kept calling elections it couldn't win. Later n4 led through a slow port."}
 
 faults:
@@ -37,14 +37,14 @@ faults:
     flap: {down: 5s, every: 7s}
     if: flapping
     page: 6s  # by then a few leaders have come and gone
-    say: "Settings come late or not at all, and all five lights are green."
+    say: Config is arriving late or not at all, yet all five lights are green.
   - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", if: flapping, page: 6s}
   - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. Maintenance hands leadership to n4.}
   - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", if: flapping or slow, say: The complaints are back. So much for the new port.}
   - {at: fault 1 + 45s, for: 28s, crash: n5, if: flapping or slow}
-  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", if: deaf, page: 1s, say: "Settings come late or not at all, and all five lights are green."}
-  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, if: slow, say: "Settings come late or not at all, and all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, if: restless, page: 4s, say: "Settings come late or not at all, and all five lights are green."}
+  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", if: deaf, page: 1s, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, if: slow, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, if: restless, page: 4s, say: "Config is arriving late or not at all, yet all five lights are green."}
   - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", if: restless, page: 4s}
   - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, if: deaf or restless, say: The complaints are back. So much for the new port.}
 

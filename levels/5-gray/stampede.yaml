@@ -7,9 +7,9 @@ number: 3
 teaches: >
   Recovery is load. When the trigger is gone and the system is still down, something is holding it down.
 story: >
-  One machine takes the money, four keep copies. A colleague would rather give each of the five a share, so that none
+  One machine takes the money, four are replicas. A colleague would rather give each of the five a share, so that none
   has to carry it all. Tonight the upgrade robot replaces n2 through n5. It has just learned to do four things at once,
-  and is proud of it. What can go wrong?
+  and is proud of it. What could go wrong?
 
 cluster:
   regions:
@@ -49,7 +49,7 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, if: rack}
 pages:
-  - {at: fault 1 + 16s, say: "Support asks whether it's over. They mean for every customer."}
+  - {at: fault 1 + 16s, say: Support is asking whether it's over. They mean for every customer.}
 
 moves: {budget: 5, allow: [shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
@@ -90,17 +90,19 @@ lesson: {without: [shed, tune]}
 
 hints:
   - >
-    First the plan: a copy can be refilled, but can a share that existed nowhere else? Then the night: is something still
-    wrong with n1, or is it healthy and swamped?
-  - Look at the map, and at the copies with `i`. Empty copies ask n1 for everything, and late customers ask again.
+    First the plan: a replica can be refilled, but can a share that existed nowhere else? Then the night: is something
+    still wrong with n1, or is it healthy and swamped?
+  - >-
+    Look at the map, and at the replicas with `i`. Empty replicas ask n1 for everything, and customers who are kept
+    waiting retry.
   - >
-    Empty copies: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1 slow:
-    shed while you promote a fast copy, and drain the slow ones.
+    Empty replicas: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1
+    slow: shed while you promote a fast replica, and drain the slow ones.
 
 debrief:
   aha: >
-    The robot was done in a moment; the outage was not. If the cause is still there, remove it: shedding only hides it. If
-    it is gone, retries and resyncs are what keeps the system down. Getting out then takes less work and fewer requests,
+    The robot was done in a moment; the outage was not. If the cause is still there, remove it: shedding only hides it.
+    If it is gone, retries and resyncs are what keeps the system down. Getting out takes less work and fewer requests,
     and afterwards you let the requests back in. Shares would need no resync, but a share is lost with its disk.
   ask: What does your system do when everybody comes back at once, and have you ever let it try?
   sources:

@@ -5,11 +5,11 @@ title: The Leap
 act: 5
 number: 4
 teaches: >
-  Unsafe recovery is safe only if all others are dead for certain. What can't be written can't go stale, so serve
-  reads until you know.
+  Unsafe recovery is safe only if you know all the others are dead. What can't be written can't go stale, so serve reads
+  until you know.
 story: >
-  Every robot asks the directory where to go. It has five copies on three continents, and a red button for the night
-  when they can no longer agree. Nobody has ever pressed it. Tonight a continent burns. How many of the five are
+  Every robot asks the directory where to go. It has five replicas on three continents, and a red button for the night
+  when they can no longer agree. Nobody has ever pressed it. Tonight a continent is on fire. How many of the five are
   dead?
 
 cluster:
@@ -44,24 +44,24 @@ faults:
     for: 3s
     cut: "[c1 c2] | [c3 c4]"
     if: apart or europe
-    say: An undersea cable is down. America has lost touch with some of the copies.
+    say: An undersea cable is down. America has lost touch with some of the replicas.
   - at: fault 1 + 3s
     crash: [c1, c2]
     disk: lose
     if: apart or blackout
-    say: c1 and c2 are on fire. eu and ap hear nothing from each other. Nobody leads.
+    say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.
   - {at: fault 1 + 3s, for: 40s..43s, cut: eu | ap, if: apart}
-  - {at: fault 1 + 0s, for: 3s, cut: "[c1 c2] | c5", if: asia or blackout, say: An undersea cable is down. America has lost touch with some of the copies.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. eu and ap hear nothing from each other. Nobody leads.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. eu and ap hear nothing from each other. Nobody leads.}
+  - {at: fault 1 + 0s, for: 3s, cut: "[c1 c2] | c5", if: asia or blackout, say: An undersea cable is down. America has lost touch with some of the replicas.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.}
   - {at: fault 1 + 3s, for: 42s, crash: [c3, c4], if: blackout}
 
 pages:
   - {at: fault 1 + 24s, say: "Somebody important is on the phone: how much longer? I'm told there is a button."}
   - {at: fault 1 + 47s, if: apart, say: The cable between eu and ap is back. They have a lot to tell each other.}
-  - {at: fault 1 + 34s, if: asia, say: "Asia calls at last: c5 is under water, disk and all."}
-  - {at: fault 1 + 34s, if: europe, say: "Europe calls at last: c3 and c4 are under water, disks and all."}
-  - {at: fault 1 + 36s, if: blackout, say: "Europe calls at last: it's a power cut, and the generator is on its way."}
+  - {at: fault 1 + 34s, if: asia, say: "Asia finally calls: c5 is under water, disk and all."}
+  - {at: fault 1 + 34s, if: europe, say: "Europe finally calls: c3 and c4 are under water, disks and all."}
+  - {at: fault 1 + 36s, if: blackout, say: "Europe finally calls: it's a power cut, and the generator is on its way."}
 
 moves: {budget: 6, allow: [force, reconfigure, reads, route], from: page}
 
@@ -117,7 +117,7 @@ hints:
 debrief:
   aha: >
     A machine that is cut off or powered down comes back, with writes that the others may lack. Force a cluster without
-    it and you have two directories. Stale reads buy the time to find out. The button is for the night when you know
+    it and you have two directories. Stale reads buy you time to find out. The button is for the night when you know
     that no majority is coming back.
   ask: Who on your team may press it, and how would they know that the others are dead and not just out of sight?
   sources:

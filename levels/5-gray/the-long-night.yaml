@@ -5,12 +5,11 @@ title: The Long Night
 act: 5
 number: 5
 teaches: >
-  No strategy wins alone. Choose for each product, leave alone what can wait, and move what only one place has while there
-  is a road.
+  No strategy wins alone. Choose for each product, leave alone what can wait, and move anything that exists in only one
+  place while the link is up.
 story: >
-  Five machines keep two things: a shop's carts, and a relief fund of 5,400 that pays cash to whoever asks, and never
-  a cent that is not there. At 1:26 one continent comes for its money. You have seen all of this before, in
-  another order.
+  Five machines hold two things: a shop's carts, and a relief fund of 5,400 that pays cash to anyone who asks, but never
+  a cent it doesn't have. At 1:26 one continent comes for its money. You have seen all of this before, in another order.
 
 cluster:
   regions:
@@ -54,28 +53,28 @@ causes:
     clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
 
 faults:
-  - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic is quiet.}
+  - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic has gone quiet.}
   - {at: 34s..36s, clock: n4, jump: 1h, say: n4 thinks it's an hour later than it is.}
-  - {at: 43s, for: 13s, lose-sync: n5, if: europe or america, say: The disk of n5 has bad sectors. A new one is on its way.}
+  - {at: 43s, for: 13s, lose-sync: n5, if: europe or america, say: n5's disk has bad sectors. A new one is on its way.}
   - {at: 56s..57s, crash: n5, disk: wipe, if: europe or america, say: "n5 is gone, and its disk with it."}
   - at: fault 4 + 14s
     restart: n5
     if: europe
     say: n5 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
-  - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is alone.}
+  - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is on its own.}
   - at: fault 4 + 14s
     restart: n5
     if: america
     say: n5 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
-  - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is alone.}
-  - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: The disk of n2 has bad sectors. A new one is on its way.}
+  - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is on its own.}
+  - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: n2's disk has bad sectors. A new one is on its way.}
   - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and its disk with it."}
   - at: fault 4 + 14s
     restart: n2
     if: asia
     say: n2 is back, with an empty disk. And a storm is brewing. Asia may be cut off in 15 s.
-  - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is alone.}
-  - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: The disk of n3 has bad sectors. A new one is on its way.}
+  - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is on its own.}
+  - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: n3's disk has bad sectors. A new one is on its way.}
   - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and its disk with it."}
   - at: fault 4 + 14s
     restart: n3
@@ -123,7 +122,7 @@ lesson: {without: [rebalance, tune]}
 
 hints:
   - "First the plan. Two carts can be merged; can two payments of the last hundred? Choose for each product."
-  - Not every page needs an answer. Each time, ask what exists in only one place, and how long the road will stay open.
+  - Not every page needs an answer. Each time, ask what exists in only one place, and how long the link will stay up.
   - >
     When a disk is dying, `tune cart.gossip 1s`, route that machine's customers away and `rebalance` its money to another.
     At the storm warning, move the money to the continent it names.
@@ -132,7 +131,7 @@ debrief:
   aha: >
     The carts never needed to agree, and the fund needed to agree beforehand. One page needed nothing at all. The theorem
     never chose for you: you did, product by product and minute by minute.
-  ask: Which of your products would you let answer alone tonight, and which one has a number that must not be crossed?
+  ask: Which of your products would you let answer alone tonight, and which one has a limit that must not be crossed?
   sources:
     - "Brewer 2012: CAP twelve years later, how the rules have changed"
     - "Bailis and Kingsbury 2014: The network is reliable"

@@ -5,8 +5,8 @@ title: Ask First
 act: 2
 number: 5
 story: >
-  The same cluster, and no lease. Before each answer the leader asks the others whether it still leads. That costs a
-  round trip.
+  The same cluster, without the lease. Before each answer the leader asks the others whether it is still the leader.
+  That costs a round trip.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -34,4 +34,4 @@ chair:
       - {at: 3s, clock: n1, drift: -80%}
       - {at: 4s, cut: n1 | *}
   afterwards: >
-    It holds. If you ask a majority before each answer, you need no watch.
+    It holds. If you ask a majority before each answer, you don't need a watch.

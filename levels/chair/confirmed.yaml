@@ -5,8 +5,8 @@ title: Confirmed
 act: 1
 number: 3
 story: >
-  The primary confirms a write and sends it on to its two backups. A monitor has an eye in each of the three rooms. When
-  none of them has seen the primary for two seconds, it promotes a backup.
+  The primary confirms a write and sends it on to its two backups. A monitor watches from each of the three rooms. When
+  it hasn't seen the primary from any of them for two seconds, it promotes a backup.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}

@@ -5,8 +5,8 @@ title: A Share Each
 act: 4
 number: 8
 story: >
-  The twenty seats of Sold Twice, the same three box offices, the same rush. This time each office has been given seats
-  of its own to sell, and asks the others only when it runs out.
+  The twenty seats from Sold Twice, the same three box offices, the same rush. This time each office has been given
+  seats of its own to sell, and asks the others only when it runs out.
 
 cluster:
   regions:
@@ -23,7 +23,7 @@ seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
 hints:
   - >
-    Cut an office off in the rush, and look at what it does when its own seats are gone.
+    Cut an office off during the rush, and look at what it does when its own seats are gone.
 
 chair:
   claim: No seat is sold twice.

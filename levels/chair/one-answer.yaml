@@ -5,8 +5,9 @@ title: One Answer Is Enough
 act: 3
 number: 1
 story: >
-  Three copies: n1, n2 and n3, in rooms a, b and c. A write is done when one of them has it, and a read asks one of
-  them. Fast, always open, and they catch up with each other all the time. Customers are named after their room: a3, b1.
+  Three replicas: n1, n2 and n3, in rooms a, b and c. A write is done when one of them has it, and a read asks one of
+  them. Fast, always available, and they catch up with each other all the time. Customers are named after their room:
+  a3, b1.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -21,7 +22,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    A machine that is down or asleep answers nobody. You need one that goes on answering, and hears no news.
+    A machine that is down or asleep answers nobody. You need one that keeps answering but gets no updates.
 
 chair:
   claim: Every answer is up to date.
@@ -38,4 +39,4 @@ chair:
     put one to sleep: [{at: 3s, pause: n2, for: 6s}]
   remedy: two-and-two
   afterwards: >
-    Write to one and read from one, and you have promised that it is the same one.
+    Write to one and read from one, and you are betting that it's the same one.

@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    A chain drops a silent machine and goes on with the rest. How short can it get?
+    A chain drops a silent machine and carries on with the rest. How short can it get?
 
 chair:
   claim: No confirmed write is lost.

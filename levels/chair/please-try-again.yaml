@@ -37,4 +37,4 @@ chair:
     crash the leader: [{at: 3s, crash: n1}]
     lose the requests: [{at: 3s, cut: "c:a -/> n1", for: 2s}]
   afterwards: >
-    No answer does not mean no. If you ask again and do not say so, you have asked for two.
+    No answer does not mean no. If you retry without saying it's a retry, you have asked twice.

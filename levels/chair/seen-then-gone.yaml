@@ -6,7 +6,7 @@ act: 2
 number: 13
 story: >
   No leader and no clocks: a write goes to a majority, a read asks a majority, and any two majorities share a machine.
-  The reader takes the newest version that it hears of.
+  The reader takes the newest version it gets back.
 
 cluster:
   regions: {a: {nodes: n1, clients: 8/s}, b: {nodes: n2, clients: 8/s}, c: {nodes: n3, clients: 8/s}}
@@ -24,7 +24,7 @@ hints:
     A write that reaches only one machine is never confirmed, but it can be read. Once.
 
 chair:
-  claim: Once somebody has seen a write, everybody does.
+  claim: Once somebody has seen a write, everybody sees it.
   breaks: [new-old-inversion]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
@@ -38,4 +38,4 @@ chair:
     put one to sleep: [{at: 3s, pause: n1, for: 6s}]
   remedy: writes-back
   afterwards: >
-    If you read something new and keep it to yourself, the next one may not find it. A careful reader writes.
+    If you read something new and keep it to yourself, the next reader may not find it. A careful reader writes it back.

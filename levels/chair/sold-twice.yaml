@@ -6,7 +6,7 @@ act: 4
 number: 2
 story: >
   Twenty seats, three box offices. Each sells on its own and tells the others fifty times a second, so everybody knows
-  everything almost at once. In three years they have never sold a seat twice.
+  everything almost instantly. In three years they have never sold a seat twice.
 
 cluster:
   regions:
@@ -40,4 +40,4 @@ chair:
     crash a box office in the rush: [{at: 10s, crash: n1, for: 3s}]
   remedy: asks-first
   afterwards: >
-    Copies that agree in the end have sold the last seat before the end.
+    Replicas that agree eventually have sold the last seat long before "eventually".

@@ -5,8 +5,8 @@ title: The Boss Reads Along
 act: 3
 number: 10
 story: >
-  First you take the boss off the list of readers, then you post. Lists and posts are kept on machines of their own, and
-  each is copied across the sea, at once and in order.
+  First you take the boss off the list of readers, then you post. Lists and posts are kept on separate machines, and
+  each is replicated across the ocean, immediately and in order.
 
 cluster:
   regions: {us: {nodes: us-lists us-posts, clients: 8/s}, eu: {nodes: eu-door eu-lists eu-posts, clients: 8/s}}
@@ -22,7 +22,7 @@ seed: OWL
 score: {model: causal, uptime: 50%, truth: 50%}
 hints:
   - >
-    The post and the list cross the sea separately. Which of them must be late?
+    The post and the list cross the ocean separately. Which of them do you need to delay?
 
 chair:
   claim: Nobody sees a post without the list that came before it.

@@ -5,7 +5,7 @@ title: The Kind Stranger
 act: 3
 number: 16
 story: >
-  Each write belongs on n3, n4 and n5, and two signatures confirm it. If somebody is not at home, a neighbour signs and
+  Each write belongs on n3, n4 and n5, and two signatures confirm it. If one of them isn't home, a neighbour signs and
   keeps the letter until later.
 
 cluster:
@@ -52,4 +52,4 @@ chair:
       - {at: 7s, crash: n1, disk: wipe, for: 1s}
   remedy: only-at-home
   afterwards: >
-    Two signatures, and nobody who signed lives there. A sloppy quorum counts hands, not addresses.
+    Two signatures, and nobody who signed lives there. A sloppy quorum counts heads, not addresses.

@@ -5,8 +5,8 @@ title: The Long Nap
 act: 4
 number: 9
 story: >
-  One job at a time: whoever holds the lock may work in the shop. The lock is a lease of five seconds, and no nap that
-  you can order lasts longer than four. It looks safe.
+  One job at a time: whoever holds the lock may work in the shop. The lock is a five-second lease, and no nap that you
+  can order lasts longer than four. It looks safe.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3 shop, clients: 2/s}}
@@ -25,7 +25,7 @@ hints:
     The lock service is not the weak spot; the worker that holds the lock is. Can it sleep through its lease?
 
 chair:
-  claim: No worker writes over the work of a later one.
+  claim: No worker overwrites a later worker's work.
   breaks: [double-execution]
   words:
     nap: {price: 1, is: {pause: X, for: 4s}}

@@ -21,7 +21,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The leader counts its lease on its own clock. The others count their patience on theirs.
+    The leader times its lease by its own clock. The others time their election timeouts by theirs.
 
 chair:
   claim: Every answer is up to date.

@@ -5,8 +5,8 @@ title: The Word of a Disk
 act: 2
 number: 6
 story: >
-  Raft, by the book. A majority has written an entry to disk before anybody hears that it is confirmed, and a
-  machine may lose its power at any time. The disk of n2 was surprisingly cheap.
+  Raft, by the book. A majority writes each entry to disk before anybody hears that it is confirmed, and a machine may
+  lose power at any time. n2's disk was surprisingly cheap.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -45,4 +45,4 @@ chair:
       - {at: 5s, crash: n2, disk: lose, for: 1s}
       - {at: 5s, pause: n1, for: 6s}
   afterwards: >
-    A majority that remembers is a majority. Raft forgives a disk that forgets, but not one that lies about it.
+    A majority only counts if it remembers. Raft forgives a disk that forgets, but not one that lies about it.

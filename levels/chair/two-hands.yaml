@@ -5,7 +5,7 @@ title: Two of Three
 act: 1
 number: 14
 story: >
-  Every write is on two machines before it is confirmed, and nobody gives up waiting. When the monitor has missed the
+  Every write is on two machines before it is confirmed, and nobody gives up waiting. When the monitor hasn't seen the
   primary for two seconds, it promotes a backup.
 
 cluster:
@@ -42,4 +42,4 @@ chair:
       - {at: 7s, crash: n1}
   remedy: all-three
   afterwards: >
-    Two of them have it, so let the third one take over. Whoever may be next must have everything.
+    Two of them have it, so let the third one take over. Any node that might be next must have everything.

@@ -5,8 +5,8 @@ title: Written Tomorrow
 act: 4
 number: 11
 story: >
-  Two of three copies confirm every write, and two answer every read, so they always meet. If their versions differ, the
-  later one wins, by the clock of whoever took it.
+  Two of three replicas confirm every write, and two answer every read, so they always overlap. If their versions
+  differ, the later one wins, by the clock of the replica that took it.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -41,4 +41,4 @@ chair:
       - {at: 4s, cut: n2 | *}
   remedy: by-number
   afterwards: >
-    Where the last writer wins, you win by being last. Be five seconds ahead.
+    When the last write wins, you win by being last. Be five seconds ahead.
