@@ -56,7 +56,7 @@ def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_ab
     assert "for good" not in fact(LAGGING, "promote n2").says
     asked = fact(LAGGING, "promote n2", whole=True)
     assert asked.harmful
-    assert asked.says == "This loses up to 16 acknowledged updates for good: 3 times all the truth you have left."
+    assert asked.says == "This would lose up to 16 acknowledged updates for good: 3 times the truth you have left."
     cheap = load_text(LAGGING.source.replace("diverged-write: 4", "lost-write: 0.5"))
     assert "% of the truth you have left" in fact(cheap, "promote n2", whole=True).says
     assert not fact(LEVEL, "promote n2", whole=True).harmful
@@ -132,7 +132,7 @@ def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are
     assert (progress.hollow(name), progress.best_in_one_go(name), progress.best_went_back(name)) == (0, None, False)
 
 
-@pytest.mark.parametrize(("went_back", "said"), [(True, "with going back"), (False, "in one go"), (None, None)])
+@pytest.mark.parametrize(("went_back", "said"), [(True, "after going back"), (False, "in one go"), (None, None)])
 def test_a_shared_code_says_how_it_was_played(went_back, said):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result
     text = in_a_chat(result, LEVEL, went_back=went_back)
@@ -152,7 +152,7 @@ def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_pat
             marked = [row for row in player.text.splitlines() if "no known win" in row]
             assert ["pb-async" in row for row in marked] == [True]
             await player.press("escape", "down")
-            await player.until(lambda: "play this next: it brings promote" in player.text)
+            await player.until(lambda: "play this next: it introduces promote" in player.text)
 
     asyncio.run(play())
 

@@ -46,7 +46,7 @@ KNOWN = {
     ("primary-backup", "repair"): DONE,
     ("primary-backup", "reads"): DONE,
     ("primary-backup", "reconcile"): (
-        "copies keep one version of everything, but writes they discarded can be applied again: say replay"
+        "replicas keep one version of everything, but writes they discarded can be applied again: use replay"
     ),
     ("majority", "reads"): DONE,
     ("quorum", "repair"): DONE,

@@ -116,7 +116,7 @@ def test_a_move_that_failed_has_done_nothing() -> None:
         ("raft", "clock n1", "n1’s clock is not wrong by itself"),
         ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
         ("primary-backup", "promote n1", "n1 is already the primary"),
-        ("primary-backup", "reconcile all replay", "no copy has discarded any writes"),
+        ("primary-backup", "reconcile all replay", "no replica has discarded any writes"),
         ("chain", "reconfigure n1 n2 n3 n4 n5", "the chain is already n1 n2 n3 n4 n5"),
     ],
 )

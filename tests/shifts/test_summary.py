@@ -111,7 +111,7 @@ def test_a_win_says_which_moves_it_needed() -> None:
         "You kept both promises. Your “promote n2” at 0:45 and “route north n2” at 0:46 saved the night: without "
         "either, it is lost."
     )
-    assert lines.next == "You matched the best run known for this night."
+    assert lines.next == "You matched the best known run for this night."
     assert lines.prevented.startswith("Without “route north n2”: ")
     assert "north’s requests got no answer" in lines.prevented
 
@@ -128,7 +128,7 @@ def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     """Moves that changed nothing are still moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.next == (
-        "You are 11 points short of the best run known for this night. "
+        "You are 11 points short of the best known run for this night. "
         "It needs 2 fewer moves and serves 6 more requests."
     )
 

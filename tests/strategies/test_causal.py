@@ -123,7 +123,7 @@ def test_an_effect_waits_for_its_cause() -> None:
     lab.advance(1 * S)
     assert Customer(lab).read("ep", "u0") == (2, 1)
     assert Customer(lab).read("ap1", "u0") == (0, 0)
-    assert "1 write waits for its dependencies" in lab.node("ap1").view().notes
+    assert "1 write is waiting for its dependencies" in lab.node("ap1").view().notes
     assert lab.cluster.reached["held-back"] > 0
     lab.advance(5 * S)
     assert Customer(lab).read("ap1", "u0") == (2, 1)

@@ -309,7 +309,7 @@ def test_what_one_side_did_is_done_again_on_the_other() -> None:
     lab.advance(1 * S)
     assert lab.settled() == {"n1": 122, "n2": 122, "n3": 122}
     assert lab.settled("k1") == {"n1": 111, "n2": 111, "n3": 111}
-    assert lab.operate("reconcile", "all", "replay") == "no copy has discarded any writes"
+    assert lab.operate("reconcile", "all", "replay") == "no replica has discarded any writes"
 
 
 def test_a_write_is_not_done_again_over_a_later_one() -> None:

@@ -387,8 +387,8 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
 @pytest.mark.parametrize(
     ("conflict", "way", "key", "why"),
     [
-        ("siblings", "merge", "all", "two values of a register cannot be merged: say lww"),
-        ("lww", "replay", "all", "quorum keeps values, not operations, so there is nothing to replay; say lww"),
+        ("siblings", "merge", "all", "two values of a register cannot be merged: use lww"),
+        ("lww", "replay", "all", "quorum keeps values, not operations, so there is nothing to replay; use lww"),
         ("lww", "lww", "all", "nothing is left to settle: the replicas that can hear each other agree"),
         ("lww", "lww", "k9", "no replica of k9 is reachable"),
     ],

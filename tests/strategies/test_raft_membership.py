@@ -264,7 +264,7 @@ def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
     assert lab.operate("transfer", "n2") == "the voters are changing already"
     lab.advance(1 * S)
     lab.crash("n5")
-    assert lab.operate("reconfigure", "n1", "n2", "n5") == "n5 does not answer: it could not catch up"
+    assert lab.operate("reconfigure", "n1", "n2", "n5") == "n5 is not responding: it could not catch up"
     assert lab.operate("transfer", "n4") == "n4 has no vote"
     assert lab.operate("transfer", "n1") == "n1 leads already"
     for name in ("n1", "n2"):

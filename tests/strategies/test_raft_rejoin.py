@@ -210,7 +210,7 @@ def test_who_was_not_listed_comes_back_empty_handed_only() -> None:
     lab.write("n4", 7)
     lab.boot("n3")
     lab.advance(1 * S)
-    assert lab.operate("reconfigure", "n3", "n4", "n5") == "n3 holds the data of another cluster: replace it first"
+    assert lab.operate("reconfigure", "n3", "n4", "n5") == "n3 holds another cluster’s data: replace it first"
     wipe(lab, "n3")
     assert lab.operate("reconfigure", "n3", "n4", "n5") is None
     lab.advance(3 * S)
