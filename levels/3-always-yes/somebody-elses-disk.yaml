@@ -32,7 +32,7 @@ causes:
   n5-wiped: {was: "n5 lost its disk during the cut, so only n4 had all the hints."}
   alone: {was: "n4 stayed down. That left one machine on the right, too few for a quorum of two."}
   window:
-    was: The cable held for only a few seconds, and the hall took its machines during the second cut.
+    was: The cable held for only a few seconds, and the data center took its machines during the second cut.
     clients: {left: 10/s, right: 5/s}
 
 faults:

@@ -89,7 +89,7 @@ def test_an_offer_promises_no_more_than_its_knobs_leave() -> None:
         for card in briefing_view(find(name)).offers:
             if card.title == STRATEGIES["primary-backup"].title:
                 assert ("single copy" in card.promises) is ("reads nearest" not in card.values)
-                assert ("may serve stale reads" in card.promises) is ("reads nearest" in card.values)
+                assert ("may be stale" in card.promises) is ("reads nearest" in card.values)
     rooms = find("two-rooms")
     assert paper_page(choose(rooms, offer="pb-async")).promises == briefing_view(rooms).card.promises
     opened_rooms = opened(rooms, "reads")
