@@ -515,7 +515,7 @@ def test_what_needs_agreement_is_refused() -> None:
     asked = lab.update("n1", "cas", (0, 1))
     lab.advance(100 * MS)
     assert isinstance(asked.reply, Refused)
-    assert "agreement" in lab.strategy.refuses(Lock())
+    assert "consensus" in lab.strategy.refuses(Lock())
 
 
 # ── a full disk

@@ -414,7 +414,7 @@ def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> No
 @pytest.mark.parametrize("sequential", [Register(), Cart()])
 def test_who_wants_to_replay_is_told_what_works_instead(conflict: str, sequential: Sequential) -> None:
     """None of the ways that it names is refused for what it is."""
-    _, ways = why_not("replay", sequential, conflict).split("say ")
+    _, ways = why_not("replay", sequential, conflict).split("; use ")
     named = ways.split(" or ")
     assert [way for way in ("lww", "merge") if not why_not(way, sequential, conflict)] == named
 
