@@ -33,7 +33,8 @@ def words(canvas: Canvas) -> str:
 def test_the_thought_to_keep_is_never_cut_short() -> None:
     """That of Stampede is the longest: six rows of a small terminal."""
     aha = find("stampede").debrief.aha
-    shown = words(draw_postmortem((80, 24), replace(view_of(won()), aha=aha), LOOK))
+    report = view_of(won())
+    shown = words(draw_postmortem((80, 24), replace(report, lesson=report.lesson._replace(aha=aha)), LOOK))
     assert " ".join(aha.split()) in " ".join(shown.replace("▌", " ").split())
 
 
