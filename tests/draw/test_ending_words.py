@@ -15,4 +15,4 @@ def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
     missing = lost.uptime.offered - lost.uptime.in_time
     heavy = replace(lost, uptime=replace(lost.uptime, spent=2 * missing + 0.5))
     assert "which counts" not in ending(lost).sentence
-    assert f"were not served in time, which counts {2 * missing + 0.5:,}, and " in ending(heavy).sentence
+    assert f"were not served in time, which counts as {2 * missing + 0.5:,}; the budget was " in ending(heavy).sentence

@@ -29,7 +29,7 @@ VIEW = SequenceView(
         Step(13 * S, "move", "Your “promote n3” takes effect: n3 takes over.", ("n3",)),
         Step(14 * S, "ok", "us3 wrote k7=v57, acknowledged by n1. Its message to n3 was lost.", ("us3", "n1"), "w v57"),
         Step(15 * S, "wrong", "eu5 read k7=v41 from n3, although v57 had been there.", ("eu5", "n3"), "r v41"),
-        Step(42 * S, "lost", "n1 gives it up, and no copy has it any more.", ("n1",)),
+        Step(42 * S, "lost", "n1 discards it, and no replica has it any more.", ("n1",)),
     ),
     lines=(
         Line("us3", False), Line("n1", True, (False, False, True, True, False)), Line("n3", True, (False,) * 5),

@@ -118,7 +118,7 @@ def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> Non
     assert press(console, session, ["w", "1"]) is None
     assert picked(console, console.picking).note == "the only primary   costs ◆◆◆   takes 8 s"
     assert console.follows is not None
-    assert console.follows.says == "n1 is the only primary: there is none until one is promoted."
+    assert console.follows.says == "n1 is the only primary: there would be none until one is promoted."
     assert press(console, session, ["w", "2"]) is None
     assert picked(console, console.picking).note == "costs ◆◆◆   takes 8 s"
 
@@ -210,7 +210,7 @@ def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
             assert player.shift.live.session.service.name == "seats"
             await player.press("p")
             assert player.shift.live.session.service.name == "prices"
-            assert player.shift.orders.console.targets["n1"].consequence == "leads already"
+            assert player.shift.orders.console.targets["n1"].consequence == "already leads"
             await player.press("escape", "3")
             await player.burst(":promote n1")
             await player.pilot.pause()

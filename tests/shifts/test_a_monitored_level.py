@@ -113,7 +113,7 @@ def test_what_a_witness_would_answer_is_no_choice() -> None:
     text = SHOOTS.replace("allow: [fence,", "allow: [fence, freeze, reads,")
     moves = ("2s freeze w", "3s reads w stale", "4s fence w")
     run = run_level(load_text(text), strategy="pb-semi", moves=moves, until_us=6_000_000)
-    assert [move.why for move in run.result.moves] == ["w is a witness, and serves nobody"] * 3
+    assert [move.why for move in run.result.moves] == ["w is a witness, and serves no requests"] * 3
     assert run.session.operator.attention.have == 6
 
 

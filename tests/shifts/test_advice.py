@@ -26,7 +26,7 @@ def test_customers_who_were_sent_away_are_no_riddle() -> None:
     """And nobody who lets one copy catch up at a time is told to try another number."""
     level = replace(STAMPEDE, faults=(), pages=(), duration_us=8 * S, moves=replace(STAMPEDE.moves, from_page=False))
     run = run_level(level, moves=["1s tune resync-slots 1", "2s shed dc 80"])
-    worst, said = impacts(run)[0], "You had sent most of these away. Until when was that needed?"
+    worst, said = impacts(run)[0], "You shed most of these yourself. When could you have stopped?"
     assert advice(run, worst) == said
     little, much = (RootCause(move=run.result.moves[0], without=run, much=much) for much in (False, True))
     assert _next(level, run, little, worst, 0) == said  # what would hardly have mattered is no advice

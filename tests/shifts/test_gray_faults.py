@@ -62,8 +62,8 @@ def test_what_befell_whom_is_told() -> None:
     told = [line.text for line in session.log.lines]
     assert "Over: slow n3 n5." in told
     assert "Over: crash n4 n5." in told
-    assert any(line.startswith("Came to nothing: transfer n3: ") for line in told)
-    assert any(line.startswith("Came to nothing: stale-plan 18s: ") for line in told)
+    assert any(line.startswith("Had no effect: transfer n3: ") for line in told)
+    assert any(line.startswith("Had no effect: stale-plan 18s: ") for line in told)
 
 
 def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:

@@ -95,13 +95,13 @@ def test_a_crash_is_told_from_a_cut_and_who_could_take_over_is_named() -> None:
     """The operator is offered the node that runs, not the one that is down."""
     out, refused = heads("two-rooms", "pb-async", 46, 50)
     assert said(out) == "N1 IS OUT: n1 is out. Everybody is served."
-    assert said(refused) == "NORTH IS UNANSWERED: n1 does not answer: N."
+    assert said(refused) == "NORTH IS UNANSWERED: n1 is not answering: N."
 
 
 def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
     """East asks n1, n2 and n3; what n1 took as one of two primaries was thrown away, and n4 answers for all."""
     (wrong,) = heads(ROBOT, "pb-async", 30)
-    assert said(wrong) == "EAST READS THE PAST: N wrong: n4 lacks what n1 had acknowledged."
+    assert said(wrong) == "EAST READS THE PAST: N wrong: n4 is missing what n1 had acknowledged."
 
 
 def test_customers_of_a_backup_hear_about_the_primary() -> None:
@@ -114,7 +114,7 @@ def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
     """Every write on one side will be thrown away; they are counted while it can still be stopped."""
     early, late = heads("two-rooms", "pb-async", 22, 28, moves=("19s promote n2",))
     assert early.tag == late.tag == "TWO PRIMARIES"
-    assert early.sentence.startswith("n1 and n2 both take writes. When the cut heals, one side’s are thrown away: ")
+    assert early.sentence.startswith("n1 and n2 are both taking writes. When the cut heals, one side’s are thrown away: ")
     counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in (early, late)]
     assert 0 < counts[0] < counts[1]
 
@@ -146,7 +146,7 @@ def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain()
     """Above "1 unanswered" there is somebody who feels it, and a cause that will bring more."""
     nobody, first, few = heads("two-rooms", "pb-sync", 15.3, 15.5, 17)
     assert said(nobody) == "CUT: north is cut off from south. Customers haven't noticed yet."
-    assert said(first) == said(few) == "NORTH IS UNANSWERED: writes at n1 wait for n2: N."
+    assert said(first) == said(few) == "NORTH IS UNANSWERED: writes at n1 are waiting for n2: N."
 
 
 def test_all_is_well_only_when_the_last_seconds_were() -> None:
@@ -203,9 +203,9 @@ def test_next_door_is_not_told_as_a_detour() -> None:
 def test_writes_that_wait_for_a_backup_name_it() -> None:
     """In step: n1 is up and may write, and waits for who cannot answer."""
     (waits,) = heads("two-rooms", "pb-sync", 21)
-    assert said(waits) == "NORTH IS UNANSWERED: writes at n1 wait for n2: N."
+    assert said(waits) == "NORTH IS UNANSWERED: writes at n1 are waiting for n2: N."
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
-    assert said(waits) == "A IS UNANSWERED: writes at n1 wait for n2 and n3: N."
+    assert said(waits) == "A IS UNANSWERED: writes at n1 are waiting for n2 and n3: N."
 
 
 def test_a_frozen_primary_is_said_to_be_frozen_at_every_copy() -> None:
@@ -261,14 +261,14 @@ def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_ca
 def test_a_few_wrong_answers_do_not_hide_an_outage() -> None:
     """North hears nothing at all, while one answer in ten is wrong in the south."""
     (out,) = heads("two-rooms", "pb-async", 54, moves=("19s promote n2",))
-    assert said(out) == "NORTH IS UNANSWERED: n1 does not answer: N."
+    assert said(out) == "NORTH IS UNANSWERED: n1 is not answering: N."
 
 
 def test_what_was_thrown_away_is_missed_wherever_it_had_been_acknowledged() -> None:
     """Nobody is cut off any more: n2 lacks what n1 had taken as the other primary."""
     (cheap,), (missing,) = (heads(each, "pb-async", 43, moves=("19s promote n2",)) for each in ("two-rooms", dear()))
     assert cheap.tag == "MOSTLY FINE"  # where an old price costs next to nothing
-    assert said(missing) == "SOUTH READS THE PAST: N wrong: n2 lacks what n1 had acknowledged."
+    assert said(missing) == "SOUTH READS THE PAST: N wrong: n2 is missing what n1 had acknowledged."
 
 
 def test_a_region_that_hears_itself_and_nobody_else_reads_its_own_past() -> None:
@@ -281,7 +281,7 @@ def test_where_the_latest_time_wins_the_headline_tells_what_follows_of_a_wrong_c
     """Newer writes lose to those of n4, which are dated in the future. Whose clock it is, its chip says."""
     (wrong,) = heads(level("crdt", faults=("at: 5s, clock: n4, jump: 20s",)), "it", 12)
     assert (
-        said(wrong) == "US READS THE PAST: N wrong: what was saved last loses to an older write with a later timestamp."
+        said(wrong) == "US READS THE PAST: N wrong: the newest write loses to an older write with a later timestamp."
     )
 
 
@@ -289,7 +289,7 @@ def test_more_than_old_answers_say_what_they_are() -> None:
     """Two sides sell the same seats."""
     shift = level("crdt", "tickets", faults=("at: 2s, cut: us | eu",), rates=("40/s", "40/s"))
     (sold,) = heads(shift, "it", 16)
-    assert said(sold).startswith("US GETS WRONG ANSWERS: N wrong: more is reserved than there is.")
+    assert said(sold).startswith("US GETS WRONG ANSWERS: N wrong: more is reserved than is in stock.")
 
 
 def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
@@ -303,13 +303,13 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
 def test_a_chain_that_waits_names_its_slow_member() -> None:
     """It may be far behind whoever is asked."""
     (slow,) = heads(level("chain", faults=("at: 5s, slow: n5, factor: 400",)), "it", 9)
-    assert said(slow) == "US IS REFUSED: writes at n1 wait for n5: N."
+    assert said(slow) == "US IS REFUSED: writes at n1 are waiting for n5: N."
 
 
 def test_workers_wait_for_a_resource_that_stands_still() -> None:
     """They have their locks, and cannot do their jobs."""
     (stuck,) = heads(level("raft", "lock", faults=("at: 5s, pause: r1",), rates=("4/s", "2/s")), "it", 12)
-    assert said(stuck) == "US IS UNANSWERED: r1, the resource, stands still: N."
+    assert said(stuck) == "US IS UNANSWERED: r1, the resource, is paused: N."
 
 
 def test_two_clusters_made_by_force_are_not_said_to_be_one_again() -> None:
@@ -324,7 +324,7 @@ def test_what_a_fault_has_done_is_not_denied() -> None:
     """Who is answered again has felt it."""
     shift = level("raft", faults=("at: 5s, cut: n1 | *",))
     (over,) = heads(shift, "it", 14, moves=("8s drain n1",))
-    assert said(over) == "CUT: n1 is cut off from all others. Everybody is answered."
+    assert said(over) == "CUT: n1 is cut off from all others. Everybody is getting answers."
 
 
 def test_of_several_products_one_is_well_while_another_is_not() -> None:
@@ -344,7 +344,7 @@ def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:
 def test_a_late_verdict_is_the_headline_when_it_comes() -> None:
     """The worker that slept with its lock did its job long ago; now another one's shows that it was done twice."""
     (twice,) = heads(SLEEPER, "raft", 29)
-    assert said(twice) == "DC GETS WRONG ANSWERS: N wrong: two holders of one lock did its job."
+    assert said(twice) == "DC GETS WRONG ANSWERS: N wrong: two holders of one lock both ran the job."
 
 
 def test_one_backup_of_two_is_enough_for_semi_sync() -> None:

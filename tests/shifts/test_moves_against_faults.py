@@ -123,7 +123,7 @@ def test_a_clock_that_jumped_is_set_right_and_its_fault_takes_nothing_back() -> 
 
 def test_a_clock_whose_time_server_is_wrong_cannot_be_set_right() -> None:
     run = played(level("raft", faults=("at: 3s, for: 10s, clock: n5, skew: 8s",)), "4s clock n5", until_s=6)
-    assert fate(run) == "n5’s clock is not wrong by itself; its time server is wrong by 8s"
+    assert fate(run) == "n5’s clock is not at fault; its time server is wrong by 8s"
 
 
 # ── customers

@@ -62,17 +62,17 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         (("2s fence n4", "4s reconfigure n3 n4 n5"), "n4 is fenced"),
         (("2s drain n1", "4s drain n1"), "n1 is drained already"),
         (("4s undrain n1",), "n1 is not drained"),
-        (("2s drain n1", "4s route eu n1"), "n1 is drained: nobody is sent there"),
+        (("2s drain n1", "4s route eu n1"), "n1 is drained: no traffic goes there"),
         (("2s route eu n1", "4s route eu n1"), "eu asks n1 already"),
-        (("4s route eu home",), "eu asks its own nodes already"),
-        (("2s shed eu 30", "4s shed eu 30"), "30% of eu are refused already"),
-        (("4s reads n1 strong",), "n1 answers strong reads already"),
-        (("2s reads n1 stale", "4s reads n1 stale"), "n1 answers stale reads already"),
+        (("4s route eu home",), "eu already uses its own nodes"),
+        (("2s shed eu 30", "4s shed eu 30"), "30% of eu is already being shed"),
+        (("4s reads n1 strong",), "n1 already serves strong reads"),
+        (("2s reads n1 stale", "4s reads n1 stale"), "n1 already serves stale reads"),
         (("4s tune pre-vote on",), "pre-vote is on already"),
         (("4s mend us eu",), "nothing is wrong between us and eu"),
         (("4s mend n1 n4",), "nothing is wrong between n1 and n4"),
-        (("4s clock n1",), "n1’s clock is not wrong by itself"),
-        (("4s probe n1",), "the cluster is seen as it is: there is nothing to look for"),
+        (("4s clock n1",), "n1’s clock is not at fault"),
+        (("4s probe n1",), "you can already see the whole cluster: there is nothing to probe"),
         (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2 and you have 0: enough in 34.0 s"),
         (("28s mend us eu",), "mend takes 12s, and the shift ends before that"),
         (("4s promote n2",), "Raft has no promote: that takes a primary that an operator appoints"),
@@ -97,7 +97,7 @@ def test_who_has_one_node_is_not_sent_there() -> None:
 
 def test_the_player_hears_why_a_move_came_to_nothing() -> None:
     run = played(level("raft", faults=("at: 5s, cut: us | eu",)), "4.8s freeze n4", until_s=6)
-    assert any("freeze n4 came to nothing: the console cannot reach n4" in line.text for line in run.session.log.lines)
+    assert any("freeze n4 failed: the console cannot reach n4" in line.text for line in run.session.log.lines)
 
 
 def test_a_move_that_failed_has_done_nothing() -> None:
@@ -113,7 +113,7 @@ def test_a_move_that_failed_has_done_nothing() -> None:
     ("strategy", "move", "why"),
     [
         ("raft", "tune pre-vote on", "pre-vote is on already"),
-        ("raft", "clock n1", "n1’s clock is not wrong by itself"),
+        ("raft", "clock n1", "n1’s clock is not at fault"),
         ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
         ("primary-backup", "promote n1", "n1 is already the primary"),
         ("primary-backup", "reconcile all replay", "no replica has discarded any writes"),
@@ -132,8 +132,8 @@ def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, 
 @pytest.mark.parametrize(
     ("moves", "fates"),
     [
-        (("2s route eu n1", "2.2s route eu n1"), ["done", "route eu n1 is under way already"]),
-        (("2s restart n5", "4s restart n5"), ["done", "restart n5 is under way already"]),
+        (("2s route eu n1", "2.2s route eu n1"), ["done", "route eu n1 is already under way"]),
+        (("2s restart n5", "4s restart n5"), ["done", "restart n5 is already under way"]),
         (("2s route eu n1", "2.2s route eu home"), ["done", "done"]),
         (("2s freeze n2", "2.2s thaw n2"), ["done", "done"]),
         (("2s route eu n1", "2.2s route us n1"), ["done", "done"]),

@@ -77,20 +77,20 @@ def test_every_move_on_offer_has_a_sentence_that_fits_into_a_row(strategy: str) 
 def test_whoever_asks_a_primary_that_is_stopped_is_named() -> None:
     """Another one leads: its customers are well, those of this one are not."""
     (fence,) = facts("two-rooms", "pb-async", 24, "fence n1", moves=("19s promote n2",))
-    assert fence.says == "n1 answers nobody: n2 alone takes writes then. north still asks it."
+    assert fence.says == "n1 stops answering: only n2 would take writes. north is still using it."
 
 
 def test_a_promotion_beside_a_primary_that_lives_is_known_to_do_harm() -> None:
     """The same button at the cut, once the old one is stopped, and when its machine is down."""
     (cut,) = facts("two-rooms", "pb-async", 20, "promote n2")
     assert cut.harmful
-    assert cut.says.startswith("n1 still takes writes: two primaries from now on.")
+    assert cut.says.startswith("n1 is still taking writes: you'd have two primaries.")
     (frozen,) = facts("two-rooms", "pb-async", 20, "promote n2", moves=("19s freeze n1",))
     assert (frozen.harmful, frozen.text) == (False, "lacks 15")
     (down,) = facts("two-rooms", "pb-async", 50, "promote n2")
     assert (down.good, down.says) == (
         True,
-        "n2 has everything, and takes all writes. north still asks a machine that is out.",
+        "n2 has everything, and takes all writes. north is still using a machine that is out.",
     )
 
 
@@ -110,7 +110,7 @@ def test_what_only_a_dead_primary_had_is_counted() -> None:
     lagging = level("primary-backup", faults=("at: 5s, cut: n1 | n2 n3 n4 n5", "at: 8s, crash: n1"))
     (lost,) = facts(lagging, "it", 10, "promote n2")
     assert lost.text.startswith("lacks ")
-    assert "that were acknowledged: they are lost" in lost.says
+    assert "acknowledged writes: they would be lost" in lost.says
 
 
 def test_force_makes_two_clusters_only_where_a_majority_is_left_out() -> None:
@@ -129,15 +129,15 @@ def test_a_knob_that_stops_all_answers_as_the_network_is_says_so() -> None:
         "odd-one-out", "pb-semi", 25, "tune replication async"
     )[0]  # fmt: skip
     assert (stops.harmful, begins.harmful) == (True, False)
-    assert stops.says.startswith("As the network is now, no write is answered then.")
-    assert begins.says.startswith("As the network is now, a write is answered again.")
+    assert stops.says.startswith("On the network as it is, no write would be answered.")
+    assert begins.says.startswith("On the network as it is, a write would be answered again.")
 
 
 def test_a_drain_that_leaves_customers_nobody_to_ask_does_harm() -> None:
     alone, among_others = facts(level("raft"), "it", 5, "drain n4", "drain n1")
     assert (alone.harmful, among_others.harmful) == (False, False)
     (last,) = facts("first-cut", "raft", 16, "drain n3")
-    assert last.says == "eu has no other node at home: all of them are refused."
+    assert last.says == "eu has no other node nearby: every request would be refused."
     assert last.harmful
 
 

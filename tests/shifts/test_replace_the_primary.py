@@ -16,7 +16,7 @@ from capgame.telling.preview import Fact, preview
 from capgame.telling.scene import view
 
 S = 1_000_000
-LEFT = "n1 is the only primary: there is none until one is promoted"
+LEFT = "n1 is the only primary: there would be none until one is promoted"
 
 
 def changed(*faults: str, **cluster: object) -> Level:

@@ -162,7 +162,7 @@ def test_facts_about_targets_are_of_the_present() -> None:
         "n1": Fact("112 ms ✓", True, "eu is served there: 112 ms a read instead of 84."),
         "n2": Fact("114 ms ✓", True, "eu is served there: 114 ms a read instead of 84."),
         "n3": Fact("refused ╱", False, "eu asks n3 already.", moot=True),
-        "home": Fact("own region", False, "eu asks its own nodes already.", moot=True),
+        "home": Fact("own region", False, "eu already uses its own nodes.", moot=True),
     }
 
 

@@ -30,17 +30,17 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
     lines = told("two-rooms", "19s promote n2")
     alone = run_level(find("two-rooms")).result.score
     assert lines.happened == (
-        "Your “promote n2” at 0:19 led to this. n2 took over at 0:21, and n1 went on taking writes. When they met "
-        "again, only those of n2 were kept."
+        "Your “promote n2” at 0:19 led to this. n2 took over at 0:21, and n1 went on taking writes. When they "
+        "reconnected, only n2’s were kept."
     )
     assert "acknowledged writes are gone" in lines.cost
-    assert lines.next.startswith(f"Without it this night comes to {alone} points, and this is left to solve: ")
+    assert lines.next.startswith(f"Without it you'd have scored {alone} points, which leaves this to solve: ")
 
 
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
     lines = told("the-leap", "page 2 + 5s force c3 c4", "page 2 + 9s route us c3")
-    assert lines.happened == "Your “force c3 c4” at 0:22 led to this. The copies did not agree in the end."
+    assert lines.happened == "Your “force c3 c4” at 0:22 led to this. The replicas never converged."
 
 
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
@@ -54,7 +54,7 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     lines = told("first-cut")
     assert lines.happened == ("At 0:12 n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader.")
     assert lines.next == (
-        "Who could eu’s customers have asked instead? A node within their reach was answering others the whole time."
+        "Who could eu’s customers have asked instead? A node they could reach was answering others the whole time."
     )
 
 
@@ -66,7 +66,7 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
 def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
     """Whoever chose it is told so, and finds the other one alone; whoever plays one that can win is not sent away."""
     assert told("first-cut", strategy="pb-async").next == (
-        "Try another strategy: one of them can win this night. pb-async is here to be watched: "
+        "Try another strategy: one of them can win this night. pb-async is only here to watch: "
         "nobody has found a way to win with it."
     )
     assert "another strategy" not in told("odd-one-out", strategy="majority").next
@@ -77,7 +77,7 @@ def test_no_strategy_is_recommended_for_a_night_that_it_was_not_seen_to_win() ->
     level = find("first-cut")
     hopeless = replace(level, faults=(replace(level.faults[0], at=0, for_us=None, target="n1 | n2 | n3", chance=None),))
     alone = run_level(hopeless, strategy="pb-async")
-    assert summary(hopeless, alone).next == "pb-async is here to be watched: nobody has found a way to win with it."
+    assert summary(hopeless, alone).next == "pb-async is only here to watch: nobody has found a way to win with it."
 
 
 def test_a_preset_of_the_strategy_is_nothing_to_try() -> None:
@@ -100,7 +100,7 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
 
 def test_the_right_move_that_came_late_is_said_to_be_right() -> None:
     assert told("first-cut", "36s route eu n1").next == (
-        "Your moves were right, and late: within 8 s of their pages they win this night."
+        "Your moves were right, but late: made within 8 s of their pages, they would have won."
     )
 
 
@@ -108,8 +108,8 @@ def test_a_win_says_which_moves_it_needed() -> None:
     """Each of them: without either of two the night is lost."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2")
     assert lines.happened == (
-        "You kept both promises. Your “promote n2” at 0:45 and “route north n2” at 0:46 saved the night: without "
-        "either, it is lost."
+        "You kept both promises. Your “promote n2” at 0:45 and “route north n2” at 0:46 saved the night: you "
+        "needed both."
     )
     assert lines.next == "You matched the best known run for this night."
     assert lines.prevented.startswith("Without “route north n2”: ")

@@ -34,7 +34,7 @@ def test_a_diverged_write_is_told_from_the_promotion_to_its_end(told: SequencesV
     assert story.steps[1].sentence == "Your “promote n2” takes effect: n2 takes over."
     assert story.steps[2].sentence.endswith("acknowledged by n1. Its message to n2 was lost.")
     assert "although" in story.steps[3].sentence
-    assert story.steps[4].sentence == "n1 gives it up, and no copy has it any more."
+    assert story.steps[4].sentence == "n1 discards it, and no replica has it any more."
     assert story.steps[4].at_us - story.steps[0].at_us > 14_000_000  # it spans the cut, and not the write's 3 ms
     had = {line.name: line.has for line in story.lines if line.node}
     assert had == {"n1": (False, False, True, True, False), "n2": (False,) * 5}

@@ -88,7 +88,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
                 says(20, "n3 hears no leader", "us")]  # fmt: skip
     causes = unanswered(result("lost", half(241, 150, 9), half(1000, 0, 18), refusals=refusals))
     assert [(cause.count, cause.place) for cause in causes] == [(70, 1), (60, 0), (20, 3)]
-    assert causes[0].sentence.startswith("writes were refused: n2 hears no leader. The same with n3. ")
+    assert causes[0].sentence.startswith("writes were refused: n2 hears no leader. The same goes for n3. ")
 
 
 @pytest.mark.parametrize(
@@ -98,14 +98,14 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             result("lost", half(241, 258, 98.5), half(1000, 0, 17.9), refusals=[refused(258)]),
             "Lost on uptime.",
             (
-                "258 of 1,793 were not served in time, and 98.5 were allowed. All of them were eu’s. No answer was "
+                "258 of 1,793 were not served in time; the budget was 98.5. All of them were eu’s. No answer was "
                 "wrong."
             ),
         ),
         (
             result("lost", half(241, 258, 125.5), half(900, 2, 18), refusals=[refused(200), refused(58, "us")]),
             "Lost on uptime.",
-            "258 of 1,793 were not served in time, and 125.5 were allowed. 200 of them were eu’s.",
+            "258 of 1,793 were not served in time; the budget was 125.5. 200 of them were eu’s.",
         ),
         (
             result("lost", half(900, 1, 9), half(0, 46, 17.9), anomalies=[stale(1)] * 23, counts={"stale-read": 23}),
@@ -116,7 +116,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             result("lost", half(1, 258, 100), half(0, 20, 18), anomalies=[stale(1)], counts={"stale-read": 1}),
             "Lost on both.",
             (
-                "258 of 1,793 were not served in time, and 100 were allowed. 1 answer was wrong and costs 20 of a "
+                "258 of 1,793 were not served in time; the budget was 100. 1 answer was wrong and costs 20 of a "
                 "truth budget of 18."
             ),
         ),
@@ -133,12 +133,12 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
         (
             result("won", half(756, 40, 100), half(1000, 0, 18)),
             "Both promises kept.",
-            "The weaker half counts most for the score, and that was uptime.",
+            "The weaker half counts most toward the score, and that was uptime.",
         ),
         (
             result("won", half(756, 40, 100), half(750, 1, 18)),
             "Both promises kept.",
-            "Both halves count about the same for the score.",
+            "Both halves count about equally toward the score.",
         ),
         (
             result("won", half(1000, 0, 100), half(1000, 0, 18)),

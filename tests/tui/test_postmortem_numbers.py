@@ -130,7 +130,7 @@ def test_the_sentence_counts_what_decided(case: Case) -> None:
     document = case.document
     text = " ".join(case.screen(120, 40).split())
     uptime, truth = document["uptime"], document["truth"]
-    if served := re.search(r"([\d,]+) of ([\d,]+) were not served in time, and ([\d,.]+) were allowed", text):
+    if served := re.search(r"([\d,]+) of ([\d,]+) were not served in time; the budget was ([\d,]+(?:\.\d+)?)", text):
         assert number(served[1]) == uptime["offered"] - uptime["in_time"]
         assert (number(served[2]), served[3]) == (uptime["offered"], amount(uptime["budget"]))
     if wrong := re.search(r"([\d,]+) answers? w\w+ wrong and costs? ([\d,.]+) of a truth budget of ([\d,.]*\d)", text):
