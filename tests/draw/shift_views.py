@@ -121,7 +121,7 @@ def routed() -> ShiftView:
         groups=(GroupView("us", "us", 20, "n1", False, ok=40), GroupView("eu", "eu", 10, "n1", True, ok=20)),
         cuts=(view.cuts[0]._replace(age_us=11_200_000),),
         flights=(flight(now, "n1", "n2", 0.5), flight(now, "n1", "n3", 0.5, lost=True)),
-        headline=Headline("EU IS SERVED", "calm", "by n1 in us: 112 ms a read instead of 84. n3 is still alone."),
+        headline=Headline("EU IS SERVED", "calm", "by n1 in us: 112 ms per read instead of 84. n3 is still alone."),
         log=(LogLine(24_500_000, "you", "route eu n1. eu asks n1 now."), *view.log),
         seconds=seconds((20, 30, 0, 0, 0), (4, 20, 0, 10, 0), (8, 30, 0, 0, 0)),
         moves=(MoveMark(24_500_000, "route eu n1", True),),
@@ -286,7 +286,7 @@ def picking(look: Look) -> Look:
         look,
         paused=True,
         headline=Headline(
-            "ROUTE EU", "you", "Send them to which node?\neu is served there: 112 ms a read instead of 84.",
+            "ROUTE EU", "you", "Send them to which node?\neu is served there: 112 ms per read instead of 84.",
             (Suggestion("h", "back home"),),
         ),
         targets={

@@ -88,7 +88,7 @@ def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
             await player.press("e")
             assert "ROUTE EU  Send them to which node?" in player.text
             assert "112 ms ✓" in player.text
-            assert "eu is served there: 112 ms a read instead of 84." in player.text
+            assert "eu is served there: 112 ms per read instead of 84." in player.text
             await player.press("1")
             await player.press("space")
             await player.until_it_is_over()
@@ -104,7 +104,7 @@ def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> N
         async with playing(tmp_path, size=(80, 24), level=AWAKE) as player:
             await player.burst("re")
             assert "ROUTE EU  Send them to which node?" in player.text
-            assert "eu is served there: 112 ms a read instead of 84." in player.text
+            assert "eu is served there: 112 ms per read instead of 84." in player.text
 
     asyncio.run(main())
 

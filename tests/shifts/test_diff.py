@@ -36,7 +36,7 @@ def test_runs_part_where_one_moves(tmp_path: Path, capsys: pytest.CaptureFixture
     file.write_text(write(helped, FIRST))
     assert run(["diff", str(file), code]) == 0
     said = capsys.readouterr().out
-    assert said.startswith("Identical until 0:14. Then:\n  A: 14s route eu n1\n  B: no other move\n")
+    assert said.startswith("Alike until 0:14. Then:\n  A: 14s route eu n1\n  B: no other move\n")
     assert max(map(len, said.splitlines())) <= 80
 
 

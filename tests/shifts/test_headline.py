@@ -114,7 +114,9 @@ def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
     """Every write on one side will be thrown away; they are counted while it can still be stopped."""
     early, late = heads("two-rooms", "pb-async", 22, 28, moves=("19s promote n2",))
     assert early.tag == late.tag == "TWO PRIMARIES"
-    assert early.sentence.startswith("n1 and n2 are both taking writes. When the cut heals, one side’s are thrown away: ")
+    assert early.sentence.startswith(
+        "n1 and n2 are both taking writes. When the cut heals, one side’s are thrown away: "
+    )
     counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in (early, late)]
     assert 0 < counts[0] < counts[1]
 
@@ -131,7 +133,7 @@ def test_a_long_split_stays_the_headline_until_it_is_over() -> None:
 
 def test_a_group_served_elsewhere_says_where_and_what_became_of_its_home() -> None:
     (served,) = heads("two-rooms", "pb-async", 55, moves=("45.5s promote n2", "46s route north n2"))
-    assert said(served) == "NORTH IS SERVED: by n2 in south: 40 ms a read instead of 2. n1 is still down."
+    assert said(served) == "NORTH IS SERVED: by n2 in south: 40 ms per read instead of 2. n1 is still down."
     assert served.mood == "you"
 
 
@@ -189,9 +191,9 @@ def test_a_group_is_not_said_to_be_served_before_an_answer_can_be_back() -> None
 def test_a_detour_is_compared_with_what_the_plan_said_of_home() -> None:
     """Both numbers are whole answers: the replicas' own way to the leader is in them, there and at home."""
     (ocean,) = heads("first-cut", "raft", 20, moves=("16s route eu n1",))
-    assert said(ocean) == "EU IS SERVED: by n1 in us: 112 ms a read instead of 84. n3 is still alone."
+    assert said(ocean) == "EU IS SERVED: by n1 in us: 112 ms per read instead of 84. n3 is still alone."
     (zone,) = heads("odd-one-out", "raft", 35, moves=("24.5s route a n3",))
-    assert said(zone) == "A IS SERVED: by n3 in c: 34 ms a read instead of 14. n1 is still alone."
+    assert said(zone) == "A IS SERVED: by n3 in c: 34 ms per read instead of 14. n1 is still alone."
 
 
 def test_next_door_is_not_told_as_a_detour() -> None:
@@ -280,9 +282,7 @@ def test_a_region_that_hears_itself_and_nobody_else_reads_its_own_past() -> None
 def test_where_the_latest_time_wins_the_headline_tells_what_follows_of_a_wrong_clock() -> None:
     """Newer writes lose to those of n4, which are dated in the future. Whose clock it is, its chip says."""
     (wrong,) = heads(level("crdt", faults=("at: 5s, clock: n4, jump: 20s",)), "it", 12)
-    assert (
-        said(wrong) == "US READS THE PAST: N wrong: the newest write loses to an older write with a later timestamp."
-    )
+    assert said(wrong) == "US READS THE PAST: N wrong: the newest write loses to an older write with a later timestamp."
 
 
 def test_more_than_old_answers_say_what_they_are() -> None:
@@ -295,7 +295,7 @@ def test_more_than_old_answers_say_what_they_are() -> None:
 def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
     """A disk that is full, and a part that the operator sheds."""
     (full,) = heads(level("chain", faults=("at: 5s, disk-full: n2",)), "it", 12)
-    assert said(full) == "US IS REFUSED: the disk of n2 is full: N."
+    assert said(full) == "US IS REFUSED: n2’s disk is full: N."
     (shed,) = heads(level("raft"), "it", 8, moves=("4s shed eu 50",))
     assert said(shed) == "EU IS REFUSED: You shed 50% of them: N."
 

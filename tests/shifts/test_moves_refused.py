@@ -54,21 +54,21 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
 @pytest.mark.parametrize(
     ("moves", "why"),
     [
-        (("2s freeze n1", "4s freeze n1"), "n1 is frozen already"),
+        (("2s freeze n1", "4s freeze n1"), "n1 is already frozen"),
         (("4s thaw n1",), "n1 is not frozen"),
-        (("2s fence n1", "24s fence n1"), "n1 is fenced already"),
+        (("2s fence n1", "24s fence n1"), "n1 is already fenced"),
         (("4s unfence n1",), "n1 is not fenced"),
         (("2s fence n4", "4s transfer n4"), "n4 is fenced"),
         (("2s fence n4", "4s reconfigure n3 n4 n5"), "n4 is fenced"),
-        (("2s drain n1", "4s drain n1"), "n1 is drained already"),
+        (("2s drain n1", "4s drain n1"), "n1 is already drained"),
         (("4s undrain n1",), "n1 is not drained"),
         (("2s drain n1", "4s route eu n1"), "n1 is drained: no traffic goes there"),
-        (("2s route eu n1", "4s route eu n1"), "eu asks n1 already"),
+        (("2s route eu n1", "4s route eu n1"), "eu already uses n1"),
         (("4s route eu home",), "eu already uses its own nodes"),
         (("2s shed eu 30", "4s shed eu 30"), "30% of eu is already being shed"),
         (("4s reads n1 strong",), "n1 already serves strong reads"),
         (("2s reads n1 stale", "4s reads n1 stale"), "n1 already serves stale reads"),
-        (("4s tune pre-vote on",), "pre-vote is on already"),
+        (("4s tune pre-vote on",), "pre-vote is already on"),
         (("4s mend us eu",), "nothing is wrong between us and eu"),
         (("4s mend n1 n4",), "nothing is wrong between n1 and n4"),
         (("4s clock n1",), "n1’s clock is not at fault"),
@@ -92,7 +92,7 @@ def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(mov
 def test_who_has_one_node_is_not_sent_there() -> None:
     """It has no other to ask, and asks it already."""
     run = played(edition("two-rooms"), "17s route south n2", until_s=20)
-    assert fate(run) == "south asks n2 already"
+    assert fate(run) == "south already uses n2"
 
 
 def test_the_player_hears_why_a_move_came_to_nothing() -> None:
@@ -112,7 +112,7 @@ def test_a_move_that_failed_has_done_nothing() -> None:
 @pytest.mark.parametrize(
     ("strategy", "move", "why"),
     [
-        ("raft", "tune pre-vote on", "pre-vote is on already"),
+        ("raft", "tune pre-vote on", "pre-vote is already on"),
         ("raft", "clock n1", "n1’s clock is not at fault"),
         ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
         ("primary-backup", "promote n1", "n1 is already the primary"),
@@ -164,7 +164,7 @@ def test_a_machine_that_is_down_or_stands_still_does_not_answer(verb: str) -> No
     strategy = "raft" if "transfer" in verb else "primary-backup"
     for word in ("crash", "pause"):
         down = level(strategy, faults=(f"at: 3s, for: 20s, {word}: n4",))
-        assert fate(played(down, f"5s {verb}", until_s=9)) == "n4 does not answer"
+        assert fate(played(down, f"5s {verb}", until_s=9)) == "n4 is not answering"
 
 
 def test_customers_are_not_sent_to_what_locks_protect() -> None:

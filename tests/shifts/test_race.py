@@ -139,8 +139,10 @@ def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
     assert both.parted == 16 * S
     first, served, points = both.changed
     assert first == "Identical until 0:16. Then: no move in the old run, route eu n1 at 0:16 in this one."
-    assert served == f"{new.uptime.in_time - old.uptime.in_time} more requests served in time, just as many wrong answers."
-    assert points == f"+{new.score - old.score} points: {old.score} became {new.score}."
+    assert (
+        served == f"{new.uptime.in_time - old.uptime.in_time} more requests served in time, just as many wrong answers."
+    )
+    assert points == f"+{new.score - old.score} points: from {old.score} to {new.score}."
 
 
 def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> None:

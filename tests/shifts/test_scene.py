@@ -45,7 +45,7 @@ def test_a_refused_region_is_the_headline_with_numbers() -> None:
 def test_a_group_that_is_served_elsewhere_is_said_to_be_served() -> None:
     (served,) = seen(20 * S, moves=("15s route eu n1",))
     assert served.headline.tag == "EU IS SERVED"
-    assert served.headline.sentence == "by n1 in us: 112 ms a read instead of 84. n3 is still alone."
+    assert served.headline.sentence == "by n1 in us: 112 ms per read instead of 84. n3 is still alone."
     eu = next(group for group in served.groups if group.name == "eu")
     assert (eu.asks, eu.routed, eu.not_answered) == ("n1", True, 0)
 
@@ -159,9 +159,9 @@ def test_facts_about_targets_are_of_the_present() -> None:
 
     watched(LEVEL, 16 * S, hooks=[(16 * S, look)])
     assert facts == {
-        "n1": Fact("112 ms ✓", True, "eu is served there: 112 ms a read instead of 84."),
-        "n2": Fact("114 ms ✓", True, "eu is served there: 114 ms a read instead of 84."),
-        "n3": Fact("refused ╱", False, "eu asks n3 already.", moot=True),
+        "n1": Fact("112 ms ✓", True, "eu is served there: 112 ms per read instead of 84."),
+        "n2": Fact("114 ms ✓", True, "eu is served there: 114 ms per read instead of 84."),
+        "n3": Fact("refused ╱", False, "eu already uses n3.", moot=True),
         "home": Fact("own region", False, "eu already uses its own nodes.", moot=True),
     }
 

@@ -156,7 +156,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     carts = load_text(CARTS)
     cost = summary(carts, run_level(carts), 0).cost
     assert "things that were taken out of carts are back in them" in cost
-    assert "Each of the adds counts 2." in cost
+    assert "Each of the adds counts as 2." in cost
 
 
 def test_the_next_star_says_how_little_is_missing() -> None:

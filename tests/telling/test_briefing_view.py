@@ -127,15 +127,15 @@ def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
     """Against the cheapest of its values, for whoever pays most."""
     level = opened(ODD, "reads", "replication")
     (index,) = briefing_view(level).knobs
-    assert (index.name, index.value, index.costs) == ("reads", "index", "+12 ms a read")
+    assert (index.name, index.value, index.costs) == ("reads", "index", "+12 ms per read")
     assert index.steps == ("log", "index", "lease", "local")
     (local,) = briefing_view(level, knobs={"reads": "local"}).knobs
     assert local.costs == ""
     assert local.risk is not None
     assert local.risk.sin is Sin.WRONG
     replication, reads = (knob for knob in reversed(briefing_view(level, offer="pb-semi").knobs))
-    assert (replication.value, replication.costs) == ("semi-sync", "+13 ms a write")
-    assert (reads.value, reads.costs) == ("primary", "+14 ms a read")
+    assert (replication.value, replication.costs) == ("semi-sync", "+13 ms per write")
+    assert (reads.value, reads.costs) == ("primary", "+14 ms per read")
 
 
 def test_a_turned_knob_changes_card_and_good_day() -> None:

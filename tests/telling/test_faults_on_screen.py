@@ -21,7 +21,7 @@ SHOWN = {
     "pause: n2": ("‖ n2", "US IS UNANSWERED  n2 is not answering"),
     "slow: n2, factor: 3": ("≈ n2", "N2 IS SLOW  n2 is slow."),
     "clock: n2, jump: 5s": ("n2    clock", "CLOCK  n2's clock is wrong."),
-    "disk-full: n2": ("n2     disk", "US IS REFUSED  the disk of n2 is full"),
+    "disk-full: n2": ("n2     disk", "US IS REFUSED  n2’s disk is full"),
     "lose-sync: n2": ("n2     disk", "LOSE SYNC  n2's disk is dropping writes it claims to have saved."),
     "load: n2, rate: 1/s": ("n2", "LOAD  n2 has other work to do."),
 }
