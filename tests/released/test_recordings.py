@@ -10,12 +10,15 @@ from typing import Any
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 
+from capgame.chair.attempt import resumed
+from capgame.chair.puzzle import attack, puzzle_of
 from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.result import RULES, as_json
 from capgame.levels.catalogue import EARLIER, find, find_edition, shipped_folder
 from capgame.moments.race import play_again
 from capgame.playground.drafts import Drafts
+from capgame.records import road
 from capgame.records.calendar import Kept, kept
 from capgame.records.code import read
 from capgame.records.progress import Progress
@@ -156,6 +159,14 @@ def test_a_best_run_can_still_be_played_again() -> None:
     best = campaign.best_run
     assert best is not None
     assert play_again(campaign.level, best).score == best.score == 355
+
+
+def test_hollow_stars_and_puzzles_are_still_known() -> None:
+    progress = Progress(Path(__file__).parent / "e10be76" / "save")
+    assert [progress.hollow(level) for level in ("first-cut", "odd-one-out")] == [3, 0]
+    assert road.won(progress) == {"one-answer": 3}
+    best = resumed(puzzle_of(find("one-answer")), road.of(progress, "one-answer")[road.BEST])
+    assert attack(best.puzzle, best.script).violation is not None
 
 
 def missing(recorded: Any, found: Any, path: str = "result") -> list[str]:
