@@ -72,7 +72,7 @@ lesson: {without: [tune]}
 hints:
   - Nothing is broken anymore, but the east is still slow. Which node is it using now, and who decided that?
   - >
-    The robot will do it again at the next silence. Should it never fail over at all? Something in the east may really
+    The robot will do it again next time n1 goes quiet. Should it never fail over at all? Something in the east may really
     die tonight.
   - "`promote n1` brings the work home. Then `tune failover-scope region`: the robot may only replace n1 with a neighbour."
 

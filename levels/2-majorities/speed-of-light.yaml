@@ -49,7 +49,7 @@ causes:
 
 pages:
   - {at: 19s..21s, say: "It is getting late in America. Who is still up, and who is getting up?"}
-  - {at: 44s..46s, say: The earth has turned again. So has the crowd.}
+  - {at: 44s..46s, say: "The earth has turned again, and the crowd has moved with it."}
 
 moves: {budget: 4, allow: [transfer, tune], knobs: [reads], from: page}
 

@@ -58,7 +58,7 @@ faults:
   - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable is cut again.}
 pages:
   - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back. Customers on both sides are being served.}
-  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The data center wants its machines within half a minute."}
+  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The data center wants its machines back within 30 s."}
 
 moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
 

@@ -110,7 +110,7 @@ debrief:
     With no allowance the machine withholds money that is there; with too much it pays out money that isn't. Cash
     machines have worked this way for decades: answer, up to a sum you can afford to be wrong about. And while the line
     still carries anything, send the money instead of guessing.
-  ask: Which of your refusals costs more than the mistake that it prevents, and who has ever put a number on it?
+  ask: Which of your refusals costs more than the mistake it prevents, and has anyone ever put a number on it?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"
     - "Helland and Campbell 2009: Building on quicksand, on guesses and apologies"

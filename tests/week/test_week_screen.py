@@ -36,7 +36,7 @@ async def to_dawn(player, *, by_the_runbook=True):
         player.app.screen.attempt.go(True)
         while week.by_night and player.app.screen.live.running:
             await player.app.clock.tick(FRAME_US)
-    await player.until(lambda: isinstance(player.app.screen, DayScreen) and "served rightly" in player.text)
+    await player.until(lambda: isinstance(player.app.screen, DayScreen) and "served correctly" in player.text)
 
 
 def a_week_of(tmp_path, name, nights):

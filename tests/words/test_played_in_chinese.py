@@ -53,7 +53,7 @@ def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() ->
     why = "n2 has no share left, and cannot reach n1"
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {why}."
     speak(ZH)
-    assert phrase("{}: {}.", "eu", reason(why)) == "eu：n2 的份额用完了，够不着 n1。"
+    assert phrase("{}: {}.", "eu", reason(why)) == "eu：n2 的份额用完了，连不上 n1。"
     assert reason("my own strategy says no") == "my own strategy says no"
 
 
