@@ -64,7 +64,7 @@ def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
                     await player.press("2", "enter")
             if go.week.over:
                 await player.press("enter")
-                await player.until(lambda: "That saved" in player.text)
+                await player.until(lambda: "your moves alone" in player.text)
             return go.week
 
     played = asyncio.run(play())
