@@ -22,14 +22,13 @@ BYTES_A_SECOND, PIECE = 20_000_000 / 8, 32_768
 HEAVIEST = "#level=the-long-night&seed=OWL"
 FIRST_PICTURE = "performance.getEntriesByName('first-contentful-paint')[0].startTime / 1000"
 FIRST_SCREEN = "performance.getEntriesByName('capgame: first screen')[0].startTime / 1000"
-# The title row has the clock, in tenths: while it runs every frame that reaches the page changes some row.
+# While the clock runs. A frame in which nothing has changed is not painted, and so not counted.
 COUNT_FRAMES = """() => {
   const seen = (window.frames_at = []), rows = document.querySelector(".xterm-rows");
-  const note = () => rows.firstChild.textContent.includes("▸") && seen.push(performance.now());
+  const note = () => seen.push(rows.firstChild.textContent.includes("▸") ? performance.now() : null);
   new MutationObserver(note).observe(rows, { childList: true, subtree: true });
 }"""
 APART_MS = 20  # changes that are closer are one frame's
-STOOD_MS = 1_000
 
 
 class Throttled(Files):
@@ -70,7 +69,7 @@ def play(visitor: Visitor) -> None:
         visitor.page.wait_for_timeout(1_500)
         most = max(most, megabytes())
     seen = visitor.page.evaluate("frames_at")
-    gaps = [later - at for at, later in pairwise(seen) if later - at < STOOD_MS]
+    gaps = [later - at for at, later in pairwise(seen) if at and later]
     print(f"{HEAVIEST}: {1_000 * sum(gap > APART_MS for gap in gaps) / sum(gaps):.1f} frames a second, {most:.0f} MB")
     visitor.until("WHAT IT COST")
     for what, key in (("looking back", "ArrowLeft"), ("a second back", "ArrowLeft"), ("a second on", "ArrowRight")):
