@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -186,7 +187,9 @@ def test_no_process_outlives_the_runner(end, tmp_path: Path) -> None:
             __import__("signal").pause()
     """
     words = ["test", "-w", "echo", "--node-count", "1", "--out", str(tmp_path / "run.captest"), *script(tmp_path, each)]
-    with subprocess.Popen([sys.executable, "-m", "capgame", *words], stdout=subprocess.DEVNULL) as runner:
+    heeds = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)  # a shell's job in the background ignores it
+    command = [sys.executable, "-m", "capgame", *words]
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL, preexec_fn=heeds) as runner:
         assert select.select([alive], [], [], 60)[0]
         if end != "crash":
             runner.send_signal(end)

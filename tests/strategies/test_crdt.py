@@ -254,9 +254,7 @@ def test_a_multi_value_register_keeps_both_until_somebody_chooses() -> None:
     lab.advance(1 * S)
     lab.heal("n3", "n1 n2")
     lab.advance(2 * S)
-    assert [node.view().notes for node in lab.cluster.nodes] == [
-        ("1 key with values that were written concurrently",)
-    ] * 3
+    assert [node.view().notes for node in lab.cluster.nodes] == [("1 key with concurrent values",)] * 3
     assert lab.cluster.reached["concurrent-values-kept"] > 0
     assert "merge by themselves" in str(lab.operate("reconcile", "all", "merge"))
     assert lab.operate("reconcile", "k9", "lww") == "there are no concurrent values"
