@@ -408,7 +408,7 @@ class Kafka(Workload):
         begins = (
             {} if ask.final else (await client.ask(self.COMMITTED, {"keys": ask.value}))["offsets"] | client.offsets
         )
-        client.offsets = {key: begins.get(key, 0) for key in ask.value}
+        client.offsets = {key: max(0, begins.get(key, 0)) for key in ask.value}  # some say -1 where none is committed
         return ask.value
 
     async def _poll(self, client: Client) -> Body:
