@@ -157,6 +157,23 @@ def test_floods_cost_neither_the_verdict_nor_the_disk(tmp_path: Path) -> None:
     assert "the end" in (tmp_path / "n0.log").read_text()
 
 
+def test_a_log_that_lists_minus_one_for_nothing_committed_is_not_polled_from_there(tmp_path: Path) -> None:
+    """In Python `log[-1:]` is the last message. Maelstrom never asks for it, so solutions that pass there do this."""
+    each = """
+        logs = globals().setdefault("logs", {})
+        if kind == "send":
+            log = logs.setdefault(body["key"], [])
+            log.append(body["msg"])
+            reply(offset=len(log) - 1)
+        if kind == "poll":
+            reply(msgs={key: list(enumerate(logs.get(key, [])[at:], at)) for key, at in body["offsets"].items()})
+        if kind == "commit_offsets": reply()
+        if kind == "list_committed_offsets": reply(offsets=dict.fromkeys(body["keys"], -1))
+    """
+    flags = "-w kafka --node-count 1 --concurrency 2n --rate 400 --time-limit 0.5 --recovery 0"
+    assert verdict(tmp_path, flags, script(tmp_path, each))["verdict"] == "valid"
+
+
 @pytest.mark.soak
 def test_a_storm_is_named_and_clients_are_still_answered(tmp_path: Path) -> None:
     each = """
