@@ -19,7 +19,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "site"))
 from browser import STANDS, Files, Visitor, profile, served
 
 BYTES_A_SECOND, PIECE = 20_000_000 / 8, 32_768
-HEAVIEST = "#level=the-long-night&seed=OWL"
+HEAVIEST = "#level=the-long-night&seed=OWL&strategy=cart%3Draft,bank%3Draft"  # the offer with the most messages
 FIRST_PICTURE = "performance.getEntriesByName('first-contentful-paint')[0].startTime / 1000"
 FIRST_SCREEN = "performance.getEntriesByName('capgame: first screen')[0].startTime / 1000"
 # While the clock runs. A frame in which nothing has changed is not painted, and so not counted.
