@@ -41,7 +41,7 @@ def draw_home(size: tuple[int, int], home: HomeView, look: Look) -> Canvas:
     elif home.finished:
         # Whoever has won it knows the story: the rows are for what is new.
         y = _panel(canvas, y, home, told=True) + 1 if large else _in_a_row(canvas, y, home)
-        _what_is_left(canvas, y, home)
+        _what_is_left(canvas, y, home, COMMANDS if look.desktop else ())
     else:
         _panel(canvas, y, home)
     draw_footer(canvas, look)
@@ -242,7 +242,7 @@ COMMANDS = (
 )
 
 
-def _what_is_left(canvas: Canvas, y: int, home: HomeView) -> None:
+def _what_is_left(canvas: Canvas, y: int, home: HomeView, commands: Sequence[tuple[str, str]]) -> None:
     """Every level is won: stars and strategies that are left, and what there is beside the levels."""
     paint, width = canvas.palette, canvas.width - 4
     left = home.stars_most - home.stars
@@ -252,11 +252,11 @@ def _what_is_left(canvas: Canvas, y: int, home: HomeView) -> None:
         unwon = say("screens.semicolon").join(
             say("screens.level-with", title=title, offers=", ".join(offers)) for title, offers in home.unwon
         )
-        for line in wrap(say("screens.not-won", unwon=unwon), width, max(1, canvas.height - 2 - y - len(COMMANDS))):
+        for line in wrap(say("screens.not-won", unwon=unwon), width, max(1, canvas.height - 2 - y - len(commands))):
             y += 1
             canvas.put(2, y, line, paint.text)
     apart = max(width_of(what) for what, _ in COMMANDS) + 3
-    for row, (what, command) in enumerate(COMMANDS, y + 1):
+    for row, (what, command) in enumerate(commands, y + 1):
         canvas.spans(2, row, Span(pad(what, apart), paint.muted), Span(command, paint.you))
 
 
@@ -413,20 +413,20 @@ def _day(canvas: Canvas, y: int, day: DayView, place: int, *, here: bool) -> Non
 
 # ── YOUR LEVELS: what the player has written, a level a row, and the file of the chosen one.
 
-NONE = later("screens.own-none")
 FIRST = 2  # row of the list
 TITLE, STARS = 34, 12  # columns
 
 
 def draw_own(size: tuple[int, int], levels: Sequence[OwnLevel], here: int, where: str, look: Look) -> Canvas:
     """The whole screen; `here` is the marked one, and `where` its file as it may be told."""
-    return draw_page(size, say("screens.own"), look, lambda canvas: _own_list(canvas, levels, here, where))
+    none = say("screens.own-none") if look.desktop else say("screens.own-none-here")
+    return draw_page(size, say("screens.own"), look, lambda canvas: _own_list(canvas, levels, here, where, none))
 
 
-def _own_list(canvas: Canvas, levels: Sequence[OwnLevel], here: int, where: str) -> None:
+def _own_list(canvas: Canvas, levels: Sequence[OwnLevel], here: int, where: str, none: str) -> None:
     paint = canvas.palette
     if not levels:
-        canvas.put(1, FIRST, clip(NONE, canvas.width - 2), paint.data)
+        canvas.put(1, FIRST, clip(none, canvas.width - 2), paint.data)
     rows = canvas.height - FIRST - 5
     first = max(0, min(here - rows // 2, len(levels) - rows))
     for place in range(first, min(first + rows, len(levels))):

@@ -104,6 +104,7 @@ class Look:
     grown: Mapping[str, float] = field(default_factory=dict)  # a cut's text: how much of its wall stands
     risen: Mapping[str, float] = field(default_factory=dict)  # a group: how far its newest wrong answer has risen
     tag_share: float = 1.0  # how far the headline's tag has slid in
+    desktop: bool = True  # the player has a shell, in which commands could be typed
 
     @property
     def standing_caps(self) -> Mapping[str, str]:

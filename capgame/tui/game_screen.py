@@ -140,7 +140,7 @@ class PageScreen(GameScreen, inherit_bindings=False):
 
     def look(self, keys: Keys = ()) -> Look:
         appearance = self.game.appearance
-        return Look(appearance.palette, appearance.ink, appearance.caps, keys=keys)
+        return Look(appearance.palette, appearance.ink, appearance.caps, keys=keys, desktop=self.game.platform.desktop)
 
     def compose(self) -> ComposeResult:
         self._fill(self.app.size)  # before its first layout, after which it would be blank for a moment
@@ -246,6 +246,8 @@ KEYS = (
 
 
 # In the playground.
+AT_A_DESKTOP = ("ctrl+s f5 f2 f4", later("keys.save-play-edit-lint"))
+ELSEWHERE = ("ctrl+s f5", later("keys.save-play"))  # where no file can be edited
 BUILDING = (
     ("space . - +", later("keys.run-step-speed")),
     ("C L X .. F", later("keys.break-it-any-fault")),
@@ -254,7 +256,7 @@ BUILDING = (
     ("< >", later("keys.a-second-earlier-later")),
     ("↵ del", later("keys.change-it-remove-it")),
     ("W f3", later("keys.another-cluster-who-survives")),
-    ("ctrl+s f5 f2 f4", later("keys.save-play-edit-lint")),
+    AT_A_DESKTOP,
     ("ctrl+z", later("keys.undo-a-change")),
     ("ctrl+r", later("keys.again-from-0-00")),
     ("←", later("keys.look-at-any-moment")),
@@ -279,6 +281,10 @@ HISTORY = (
     ("ctrl+o", later("keys.settings-and-keys")),
     ("esc", later("keys.leave")),
 )
+
+
+def building_keys(*, desktop: bool) -> Keys:
+    return tuple(ELSEWHERE if row is AT_A_DESKTOP and not desktop else row for row in BUILDING)
 
 
 def help_screen(table: Keys = KEYS) -> LongPageScreen:

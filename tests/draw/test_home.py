@@ -8,7 +8,7 @@ import pytest
 from report_views import home
 
 from capgame.draw.canvas import Ink
-from capgame.draw.home import draw_deeds, draw_home
+from capgame.draw.home import draw_deeds, draw_home, draw_own
 from capgame.draw.look import Look
 from capgame.records.deeds import DEEDS
 from capgame.telling.home_view import deed_views
@@ -45,3 +45,8 @@ def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int
     assert "tonight" in idle
     assert "✓✗·····" in played
     assert "·····" not in idle
+
+
+def test_no_command_is_offered_where_there_is_no_shell():
+    shown = [draw_own((80, 24), [], 0, "", Look(ink=Ink.LINE, desktop=desktop)).text() for desktop in (True, False)]
+    assert ["capgame new" in text for text in shown] == [True, False]

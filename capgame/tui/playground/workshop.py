@@ -32,7 +32,7 @@ from capgame.pool.pool import Pool
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.attempt import Rewind, Start, approach
 from capgame.tui.events import Edit, TryOut
-from capgame.tui.game_screen import BUILDING, Game, GameScreen, LongPageScreen, Size, help_screen
+from capgame.tui.game_screen import Game, GameScreen, LongPageScreen, Size, building_keys, help_screen
 from capgame.tui.playground import forms as says
 from capgame.tui.playground.forms import SetupForm, fault_form, said_of
 from capgame.tui.playground.sheet import Form, Row, Sheet, SheetScreen
@@ -118,7 +118,8 @@ class Workshop:
             case "save":
                 self._ask(*self._saving.form(self.stage.level, web=not screen.game.platform.desktop), self._save)
             case "help" | "survivors":
-                screen.app.push_screen(help_screen(BUILDING) if what == "help" else survivors(screen.game, self.stage))
+                keys = building_keys(desktop=screen.game.platform.desktop)
+                screen.app.push_screen(help_screen(keys) if what == "help" else survivors(screen.game, self.stage))
                 screen.attempt.go(self._ran)  # once it can be seen again
             case "play" | "edit" | "lint":
                 self._open(what)
