@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,9 @@ from players import Player, playing
 from textual import events
 
 from capgame.errors import BadInput
+from capgame.game.setting import topology
 from capgame.levels.catalogue import puzzles
+from capgame.levels.chair_key import fills
 from capgame.levels.load import load_text
 from capgame.records.progress import Progress
 from capgame.records.road import keep, won
@@ -20,7 +23,7 @@ from capgame.telling.chair_view import road_view
 from capgame.tui import chair_screen, code_screen, open_game
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.chair_screen import ChairScreen, RoadScreen
-from capgame.tui.events import CodePasted
+from capgame.tui.events import CodePasted, TryOut
 from capgame.tui.game import CapgameApp
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.playground.begin_screen import PlaygroundScreen
@@ -227,3 +230,35 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
         assert all(name in player.text for name in ("Raft", "CRDT", "holds", "breaks"))
 
     sit(tmp_path, play)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("place", range(16))
+def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
+    """By its par script, or by saying that it holds."""
+    level = puzzles()[place]
+
+    async def put(player, fault):
+        screen, wanted = player.app.screen, replace(fault, at=0)
+        for key, (_, word) in enumerate(level.chair.words, start=1):
+            if wanted not in fills(word.fault, topology(level)):
+                continue
+            await player.press(str(key))
+            for _ in range(12):
+                now = screen.attempt.placed[-1].fault
+                if now.target == fault.target:
+                    await player.press(*["greater_than_sign"] * ((fault.at - now.at) // 1_000_000))
+                    return
+                await player.press("tab")
+        raise AssertionError(f"no keys lead to {fault}")
+
+    async def play():
+        async with playing(tmp_path, won=True) as player:
+            player.app.post_message(TryOut(level))
+            await player.until(lambda: "Nothing goes wrong by itself" in player.text)
+            for fault in level.chair.script:
+                await put(player, fault)
+            await player.press(*"HH" * bool(level.chair.holds))
+            await player.until(lambda: won(player.app.progress) == {level.id: 3})
+
+    asyncio.run(play())
