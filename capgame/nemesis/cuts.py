@@ -274,7 +274,7 @@ def _show(side: Side) -> str:
 def _tell(side: Side) -> str:
     """The same for a player: `c:us` are us’s customers."""
     return " ".join(
-        f"{name.text.removeprefix(CLIENTS)}’s customers" if name.text.startswith(CLIENTS) else name.text
+        say("faults.customers", group=name.text.removeprefix(CLIENTS)) if name.text.startswith(CLIENTS) else name.text
         for name in side
     )
 

@@ -228,7 +228,7 @@ def _track(attempt: Attempt, place: int) -> TrackView:
     """Called as it is on offer, with whom it befalls."""
     one = attempt.placed[place]
     name, word = attempt.puzzle.words[one.word]
-    whom = one.fault.target.replace("*", say("chair.all-others")).replace(HOLDER, say("chair.holder"))
+    whom = one.fault.target.replace("*", say("faults.all-others")).replace(HOLDER, say("chair.holder"))
     said = joined(name, CUSTOMERS.sub(lambda found: say("chair.customers", group=found[1]), whom).replace("-/>", "→"))
     return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen, _means(one.fault))
 
