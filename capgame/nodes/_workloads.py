@@ -47,17 +47,17 @@ class Workload:
 
     @staticmethod
     def about() -> str:
-        raise NotImplementedError
+        raise NotImplementedError  # every workload explains itself
 
     async def set_up(self, client: Client) -> None:
         """What a node is told after `init`. Raises Failed."""
 
     def next(self, worker: int) -> Ask:
-        raise NotImplementedError
+        raise NotImplementedError  # every workload draws its own operations
 
     async def perform(self, client: Client, ask: Ask) -> Any:
         """The operation's value when it has succeeded. Raises Failed."""
-        raise NotImplementedError
+        raise NotImplementedError  # and knows their messages
 
     def unsure(self, ask: Ask) -> None:
         """An operation has ended, and nobody knows whether it happened."""
