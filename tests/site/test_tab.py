@@ -13,13 +13,14 @@ from pathlib import Path
 import pytest
 from command import capgame
 from players import FIRST_CUT, PATIENT_S, a_win, left_alone
+from textual.app import App
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import begin
 from capgame.pool.pool import Lost, answer, packed
 from capgame.records.code import encode
 from capgame.records.progress import Progress
-from capgame.site._tab import Disk, Tab, Workers
+from capgame.site._tab import Disk, Screen, Tab, Workers
 from capgame.values.seed import canonical
 
 SITE = "https://example.org/capgame/"
@@ -92,12 +93,19 @@ def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> No
         await page.shows("This link leads nowhere")
         page.tab.hear("typed", "?")
         await page.shows("THE TWO PROMISES")
-        page.tab.hear("typed", "\x1b")
-        page.tab.hear("typed", "\x0f")  # ctrl+o at once: both are keys of their own
-        await page.shows("HOW IT LOOKS")
-        assert len(page.tab.app.screen_stack) == 3
 
     visit(play, "#level=two-room")
+
+
+def test_an_escape_is_a_key_of_its_own_however_soon_the_next_follows() -> None:
+    async def heard() -> list[str]:
+        screen, keys = Screen(print), []
+        screen.driver(App()).process_message = lambda message: keys.append(message.key)
+        for text in ("\x1b", "\x0f", "\x1b", "[", "\x1b[A"):
+            screen.typed(text)
+        return keys
+
+    assert asyncio.run(heard()) == ["escape", "ctrl+o", "escape", "left_square_bracket", "up"]
 
 
 def test_the_link_of_a_run_is_verified_and_plays(visit) -> None:
