@@ -49,13 +49,14 @@ from capgame.words import later, prose, say
 # ── How the player goes through a shift: on and off, fast and slow, step by step, and back.
 #
 # The chosen speed is kept from shift to shift, but none begins fast: who had hurried through the end of the last one
-# would lose the first seconds of this one. The quiet rest of a night goes by quickly, until a key is pressed; while a
-# probe shows a node as it is, which is for a few seconds, no more than one goes by in a second.
+# would lose the first seconds of this one. Once the pager has rung, quiet stretches go by quickly, until a key is
+# pressed; while a probe shows a node as it is, which is for a few seconds, no more than one goes by in a second.
 
 SPEEDS = (("¼×", 0.25), ("½×", 0.5), ("1×", 1.0), ("2×", 2.0), ("4×", 4.0))
 NORMAL = 2
 KEPT = "speed"  # under this name in the save
 QUICK = 12.0  # times
+BRISK = 4.0  # times, where a page is still to come
 REST_US = 4_000_000  # for so long nothing has begun or ended, and nobody came
 
 
@@ -130,7 +131,7 @@ class Playback:
         self._set_speed()
 
     def hurry(self) -> None:
-        """Let a quiet rest of the night go by quickly."""
+        """Let a quiet stretch of the night go by quickly."""
         session = self._attempt.live.session
         calm = is_quiet(session) and not self._seen.view.headline.urgent and not is_probed(session)
         self._awake = self._awake and calm
@@ -143,8 +144,11 @@ class Playback:
             self._set_speed()
 
     def _set_speed(self) -> None:
-        name, times = (f"{QUICK:g}×", QUICK) if self._state.quiet else SPEEDS[self._place]
-        if times > 1 and is_probed(self._attempt.live.session):
+        session, (name, times) = self._attempt.live.session, SPEEDS[self._place]
+        if self._state.quiet:
+            times = BRISK if session.pages_between(session.now, session.duration) else QUICK
+            name = f"{times:g}×"
+        if times > 1 and is_probed(session):
             name, times = SPEEDS[NORMAL]
         self._attempt.live.speed, self._state.speed_name = times, name
 
@@ -156,21 +160,26 @@ class Playback:
 
 
 def is_quiet(session: Session) -> bool:
-    """Whether nothing is left to wait for: no fault and no page to come, no move under way, and nobody in trouble."""
+    """Whether there is nothing to watch: nothing has happened lately, no move is under way, nobody is in trouble."""
     now = session.now
     turns = [fault.at for fault in session.level.faults]
     turns += [fault.at + fault.for_us for fault in session.level.faults if fault.for_us is not None]
     turns += [step.at for region in session.level.cluster.regions for step in region.clients]
     turns += [page.at for page in session.pages]
     turns += [record.at for record in session.operator.records if record.accepted]
-    if now < max(turns, default=0) + REST_US or any(record.pending for record in session.operator.records):
+    if session.pages and now < session.pages[0].at:  # that is how the cluster looks when it is well
+        return False
+    if any(turn <= now < turn + REST_US for turn in (0, *turns)):
+        return False
+    if any(record.pending for record in session.operator.records) or session.diagnosis.unseen(now):
         return False
     return not any(service.hurt for service in session.services)
 
 
 def is_probed(session: Session) -> bool:
-    """Whether there is a node to see that a probe has just looked at."""
-    return any(session.now - at < LOOK_US for at in session.operator.effects.looks.values())
+    """Whether there is a node to see in the fog that a probe has just looked at."""
+    looks = session.operator.effects.looks.values()
+    return session.level.cluster.fog and any(session.now - at < LOOK_US for at in looks)
 
 
 # ── shift screen
