@@ -140,7 +140,9 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
             Span("  " + say("screens.queued", waiting=node.waiting) if node.waiting else "", paint.unanswered),
         ]),
     ]  # fmt: skip
-    if not view.fog and node.state != "down":
+    if view.unseen:  # its links and its clock may be what is wrong
+        facts[1] = (say("screens.hears"), [Span(say("screens.probe-to-see"), paint.muted)])
+    elif not view.fog and node.state != "down":
         facts.append((say("terms.clock"), [_clock(canvas, node)]))
     if node.disk:
         facts.append((say("terms.disk"), [Span(DISKS[node.disk], paint.fault)]))

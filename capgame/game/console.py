@@ -23,7 +23,8 @@ from capgame.moves.attention import Attention
 from capgame.moves.legal import Board, check
 from capgame.moves.move import Move, MoveFate
 from capgame.moves.verbs import HOME, VERBS, Again, Argument, Duty, Reach, Verb
-from capgame.nemesis.script import Nemesis
+from capgame.nemesis.script import Active, Nemesis
+from capgame.nemesis.sentences import at_node
 from capgame.sim.clients import Group
 from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
@@ -83,8 +84,11 @@ def has_verb(setting: Setting, verb: str) -> bool:
 
 
 def sees_use(setting: Setting, verb: str) -> bool:
-    """Whether there is something to look for: only in fog does another look tell more."""
-    return in_fog(setting) or not VERBS[verb].in_fog
+    """Whether there is something to look for: another look tells more only in fog, or of a fault that is unseen. With
+    causes there may be one, though tonight has none."""
+    level = setting.level
+    hides = in_fog(setting) or bool(level.causes) or any(fault.unseen_us for fault in level.faults)
+    return hides or not VERBS[verb].in_fog
 
 
 def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[str]) -> bool:
@@ -331,9 +335,10 @@ class Effects:
         """From another seat: for a while the node is seen as it is, and what is found there is told."""
         now = self.services[0].timeline.now
         self.looks[node] = now
+        unseen = [active for active in self.nemesis.active if active.fault.unseen_us]
         for service in self.services:
             whose = f"{service.name}: " if service.name else ""
-            service.cluster.news.append((now, whose + found_at(service, node)))
+            service.cluster.news.append((now, whose + found_at(service, node, unseen)))
 
     def _answer_reads(self, node: str, manner: str) -> None:
         for machine in self._usual_reads(node):
@@ -365,8 +370,8 @@ class Effects:
         return _first([each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed])
 
 
-def found_at(service: Service, name: str) -> str:
-    """What somebody sees who looks at a machine itself: whether it runs, what it is, and what is wrong with it."""
+def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
+    """What a probe reports of a machine: whether it runs, what it is, and what is wrong with it, its clock or links."""
     machine, seen = service.cluster.machines[name], service.snapshots().get(name)
     if seen is None or machine.paused:
         return say("console.seen-down", node=name) if seen is None else say("console.seen-paused", node=name)
@@ -377,6 +382,12 @@ def found_at(service: Service, name: str) -> str:
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded,
     }
     said = [what for what, is_so in wrong.items() if is_so]
+    off_us = machine.clock.wall - service.timeline.now
+    if off_us and any(active.fault.word == "clock" and name in active.machines for active in unseen):
+        said.append(say("console.is-ahead" if off_us > 0 else "console.is-behind", by=show_seconds(abs(off_us))))
+    if any(active.fault.word == "load" and name in active.machines for active in unseen):
+        said.append(say("console.is-loaded"))
+    said += at_node(unseen, name)
     return say(
         "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=clauses(said)
     )
@@ -514,7 +525,8 @@ class Operator:
         if under_way:
             again = under_way[-1].text == move.text and move.row.again is not Again.ADDS
             return say("console.under-way", text=move.text) if again else ""
-        if move.row.again is not Again.SETS and (in_fog(self.setting) or self.effects.out_of_reach(move)):
+        unseen = any(fault.unseen_us and fault.word == move.verb for fault in self.setting.level.faults)  # a clock
+        if move.row.again is not Again.SETS and (in_fog(self.setting) or unseen or self.effects.out_of_reach(move)):
             return ""
         return self.effects.moot(move) or ""
 

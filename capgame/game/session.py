@@ -24,7 +24,7 @@ from capgame.moves.legal import Board
 from capgame.moves.move import parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
 from capgame.nemesis.script import Active, Nemesis
-from capgame.nemesis.sentences import sentence
+from capgame.nemesis.sentences import plainly, sentence
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
 from capgame.sim.cluster import Auditor, Cluster
@@ -73,6 +73,7 @@ class Session:
         self.operator = Operator(setting, self.services, self.nemesis, self._hear_operator)
         self.pages: tuple[PageCall, ...] = pages(self.level)
         self.ledger = Ledger(self.services)  # what had been lost, and when
+        self.diagnosis = Diagnosis(self.nemesis, self.operator)
         self._read_until = -1  # pages up to here are in the log
         self._turned_out: dict[str, str] = {}  # what the pager reads of a fault, with the names of whom it befell
         self._turned_out_of = 0  # so many of the faults that have begun
@@ -141,6 +142,8 @@ class Session:
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
             self.ledger.note(self.now)
+        for at, active in self.diagnosis.by_monitoring(self._read_until, self.now):
+            self.log.say(at, "fault", found(active))
         unread, self._read_until = self.pages_between(self._read_until, self.now), self.now
         for page in unread:
             for says in self.read(page):
@@ -347,7 +350,9 @@ class Audit:
 # Rules:
 # 1. A node is as the monitor's seat last saw it. A probe looks from elsewhere: for `LOOK_US` the node is seen as it is.
 # 2. What was lost is told `LATE_US` late: budgets and score are those of then.
-# 3. Fog is for eyes. It changes nothing of a run, and nothing of what it comes to.
+# 3. A fault that is `unseen` for a time is on no map until then, or until a probe has looked at a machine that it
+#    touches. What it does to customers, queues and logs is seen all along.
+# 4. Fog is for eyes. It changes nothing of a run, and nothing of what it comes to.
 
 LATE_US = 5_000_000
 LOOK_US = 5_000_000  # how long what a probe saw stays in sight
@@ -375,6 +380,50 @@ class Ledger:
         """What is known now: since when it was so, and how it stood with each product."""
         old = [each for each in self._past if each[0] <= now - LATE_US]
         return (old or [self._past[0]])[-1]
+
+
+@dataclass(frozen=True, slots=True)
+class Diagnosis:
+    """Which faults the console has not found yet, and when it finds them."""
+
+    nemesis: Nemesis
+    operator: Operator
+
+    def unseen(self, now: int) -> list[Active]:
+        return [active for active in self.nemesis.active if now < self._found_at(active)]
+
+    def by_monitoring(self, since: int, until: int) -> list[tuple[int, Active]]:
+        """Those that last, and that nobody has looked for, until their time is up between two instants."""
+        due = ((one.began + one.fault.unseen_us, one) for one in self.nemesis.begun if one.fault.unseen_us)
+        return [
+            (at, one)
+            for at, one in due
+            if since < at <= until and self._found_at(one) == at and (one.ended is None or one.ended > at)
+        ]
+
+    def reports(self, since: int, until: int) -> list[int]:
+        """When something is found, or a probe comes back, between two instants."""
+        probes = (record for record in self.operator.records if record.accepted and record.move.row.in_fog)
+        back = [at for record in probes if since < (at := record.at + record.move.row.takes_us) <= until]
+        return back + [at for at, _ in self.by_monitoring(since, until)]
+
+    def _found_at(self, active: Active) -> int:
+        """By a probe, by the move that is named for it (`clock n2`), or by waiting."""
+        if not active.fault.unseen_us:
+            return active.began
+        touched = {*active.machines, *(end for pair in active.pairs for end in pair)}  # only asked for membership
+        looks = (
+            record.at + record.move.row.takes_us
+            for record in self.operator.records
+            if record.done
+            and (record.move.row.in_fog or record.move.verb == active.fault.word)
+            and record.move.args[0] in touched
+        )
+        return min([active.began + active.fault.unseen_us, *(at for at in looks if at >= active.began)])
+
+
+def found(active: Active) -> str:
+    return say("console.found", fault=plainly(active.fault, active.target))
 
 
 def _kept(tally: Tally) -> Tally:

@@ -134,7 +134,7 @@ def pages(level: Level) -> tuple[PageCall, ...]:
     for fault in level.faults:
         if fault.warn_us is not None:
             known.setdefault(fault.at - fault.warn_us, []).append(FAULTS[fault.word].symptom)
-        else:
+        elif fault.say or not fault.unseen_us:  # our own sentence would name it
             at = fault.at + (fault.page_us or NOTICE_US)
             (told if fault.say else known).setdefault(at, []).append(sentence(fault))
     calls = sorted({**known, **told}.items())

@@ -230,6 +230,7 @@ FAULT_KEYS = {
     "for": later("reference.how-long-it-holds"),
     "warn": later("reference.how-long-before-it"),
     "page": later("reference.how-long-after-it"),
+    "unseen": later("reference.unseen"),
     "say": later("reference.what-the-pager-reads"),
     "if": later("reference.with-which-of-the"),
 }
@@ -237,7 +238,7 @@ FAULT_KEYS = {
 
 def fault() -> Shape:
     """A fault: when, exactly one fault word with its target, and that word's options."""
-    shapes = {"at": WHEN, "for": SPAN, "warn": LASTING, "page": LASTING, "say": TEXT}
+    shapes = {"at": WHEN, "for": SPAN, "warn": LASTING, "page": LASTING, "unseen": LASTING, "say": TEXT}
     assert tuple(shapes) == COMMON_KEYS, COMMON_KEYS
     common = {key: {**shape, "description": FAULT_KEYS[key]} for key, shape in {**shapes, "if": TEXT}.items()}
     return {"type": "object", "oneOf": [_fault(row, common) for row in FAULTS.values()]}

@@ -94,6 +94,7 @@ class _FaultReader:
             flap=self._flap(word) if word else None,
             warn_us=self._warning(at),
             page_us=self._lasting("page"),
+            unseen_us=self._lasting("unseen"),
             say=self._text("say") or "",
         )
         if self.problems:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link, tell_cut
@@ -35,6 +36,27 @@ def label(fault: Fault, target: str = "") -> str:
 def _in_words(sides: str) -> str:
     """Whoever reads `n1 | *` for the first time wonders what the star is."""
     return re.sub(r"(?<=\| )\*|^\*(?= \|)", lambda _: say("faults.all-others"), sides)
+
+
+def at_node(faults: Sequence[Active], node: str) -> list[str]:
+    """What faults of links are to one machine, in clauses: "nothing from n1 and n2 reaches it"."""
+    found: dict[str, dict[str, None]] = {}
+    for active in faults:
+        unheard = [source for source, target in active.pairs if target == node]
+        deaf = [target for source, target in active.pairs if source == node]
+        for peer in filter(_is_told, unheard + deaf):
+            if active.fault.word == "link":
+                kind = "slow-link" if active.fault.option("delay", 0) else "bad-link"
+            elif peer in unheard and peer in deaf:
+                kind = "flapping" if active.fault.flap else "cut-off"
+            else:
+                kind = "unheard" if peer in unheard else "deaf"
+            found.setdefault(kind, {})[_endpoint(peer)] = None
+    return [say(f"faults.found-{kind}", peers=listed([*peers]), count=len(peers)) for kind, peers in found.items()]
+
+
+def _is_told(end: str) -> bool:
+    return end != "ops" and not end.startswith(MONITOR)
 
 
 # ── afterwards
@@ -104,6 +126,8 @@ def spell(fault: Fault) -> dict[str, str | dict[str, str]]:
         keys["warn"] = show_duration(fault.warn_us)
     if fault.page_us is not None:
         keys["page"] = show_duration(fault.page_us)
+    if fault.unseen_us is not None:
+        keys["unseen"] = show_duration(fault.unseen_us)
     if fault.say:
         keys["say"] = fault.say
     return keys

@@ -163,6 +163,7 @@ class Fault:
     flap: Flap | None = None
     warn_us: int | None = None
     page_us: int | None = None  # so long after it begins the pager rings; None: as soon as is usual
+    unseen_us: int | None = None  # for so long it is on no map, unless a probe finds it
     say: str = ""
     chance: Chance | None = None
     causes: tuple[str, ...] = ()  # of a level that has several: on whose nights it happens; none: on all
@@ -240,7 +241,7 @@ class FaultWord:
         return next((option for option in self.options if option.name == name), None)
 
 
-COMMON_KEYS = ("at", "for", "warn", "page", "say")
+COMMON_KEYS = ("at", "for", "warn", "page", "unseen", "say")
 FLAP_KEYS = ("down", "every")
 
 

@@ -195,7 +195,7 @@ class _Scene:
     def _far(self, group: GroupView) -> str:
         """Whether answers take longer than promised by their way alone, and to whom that is."""
         asked = group.asks.split()[0]
-        late = "" if self.present.fog else too_late(self.session, group.name, asked)
+        late = "" if self.present.veil.hides_reasons else too_late(self.session, group.name, asked)
         leader = self.present.leader_of(asked) or asked
         region = self.present.nodes[leader].region
         far = self.present.nodes[leader].leads and region != group.region
@@ -232,8 +232,6 @@ class _Scene:
                 "{}. {}", cut_in_words(self.cuts[0]), self._felt_since(self.session.now - self.cuts[0].age_us)
             )
             return Headline(say("headline.tag-cut"), "trouble", sentence)
-        if self.session.level.causes:  # who is slow, or whose clock is wrong, is for the player to find
-            return None
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
         if slow:
@@ -244,7 +242,7 @@ class _Scene:
                 joined(behind, self._felt() or say("headline.all-served")),
             )
         lasting = (one for one in reversed(self.session.nemesis.active) if not is_right_again(self.present, one))
-        active = None if self.present.fog else next(lasting, None)
+        active = next(filter(self.present.veil.shows, lasting), None)
         if active is None or not FAULTS[active.fault.word].lasts:
             return None
         if active.began < self.session.now - PAST_US and not self._felt():

@@ -456,7 +456,7 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     value = knob.parse(args[1])
     risk = knob.risk(value)
     says = risk.text if risk is not None else phrase("{}.", knob.help)
-    if service is seen.session.service and not seen.fog:
+    if service is seen.session.service and not seen.veil.hides_reasons:
         before, after = _unanswered(seen, knobs), _unanswered(seen, {**knobs, name: value})
         if stops := [f for f in after if f not in before]:
             return Fact("", False, say("preview.knob-stops", operations=listed(stops), risk=says), harmful=True)
@@ -538,7 +538,7 @@ def _rebalance(seen: Present, args: Args) -> Fact:
 
 def _clock(seen: Present, args: Args) -> Fact:
     node, off_us = args[0], seen.nodes[args[0]].clock_us
-    if seen.fog:
+    if seen.veil.hides_reasons:
         return Fact(term(seen.nodes[node].role), True, say("preview.clock-unseen", node=node))
     if abs(off_us) < MILLISECOND_US:
         return Fact(say("preview.tag-right"), False, say("preview.clock-right", node=node))
@@ -550,6 +550,8 @@ def _clock(seen: Present, args: Args) -> Fact:
 
 def _probe(seen: Present, args: Args) -> Fact:
     node = seen.nodes[args[0]]
+    if not seen.fog:
+        return Fact("", True, say("preview.probed-through", node=node.name))
     seen_ago = (
         say("preview.tag-seen-ago", seconds=node.seen_us_ago // 1000000)
         if node.seen_us_ago
@@ -561,7 +563,7 @@ def _probe(seen: Present, args: Args) -> Fact:
 def _mend(seen: Present, args: Args) -> Fact | None:
     if len(args) < 2:
         return None
-    if seen.fog:
+    if seen.veil.hides_reasons:
         return Fact("", True, say("preview.mend-unseen", one=args[0], other=args[1]))
     regions = {region.name: region.nodes for region in seen.session.level.cluster.regions}
     ends = [regions.get(place, (place,)) for place in args]

@@ -17,7 +17,7 @@ from capgame.game.console import has_verb
 from capgame.game.judge import CONTRACTS, LogLine
 from capgame.game.score import Budget, Tally, counted_in
 from capgame.game.service import Service
-from capgame.game.session import LOOK_US, Session
+from capgame.game.session import Session
 from capgame.game.setting import there_is
 from capgame.levels.strategies_key import DIRECTORY
 from capgame.moves.verbs import Verb
@@ -25,7 +25,7 @@ from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS
 from capgame.sim.machine import Machine
-from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
+from capgame.sim.monitor import MonitorSeat, console_seat
 from capgame.sim.requests import MONITOR
 from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
@@ -51,6 +51,7 @@ from capgame.telling.shift_view import (
 )
 from capgame.telling.things import held, things, untold
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
+from capgame.telling.veil import Veil
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
 from capgame.words import joined, listed, prose, say, term
@@ -158,12 +159,11 @@ LATELY_US = 300_000  # a message that arrived so long ago is no longer told of: 
 
 
 def view(session: Session, projected: Projected = unprojected) -> ShiftView:
-    level, now, fog = session.level, session.now, session.level.cluster.fog
-    nodes, groups, cuts = nodes_of(session), _groups(session), _links_with(session, "cut")
+    level, now, veil = session.level, session.now, Veil(session)
+    nodes, groups = veil.nodes(nodes_of(session)), tuple(veil.group(_group(session, name)) for name in session.clients)
+    cuts, fog = _links_with(session, "cut", veil), veil.fog
     stands = standing(session, projected)
     tally, (uptime, truth) = stands.tallies[session.shown], budgets(session, stands)
-    if fog:  # what a monitor does not see is on no map
-        nodes, groups, cuts = through_fog(session, nodes), tuple(map(unjudged, groups)), ()
     return ShiftView(
         level=level.id,
         title=prose(level.title),
@@ -184,26 +184,27 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         nodes=nodes,
         groups=groups,
         cuts=cuts,
-        flights=() if fog else _flights(session),
+        flights=_flights(session, veil),
         links=_links(session),
         headline=headline(session, nodes, groups, cuts, tally, stands.live[session.shown]),
-        log=tuple(line for line in _pager(session) if not fog or is_known(line, stands.at)),
+        log=_pager(session, veil, stands.at),
         seconds=_seconds(session)[: stands.at // SECOND_US + 1],
-        faults=tuple(_veiled(session, fault) for fault in faults_of(session) if fault.kind == "warning" or not fog),
+        faults=faults_of(session, veil.shows),
         moves=tuple(MoveMark(r.at, r.move.text, r.done) for r in session.operator.records if r.done or r.pending),
         verbs=_verbs(session, nodes),
         knobs=_knobs(session),
         products=products(session, stands.tallies),
         seats=_seats(session),
-        noise=() if fog else _links_with(session, "link"),
+        noise=_links_with(session, "link", veil),
         fog=fog,
+        unseen=bool(veil.unseen),
         things=None if fog else things(session.service),
     )
 
 
 def later(seen: ShiftView, session: Session) -> ShiftView:
     """The same view a frame on: only the time and the messages are new."""
-    return replace(seen, now=session.now, flights=() if seen.fog else _flights(session))
+    return replace(seen, now=session.now, flights=_flights(session, Veil(session)))
 
 
 def _broken(session: Session, tallies: Sequence[Tally]) -> str:
@@ -239,10 +240,6 @@ def _main_side(session: Session, sides: tuple[tuple[str, ...], ...]) -> tuple[st
     return max(sides, key=lambda side: (sum(region in side for region in places.values()), home in side))
 
 
-def _groups(session: Session) -> tuple[GroupView, ...]:
-    return tuple(_group(session, group) for group in session.clients)
-
-
 def _group(session: Session, name: str) -> GroupView:
     clients = session.clients[name]
     lately = session.judge.meters.group_window(name, session.now)
@@ -272,8 +269,9 @@ def _group(session: Session, name: str) -> GroupView:
     )
 
 
-def _links_with(session: Session, word: str) -> tuple[CutView, ...]:
-    return tuple(_cut(active, session.now) for active in session.nemesis.active if active.fault.word == word)
+def _links_with(session: Session, word: str, veil: Veil) -> tuple[CutView, ...]:
+    shown = filter(veil.shows, session.nemesis.active)
+    return tuple(_cut(active, session.now) for active in shown if active.fault.word == word)
 
 
 def _cut(active: Active, now: int) -> CutView:
@@ -296,13 +294,14 @@ def _links(session: Session) -> tuple[tuple[str, str], ...]:
     return tuple(pair for pair in session.cluster.network.links if pair[0] < pair[1] and _between_nodes(pair))
 
 
-def _flights(session: Session) -> tuple[FlightView, ...]:
+def _flights(session: Session, veil: Veil) -> tuple[FlightView, ...]:
     kinds = session.service.setting.strategy.flights
-    return tuple(
+    flights = (
         FlightView(source, target, kinds.get(type(body), "ack" if call_id < 0 else "data"), sent, arrives, lost)
         for source, target, sent, arrives, lost, call_id, body in session.service.flights
         if arrives >= session.now - LATELY_US
     )
+    return tuple(filter(veil.shows_flight, flights) if veil.hides_reasons else flights)
 
 
 def _seats(session: Session) -> tuple[SeatView, ...]:
@@ -318,9 +317,10 @@ def _seats(session: Session) -> tuple[SeatView, ...]:
     return tuple(found)
 
 
-def _pager(session: Session) -> tuple[LogLine, ...]:
+def _pager(session: Session, veil: Veil, told_at: int) -> tuple[LogLine, ...]:
     """Its lines, newest first; a wrong answer is told by what it did to somebody."""
-    return tuple(_told(session, line) for line in reversed(session.log.lines))
+    known = (veil.line(line, told_at) for line in reversed(session.log.lines))
+    return tuple(_told(session, line) for line in known if line is not None)
 
 
 def _told(session: Session, line: LogLine) -> LogLine:
@@ -341,18 +341,11 @@ def _seconds(session: Session) -> tuple[SecondView, ...]:
     )
 
 
-def _veiled(session: Session, fault: FaultSpan) -> FaultSpan:
-    """Where a page has several causes, the timeline shows that something is wrong; what it is, the postmortem tells."""
-    if not session.level.causes or fault.kind == "warning":
-        return fault
-    return fault._replace(label=say("evidence.some-fault"))
-
-
-def faults_of(session: Session) -> tuple[FaultSpan, ...]:
-    """What has begun, also what nobody can see in fog, and what is announced."""
+def faults_of(session: Session, shown: Callable[[Active], bool] = lambda _: True) -> tuple[FaultSpan, ...]:
+    """What has begun, and what is announced."""
     begun = [
         FaultSpan(label(a.fault, a.target), FAULTS[a.fault.word].drawn_as, a.began, _ended(session, a))
-        for a in session.nemesis.begun
+        for a in filter(shown, session.nemesis.begun)
     ]
     warned = [
         FaultSpan(f"{fault.word}?", "warning", fault.at, None if fault.for_us is None else fault.at + fault.for_us)
@@ -528,52 +521,3 @@ def _lag(seen: Snapshot, reference: Snapshot) -> tuple[int, bool]:
 def _end(seen: Snapshot) -> int:
     """How many entries it holds: the number of the newest."""
     return seen.log_from + len(seen.log_tail)
-
-
-# ── Nodes as a monitor last saw them: what a seat knows of a machine is what it said of itself, and when.
-
-
-def through_fog(session: Session, nodes: tuple[NodeView, ...]) -> tuple[NodeView, ...]:
-    """The same nodes, as far as they are known: those that were probed lately as they are, the others as seen."""
-    seat = console_seat(session.cluster)
-    looks = session.operator.effects.looks
-    ends = [sighting.vitals.last for sighting in seat.sightings.values()] if seat is not None else []
-    probed = {name for name, at in looks.items() if session.now - at < LOOK_US}  # only asked for membership
-    return tuple(
-        node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
-    )
-
-
-def unjudged(group: GroupView) -> GroupView:
-    """What customers themselves know: they were answered, or not. Whether that was right, or why not, they do not."""
-    return replace(group, ok=group.ok + group.wrong, wrong=0, why="", cut_off=False)
-
-
-def is_known(line: LogLine, told_at: int) -> bool:
-    """Whether a line of the pager is news that a console has: what is wrong is told late; who leads, and why customers
-    are refused, not at all."""
-    return line.at <= told_at if line.kind == "wrong" else line.kind not in ("info", "late")
-
-
-def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) -> NodeView:
-    """What the seat was told last. What the operator has set is known, all else is what the node said of itself."""
-    hidden = NodeView(node.name, node.region, "", False, 0, node.epoch_letter, None, 0, flags=node.flags)
-    sighting = seat.sightings.get(node.name) if seat is not None else None
-    if seat is None or sighting is None:
-        return replace(hidden, seen_us_ago=max(now, 1))
-    told, age_us = sighting.vitals, now - sighting.at
-    holds = told.role != "witness"
-    return replace(
-        hidden,
-        role=told.role or node.role if node.role == "resource" else told.role,
-        leads=told.leads,
-        epoch=told.epoch,
-        newest=told.newest if holds else None,
-        lag=told.last - newest if node.epoch_letter and holds else 0,
-        own_count=node.own_count,
-        meter="" if holds else say("scene.no-data"),
-        tail_from=told.last,
-        hears=tuple(peer for peer in node.hears if seat.in_sight(peer)),
-        seen_us_ago=age_us if age_us > FRESH_US else 0,
-        age_us=age_us,
-    )

@@ -265,6 +265,7 @@ class ShiftView:
     at_risk: str = ""  # what is lost as it stands, in one sentence
     broken: str = ""  # the promise that no score buys back, and who found out
     fog: bool = False  # the nodes are shown as the monitor last saw them
+    unseen: bool = False  # something is wrong that is not on the map yet
     things: Things | None = None
 
     @property

@@ -20,6 +20,7 @@ from capgame.history.operation import Operation
 from capgame.nemesis.script import Active
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling.shift_view import GroupView, NodeView
+from capgame.telling.veil import Veil
 from capgame.values.sequential import WRITE
 from capgame.words import each, listed, phrase, say, term
 
@@ -34,7 +35,7 @@ A_WRONG_CLOCK_US = 100_000  # less is what clocks do
 
 def why_wrong(present: Present, group: GroupView) -> str:
     """Why its answers are wrong; "" if that has no cause any more, or nobody can see it."""
-    if present.fog:
+    if present.veil.hides_reasons:
         return ""
     answering = [name for name in wrongly(present, group) if present.nodes[name].state not in ("down", "paused")]
     full = [name for name in answering if present.nodes[name].disk == "full"]
@@ -187,7 +188,8 @@ class Present:
         self.session = session
         self.strategy = session.service.setting.strategy
         self.nodes = {node.name: node for node in nodes}
-        self.fog = session.level.cluster.fog
+        self.veil = Veil(session)
+        self.fog = self.veil.fog
         self._seen = {} if self.fog else session.service.snapshots()
         self.updates = say("trouble.writes") if WRITE in session.service.workload.operations else say("trouble.updates")
 
@@ -195,7 +197,7 @@ class Present:
 
     def why_refused(self, group: GroupView) -> str:
         """The first cause that holds now; "" if what was refused has no cause any more, or nobody can see it."""
-        if self.fog:
+        if self.veil.hides_reasons:
             return ""
         asked = group.asks.split()
         causes = [self._cause(group, name) for name in asked]

@@ -12,7 +12,7 @@ from capgame.draw.side import HOLD_NOTHING
 from capgame.game.session import Session
 from capgame.moments.race import Race
 from capgame.moves.move import Move
-from capgame.moves.verbs import HOME, Argument
+from capgame.moves.verbs import HOME, VERBS, Argument
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import view
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion
@@ -84,10 +84,16 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """The clock stands: what the pager says, with what is so where there is room; who has fallen, or the shift's own
     words; and how to go on."""
     told, stop = view.headline, run.stop
-    caps = (Suggestion("space", say("keys.resume")),)
+    probes = [verb for verb in view.verbs if view.unseen and VERBS[verb.verb].in_fog and verb.affordable]
+    caps = (
+        *(Suggestion(verb.key, say("game.look-for-it")) for verb in probes),
+        Suggestion("space", say("keys.resume")),
+    )
     if stop is not None and stop.kind == "page":
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
         return Headline(say("game.page"), "trouble", stop.say + so, caps)
+    if stop is not None and stop.kind == "found":
+        return Headline(say("game.found"), "you", stop.say, caps)
     if stop is not None and stop.kind == "fall" and told.mood != "trouble":
         return Headline(say("game.under-half"), "trouble", say("game.under-half-told", who=stop.say), caps)
     return told._replace(suggestions=caps)

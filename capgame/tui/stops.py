@@ -2,7 +2,7 @@
 shift is lost.
 
 Rules:
-1. A page always stops it.
+1. A page always stops it, and so does what a probe or the monitoring has found.
 2. A fall within 5 s after a stop, or after the end of a fault, waits until they are over, and stops it then if it still
    holds. Right before a page it leaves the word to that. Who falls within 3 s after a stop is the same news.
 3. The same fall does not stop it again while nothing new can be done about it. Where few ask, a group may fall every
@@ -17,9 +17,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 
-from capgame.game.session import Session
+from capgame.game.session import Session, found
 from capgame.tui.settings import Options
-from capgame.words import joined, say
+from capgame.words import joined, phrase, say
 
 HOLD_OFF_US = 5_000_000
 SOON_US = 2_500_000  # a fault that is felt at once pages 2 s after it began
@@ -30,8 +30,8 @@ LASTS_US = 8_000_000
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """Why the clock stopped by itself: "page", "fall", "split" or "loss", and what the pager says, who fell, what has
-    begun, or what is gone."""
+    """Why the clock stopped by itself: "page", "found", "fall", "split" or "loss", and what the pager says, who fell,
+    what has begun, or what is gone."""
 
     kind: str
     at: int
@@ -43,7 +43,7 @@ class Stop:
         """In a few words."""
         if self.kind == "fall":
             return say("game.stop-fall", who=self.say)
-        return say(f"game.stop-{self.kind}") if self.kind in {"page", "loss"} else self.say
+        return say(f"game.stop-{self.kind}") if self.kind in {"page", "found", "loss"} else self.say
 
 
 @dataclass(slots=True)
@@ -67,18 +67,21 @@ class Stops:
         return self.last if self.last is not None and self.last.at == now else None
 
     def next_page(self, session: Session, until: int) -> int | None:
-        """When the next page stops it, if that is by `until`."""
-        pages = session.pages_between(session.now, until) if self.options.stop_at_pages else ()
-        return pages[0].at if pages else None
+        """When the next page or finding stops it, if that is by `until`."""
+        if not self.options.stop_at_pages:
+            return None
+        pages = [page.at for page in session.pages_between(session.now, until)]
+        return min(pages + session.diagnosis.reports(session.now, until), default=None)
 
     def stop_for_page(self, session: Session) -> Stop:
         """It has come. Whose fall has just stopped the clock, or lasts, is no news after it."""
-        (page,) = session.pages_between(session.now - 1, session.now)
+        pages = session.pages_between(session.now - 1, session.now)
         just_fell = self.last is not None and self.last.kind == "fall" and session.now - self.last.at < HOLD_OFF_US
         for group in {**self._told, **dict.fromkeys(self._down)}:
             if just_fell or group in self._down:
                 self._told[group] = _turn(session)
-        return self._stop(session, Stop("page", page.at, joined(*session.read(page))))
+        says = [says for page in pages for says in session.read(page)]
+        return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *_found(session))))
 
     def stop_for_fall(self, session: Session) -> Stop | None:
         """Whether somebody has fallen who is worth a stop now. To be asked again and again."""
@@ -152,6 +155,15 @@ def under_half(session: Session) -> dict[str, int]:
     ]
     least = sum(window.decided for _, _, window in lately) // FEW
     return {name: place for name, place, window in lately if window.fallen and window.decided > least}
+
+
+def _found(session: Session) -> list[str]:
+    """What probes and the monitoring report at this instant."""
+    now = session.now
+    if not session.diagnosis.reports(now - 1, now):
+        return []
+    probed = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
+    return probed + [found(active) for _, active in session.diagnosis.by_monitoring(now - 1, now)]
 
 
 def _healing_us(session: Session) -> int:

@@ -34,15 +34,15 @@ causes:
   cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
 
 faults:
-  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, if: tired, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s}
-  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, if: busy, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, disk-full: n4, if: full, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, if: cable, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s, unseen: 14s}
+  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, unseen: 14s, if: busy, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
 pages:
   - {at: 37s..38s, say: The match is over.}
 
-moves: {budget: 4, allow: [reconfigure, drain, restart], from: page}
+moves: {budget: 4, allow: [probe, reconfigure, drain, restart], from: page}
 
 score:
   uptime: 84%
@@ -62,6 +62,9 @@ plays:
   - name: reference
     strategy: craq
     moves:
+      - page 1 + 2s probe n3 if tired
+      - page 1 + 2s probe n2 if busy or cable
+      - page 1 + 2s probe n4 if full
       - page 1 + 4s reconfigure n1 n2 n4 if tired
       - page 1 + 4s reconfigure n1 n3 n4 if busy
       - page 1 + 4s reconfigure n1 n2 n3 if full
@@ -76,8 +79,8 @@ lesson: {without: [reconfigure]}
 hints:
   - "Reads are answered and writes are not. A write passes through every machine: where does it get stuck?"
   - >
-    The chain drops only a silent machine, and this one answers every heartbeat. Look for a queue, a full disk or a slow
-    link. Busy is not the same as stuck.
+    The chain drops only a silent machine, and this one answers every heartbeat. See which replica falls behind first,
+    and probe it. Busy is not the same as stuck.
   - >
     Name the three that stay. n3 slow: `reconfigure n1 n2 n4`. n2 slow: n1 n3 n4. n4's disk full: n1 n2 n3. Slow cable
     from n1 to n2: n2 n3 n4.

@@ -43,6 +43,7 @@ faults:
   - at: 17s..23s
     for: 20s
     cut: n1 | *
+    unseen: 10s
     if: machine or street
     say: Customers are calling. There is a digger outside, and a man looking into a hole.
   - at: fault 1 + 20s  # just when its links are back
@@ -54,21 +55,23 @@ faults:
     cut: b | a c or c | a b
     if: machine or street
     say: A whole zone is off the map, customers and all.
-  - {at: fault 1 + 0s, for: 25s, cut: a | c, if: street, page: 10m}  # no page of its own: the map shows it
+  - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
   - at: fault 1 + 0s
     for: 6s
     cut: a | b c
+    unseen: 10s
     if: zone
     say: Customers are calling. There is a digger outside, and a man looking into a hole.
-  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, if: zone, say: The digger is back from lunch.}
+  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, unseen: 10s, if: zone, say: The digger is back from lunch.}
   - at: fault 1 + 0s
     for: 25s
     cut: n3 | *
+    unseen: 10s
     if: across
     say: Customers are calling. There is a digger outside, and a man looking into a hole.
   - {at: fault 3 + 0s, for: 9s, cut: b | a c, if: across, say: "A whole zone is off the map, customers and all."}
 
-moves: {budget: 5, allow: [route, transfer, tune], knobs: [election-timeout, replication], from: page}
+moves: {budget: 5, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 
 score:
   uptime: 86%
@@ -96,16 +99,20 @@ plays:
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 2.5s route a n3 if machine
-      - page 1 + 2.5s route a n2 if street
+      - page 1 + 2s probe n1 if machine or street or zone
+      - page 1 + 2s probe n3 if across
+      - page 1 + 3s route a n3 if machine
+      - page 1 + 3s route a n2 if street
       - page 2 + 5s route a home if machine or street
       - page 2 + 2.5s route a n3 if zone
-      - page 1 + 2.5s route c n1 if across
+      - page 1 + 3s route c n1 if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
 lesson: {without: [route]}
 
 hints:
-  - Find the machine that is cut off. Are the customers in its zone cut off too, or is one of their links still up?
+  - >
+    See which zone gets no answers, and `probe` its machine. Are its customers cut off too, or is one of their links
+    still up?
   - The other two carry on by themselves, and serve any customer who can reach one of them.
   - >
     n1 alone: `route a n3` (n2 if the link to c is cut), and `route a home` once n1 is back. n3 alone: `route c n1`. No

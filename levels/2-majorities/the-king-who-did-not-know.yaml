@@ -44,19 +44,21 @@ faults:
   - at: 8s..13s
     for: 12s
     cut: leader | *
+    unseen: 10s
     if: deposed or spare
     say: A switch has died. The dashboard says n1 is still the leader.
   - at: fault 1 + 21s..23s
     for: 12s
     cut: leader | *
+    unseen: 8s
     if: deposed
     say: Another switch has gone. Somebody is out buying fans.
-  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, if: last, say: A switch has died. The dashboard says n1 is still the leader.}
-  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", if: deaf, say: A switch has died. The dashboard says n1 is still the leader.}
-  - {at: fault 1 + 31s, for: 11s, cut: leader | *, if: last or deaf, say: Another switch has gone. Somebody is out buying fans.}
-  - {at: 28s..29s, link: n1 <-> *, delay: 15ms, if: spare, say: Zone a is back on a spare switch. Its customers say everything is slow.}
+  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, unseen: 10s, if: last, say: A switch has died. The dashboard says n1 is still the leader.}
+  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", unseen: 10s, if: deaf, say: A switch has died. The dashboard says n1 is still the leader.}
+  - {at: fault 1 + 31s, for: 11s, cut: leader | *, unseen: 8s, if: last or deaf, say: Another switch has gone. Somebody is out buying fans.}
+  - {at: 28s..29s, link: n1 <-> *, delay: 15ms, unseen: 10s, if: spare, say: Zone a is back on a spare switch. Its customers say everything is slow.}
 
-moves: {budget: 3, allow: [tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
+moves: {budget: 4, allow: [probe, tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
 
 score:
   uptime: 60%
@@ -83,6 +85,7 @@ plays:
   - name: reference
     strategy: raft
     moves:
+      - page 1 + 2s probe n1
       - page 1 + 3s tune reads lease if deposed or spare
       - page 1 + 3s tune check-quorum on if deaf
       - page 2 + 3s tune reads lease if last
@@ -91,7 +94,7 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - "Count the crowns. Has n1 been replaced, and could it be? Which way do messages still get through?"
+  - "Count the crowns. Has n1 been replaced, and could it be? A probe shows which way messages still get through."
   - >
     Nobody tells a leader it has been replaced. It could ask a majority before each answer, but 20 ms is too short for
     that. A leader that nobody can replace is not wrong yet.

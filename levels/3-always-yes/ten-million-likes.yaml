@@ -46,6 +46,7 @@ faults:
     for: 62s
     cut: us | eu
     flap: {down: 3s, every: 6s}
+    unseen: 40s
     if: atlantic or america
     say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - at: fault 1 + 0s
@@ -68,12 +69,14 @@ faults:
     for: 62s
     cut: eu | ap
     flap: {down: 4s, every: 6s}
+    unseen: 40s
     if: suez
     say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - at: fault 1 + 0s
     for: 62s
     cut: us | ap
     flap: {down: 4s, every: 6s}
+    unseen: 40s
     if: pacific
     say: The number is jumping up and down. One of the undersea cables keeps dropping out.
   - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. It was the only machine in us.}
@@ -81,7 +84,7 @@ faults:
   - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "us is cut off, with its machine and its customers."}
   - {at: fault 4 + 0s, for: 23s, cut: eu | us ap, if: pacific, say: "eu is cut off, with its machine and its customers."}
 
-moves: {budget: 3, allow: [route, repair], from: page}
+moves: {budget: 4, allow: [probe, route, repair], from: page}
 
 score:
   uptime: 86%
@@ -113,6 +116,7 @@ plays:
   - name: reference
     strategy: one-slot-each
     moves:
+      - page 1 + 2s probe n2
       - page 2 + 3s route eu n3 if atlantic
       - page 2 + 3s route eu n1 if suez
       - page 2 + 3s route us n3 if america
@@ -126,7 +130,7 @@ lesson: {without: [route]}
 hints:
   - >
     A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
-  - Watch which cable keeps dropping out. When a machine dies, which other one can its customers reliably reach?
+  - Probe a node to find the cable that keeps dropping out. When a machine dies, which other one can its customers reliably reach?
   - >
     Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`,
     `route ap n2`. Send them `home` when their host is cut off.

@@ -45,10 +45,10 @@ faults:
   - {at: 5s..7s, for: 9s, cut: us | eu, say: The cable between us and eu is cut.}
   - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now reach it late.}
   - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: Posts from us are arriving in eu later than lists.}
-  - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, if: blip, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: eu-lists, if: lists, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: eu-posts, if: posts, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: us-lists, if: america, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, unseen: 6s, if: blip, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: eu-lists, unseen: 6s, if: lists, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: eu-posts, unseen: 6s, if: posts, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 33s, pause: us-lists, unseen: 6s, if: america, page: 1s, say: Customers are staring at a spinner.}
 pages:
   - at: fault 1 + 11s
     say: The cable is back. Soon eu-door, where customers in eu come in, moves to another building, away from eu-lists.
@@ -94,7 +94,7 @@ hints:
     read of both waits for both machines.
   - >
     Choose `causal`, and `tune get-transactions on` before eu-door moves. At the spinner, look for a machine that stays
-    paused, and `restart` it.
+    silent, and `restart` it.
 
 debrief:
   aha: >

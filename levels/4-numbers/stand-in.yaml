@@ -43,17 +43,19 @@ faults:
   - at: 13s..15s
     for: 48s..52s
     cut: hub | valley
+    unseen: 14s
     if: landslide or early or payday
     say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
   - at: fault 1 + 0s
     link: hub <-> valley
     delay: 7s
+    unseen: 14s
     if: sagging
     say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
 pages:
   - {at: fault 1 + 26s, say: "The road crew needs another 25 s. The bank is asking how much is left, and who has it."}
 
-moves: {budget: 3, allow: [tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
+moves: {budget: 4, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
 score:
   uptime: 78%
@@ -87,6 +89,7 @@ plays:
   - name: reference
     strategy: escrow
     moves:
+      - page 1 + 2s probe b1 if landslide or early or payday
       - page 1 + 4s tune stand-in-limit 675 if landslide
       - page 1 + 4s tune stand-in-limit 425 if early
       - page 1 + 4s tune stand-in-limit 325 if payday
@@ -97,7 +100,7 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - The money is there; the right to pay it out is beyond the landslide. Look at the map. Is the line cut, or only slow?
+  - The money is there; the right to pay it out is beyond the landslide. Is the line cut, or only slow? Try `probe b1`.
   - >
     The limit is per account. Add up the shares of n1 to n3 and halve that. Then subtract what the town will draw: about
     100 for every customer per second at the hub.

@@ -38,14 +38,14 @@ faults:
   - {at: fault 1 + 19s..20s, crash: holder, say: A robot is gone for good. It held a lock.}
   - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet with a lock in its hand.}
   - {at: fault 1 + 46s..47s, crash: holder, say: Another robot is gone for good.}
-  - {at: fault 3 + 0s, slow: n1, factor: 100, if: leader, page: 1s, say: Another one has gone quiet with a lock in its hand.}
-  - {at: fault 3 + 0s, pause: r1, if: ledger, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another one has gone quiet with a lock in its hand.}
   - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
-  - {at: fault 3 + 0s, slow: n2, factor: 100, if: successor, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: Another one has gone quiet with a lock in its hand.}
 pages:
   - {at: fault 1 + 10s, say: "The quiet robot is stirring. It looks at its bill, not at the clock."}
 
-moves: {budget: 4, allow: [tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
+moves: {budget: 5, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
 score:
   uptime: 80%
@@ -74,7 +74,8 @@ plays:
     moves:
       - page 1 + 3s tune fencing on
       - page 1 + 4s tune ttl 1s
-      - page 4 + 2s transfer n2 if leader
+      - page 4 + 2s probe n1 if leader
+      - page 4 + 3s transfer n2 if leader
       - page 4 + 3s drain n1 if leader
       - page 4 + 2s restart r1 if ledger
       - page 4 + 2s transfer n1 if successor
@@ -84,7 +85,7 @@ lesson: {without: [tune]}
 
 hints:
   - A short lease runs out while its robot sleeps; a long one makes everybody wait for the dead. Who else could tell an old key from a new one?
-  - When a robot goes quiet, look at the locks and the map. Is it asleep, or is it waiting for a machine?
+  - When a robot goes quiet, look at the locks. Is it asleep, or is it waiting for a machine? Probe the leader.
   - >
     `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`.
     If the leader is slow, `transfer n3` and drain the old one.

@@ -32,15 +32,15 @@ causes:
   outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later n1 fell behind."}
 
 faults:
-  - {at: 12s..15s, clock: n2, jump: 45s, if: ahead, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: 46s..50s, clock: n3, jump: -30s, if: ahead, say: "Another customer: my new address is gone as soon as I save it."}
-  - {at: fault 1 + 0s, clock: n2, skew: -30s, if: server, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 1 + 0s, clock: n1, jump: -30s, if: behind, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 2 + 0s, clock: n3, jump: 45s, if: server or behind, say: "Another customer: my new address is gone as soon as I save it."}
-  - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, if: outvoted, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 2 + 0s, clock: n1, jump: -30s, if: outvoted, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: 12s..15s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: 46s..50s, clock: n3, jump: -30s, unseen: 20s, if: ahead, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: fault 1 + 0s, clock: n2, skew: -30s, unseen: 20s, if: server, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 1 + 0s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 2 + 0s, clock: n3, jump: 45s, unseen: 20s, if: server or behind, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
+  - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: "Another customer: my new address is gone as soon as I save it."}
 
-moves: {budget: 3, allow: [clock, reconcile, repair, fence, route], from: page}
+moves: {budget: 4, allow: [probe, clock, reconcile, repair, fence, route], from: page}
 
 score:
   uptime: 90%
@@ -69,6 +69,9 @@ plays:
     expect: [stars < 3]
   - name: reference
     moves:
+      - page 1 + 2s probe n2 if ahead or server
+      - page 1 + 2s probe n1 if behind or outvoted
+      - page 2 + 2s probe n3 if ahead or server or behind
       - page 1 + 3s clock n2 if ahead or server
       - page 1 + 3s clock n1 if behind or outvoted
       - page 1 + 4s clock n3 if outvoted
@@ -83,7 +86,7 @@ lesson: {without: [reconcile]}
 hints:
   - Everybody gets an answer, and many are wrong. Which of two versions does a replica keep, and how does it know?
   - >
-    Check all three clocks with `i`, after each page. What a fast clock wrote at 0:16 is stamped 1:01, and until then
+    See whose customers lose their writes, and check a clock with `probe`. What a fast clock wrote at 0:16 is stamped 1:01, and until then
     nothing is newer.
   - >
     Correct each wrong clock, as in `clock n2`. If one was ahead, follow with `reconcile all lww` to restamp its writes.

@@ -35,20 +35,21 @@ faults:
     for: 40s
     cut: "n4 -/- [n1 n3 n5]"
     flap: {down: 5s, every: 7s}
+    unseen: 16s
     if: flapping
     page: 6s  # by then a few leaders have come and gone
     say: Config is arriving late or not at all, yet all five lights are green.
-  - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", if: flapping, page: 6s}
+  - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", unseen: 16s, if: flapping, page: 6s}
   - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. Maintenance hands leadership to n4.}
-  - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", if: flapping or slow, say: The complaints are back. So much for the new port.}
-  - {at: fault 1 + 45s, for: 28s, crash: n5, if: flapping or slow}
-  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", if: deaf, page: 1s, say: "Config is arriving late or not at all, yet all five lights are green."}
-  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, if: slow, say: "Config is arriving late or not at all, yet all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, if: restless, page: 4s, say: "Config is arriving late or not at all, yet all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", if: restless, page: 4s}
-  - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, if: deaf or restless, say: The complaints are back. So much for the new port.}
+  - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", unseen: 12s, if: flapping or slow, say: The complaints are back. So much for the new port.}
+  - {at: fault 1 + 45s, for: 28s, crash: n5, unseen: 12s, if: flapping or slow}
+  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 1s, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, unseen: 12s, if: slow, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", unseen: 14s, if: restless, page: 4s}
+  - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, unseen: 12s, if: deaf or restless, say: The complaints are back. So much for the new port.}
 
-moves: {budget: 4, allow: [tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
+moves: {budget: 5, allow: [probe, tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
 
 score:
   uptime: 81%
@@ -74,6 +75,10 @@ plays:
   - {name: pre-vote against a deaf leader, cause: deaf, moves: [page 1 + 4s tune pre-vote on], expect: [outcome is lost]}
   - name: reference
     moves:
+      - page 1 + 2s probe n4 if flapping
+      - page 1 + 2s probe n1 if restless
+      - page 1 + 2s probe n3 if slow
+      - page 3 + 2s probe n4 if flapping or slow or restless
       - page 1 + 4s tune pre-vote on if flapping
       - page 1 + 3s tune pre-vote on if restless
       - page 1 + 5s tune check-quorum on if flapping
@@ -89,7 +94,7 @@ lesson: {without: [tune]}
 
 hints:
   - Watch the terms. If they climb, who keeps calling elections, and could it win one? If they don't, look at the leader's links.
-  - Press `i` to see who hears whom. A leader that hears no majority should step down. One that hears everybody late never will.
+  - Probe the leader to see who it hears. A leader that hears no majority should step down. One that hears everybody late never will.
   - >
     Climbing terms: `tune pre-vote on`. A leader without a majority: `tune check-quorum on`. A slow or badly connected
     leader: hand over, as in `transfer n2`. Drain a node that keeps refusing its customers.

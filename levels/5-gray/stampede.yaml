@@ -45,13 +45,13 @@ faults:
     crash: [n2, n3, n4, n5]
     if: hung or hot or rack
     say: All four machines are back up. The robot reports success.
-  - {at: fault 1 + 0s, pause: n1, if: hung}
-  - {at: fault 1 + 0s, slow: n1, factor: 3, if: hot}
-  - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, if: rack}
+  - {at: fault 1 + 0s, pause: n1, unseen: 10s, if: hung}
+  - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
+  - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
   - {at: fault 1 + 16s, say: Support is asking whether it's over. They mean for every customer.}
 
-moves: {budget: 5, allow: [shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 6, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
   uptime: 60%
@@ -75,10 +75,11 @@ plays:
     expect: [outcome is lost]
   - name: reference
     moves:
+      - page 1 + 2s probe n1
       - page 1 + 4s tune resync-slots 1 if copies
       - page 1 + 5s shed dc 80 if copies
       - page 1 + 10s shed dc 0 if copies
-      - page 1 + 2s restart n1 if hung
+      - page 1 + 3s restart n1 if hung
       - page 1 + 2s shed dc 100 if hot or rack
       - page 1 + 3s promote n2 if hot
       - page 1 + 3s promote n3 if rack
@@ -93,7 +94,7 @@ hints:
     First the plan: a replica can be refilled, but can a share that existed nowhere else? Then the night: is something
     still wrong with n1, or is it healthy and swamped?
   - >-
-    Look at the map, and at the replicas with `i`. Empty replicas ask n1 for everything, and customers who are kept
+    Probe n1, and look at the replicas with `i`. Empty replicas ask n1 for everything, and customers who are kept
     waiting retry.
   - >
     Empty replicas: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1

@@ -49,11 +49,11 @@ faults:
     crash: [c1, c2]
     disk: lose
     if: apart or blackout
-    say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.
+    say: c1 and c2 are on fire. There is no leader anywhere.
   - {at: fault 1 + 3s, for: 40s..43s, cut: eu | ap, if: apart}
   - {at: fault 1 + 0s, for: 3s, cut: "[c1 c2] | c5", if: asia or blackout, say: An undersea cable is down. America has lost touch with some of the replicas.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. eu and ap can't reach each other. There is no leader.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. There is no leader anywhere.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. There is no leader anywhere.}
   - {at: fault 1 + 3s, for: 42s, crash: [c3, c4], if: blackout}
 
 pages:

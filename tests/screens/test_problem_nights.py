@@ -21,7 +21,7 @@ from capgame.records.recordings import recordings
 from capgame.records.verification import verify
 from capgame.telling.advice import cannot_win
 from capgame.telling.evidence import told
-from capgame.telling.scene import faults_of, view
+from capgame.telling.scene import view
 from capgame.telling.shared_code import judged
 from capgame.tui.campaign import Campaign
 from capgame.tui.frames import READ_US
@@ -155,12 +155,6 @@ def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_pat
             await player.until(lambda: "play this next: it introduces promote" in player.text)
 
     asyncio.run(play())
-
-
-def test_the_timeline_does_not_name_the_cause():
-    session = run_level(LEVEL).session
-    assert {fault.label for fault in view(session).faults} == {"trouble"}
-    assert "trouble" not in {fault.label for fault in faults_of(session)}
 
 
 def test_a_headline_tells_what_customers_feel_and_not_whose_clock_is_wrong():

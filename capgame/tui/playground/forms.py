@@ -38,7 +38,7 @@ from capgame.workloads.lock import LockWorkload
 NO, TO_THE_END, EVERY = "no", later("sandbox.to-the-end"), " every "
 LENGTHS = ("1s", "2s", "5s", "10s", "20s", "30s", TO_THE_END)
 FLAPS = (NO, "1s every 2s", "1s every 4s", "2s every 5s", "5s every 10s")
-NOT_ASKED = ("warn", "page")  # of any fault: they stay as they are
+NOT_ASKED = ("warn", "page", "unseen")  # of any fault: they stay as they are
 BEGINS_US = 10 * SECOND_US  # a fault in a night that is over
 STEPS = 6  # values of an option that arrows turn through
 

@@ -1,0 +1,112 @@
+"""What a console does not know: the one place where a screen is kept from the truth.
+
+Rules:
+1. In fog a node is as the monitor last saw it, unless it was probed lately. No link, message or reason is seen.
+2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
+   that arrive. A machine that it has stopped is silent, whether it is down or paused.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from capgame.game.judge import LogLine
+from capgame.game.session import LOOK_US, Session
+from capgame.nemesis.script import Active
+from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
+from capgame.telling.shift_view import FlightView, GroupView, NodeView
+from capgame.words import say
+
+
+class Veil:
+    """Over one instant of a session."""
+
+    def __init__(self, session: Session) -> None:
+        self._session = session
+        self.fog = session.level.cluster.fog
+        self.unseen = session.diagnosis.unseen(session.now)
+        self._cut = {pair for active in self.unseen for pair in active.pairs}  # only asked for membership
+
+    @property
+    def hides_reasons(self) -> bool:
+        return self.fog or bool(self.unseen)
+
+    def shows(self, fault: Active) -> bool:
+        return not self.fog and all(fault is not hidden for hidden in self.unseen)
+
+    def shows_flight(self, flight: FlightView) -> bool:
+        return not self.fog and not (flight.lost and (flight.source, flight.target) in self._cut)
+
+    def nodes(self, nodes: tuple[NodeView, ...]) -> tuple[NodeView, ...]:
+        if not self.fog:
+            return tuple(map(self._by_symptoms, nodes)) if self.unseen else nodes
+        session = self._session
+        seat, looks = console_seat(session.cluster), session.operator.effects.looks
+        ends = [sighting.vitals.last for sighting in seat.sightings.values()] if seat is not None else []
+        probed = {name for name, at in looks.items() if session.now - at < LOOK_US}  # only asked for membership
+        return tuple(
+            node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
+        )
+
+    def group(self, group: GroupView) -> GroupView:
+        """Customers know whether they were answered, but not why not; in fog, nor whether the answer was right."""
+        if self.fog:
+            group = replace(group, ok=group.ok + group.wrong, wrong=0)
+        return replace(group, why="", cut_off=False) if self.hides_reasons else group
+
+    def line(self, line: LogLine, told_at: int) -> LogLine | None:
+        """A line of the pager, as far as it is news that a console has. In fog what is wrong is told late, and who
+        leads not at all."""
+        if self.fog:
+            return line if (line.at <= told_at if line.kind == "wrong" else line.kind not in ("info", "late")) else None
+        if all(line.at < active.began for active in self.unseen):
+            return line
+        if line.anomaly is not None:
+            return line._replace(anomaly=replace(line.anomaly, because=""))
+        return None if line.kind == "late" else line
+
+    def _by_symptoms(self, node: NodeView) -> NodeView:
+        session = self._session
+        faults = {active.fault.word: active for active in self.unseen if node.name in active.machines}
+        if stopped := faults.get("crash") or faults.get("pause"):
+            return replace(_unknown(node), seen_us_ago=max(session.now - stopped.began, 1))
+        queue = session.cluster.machines[node.name].queue
+        drowns = queue is not None and queue.overloaded
+        return replace(
+            node,
+            state="ok" if "slow" in faults and node.state == "slow" and not drowns else node.state,
+            clock_us=0 if "clock" in faults else node.clock_us,
+            disk="" if faults.keys() & {"disk-full", "lose-sync"} else node.disk,
+            hears=tuple(
+                peer for peer in session.cluster.members if peer in node.hears or (peer, node.name) in self._cut
+            ),
+        )
+
+
+def _unknown(node: NodeView) -> NodeView:
+    """Only what the operator has set there."""
+    return NodeView(node.name, node.region, "", False, 0, node.epoch_letter, None, 0, flags=node.flags)
+
+
+def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) -> NodeView:
+    """What the seat was told last. All of it is what the node said of itself."""
+    hidden = _unknown(node)
+    sighting = seat.sightings.get(node.name) if seat is not None else None
+    if seat is None or sighting is None:
+        return replace(hidden, seen_us_ago=max(now, 1))
+    told, age_us = sighting.vitals, now - sighting.at
+    holds = told.role != "witness"
+    return replace(
+        hidden,
+        role=told.role or node.role if node.role == "resource" else told.role,
+        leads=told.leads,
+        epoch=told.epoch,
+        newest=told.newest if holds else None,
+        lag=told.last - newest if node.epoch_letter and holds else 0,
+        own_count=node.own_count,
+        meter="" if holds else say("scene.no-data"),
+        tail_from=told.last,
+        hears=tuple(peer for peer in node.hears if seat.in_sight(peer)),
+        seen_us_ago=age_us if age_us > FRESH_US else 0,
+        age_us=age_us,
+    )

@@ -1,0 +1,116 @@
+"""A fault that is `unseen`: symptoms first, the cause by a probe or by waiting."""
+
+from dataclasses import replace
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.levels.load import load_bytes
+from capgame.levels.night import pages
+from capgame.telling.scene import view
+from capgame.tui.settings import options_of
+from capgame.tui.stops import Stops
+from capgame.words import say
+
+S = 1_000_000
+LEVEL = """
+capgame: 1
+id: unseen
+title: Unseen
+act: 2
+cluster:
+  regions:
+    a: {nodes: n1, clients: 10/s}
+    b: {nodes: n2 n3, clients: 10/s}
+  rtt: {inside: 2ms, a~b: 10ms}
+strategies:
+  raft: {leader: n2}
+workload: {kind: register, keys: 4, reads: 50%%}
+deadline: 200ms
+duration: 14s
+seed: OWL
+faults:
+  - {at: 2s, unseen: 6s, say: Something is wrong., %s}
+moves: {budget: 3, allow: [probe, clock]}
+score: {uptime: 50%%}
+"""
+FAULTS = {
+    "cut: n1 | *": say("faults.found-cut-off", peers="n2 and n3", count=2),
+    'cut: "* -/> n1"': say("faults.found-unheard", peers="n2 and n3", count=2),
+    "link: n1 <-> n2, delay: 300ms": say("faults.found-slow-link", peers="n2", count=1),
+    "clock: n1, jump: 30s": say("console.is-ahead", by="30.0 s"),
+    "disk-full: n1": say("console.is-full"),
+    "slow: n1, factor: 3": say("console.is-slow"),
+    "pause: n1": say("console.seen-paused", node="n1"),
+    "crash: n1": say("console.seen-down", node="n1"),
+}
+
+
+def level(fault):
+    return load_bytes((LEVEL % fault).encode(), "unseen.yaml")
+
+
+def at(seconds, fault, *moves):
+    return run_level(level(fault), moves=moves, until_us=seconds * S).session
+
+
+def causes(seen):
+    """All that a map could say of what is wrong."""
+    marked = [node.name for node in seen.nodes if node.state != "ok" or node.disk or node.clock_us]
+    return [*marked, *seen.cuts, *seen.noise, *seen.faults]
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_it_is_on_no_map_until_its_time_is_up(fault):
+    early, late = view(at(7, fault)), view(at(8, fault))
+    assert early.unseen
+    assert not causes(early)
+    assert not any(group.why for group in early.groups)
+    assert not late.unseen
+    assert len(causes(late)) == 2
+
+
+@pytest.mark.parametrize(("fault", "finding"), FAULTS.items())
+def test_a_probe_of_its_machine_finds_it_and_says_what_it_is(fault, finding):
+    seen = view(at(5, fault, "4s probe n1"))
+    assert not seen.unseen
+    assert causes(seen)
+    assert any(finding in line.text for line in seen.log)
+
+
+def test_a_probe_elsewhere_or_too_early_finds_nothing():
+    assert view(at(6, "disk-full: n1", "4s probe n3")).unseen
+    assert view(at(6, "disk-full: n1", "0s probe n1")).unseen
+
+
+def test_a_dead_and_a_paused_machine_are_silent_alike():
+    dead, paused = (view(at(5, f"{word}: n1")).nodes[0] for word in ("crash", "pause"))
+    assert dead == paused
+    assert dead.seen_us_ago == 3 * S
+
+
+def test_the_clock_stops_for_what_is_found():
+    stops = Stops(options_of())
+    assert stops.next_page(at(4, "disk-full: n1", "4s probe n1"), 14 * S) == 5 * S
+    probed = at(5, "disk-full: n1", "4s probe n1")
+    assert say("console.is-full") in stops.stop_for_page(probed).say
+    assert stops.next_page(probed, 14 * S) is None  # the monitoring has nothing to add
+    assert stops.next_page(at(5, "disk-full: n1"), 14 * S) == 8 * S
+    assert say("faults.disk-full-say", target="n1", count=1) in stops.stop_for_page(at(8, "disk-full: n1")).say
+
+
+def test_setting_a_right_clock_is_no_free_probe():
+    (record,) = at(5, "clock: n1, jump: 30s", "4s clock n2").operator.records
+    assert record.accepted
+
+
+def test_it_pages_only_in_its_author_s_words():
+    worded = level("crash: n1")
+    assert [page.says for page in pages(worded)] == [("Something is wrong.",)]
+    assert not pages(replace(worded, faults=(replace(worded.faults[0], say=""),)))
+
+
+def test_it_changes_nothing_of_the_run():
+    hidden = level("cut: n1 | *")
+    shown = load_bytes(hidden.source.replace("unseen: 6s, ", "").encode(), "unseen.yaml")
+    assert run_level(hidden).result.digest == run_level(shown).result.digest
