@@ -86,14 +86,15 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     told, stop = view.headline, run.stop
     probes = [verb for verb in view.verbs if view.unseen and VERBS[verb.verb].in_fog and verb.affordable]
     caps = (
-        *(Suggestion(verb.key, say("game.look-for-it")) for verb in probes),
+        *(Suggestion(verb.key, verb.verb) for verb in probes),
         Suggestion("space", say("keys.resume")),
     )
     if stop is not None and stop.kind == "page":
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
-        return Headline(say("game.page"), "trouble", stop.say + so, caps)
+        says = joined(stop.say, say("game.not-on-the-map")) if view.unseen else stop.say
+        return Headline(say("game.page"), "trouble", says + so, caps)
     if stop is not None and stop.kind == "found":
-        return Headline(say("game.found"), "you", stop.say, caps)
+        return Headline(say("game.found"), "you", joined(stop.say, say("game.still-unseen") * view.unseen), caps)
     if stop is not None and stop.kind == "fall" and told.mood != "trouble":
         return Headline(say("game.under-half"), "trouble", say("game.under-half-told", who=stop.say), caps)
     return told._replace(suggestions=caps)
