@@ -115,9 +115,10 @@ def _claimed(op: Operation, claimed: Any, before: list[Operation], initial: Any,
 
 def _refused(op: Operation, before: Iterable[Operation], context: Context) -> Anomaly:
     """It is said not to have happened, and somebody saw that it did: what they were told is the wrong answer."""
-    seen = [it for it in before if happened(it) and it.returned is not None and _claims(it) == (new(op),)]
+    since = [it for it in before if (it.returned or 0) > op.called]  # its value may have been there before, too
+    seen = [it for it in since if happened(it) and _claims(it) == (new(op),)]
     if not seen:  # nobody found its value, so it was needed to make another one differ
-        seen = [it for it in before if it.no and (it.returned or 0) > op.called and it.value[0] != new(op)]
+        seen = [it for it in since if it.no and it.value[0] != new(op)]
     if not seen:
         return _anomaly(Kind.PHANTOM_READ, op, (), context, _refusal)
     first = min(seen, key=lambda it: it.returned or 0)

@@ -115,6 +115,12 @@ def test_a_cas_of_what_nobody_had_written_is_a_phantom():
     ]
 
 
+def test_a_refused_write_is_charged_to_who_read_it_and_not_to_who_read_the_same_value_earlier():
+    earlier = op(1, "write", 2, 1, 2), op(2, "read", 2, 3, 4), op(3, "write", 5, 5, 6)
+    (anomaly,) = judged(*earlier, op(4, "write", 2, 7, 10, Completion.FAIL), op(5, "read", 2, 8, 9)).anomalies
+    assert (anomaly.kind, anomaly.operations) == (Kind.PHANTOM_READ, (5, 4))
+
+
 def test_where_one_thing_does_not_prove_it_the_sentence_says_that_no_order_explains_it():
     """Either write may have come last; a cas and a read disagree about it."""
     result = judged(
