@@ -360,8 +360,11 @@ class CapgameApp(App[int], inherit_bindings=False):
             await self.action_quit()
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
-        """Who writes at the desk copies with ctrl+c."""
-        return action != "interrupt" or self.screen is not self._navigation.desk
+        """A screen may have a use of its own for ctrl+c: the editor copies with it."""
+        if action != "interrupt":
+            return True
+        bindings = Binding.make_bindings(self.screen.BINDINGS)
+        return all(binding.key != "ctrl+c" for binding in bindings)
 
     def action_command_palette(self) -> None:
         if not any(isinstance(screen, MovesPalette) for screen in self.screen_stack):

@@ -86,6 +86,10 @@ def test_one_node_is_shown_alone_or_one_session_where_nobody_knows_of_nodes(tmp_
     assert "only" not in everything.splitlines()[0]
 
 
+def test_ctrl_c_leaves_a_history(tmp_path: Path) -> None:
+    assert asyncio.run(shown(judged(), tmp_path, "ctrl+c"))  # which holds that the game has ended
+
+
 def test_rows_stand_in_the_order_of_events() -> None:
     """What returned before another was called is above it, and nothing is left out between two pages."""
     reel = Reel(read(io.BytesIO(history().encode()), "it.jsonl"))
