@@ -83,14 +83,14 @@ GAME = (arguments.SAVES, arguments.LEVELS, arguments.INK, arguments.LANG)
 EXAMPLES = ("capgame", 'capgame run first-cut --move "16s route eu n1"')
 
 
-def run(words: Sequence[str]) -> int:
-    """Do what the words say; the exit code is the answer."""
+def run(words: Sequence[str], spoken: str = "") -> int:
+    """Do what the words say; the exit code is the answer. The game, where it reads `--json`, says what is `spoken`."""
     _never_fail_to_print()
     if COMPLETING in os.environ:
         return _complete()
     try:
-        spoken, words = language.chosen(words)
-        speak(spoken)
+        chosen, words = language.chosen(words)
+        speak(spoken or chosen)
         code = _dispatch(words)
         sys.stdout.flush()
     except CapgameError as error:

@@ -19,7 +19,7 @@ from capgame.levels.editor_schema import editor_schema
 from capgame.levels.level import Level
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.records.progress import saves_folder
-from capgame.words import later, say
+from capgame.words import ENGLISH, later, say, speaking
 
 ARGUMENTS = (
     Argument("LEVEL", later("usage.edit-level")),
@@ -126,7 +126,11 @@ SCHEMA_EXAMPLES = ("capgame schema > level.schema.json", "capgame schema | head"
 
 
 def schema_act(_: argparse.Namespace) -> int:
-    print_json(editor_schema())
+    from capgame.levels.guide import said_schema
+
+    with speaking(ENGLISH):
+        schema = editor_schema()
+    print_json(said_schema(schema))
     return 0
 
 

@@ -1,7 +1,8 @@
 """Which language a command speaks.
 
 Rules:
-1. What a script reads is English: `--json`, `--junit`, a schema, completions. So is a terminal without other letters.
+1. What a script reads is English: `--json`, `--junit`, `--csv`, completions, and a schema unless `--lang` asks for its
+   hints in another language. So is a terminal without other letters.
 2. Else the first that names a language decides: `--lang`, $CAPGAME_LANG, the player's setting, the locale.
 """
 
@@ -19,7 +20,6 @@ from capgame.words import ENGLISH, VARIABLE, language_named, language_of_locale,
 
 FLAG = "--lang"
 SAVE_MAX = 4_000_000  # bytes
-FOR_SCRIPTS = ("schema", "completion")
 
 
 def chosen(words: Sequence[str]) -> tuple[str, list[str]]:
@@ -33,9 +33,9 @@ def chosen(words: Sequence[str]) -> tuple[str, list[str]]:
         del own[place : place + 2]
     language = _asked_for(named) or _set(_value("--saves", own)) or language_of_locale()
     plain = (
-        any(word.partition("=")[0] in {"--json", "--junit"} for word in own)
+        any(word.partition("=")[0] in {"--json", "--junit", "--csv"} for word in own)
         or _value("--ink", own) == "ascii"
-        or (any(word in FOR_SCRIPTS for word in own[:1]) and "--help" not in own)
+        or ((own[:1] == ["completion"] or (own[:1] == ["schema"] and not named)) and "--help" not in own)
     )
     return ENGLISH if plain or not _can_print(language) else language, [*own, *words[end:]]
 

@@ -78,7 +78,8 @@ def narrow(text: str) -> str:
     return "\n".join(lines)
 
 
-# ── The man page, from what the commands say of themselves. `docs/capgame.1` is this, kept in a file to be installed.
+# ── The man page, from what the commands say of themselves. `docs/capgame.1` and `docs/zh_CN/capgame.1` are this,
+# kept in files to be installed.
 
 ABOUT = later("usage.about")
 EXIT = {
@@ -102,24 +103,27 @@ def manual_page() -> str:
 
 def _lines() -> Iterator[str]:
     yield f'.TH CAPGAME 1 "" "capgame {__version__}"'
-    yield from (".SH NAME", r"capgame \- a terminal game about the CAP theorem")
-    yield from (".SH SYNOPSIS", r".B capgame", r"[options]", ".br", ".B capgame", r"COMMAND [options]")
-    yield from (".SH DESCRIPTION", _text(ABOUT))
-    yield from (".SH OPTIONS", *_arguments((*GAME, *EVERYWHERE)))
-    yield ".SH COMMANDS"
+    yield ".ad l"
+    yield from (_head("manual.name"), rf"capgame \- {_text(say('manual.what'))}")
+    options = _text(say("manual.any-options"))
+    yield from (_head("manual.synopsis"), ".B capgame", options, ".br", ".B capgame", f"COMMAND {options}")
+    yield from (_head("manual.description"), _text(ABOUT))
+    yield from (_head("manual.options"), *_arguments((*GAME, *EVERYWHERE)))
+    yield _head("manual.commands")
     for name, summary in COMMANDS.items():
         command = command_of(name)
         yield from (f'.SS "{name}"', _text(summary))
         yield from map(_text, command.about)
         yield from _arguments(command.arguments)
         yield from _examples(command.examples)
-    yield from (".SH EXIT STATUS", *_terms(EXIT.items()))
-    yield from (".SH ENVIRONMENT", *_terms(VARIABLES.items()))
-    yield from (".SH EXAMPLES", *_examples(APP_EXAMPLES))
-    yield from (
-        ".SH SEE ALSO",
-        _text(say("usage.see-also")),
-    )
+    yield from (_head("manual.exit-status"), *_terms(EXIT.items()))
+    yield from (_head("manual.environment"), *_terms(VARIABLES.items()))
+    yield from (_head("manual.examples"), *_examples(APP_EXAMPLES))
+    yield from (_head("manual.see-also"), _text(say("usage.see-also")))
+
+
+def _head(id_: str) -> str:
+    return f".SH {say(id_)}"
 
 
 def _arguments(declared: Iterable[Argument]) -> Iterator[str]:
@@ -136,9 +140,10 @@ def _examples(lines: Iterable[str]) -> Iterator[str]:
 
 
 def _text(text: str) -> str:
-    """Nothing in it is a request to troff, and a dash is the one that can be pasted."""
+    """Nothing in it is a request to troff, a dash is the one that can be pasted, and Chinese has places to break at."""
     plain = str(text).replace("\\", r"\e").replace("-", r"\-").replace("'", r"\(aq").replace("^", r"\(ha")
-    return plain.replace("~", r"\(ti").replace("`", r"\(ga")
+    plain = re.sub("(?<=[，。；：、])(?=.)", r"\\:", plain.replace("~", r"\(ti").replace("`", r"\(ga"))
+    return r"\&" * plain.startswith(".") + plain
 
 
 # ── The same as Markdown, in the language that is spoken: `capgame docs commands`.

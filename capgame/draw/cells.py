@@ -204,6 +204,8 @@ def _words(text: str) -> Iterator[tuple[str, str]]:
         if word.isascii():
             yield blank, word
             continue
+        if blank and not _drawn(word[0])[1]:  # an accent that stands on the blank
+            blank, word = blank[:-1], f" {word}"
         begin, letters = 0, [cell for cell in cells(word) if cell]
         for place in range(1, len(letters)):
             if _may_break(letters[place - 1], letters[place]):

@@ -14,6 +14,7 @@ from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.levels.expect import Expectation, Failed, Judgement
 from capgame.values.units import WHOLE_PPM
+from capgame.words import say
 
 
 class Claims:
@@ -42,7 +43,7 @@ class Claims:
     def _judge(self, place: int, claim: Expectation, result: Result) -> Judgement:
         if claim.at is None:
             return claim.judge(result)
-        return self._then.get(place, Failed(claim.text, "a run that ended before"))
+        return self._then.get(place, Failed(claim.text, say("loader.ended-before")))
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,7 @@ from capgame.pool.pool import Lost, Pool, in_order
 from capgame.strategies.knob import FEW, Count, Knob
 from capgame.strategies.user_strategies import load_once
 from capgame.values.seed import SAYABLE, canonical, sayable
-from capgame.words import listed, say
+from capgame.words import ENGLISH, listed, say, speaking
 
 BETWEEN = ".."
 
@@ -109,12 +109,14 @@ def _knobs_of(level: Level, offer: str) -> dict[str, Knob]:
 
 def sweep(wanted: Sequence[Point], pool: Pool) -> Iterator[Swept]:
     """In their order, each as soon as it and those before it are known."""
-    tasks = (partial(_run, one.level.source, one.level.path, *_rest(one)) for one in wanted)
-    for point, run in zip(wanted, in_order(pool, tasks), strict=True):
-        try:
-            yield Swept(point, run.result())
-        except (Lost, SimulationError) as error:  # its own fault: the others can be run
-            yield Swept(point, None, str(error))
+    runs = in_order(pool, (partial(_run, one.level.source, one.level.path, *_rest(one)) for one in wanted))
+    for point in wanted:
+        with speaking(ENGLISH):  # why there is no result goes into a table for scripts
+            try:
+                swept = Swept(point, next(runs).result())
+            except (Lost, SimulationError) as error:  # its own fault: the others can be run
+                swept = Swept(point, None, str(error))
+        yield swept
 
 
 def _rest(point: Point) -> tuple[str, dict[str, str], str, tuple[str, ...], tuple[str, ...]]:

@@ -175,6 +175,11 @@ def id_for(path: Path) -> str:
 def begin(name: str, like: str = "") -> str:
     """The text of a level with this id, its title made of the id; `like` is the text of one that it begins as."""
     names = {"id": name, "title": name.replace("-", " ").capitalize()}
-    text = like or (resources.files("capgame.levels") / f"{NAME}.yaml").read_text(encoding="utf-8")
-    text = _NAMED.sub(lambda found: f"{found[1]}: {names[found[1]]}{found[2] or ''}", text)
+    text = _NAMED.sub(lambda found: f"{found[1]}: {names[found[1]]}{found[2] or ''}", like or _template())
     return _SCHEMA.sub(SCHEMA, text)
+
+
+def _template() -> str:
+    """Its comments and its prose stand in a catalogue: `<story>` is `template.story`."""
+    text = (resources.files("capgame.levels") / f"{NAME}.yaml").read_text(encoding="utf-8")
+    return re.sub(r"<([a-z-]+)>", lambda found: say(f"template.{found[1]}").replace("\n", "\n# "), text)

@@ -34,7 +34,7 @@ def model_of(made: type) -> type[Keys]:
             _in_file(declared.kind),
             pydantic.Field(alias=key.name, description=says, examples=examples, **default),
         )
-    return create_model(made.__name__, __base__=Keys, __doc__=made.__doc__, **rows)
+    return create_model(made.__name__, __base__=Keys, **rows)
 
 
 def _in_file(kind: Any) -> Any:

@@ -19,7 +19,7 @@ from capgame.levels.expect import FUNCTIONS, PATHS, SHORT
 from capgame.levels.level import Level
 from capgame.levels.names import Mapping, Sequence
 from capgame.levels.reading import read_with_places
-from capgame.levels.shapes import FAULT_KEYS, Shape, knob
+from capgame.levels.shapes import FAULT_KEYS, HINTS, Shape, knob
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.strategies import STRATEGIES
@@ -119,10 +119,22 @@ def _open_keys(shapes: list[Shape], path: tuple[Step, ...], level: Level | None)
         yield from ("inside", *("~".join(pair) for pair in combinations(names, 2)))
 
 
+SHOWN = ("description", "patternErrorMessage")
+
+
 def _descriptions(shape: Shape) -> Iterator[str]:
     for one in (shape, *shape.get("anyOf", ())):
         if "description" in one:
             yield _said(one["description"])
+
+
+def said_schema(shape: Any) -> Any:
+    """The schema, with what an editor shows of it in the language that is spoken."""
+    if isinstance(shape, dict):
+        return {
+            key: _said(it) if key in SHOWN and isinstance(it, str) else said_schema(it) for key, it in shape.items()
+        }
+    return [said_schema(each) for each in shape] if isinstance(shape, list) else shape
 
 
 def _said(description: str) -> str:
@@ -138,7 +150,7 @@ def _translated(language: str) -> dict[str, str]:
         with speaking(language):
             knobs = [knob(one)["description"] for each in STRATEGIES.values() for one in each.knobs.values()]
             faults = [text for word in FAULTS.values() for text in (word.help, *(it.help for it in word.options))]
-            return [*(row.says for row in rows()), *map(str, (*knobs, *faults, *FAULT_KEYS.values()))]
+            return [*(row.says for row in rows()), *map(str, (*knobs, *faults, *FAULT_KEYS.values(), *HINTS.values()))]
 
     return dict(zip(every(ENGLISH), every(language), strict=True))
 

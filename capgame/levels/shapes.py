@@ -136,37 +136,43 @@ RATE_MAX = RATE_MAX_MILLI // PER_SECOND_MILLI
 TEXT: Shape = {"type": ["string", "number", "boolean", "null"]}  # what a person writes may look like anything
 WORDS: Shape = {"type": ["string", "number", "boolean"]}
 SWITCH: Shape = {"enum": ["on", "off", True, False]}  # YAML 1.1 reads `on` as true
+HINTS: dict[str, str] = {}  # by its English, which is what pydantic leaves of a sentence for later
+
+
+def hint(says: str) -> str:
+    """A sentence of the schema that is no row of the reference."""
+    return HINTS.setdefault(says, says)
 
 
 def matching(pattern: str, says: str, **more: Any) -> Shape:
     """A text that matches; `says` is what an editor tells whoever wrote another."""
-    return {"type": "string", "pattern": pattern, "patternErrorMessage": says, **more}
+    return {"type": "string", "pattern": pattern, "patternErrorMessage": hint(says), **more}
 
 
 def whole(low: int, high: int) -> Shape:
     """A whole number within bounds, in quotes or not: a bound says nothing of texts, nor a pattern of numbers."""
-    pattern, says = whole_number(low, high), f"Write a whole number from {low} to {high}."
+    pattern, says = whole_number(low, high), later("schema.whole", low=low, high=high)
     return matching(pattern, says, minimum=low, maximum=high) | {"type": ["integer", "string"]}
 
 
 def time(low_us: int = 0, high_us: int | None = None) -> Shape:
     """A length of time within bounds."""
-    bounds = "" if high_us is None else f" from {show_duration(low_us)} to {show_duration(high_us)}"
-    return matching(length(low_us, high_us), f"Write a time{bounds} with its unit: 250ms, 6s, 1m30s.")
+    if high_us is None:
+        return matching(length(low_us), later("schema.time"))
+    says = later("schema.time-between", low=show_duration(low_us), high=show_duration(high_us))
+    return matching(length(low_us, high_us), says)
 
 
 LENGTH = time()
 LASTING = time(1)
-SPAN = matching(lengths(zero=False), "Write a time, 20s, or a range, 20s..30s.")
-WHEN = matching(
-    lengths(begins=r"(?:fault\s*0*[1-9][0-9]*\s*\+\s*)?"), "Write a time, 12s, a range, 10s..16s, or fault 1 + 20s."
-)
-OFFSET = matching(r"^\s*[-+]?" + length().removeprefix(r"^\s*"), "Write a time with its unit: 45s or -45s.")
-SHARE = matching(decimal(100, 4, "%"), "Write a share from 0% to 100%.")
-PROMISE = matching(decimal(100, 4, "%", zero=False, below=True), "Write a share above 0% and below 100%.")
-DRIFT = matching(decimal(100, 4, "%", signed=True), "Write a share in percent: 5% or -5%.")
-RATE = matching(decimal(RATE_MAX, 3, "/s"), f"Write a rate up to {RATE_MAX}/s: 20/s.")
-PACE = matching(decimal(RATE_MAX, 3, "/s", zero=False), f"Write a rate above 0/s, up to {RATE_MAX}/s: 72/s.")
+SPAN = matching(lengths(zero=False), later("schema.time-or-range"))
+WHEN = matching(lengths(begins=r"(?:fault\s*0*[1-9][0-9]*\s*\+\s*)?"), later("schema.when"))
+OFFSET = matching(r"^\s*[-+]?" + length().removeprefix(r"^\s*"), later("schema.offset"))
+SHARE = matching(decimal(100, 4, "%"), later("schema.share"))
+PROMISE = matching(decimal(100, 4, "%", zero=False, below=True), later("schema.promise"))
+DRIFT = matching(decimal(100, 4, "%", signed=True), later("schema.drift"))
+RATE = matching(decimal(RATE_MAX, 3, "/s"), later("schema.rate", most=RATE_MAX))
+PACE = matching(decimal(RATE_MAX, 3, "/s", zero=False), later("schema.pace", most=RATE_MAX))
 
 
 def among(words: Iterable[str]) -> Shape:
@@ -246,7 +252,7 @@ def fault() -> Shape:
 
 def open_fault() -> Shape:
     """A fault on offer: whoever takes it says when."""
-    common = {"for": {**LASTING, "description": later("reference.how-long-it-holds-default")}}
+    common = {"for": {**LASTING, "description": hint(later("reference.how-long-it-holds-default"))}}
     return {"type": "object", "oneOf": [_fault(row, common) for row in FAULTS.values()]}
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.diagnostics import Notes
 from capgame.levels.names import Mapping, Names, Node, scalar
-from capgame.levels.shapes import WORDS, Shape, among, either, keyed, knobs
+from capgame.levels.shapes import WORDS, Shape, among, either, hint, keyed, knobs
 from capgame.levels.value_types import choose, names_in
 from capgame.levels.workload_key import UNLOCKS
 from capgame.strategies import STRATEGIES
@@ -145,7 +145,7 @@ def _of_products() -> str:
 def offer_shape() -> Shape:
     offer = keyed(
         {
-            "is": {**among(STRATEGIES), "description": later("reference.the-strategy-that-it")},
+            "is": {**among(STRATEGIES), "description": hint(later("reference.the-strategy-that-it"))},
             "unlock": among(UNLOCKS),
             **knob_shapes(),
         }

@@ -160,11 +160,11 @@ def read_distinct(names: tuple[str, ...]) -> tuple[str, ...]:
 
 
 # A name that looks like a number, or a price, comes as one.
-SLUG: Shape = matching(rf"^{_SLUG.pattern}$", "Use small letters, digits and dashes: first-cut.", maxLength=SLUG_MAX)
-SEED: Shape = matching(r"^\s*[0-9A-TV-Za-tv-z]{1,5}\s*$", "Up to five letters and digits, without U: KIWI.")
+SLUG: Shape = matching(rf"^{_SLUG.pattern}$", later("schema.slug"), maxLength=SLUG_MAX)
+SEED: Shape = matching(r"^\s*[0-9A-TV-Za-tv-z]{1,5}\s*$", later("schema.seed"))
 LINE: Shape = {**WORDS, "pattern": r"^[^\n]*\S[^\n]*$", "maxLength": LINE_MAX}
 PRICE: Shape = {
-    **matching(r"^(?=.*[1-9])[0-9]{1,6}(\.[0-9]{1,6})?$", "Write a number above zero: 2 or 0.5."),
+    **matching(r"^(?=.*[1-9])[0-9]{1,6}(\.[0-9]{1,6})?$", later("schema.price")),
     "type": ["number", "string"],
     "exclusiveMinimum": 0,
     "exclusiveMaximum": 1_000_000,

@@ -214,7 +214,7 @@ TAKES = {
     ),
     "span": Takes(
         _span,
-        lambda _: matching(rf"^{SPAN.pattern}$", "Write a span, least and most: 20..100."),
+        lambda _: matching(rf"^{SPAN.pattern}$", later("schema.span")),
         "`20..100`",
         "20..100",
     ),

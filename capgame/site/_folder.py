@@ -28,11 +28,12 @@ from capgame.errors import BadInput, Problem
 from capgame.levels.catalogue import CHAIR, SUFFIX, shipped_folder
 from capgame.levels.level import Level
 from capgame.site._runtime import Package, packages_in, program, run
-from capgame.words import say
+from capgame.words import ENGLISH, catalogue, languages, say, translation
 
 HERE = Path(__file__).parent
 PAGE = HERE / "page"
 INDEX, OFFLINE, LICENCES = "index.html", "offline.js", "licences.txt"
+ROOM = "tab"
 OURS = b'<meta name="generator" content="capgame'
 FIRST = ("python.bin", "head.bin", "image.bin", "data.bin", "mono.bin", "mono-bold.bin")  # for the first screen
 # What is taken from packages: as it is, or compressed where it is called .bin. Not every server knows what .mjs is.
@@ -121,6 +122,12 @@ def _licences(packages: Iterable[Package]) -> bytes:
     return b"\xef\xbb\xbf" + b"".join(parts)  # a small server does not say that it is UTF-8
 
 
+def _words() -> dict[str, dict[str, str]]:
+    """What the page says itself, in every language: it is read before the game is there."""
+    rooms = {one: catalogue(ROOM) if one == ENGLISH else translation(one, ROOM) for one in languages()}
+    return {language: {id_: forms[0] for id_, forms in room.items()} for language, room in rooms.items()}
+
+
 def _write(folder: Path, title: str, game: Mapping[str, bytes], licences: bytes) -> int:
     """The page comes last: whoever opens it meanwhile gets the old edition, or the new one."""
     digest = hashlib.sha256()
@@ -132,6 +139,7 @@ def _write(folder: Path, title: str, game: Mapping[str, bytes], licences: bytes)
         "version": __version__,
         "title": html.escape(title),
         "first": html.escape(json.dumps({name: len(game[name]) for name in FIRST})),
+        "words": html.escape(json.dumps(_words(), ensure_ascii=False)),
         "files": json.dumps([LICENCES, *(f"{edition}/{name}" for name in sorted(game))]),
     }
     top = {name: Template((PAGE / name).read_text("utf-8")).substitute(said).encode() for name in (OFFLINE, INDEX)}

@@ -56,7 +56,7 @@ from capgame.tui.projector import KeeperGone, KeeperProcess
 from capgame.tui.settings import Keys
 from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock
-from capgame.words import later, say
+from capgame.words import later, say, spoken
 
 WIDE = 100  # columns: with fewer the text and what it means take turns
 WAIT, NOT_YET = later("editor.wait"), later("editor.not-yet")
@@ -469,6 +469,7 @@ class Reading:
 # ── The lint of the text as it stands, by a process of its own: it plays the level many times, which may take minutes.
 
 LIMIT_S = 1_800
+RUN = "import sys; from capgame.cli.app import run; sys.exit(run(sys.argv[2:], sys.argv[1]))"
 
 
 class Linting:
@@ -495,7 +496,7 @@ class Linting:
     async def _lint(self, text: str) -> None:
         half = max(1, (os.cpu_count() or 2) // 2)  # whoever lints goes on writing
         try:
-            ended = await run_python(["-m", "capgame", "lint", "-", "--json", "--jobs", str(half)], text, LIMIT_S)
+            ended = await run_python(["-c", RUN, spoken(), "lint", "-", "--json", "--jobs", str(half)], text, LIMIT_S)
             if ended is None:
                 raise OSError(say("editor.too-long", minutes=LIMIT_S // 60))
             if not ended.answer:

@@ -96,6 +96,11 @@ def test_emoji_are_drawn_as_all_terminals_agree() -> None:
     assert [first_cells("🇨🇳", width) for width in (1, 2)] == ["", "🇨🇳"]
 
 
+def test_an_accent_on_a_blank_stays_there() -> None:
+    assert fold("an \u0301 accent", 20) == ["an \u0301 accent"]
+    assert fold("word \u0301word", 5) == ["word", " \u0301word"]
+
+
 def test_accents_do_not_climb_over_other_lines() -> None:
     assert len(drawn("e" + "\u0301" * 500)) < 10
     assert drawn("\u0301e") == "?e"

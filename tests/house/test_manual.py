@@ -14,13 +14,16 @@ from golden import hold
 
 from capgame.cli.manual import manual_page, narrow, topics
 from capgame.levels.editor_schema import rows
+from capgame.words import speak
 
 ROOT = Path(__file__).parents[2]
 
 
-def test_the_man_page_is_todays() -> None:
+@pytest.mark.parametrize(("language", "page"), [("en", "capgame.1"), ("zh_CN", "zh_CN/capgame.1")])
+def test_the_man_page_is_todays(language: str, page: str) -> None:
     """`ACCEPT_GOLDENS=1 pytest -n0 tests/house/test_manual.py` writes it."""
-    hold(ROOT / "docs" / "capgame.1", manual_page())
+    speak(language)
+    hold(ROOT / "docs" / page, manual_page())
 
 
 def test_the_reference_of_levels_names_every_key() -> None:

@@ -116,7 +116,7 @@ def test_nonsense_has_its_place(was: str, now: str, told: str) -> None:
 def test_who_waits_for_the_pager_has_to_hear_it() -> None:
     """A level without faults and pages would never take a move."""
     text = begin("quiet")
-    start, end = text.index("faults:"), text.index("# What can be done")
+    start, end = text.index("faults:"), text.index("\nmoves:")
     with pytest.raises(BadInput, match="nothing ever pages"):
         load_text(text[:start] + text[end:])
 

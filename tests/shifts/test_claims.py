@@ -52,7 +52,7 @@ def test_false_claims_say_what_came() -> None:
 
 def test_an_instant_that_never_came_is_no_proof() -> None:
     """A run that was stopped before it does not hold the claim."""
-    assert judged("30s leader is n1") == ["expected 30s leader is n1, got a run that ended before"]
+    assert judged("30s leader is n1") == ["expected 30s leader is n1, got a run that ended before then"]
 
 
 def test_looking_changes_nothing() -> None:

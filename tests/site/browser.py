@@ -41,12 +41,12 @@ def served(folder: Path, handler: type[Files] = Files) -> Iterator[str]:
 
 
 @contextmanager
-def profile() -> Iterator[BrowserContext]:
+def profile(locale: str = "en-GB") -> Iterator[BrowserContext]:
     """A fresh one, in a window with room for 120x40."""
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         context = browser.new_context(
-            viewport={"width": 1080, "height": 760}, permissions=["clipboard-read", "clipboard-write"]
+            viewport={"width": 1080, "height": 760}, permissions=["clipboard-read", "clipboard-write"], locale=locale
         )
         context.set_default_timeout(PATIENT_S * 1_000)
         yield context

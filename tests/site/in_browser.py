@@ -15,6 +15,7 @@ from browser import CHROMIUM, Visitor, profile, served
 from command import capgame
 
 from capgame.draw.cells import width_of
+from capgame.words import say, speak
 
 ROOT = Path(__file__).parents[2]
 FONT = '100px "capgame mono", "capgame braille", serif'
@@ -75,6 +76,16 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
         later.until("★ 3 of")
     assert [url for url in asked if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
     assert said == []  # nothing broke the policy, and all of this was in the image
+
+
+def test_the_page_speaks_the_browser_s_language(site: Path) -> None:
+    speak("zh_CN")
+    with profile("zh-CN") as context, served(site) as address:
+        page = Visitor(context, address).page
+        page.wait_for_function("() => document.documentElement.lang === 'zh-CN'")
+        assert page.inner_text("#link") == say("tab.link")
+        assert page.get_attribute("#files", "title") == say("tab.files-title")
+        assert all(page.locator("[data-say]").all_text_contents())
 
 
 @pytest.mark.soak

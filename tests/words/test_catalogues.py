@@ -15,7 +15,7 @@ from capgame import words
 from capgame.words import _speech, catalogue, names_in, say
 
 ROOMS = sorted(path.stem for path in words.FOLDER.glob("*.po"))
-CODE = ("**/*.py", "report/web/*.html", "report/web/*.js", "web/pages/*.html")
+CODE = ("**/*.py", "report/web/*.html", "report/web/*.js", "web/pages/*.html", "site/page/*.html", "site/page/*.js")
 SOURCES = [path.read_text(encoding="utf-8") for kind in CODE for path in Path(capgame.__file__).parent.glob(kind)]
 AN_ID = re.compile(rf"""(f?)["']((?:{"|".join(ROOMS)})\.(?:[\w.-]|\{{[^{{}}]*\}})+)["']""")
 

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
 from command import capgame
 
-from capgame.cli.app import COMMANDS
+from capgame.cli.app import COMMANDS, run
 from capgame.draw.cells import width_of
 from capgame.levels.catalogue import shipped_folder
+from capgame.levels.load import load_text
 
 HAN = re.compile("[\u4e00-\u9fff]")
 STALE = """{:process 0, :type :invoke, :f :write, :value 1}
@@ -57,3 +59,38 @@ def test_replays_and_histories_are_the_same_to_the_byte(tmp_path: Path) -> None:
         capgame("run", "first-cut", "--strategy", "pb-async", "--until", "20s", *files, "--lang", language)
     for suffix in ("capreplay", "edn"):
         assert (tmp_path / f"en.{suffix}").read_bytes() == (tmp_path / f"zh.{suffix}").read_bytes()
+
+
+def test_a_ranking_s_table_is_the_same_to_the_byte(tmp_path: Path) -> None:
+    """With a note on each row: the same run twice, and one that is refused."""
+    assert capgame("run", "first-cut", "--until", "2s", "--save", str(tmp_path / "a.capreplay")).stderr == ""
+    text = (tmp_path / "a.capreplay").read_text("utf-8")
+    (tmp_path / "b.capreplay").write_text(text, "utf-8")
+    (tmp_path / "c.capreplay").write_text(text.replace("KIWI", "MOLE"), "utf-8")
+    runs = map(str, sorted(tmp_path.iterdir()))
+    asked = ("rank", *runs, "--jobs", "1", "--csv")
+    assert [capgame(*asked, str(tmp_path / one), "--lang", one).returncode for one in ("en", "zh")] == [1, 1]
+    assert (tmp_path / "en").read_bytes() == (tmp_path / "zh").read_bytes()
+
+
+def test_a_new_level_is_explained_in_the_author_s_language(tmp_path: Path) -> None:
+    capgame("new", str(tmp_path / "mine.yaml"), "--lang", "zh")
+    text = (tmp_path / "mine.yaml").read_text("utf-8")
+    assert [comment for comment in re.findall("#.*", text)[1:] if not HAN.search(comment)] == []
+    assert HAN.search(load_text(text, "mine.yaml").story)
+
+
+def test_a_schema_has_its_hints_in_the_language_that_is_asked_for_and_the_same_rules() -> None:
+    hint = re.compile(r'"(?:description|patternErrorMessage)": "(?:\\.|[^"])*"')
+    printed = (capgame("schema", "--lang", language).stdout for language in ("en", "zh"))
+    english, chinese = (json.dumps(json.loads(one), ensure_ascii=False) for one in printed)
+    assert hint.sub("", english) == hint.sub("", chinese)
+    assert {one for one in hint.findall(chinese) if not HAN.search(one)} == set()
+
+
+def test_the_editor_s_lint_finds_in_the_editor_s_language(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+    level = tmp_path / "mine.yaml"
+    capgame("new", str(level))
+    level.write_text(level.read_text("utf-8").replace("duration: 60s", "duration: long"), "utf-8")
+    run(["lint", str(level), "--fast", "--json"], "zh_CN")
+    assert HAN.search(str(json.loads(capsys.readouterr().out)["levels"][0]["findings"]))

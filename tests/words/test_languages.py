@@ -80,7 +80,9 @@ def test_flag_then_variable_then_setting_then_locale(tmp_path: Path, monkeypatch
     assert chosen(["--lang=en", *line]) == chosen([*line, "--lang", "en"]) == ("en", line)
 
 
-@pytest.mark.parametrize("line", ["run first-cut --json", "--ink ascii", "--ink=ascii", "schema", "completion bash"])
+@pytest.mark.parametrize(
+    "line", ["run first-cut --json", "--ink ascii", "--ink=ascii", "rank a --csv b", "completion bash"]
+)
 def test_scripts_and_the_ascii_ink_get_english(line: str) -> None:
     assert chosen([*line.split(), "--lang", "zh"]) == ("en", line.split())
 

@@ -1,7 +1,7 @@
 // The page: it loads the game, and is its terminal, its disk and its way to other processes.
 //
 // The game runs in a worker; _tab.py is the other side of every message here. Whatever comes from a link, a file or
-// the game is put into the page as text.
+// the game is put into the page as text. `say` is that of words.js.
 
 import { load, opened } from "./archives.js";
 
@@ -47,10 +47,10 @@ const asked = {
   store,
   download,
   over(report) {
-    if (report) stop("capgame has crashed, which is a bug of ours. What was saved is kept.", report);
-    else stop("You are off call. Your progress is kept in this browser.");
+    if (report) stop(say("tab.crashed"), report);
+    else stop(say("tab.over"));
   },
-  died: (why) => stop("The game has stopped. What was saved is kept.", why),
+  died: (why) => stop(say("tab.stopped"), why),
 };
 
 function worker(role, heard) {
@@ -59,7 +59,7 @@ function worker(role, heard) {
   });
   const one = new Worker(URL.createObjectURL(script), { type: "module", name: role });
   one.onmessage = ({ data: [kind, ...what] }) => heard[kind](...what);
-  one.onerror = (event) => heard.died(event.message ?? "A script could not be loaded.");
+  one.onerror = (event) => heard.died(event.message ?? say("tab.no-script"));
   return one;
 }
 
@@ -88,8 +88,8 @@ async function begin() {
     $("progress").value = come / all;
     $("#status").textContent =
       come < all
-        ? `Loading the game: ${(come / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB`
-        : "Starting the cluster …";
+        ? say("tab.loaded", { come: (come / 1e6).toFixed(1), all: (all / 1e6).toFixed(1) })
+        : say("tab.starting");
   });
   // Whatever can be got ready is, while the image is still on its way.
   const compiled = loading["python.bin"].then((blob) => WebAssembly.compileStreaming(opened(blob, "application/wasm")));
@@ -184,7 +184,7 @@ function store(name, text) {
   unstored.add(name);
   catchUp();
   if (unstored.size && !known)
-    note("This browser does not let the page save. Export your save under Files to keep it.");
+    note(say("tab.no-storage"));
 }
 
 function catchUp() {
@@ -213,7 +213,7 @@ function download(name, text) {
 }
 
 async function open(file) {
-  if (file.size > FILE_MOST) note(`${file.name} is too large to be a save, a level or a run.`);
+  if (file.size > FILE_MOST) note(say("tab.too-large", { name: file.name }));
   else tell("open", file.name, new Uint8Array(await file.arrayBuffer()));
 }
 
@@ -221,7 +221,7 @@ async function copy(text) {
   try {
     await navigator.clipboard.writeText(text);
   } catch {
-    note("This browser keeps the page from its clipboard. Copy it from here:", text);
+    note(say("tab.no-clipboard"), text);
   }
 }
 
@@ -248,7 +248,7 @@ $("#files").onclick = () => {
       onclick: () => download(name, saved.get(name)),
     });
   $("#levels").hidden = !levels.length;
-  $("#levels span").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
+  $("#levels .names").replaceChildren(...levels.flatMap((name) => [button(name), " "]));
   $("#drawer").showModal();
 };
 $("#link").onclick = () => tell("link");
@@ -278,4 +278,4 @@ addEventListener("drop", (event) => {
 });
 
 if (!document.body.dataset.refused)
-  begin().catch((error) => stop("The game could not be loaded. Is the network there?", error.message));
+  begin().catch((error) => stop(say("tab.not-loaded"), error.message));
