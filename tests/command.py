@@ -8,14 +8,16 @@ from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from unittest import mock
 
+from quotes import Heard
+
 from capgame.cli.app import run
 
 
 @dataclass(frozen=True)
 class Said:
     returncode: int
-    stdout: str
-    stderr: str
+    stdout: Heard
+    stderr: Heard
 
 
 def capgame(*words: str, given: str = "") -> Said:
@@ -24,4 +26,4 @@ def capgame(*words: str, given: str = "") -> Said:
     stdin = io.TextIOWrapper(io.BytesIO(given.encode()), encoding="utf-8")
     with mock.patch.object(sys, "stdin", stdin), redirect_stdout(out), redirect_stderr(err):
         code = run(words)
-    return Said(code, out.getvalue(), err.getvalue())
+    return Said(code, Heard(out.getvalue()), Heard(err.getvalue()))

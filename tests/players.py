@@ -13,6 +13,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from quotes import Heard, Quote
 from results import made
 from textual import _wait, events
 from textual.css.stylesheet import Stylesheet
@@ -131,22 +132,21 @@ class Player:
         raise AssertionError(self.text)
 
     @property
-    def text(self) -> str:
+    def text(self) -> Heard:
         """What is on the screen."""
         strips = self.app.screen._compositor.render_strips()
-        return "\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips)
+        return Heard("\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips))
 
-    def where(self, words: str) -> tuple[int, int]:
+    def where(self, words: Quote | str) -> tuple[int, int]:
         """The cell where some words begin."""
-        for y, line in enumerate(self.text.splitlines()):
-            if words in line:
-                return line.index(words), y
-        raise AssertionError(f"{words!r} is not on\n{self.text}")
+        text = self.text
+        *above, before = text[: text.index(words)].split("\n")
+        return len(before), len(above)
 
-    async def click(self, words: str, times: int = 1) -> None:
+    async def click(self, words: Quote | str, times: int = 1) -> None:
         """Click on the first place where these words stand."""
         x, y = self.where(words)
-        await self.pilot.click(offset=(x + len(words) // 2, y), times=times)
+        await self.pilot.click(offset=(x + (len(words) // 2 if isinstance(words, str) else 1), y), times=times)
         await self.pilot.pause()
 
 
