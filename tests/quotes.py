@@ -100,18 +100,22 @@ class Heard(str):
     __slots__ = ()
 
     def __contains__(self, part: Quote | str) -> bool:
-        return bool(re.search(part.pattern, self)) if isinstance(part, Quote) else super().__contains__(part)
+        return bool(re.search(_pattern(part), self))
 
-    def startswith(self, part: Quote | str) -> bool:
-        return bool(re.match(part.pattern, self)) if isinstance(part, Quote) else super().startswith(part)
+    def startswith(self, part: Quote | str | tuple[Quote | str, ...]) -> bool:
+        return any(re.match(_pattern(one), self) for one in (part if isinstance(part, tuple) else [part]))
 
-    def endswith(self, part: Quote | str) -> bool:
-        return bool(re.search(part.pattern + r"\Z", self)) if isinstance(part, Quote) else super().endswith(part)
+    def endswith(self, part: Quote | str | tuple[Quote | str, ...]) -> bool:
+        return any(re.search(rf"{_pattern(one)}\Z", self) for one in (part if isinstance(part, tuple) else [part]))
 
     def count(self, part: Quote | str) -> int:
-        return len(re.findall(part.pattern, self)) if isinstance(part, Quote) else super().count(part)
+        return len(re.findall(_pattern(part), self))
 
-    def index(self, part: Quote | str) -> int:
-        found = re.search(part.pattern if isinstance(part, Quote) else re.escape(part), self)
+    def index(self, part: Quote | str, start: int = 0) -> int:
+        found = re.compile(_pattern(part)).search(self, start)
         assert found, f"{part!r} is not in\n{self}"
         return found.start()
+
+
+def _pattern(part: Quote | str) -> str:
+    return part.pattern if isinstance(part, Quote) else re.escape(part)

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 from clusters import ASKS, ASYNC, LEASE, puzzle, script
+from quotes import Heard, is_not, quote
 
 from capgame.chair.puzzle import ANY, as_level, attack, puzzle_of
 from capgame.errors import BadInput
@@ -25,7 +26,7 @@ def test_a_lease_is_as_good_as_the_leaders_clock() -> None:
     wrong = attack(puzzle(LEASE), both).violation
     assert wrong is not None
     assert wrong.kind == "stale-read"
-    assert "from n1, although" in wrong.sentence
+    assert quote("judge.although", answer="…n1") in Heard(wrong.sentence)
 
 
 def test_it_stops_at_the_answer_that_a_whole_run_charges_first() -> None:
@@ -77,16 +78,40 @@ def test_a_strategy_is_held_to_what_it_claims_by_faults_that_this_survives() -> 
 @pytest.mark.parametrize(
     ("level", "asked", "says"),
     [
-        ("first-cut", {"claims": ["no-oversell"]}, "claim: 'no-oversell' is not about a register that is judged as"),
-        ("first-cut", {"claims": ["leak"]}, "claim: 'leak' is not about a register that is judged as linearizable"),
-        ("first-cut", {"strategy": "rafd"}, "strategy: 'rafd' is not a strategy — did you mean raft"),
-        ("first-cut", {"strategy": "escrow"}, "strategy: 'escrow' is not for a register"),
-        ("first-cut", {"knobs": {"reeds": "log"}}, "knob: 'reeds' is not a knob of this strategy"),
-        ("43-seconds", {}, "claim: is not there: Primary-backup at these knobs claims nothing of a register"),
-        ("the-long-night", {"knobs": {"reads": "log"}}, "knob: 'reads' is not a knob of a product — write cart.reads"),
+        (
+            "first-cut",
+            {"claims": ["no-oversell"]},
+            "claim: " + is_not("no-oversell", "chair.claim-about", kind="register"),
+        ),
+        (
+            "first-cut",
+            {"claims": ["leak"]},
+            "claim: " + is_not("leak", "chair.claim-about", kind="register", model="linearizable"),
+        ),
+        (
+            "first-cut",
+            {"strategy": "rafd"},
+            "strategy: " + is_not("rafd", "chair.a-strategy") + " — " + quote("errors.did-you-mean", names="raft"),
+        ),
+        ("first-cut", {"strategy": "escrow"}, "strategy: " + is_not("escrow", "chair.for-kind", kind="register")),
+        ("first-cut", {"knobs": {"reeds": "log"}}, "knob: " + is_not("reeds", "strategies.a-knob")),
+        (
+            "43-seconds",
+            {},
+            "claim: "
+            + quote("errors.is-not-at-all", expected=quote("chair.no-claim", why="Primary-backup", id="register")),
+        ),
+        (
+            "the-long-night",
+            {"knobs": {"reads": "log"}},
+            "knob: "
+            + is_not("reads", "chair.knob-of-product")
+            + " — "
+            + quote("moves.write-usage", usage="cart.reads"),
+        ),
     ],
 )
 def test_what_makes_no_sense_is_refused(level: str, asked: dict[str, object], says: str) -> None:
     with pytest.raises(BadInput) as refused:
         puzzle_of(find(level), **asked)  # type: ignore[arg-type]  # by name
-    assert says in str(refused.value)
+    assert says in Heard(refused.value)

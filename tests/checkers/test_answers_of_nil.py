@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -22,4 +23,4 @@ def test_nil_means_the_same_to_every_model_of_registers(model):
     recorded = shift.recorded()
     assert MODELS[model].check(recorded, Budget()).verdict.value == "valid"
     (anomaly,) = MODELS[model].check(replace(recorded, initial=None), Budget()).anomalies
-    assert "although v1 had been acknowledged" in anomaly.sentence
+    assert quote("judge.although", proof=quote("judge.was-acknowledged", value="v1")) in Heard(anomaly.sentence)

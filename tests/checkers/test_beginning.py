@@ -9,6 +9,7 @@ from itertools import product
 import brute
 import pytest
 from many import seeds
+from quotes import Heard, is_not, quote
 from random_service import Service, cas_question, register_question, scrambled
 from recording import Recording
 
@@ -132,7 +133,7 @@ def test_what_was_overwritten_does_not_come_back():
     begun, result = judged_from(Beginnings(unknown=True), MODELS["register"], shift.recorded(), Budget())
     (anomaly,) = result.anomalies
     assert (str(anomaly.kind), anomaly.operations[0]) == ("stale-read", 3)
-    assert "read x=71" in anomaly.sentence
+    assert quote("judge.read", value="x=71") in Heard(anomaly.sentence)
     assert begun.notes == ("found there from the beginning: x=71",)
 
 
@@ -159,8 +160,18 @@ def test_nil_is_a_value_where_a_read_has_found_it():
 @pytest.mark.parametrize(
     ("beginnings", "model", "said"),
     [
-        (Beginnings({"z": 1}), "register", "--initial: 'z' is not a key of this history — the only choice is x"),
-        (Beginnings(unknown=True), "durability", "--initial: 'unknown' is not for durability"),
+        (
+            Beginnings({"z": 1}),
+            "register",
+            (
+                "--initial: " + is_not("z", "checkers.a-key") + " — " + quote("errors.choices", names="x", count=1)
+            ).pattern,
+        ),
+        (
+            Beginnings(unknown=True),
+            "durability",
+            ("--initial: " + is_not("unknown", "checkers.all-begin-alike", id="durability")).pattern,
+        ),
     ],
 )
 def test_a_beginning_that_means_nothing_is_refused(beginnings, model, said):

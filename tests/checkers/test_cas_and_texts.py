@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from quotes import quote
 from recording import Recording
 
 from capgame.checkers import _append_kv as append_kv
@@ -88,7 +89,11 @@ def test_a_cas_of_an_old_value_names_the_newer_one():
         (
             Kind.STALE_READ,
             (3, 2),
-            "process 3 changed x from 1 to 3 at 5.0 s, although 2 had been acknowledged at 3.0 s",
+            quote(
+                "judge.although",
+                answer=quote("judge.changed", who="…3", key="x", old=1, new=3) + " at 5.0 s",
+                proof=quote("judge.was-acknowledged", value=2, when="at 3.0 s"),
+            ),
         )
     ]
 
@@ -99,7 +104,11 @@ def test_a_no_that_cannot_be_true_names_what_made_it_false():
         (
             Kind.STALE_READ,
             (2, 1),
-            "process 2 was told that x is not 1 at 3.0 s, although 1 had been acknowledged at 1.0 s",
+            quote(
+                "judge.although",
+                answer=quote("judge.was-told-not", who="…2", key="x", old=1) + " at 3.0 s",
+                proof=quote("judge.was-acknowledged", value=1, when="at 1.0 s"),
+            ),
         )
     ]
 
@@ -110,7 +119,11 @@ def test_a_cas_of_what_nobody_had_written_is_a_phantom():
         (
             Kind.PHANTOM_READ,
             (2,),
-            "process 2 changed x from 7 to 2 at 3.0 s, although nobody had written 7 to x",
+            quote(
+                "judge.although",
+                answer=quote("judge.changed", who="…2", key="x", old=7, new=2) + " at 3.0 s",
+                proof=quote("judge.unwritten", value=7, key="x"),
+            ),
         )
     ]
 
@@ -141,7 +154,7 @@ def test_where_one_thing_does_not_prove_it_the_sentence_says_that_no_order_expla
     assert sentences(result)[0] == (
         Kind.NEW_OLD_INVERSION,
         (6,),
-        "process 6 read x=2 at 13.0 s, although no order of all that was asked and answered so far explains it",
+        quote("judge.although", answer="…6…x=2 at 13.0 s", proof=quote("judge.no-order")),
     )
 
 
@@ -161,13 +174,31 @@ def test_a_get_returns_everything_that_was_appended():
     appended = [op(1, "append", "a", 0, 1), op(2, "append", "b", 2, 3)]
     assert got(*appended, op(3, "get", "ab", 4, 5)).verdict is Verdict.VALID
     assert sentences(got(*appended, op(3, "get", "b", 4, 5))) == [
-        (Kind.STALE_READ, (3, 1), 'process 3 got x="b" at 5.0 s, although "a" had been appended at 1.0 s')
+        (
+            Kind.STALE_READ,
+            (3, 1),
+            quote(
+                "checkers.did-although",
+                did=quote("checkers.text-got", who="…3", key="x=", value='"b"'),
+                when="at 5.0 s",
+                reason=quote("checkers.text-appended", value='"a"', when="at 1.0 s"),
+            ),
+        )
     ]
 
 
 def test_a_text_that_nobody_wrote_is_a_phantom():
     assert sentences(got(op(1, "append", "a", 0, 1), op(2, "get", "az", 2, 3))) == [
-        (Kind.PHANTOM_READ, (2,), 'process 2 got x="az" at 3.0 s, although nobody had written what it ends with')
+        (
+            Kind.PHANTOM_READ,
+            (2,),
+            quote(
+                "checkers.did-although",
+                did=quote("checkers.text-got", who="…2", key="x=", value='"az"'),
+                when="at 3.0 s",
+                reason=quote("checkers.text-unwritten"),
+            ),
+        )
     ]
 
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 import brute
 import pytest
 from many import seeds
+from quotes import Heard, quote
 from random_service import Service, register_question, scrambled
 from recording import Recording
 
@@ -21,6 +22,7 @@ from capgame.checkers.sequential_consistency import SequentialReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import Register
+from capgame.words import say
 
 PLAIN, RUNS = 200, 5_000
 JUDGES = {"causal": (CausalReferee, brute.causal), "sessions": (SessionsReferee, brute.sessions)}
@@ -207,7 +209,7 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
     assert story.verdicts() == [False, True, True, True]
     ((kind, said),) = story.said("sequential")
     assert kind is Kind.STALE_READ
-    assert said == "eu2 read x=v0 at 0.4 s from n2, although no one order of all sessions' operations explains it"
+    assert said == quote("judge.although", answer="eu2…x=v0 at 0.4 s…n2", proof=quote("judge.unordered"))
 
 
 def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_end():
@@ -258,7 +260,7 @@ def test_a_write_that_follows_a_read_is_the_newer_one():
 
 def test_nobody_wrote_it():
     story = Story()(1, "w x 1")(2, "r x 9")
-    said = "eu2 read x=v9 at 0.2 s from n2, although nobody had written v9 to x"
+    said = quote("judge.although", answer="eu2…x=v9…at 0.2 s…n2", proof=quote("judge.unwritten", value="v9", key="x"))
     for model in ("causal", "sessions", "sequential"):
         assert story.said(model) == [(Kind.PHANTOM_READ, said)]
 
@@ -299,7 +301,7 @@ def test_a_value_that_was_written_twice_is_unknown_and_the_rest_still_counts():
     for check in CHECKS:
         result = check(Recorded(story.operations), Budget())
         assert result.verdict is Verdict.UNKNOWN
-        assert "1 of 1 reads returned a value that was written more than once" in result.why
+        assert quote("checkers.unclear-reads", unclear=1, count=1) in Heard(result.why)
     assert story(1, "w y 3")(1, "r y 0").verdicts() == [False, False, False, False]
 
 
@@ -307,7 +309,7 @@ def test_a_key_with_comparisons_is_left_out_and_the_others_are_judged():
     story = Story()(1, "w x 1")(1, "r x 1")(2, "w y 2")(2, "r y 2")
     swap = replace(story.operations[1], id=9, f="cas", value=(1, 7), called=8, returned=9)
     operations = [*story.operations, swap]
-    assert "x was left out: cas is neither read nor write" in causal.check(Recorded(operations), Budget()).why
+    assert quote("checkers.key-left-out", key="x", f="cas") in Heard(causal.check(Recorded(operations), Budget()).why)
     assert causal.sessions_check(Recorded(operations), Budget()).decided == ("y",)
     for judge in (CausalReferee, SessionsReferee, SequentialReferee):
         referee = judge()
@@ -322,11 +324,11 @@ def test_a_register_without_a_name_is_left_out_by_what_it_is(check):
     shift.did("cas", (1, 2))
     shift.did("read", 1)
     why = check(shift.recorded(), Budget()).why
-    assert why == "the register was left out: cas is neither read nor write"
+    assert why == say("checkers.key-left-out", key=say("judge.the-register"), f="cas")
 
 
 def test_live_a_key_whose_value_comes_twice_is_left_out_from_then_on():
     story = Story()(1, "w x 1")(2, "w x 1")(2, "r x 0")(2, "w y 3")(2, "r y 0")
     referee = CausalReferee()
     assert [anomaly.kind for _, anomaly in fed(referee, story.operations)] == [Kind.LOST_OWN_WRITE]
-    assert referee.unjudged == {"x": "x is not judged any more: v1 was written to it twice"}
+    assert referee.unjudged == {"x": say("checkers.unjudged-twice", key="x", value=1)}

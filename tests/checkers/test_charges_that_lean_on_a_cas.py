@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.cas_register import CasRegisterReferee
@@ -14,21 +15,29 @@ def a_cas_that_found_what_another_had_left(shift):
     other = shift.begin("cas", (0, 2))
     shift.end(shift.begin("cas", (2, 2)))
     shift.fail(other, no="differs")
-    return "eu0 was told that x is not v0 at 0.3 s from n1, although no order"
+    return quote(
+        "judge.although",
+        answer=quote("judge.was-told-not", who="eu0", key="x", old="v0") + " at 0.3 s…n1",
+        proof=quote("judge.no-order"),
+    )
 
 
 def a_read_of_what_a_cas_can_never_have_left(shift):
     other = shift.begin("cas", (1, 2))
     shift.did("read", 2)
     shift.fail(other)
-    return "eu1 read x=v2 at 0.2 s from n1, although no order"
+    return quote("judge.although", answer="eu1…x=v2 at 0.2 s…n1", proof=quote("judge.no-order"))
 
 
 def a_value_that_differed_by_a_write_under_way(shift):
     write = shift.begin("write", 1)
     shift.fail(shift.begin("cas", (0, 2)), no="differs")
     shift.fail(write)
-    return "eu1 was told that x is not v0 at 0.2 s from n1, although the write of v1 was then refused at 0.3 s by n1"
+    return quote(
+        "judge.although",
+        answer=quote("judge.was-told-not", who="eu1", key="x", old="v0") + " at 0.2 s…n1",
+        proof=quote("judge.write-then-refused", value="v1", when="at 0.3 s by n1"),
+    )
 
 
 @pytest.mark.parametrize(
@@ -44,4 +53,4 @@ def test_the_same_answer_is_charged_once(happen):
     said = happen(shift)
     after = MODELS["cas-register"].check(shift.recorded(), Budget()).anomalies
     assert [it.sentence for it in after] == [it.sentence for it in shift.charges]
-    assert [it.sentence.startswith(said) for it in after] == [True]
+    assert [Heard(it.sentence).startswith(said) for it in after] == [True]

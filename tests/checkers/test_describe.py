@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.picture import describe, label
@@ -29,17 +30,25 @@ def test_only_a_cas_that_succeeded_has_changed_anything(end, did):
 
 def test_a_transfer_of_jepsen_says_who_pays_whom():
     op = Recording(key="").did("transfer", TRANSFER)
-    assert " transferred 5 from 0 to 1, acknowledged" in describe(op)
+    assert " " + quote("checkers.did-transfer", amount=5, key=0, payee=1) + ", " + quote(
+        "checkers.acknowledged"
+    ) in Heard(describe(op))
     assert label(op) == "tr 0→1 5"
 
 
 def test_a_snapshot_says_who_has_what():
     op = Recording(key="").did("read", ((0, 5), (1, 15)))
-    assert " read all: 0=5 and 1=15, answered" in describe(op)
+    assert " " + quote("checkers.asked-read", what="all: 0=5 and 1=15") + ", " + quote("checkers.answered") in Heard(
+        describe(op)
+    )
     assert label(op) == "r {0=5,1=15}"
 
 
 def test_what_has_no_key_is_called_by_what_it_is():
     shift = Recording(key="")
-    assert " asked for the account: 5, answered" in describe(shift.did("balance", 5))
-    assert " asked for the account, sent" in describe(shift.begin("balance"))
+    assert " " + quote("checkers.asked-balance", what=quote("judge.the-account") + ": 5") + ", " + quote(
+        "checkers.answered"
+    ) in Heard(describe(shift.did("balance", 5)))
+    assert " " + quote("checkers.asked-balance", what=quote("judge.the-account")) + ", " + quote(
+        "checkers.sent-unanswered"
+    ) in Heard(describe(shift.begin("balance")))

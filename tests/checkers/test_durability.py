@@ -10,6 +10,7 @@ from capgame.checkers import durability
 from capgame.checkers.durability import Ending
 from capgame.checkers.verdict import Kind, Verdict
 from capgame.history.operation import Completion, Operation
+from capgame.words import say
 
 END = 90_000_000
 
@@ -83,7 +84,7 @@ def test_a_key_that_nobody_could_be_asked_about_is_unknown():
     shift.wrote(1)
     result = durability.check(Ending(shift.history.operations, {"k3": {}}))
     assert (result.verdict, result.anomalies) == (Verdict.UNKNOWN, ())
-    assert result.why == "no replica could be asked for k3"
+    assert result.why == say("checkers.unasked", unasked="k3")
 
 
 def test_a_write_that_the_deposed_node_acknowledged_has_diverged():

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -12,9 +13,35 @@ from capgame.checkers.verdict import Budget
 @pytest.mark.parametrize(
     ("before", "shown", "after", "kind", "said"),
     [
-        ([], (1,), ["add", "remove", "add"], "phantom-read", "with 1, although nobody had added it"),
-        (["add", "remove"], (1,), ["add"], "stale-read", "with 1, although its removal had been acknowledged at 0.3 s"),
-        (["remove", "add", "add"], (), [], "stale-read", "without 1, although its add had been acknowledged at 0.5 s"),
+        (
+            [],
+            (1,),
+            ["add", "remove", "add"],
+            "phantom-read",
+            quote("judge.although", answer=quote("judge.with", element=1), proof=quote("judge.never-added")),
+        ),
+        (
+            ["add", "remove"],
+            (1,),
+            ["add"],
+            "stale-read",
+            quote(
+                "judge.although",
+                answer=quote("judge.with", element=1),
+                proof=quote("judge.its-was-acknowledged", noun="removal", when="at 0.3 s…"),
+            ),
+        ),
+        (
+            ["remove", "add", "add"],
+            (),
+            [],
+            "stale-read",
+            quote(
+                "judge.although",
+                answer=quote("judge.without", element=1),
+                proof=quote("judge.its-was-acknowledged", noun="add", when="at 0.5 s…"),
+            ),
+        ),
     ],
 )
 def test_a_wrong_view_is_told_by_what_proves_it(before, shown, after, kind, said):
@@ -26,4 +53,4 @@ def test_a_wrong_view_is_told_by_what_proves_it(before, shown, after, kind, said
         shift.did(f, 1)
     (anomaly,) = MODELS["set"].check(shift.recorded(), Budget()).anomalies
     assert str(anomaly.kind) == kind
-    assert said in anomaly.sentence
+    assert said in Heard(anomaly.sentence)

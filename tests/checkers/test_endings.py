@@ -5,6 +5,7 @@ from __future__ import annotations
 import random
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers import bank_referee, counter_referee, tickets_referee
@@ -14,6 +15,7 @@ from capgame.checkers.models import MODELS
 from capgame.checkers.sums import at_least, exactly
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.errors import BadInput
+from capgame.words import say
 
 END = 90_000_000
 
@@ -37,9 +39,10 @@ def test_an_add_that_no_replica_counts_is_lost():
     assert kinds(lost) == ["lost-add"]
     assert lost[0].at == END
     assert (lost[0].operations, lost[0].nodes) == ((1,), ("n3",))
-    assert lost[0].sentence == (
-        "eu1's add of 7 to k2, acknowledged at 0.3 s by n3, was gone at the end: n1 and n2 had 34, although what "
-        "was acknowledged comes to 41"
+    assert lost[0].sentence == quote(
+        "judge.gone",
+        update="eu1…7…k2…at 0.3 s…n3",
+        copies=quote("judge.although", answer="n1 and n2…34", proof=quote("judge.acknowledged-sum", sum=41)),
     )
 
 
@@ -49,9 +52,10 @@ def test_the_fewest_adds_are_charged_that_explain_what_is_missing():
         shift.did("add", amount)
     assert charged(counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 4}}))) == [3]
     (lost,) = counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 8}}))
-    assert lost.sentence == (
-        "eu4's add of 1 to k2, acknowledged at 0.9 s by n1, or others like it, was gone at the end: n1 had 8, although "
-        "what was acknowledged comes to 9"
+    assert lost.sentence == quote(
+        "judge.gone",
+        update=quote("judge.or-others", update="eu4…1…k2…at 0.9 s…n1"),
+        copies=quote("judge.although", answer="n1…8", proof=quote("judge.acknowledged-sum", sum=9)),
     )
     assert charged(counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 7}}))) == [4, 2]
     assert len(counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 0}}))) == 5
@@ -61,9 +65,10 @@ def test_an_add_that_must_be_gone_is_named_without_doubt():
     shift = Recording()
     shift.did("add", 7)
     (lost,) = counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 0}}))
-    assert lost.sentence == (
-        "eu0's add of 7 to k2, acknowledged at 0.1 s by n1, was gone at the end: n1 had 0, although what was "
-        "acknowledged comes to 7"
+    assert lost.sentence == quote(
+        "judge.gone",
+        update="eu0…7…k2…at 0.1 s…n1",
+        copies=quote("judge.although", answer="n1…0", proof=quote("judge.acknowledged-sum", sum=7)),
     )
 
 
@@ -92,9 +97,10 @@ def test_an_add_that_was_sent_again_is_suspected_of_counting_twice():
     shift.did("add", 1)
     (twice,) = counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 4}}))
     assert (str(twice.kind), twice.operations) == ("double-add", (1,))
-    assert twice.sentence == (
-        "eu1's add of 1 to k2, sent 2 times and acknowledged at 0.3 s by n1, was booked more than once: n1 had 4, "
-        "although all that was asked for comes to 3"
+    assert twice.sentence == quote(
+        "judge.booked-again",
+        update="eu1…1…k2, " + quote("judge.sent-again", count=2, fate="…at 0.3 s…n1"),
+        copies=quote("judge.although", answer="n1…4", proof=quote("judge.asked-sum", sum=3)),
     )
 
 
@@ -103,7 +109,7 @@ def test_replicas_that_differ_are_one_charge_a_key_and_what_one_of_them_has_is_n
     shift.did("add", 7)
     (split,) = counter_referee.finish(Ending(shift.operations, {"k2": {"n1": 7, "n2": 0}}))
     assert (str(split.kind), split.operations, split.nodes) == ("diverged-write", (0,), ("n1", "n2"))
-    assert split.sentence == "k2 had more than one value at the end: n1 had 7, n2 had 0"
+    assert split.sentence == quote("judge.disagree", key="k2", copies="n1…7, n2…0")
 
 
 def test_fewest_explains_exactly_or_not_at_all():
@@ -137,7 +143,7 @@ def test_an_element_that_no_replica_shows_is_lost():
     shift.did("add", 7, node="n3")
     (lost,) = sets.finish(Ending(shift.operations, {"k2": {"n1": (3,), "n2": (3,)}}, at=END))
     assert (str(lost.kind), lost.operations, lost.nodes) == ("lost-add", (1,), ("n3",))
-    assert lost.sentence == ("eu1's add of 7 to k2, acknowledged at 0.3 s by n3, was gone at the end: n1 and n2 had 3")
+    assert lost.sentence == quote("judge.gone", update="eu1…7…k2…at 0.3 s…n3", copies="n1 and n2…3")
 
 
 def test_an_element_that_somebody_may_have_removed_is_not_lost():
@@ -155,9 +161,7 @@ def test_a_removed_element_that_all_replicas_show_is_resurrected():
     finals = {"k2": {"n1": (7,), "n2": (7,)}}
     (undone,) = sets.finish(Ending(shift.operations, finals, at=END))
     assert (str(undone.kind), undone.operations) == ("resurrected-item", (1,))
-    assert undone.sentence == (
-        "eu1's removal of 7 from k2, acknowledged at 0.3 s by n2, was undone at the end: n1 and n2 had 7"
-    )
+    assert undone.sentence == quote("judge.undone", update="eu1…7…k2…at 0.3 s…n2", copies="n1 and n2…7")
 
 
 def test_a_removal_that_was_asked_for_before_the_element_was_there_may_have_come_too_early():
@@ -174,7 +178,7 @@ def test_replicas_of_a_set_that_differ_are_one_charge():
     shift.did("add", 7)
     (split,) = sets.finish(Ending(shift.operations, {"k2": {"n1": (3, 7), "n2": (3,)}}))
     assert (str(split.kind), split.operations) == ("diverged-write", (1,))
-    assert split.sentence == "k2 had more than one value at the end: n1 had 3 and 7, n2 had 3"
+    assert split.sentence == quote("judge.disagree", key="k2", copies="n1…3 and 7, n2…3")
 
 
 # ── bank
@@ -186,9 +190,10 @@ def test_a_deposit_that_is_gone_is_money_lost():
     shift.did("withdraw", 30)
     (lost,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 70, "n2": 70}}), opening=100)
     assert (str(lost.kind), lost.operations, lost.amount) == ("money-lost", (0,), 70)
-    assert lost.sentence == (
-        "eu0's deposit of 70 to a4, acknowledged at 0.1 s by n3, was gone at the end: n1 and n2 had 70, although what "
-        "was acknowledged comes to 140"
+    assert lost.sentence == quote(
+        "judge.gone",
+        update="eu0…70…a4…at 0.1 s…n3",
+        copies=quote("judge.although", answer="n1 and n2…70", proof=quote("judge.acknowledged-sum", sum=140)),
     )
 
 
@@ -206,9 +211,10 @@ def test_a_shortfall_that_a_withdrawal_explains_which_was_sent_again_is_a_double
     shift.did("withdraw", 20)
     (twice,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": 70}}), opening=100)
     assert (str(twice.kind), twice.operations, twice.amount) == ("double-charge", (1,), 30)
-    assert twice.sentence == (
-        "eu1's withdrawal of 30 from a4, sent 3 times and acknowledged at 0.3 s by n1, was booked more than once: n1 "
-        "had 70, although what was acknowledged comes to 100"
+    assert twice.sentence == quote(
+        "judge.booked-again",
+        update="eu1…30…a4, " + quote("judge.sent-again", count=3, fate="…at 0.3 s…n1"),
+        copies=quote("judge.although", answer="n1…70", proof=quote("judge.acknowledged-sum", sum=100)),
     )
 
 
@@ -228,7 +234,7 @@ def test_an_answer_is_forgotten_rather_than_a_retry_booked_that_said_it_was_one(
         shift.did(sent, 30, attempts=2, anew=anew)
         (wrong,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": final}}), opening=100)
         assert wrong.operations == (anew,)
-        assert ("was booked more than once" if anew else "was gone at the end") in wrong.sentence
+        assert (quote("judge.booked-again") if anew else quote("judge.gone")) in Heard(wrong.sentence)
 
 
 def test_a_transfer_may_be_lost_on_either_side():
@@ -249,9 +255,11 @@ def test_a_transfer_that_nobody_knows_about_is_booked_on_both_sides_or_on_none()
         )
     (torn,) = bank_referee.finish(Ending(shift.operations, {"a1": {"n1": 60}, "a2": {"n1": 100}}), opening=100)
     assert (str(torn.kind), torn.operations, torn.amount) == ("money-lost", (0,), 40)
-    assert torn.sentence == (
-        "eu0's transfer of 40 from a1 to a2, never answered, was booked on one side only: all accounts came to 160 at "
-        "the end, although there are 200"
+    assert torn.sentence == say(
+        "judge.torn",
+        update="eu0's " + say("judge.transfer", amount=40, key="a1", to="a2") + ", " + say("judge.unanswered"),
+        total=160,
+        expected=200,
     )
 
 
@@ -268,8 +276,8 @@ def test_an_overdraft_that_only_the_end_proves_is_charged_with_its_amount():
     shift.did("withdraw", 250)
     (overdraft,) = bank_referee.finish(Ending(shift.operations, {"a4": {"n1": -50}}), opening=200)
     assert (str(overdraft.kind), overdraft.operations, overdraft.amount) == ("overdraft", (1,), 50)
-    assert overdraft.sentence == (
-        "eu1's withdrawal of 250 from a4, acknowledged at 0.3 s by n1, left a4 below zero: n1 had -50"
+    assert overdraft.sentence == quote(
+        "judge.below-zero", update="eu1…250…a4…at 0.3 s…n1", account="a4", copies="n1…-50"
     )
 
 
@@ -287,9 +295,7 @@ def test_a_reservation_that_nobody_knows_of_any_more_is_a_lost_seat():
     shift.did("reserve", 1, node="n3")
     (lost,) = tickets_referee.finish(Ending(shift.operations, {"e1": {"n1": (), "n2": ()}}), seats=5)
     assert (str(lost.kind), lost.operations) == ("lost-seat", (0,))
-    assert lost.sentence == (
-        "eu0's reservation of 1 for e1, acknowledged at 0.1 s by n3, was gone at the end: n1 and n2 had nothing"
-    )
+    assert lost.sentence == quote("judge.gone", update="eu0…1…e1…at 0.1 s…n3", copies="n1 and n2…nothing")
 
 
 def test_seats_that_were_charged_in_the_run_are_not_charged_again():
@@ -306,8 +312,10 @@ def test_a_reservation_that_was_never_answered_may_be_the_one_too_many():
     shift.info(shift.begin("reserve", 2))
     (many,) = tickets_referee.finish(Ending(shift.operations, {"e1": {"n1": (1, 2)}}), seats=1)
     assert (str(many.kind), many.operations) == ("oversold", (0,))
-    assert many.sentence == (
-        "eu0's reservation of 1 for e1, acknowledged at 0.1 s by n1, was too many at the end: 2 tickets for 1 seat"
+    assert many.sentence == quote(
+        "judge.too-many",
+        update="eu0…1…e1…at 0.1 s…n1",
+        tickets=quote("judge.tickets-for", count=2, seats=quote("judge.seats", count=1)),
     )
 
 

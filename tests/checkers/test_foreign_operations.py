@@ -6,11 +6,13 @@ import io
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.errors import BadInput
 from capgame.history.read import read
+from capgame.words import say
 
 OWN = {  # (operation, argument, answer) of each object
     "cas-register": [("write", "1", "1"), ("read", "nil", "1"), ("cas", "[1 2]", "[1 2]")],
@@ -58,23 +60,32 @@ def test_each_model_takes_its_own_and_refuses_all_others(model):
 def test_the_line_and_the_operation_are_named():
     text = told([("add", "1", "1"), ("write", "1", "1")])
     assert refused("counter", text) == (
-        "h.edn:3: counter: operation 2: 'write' is not read or add — no model has all that is in this history"
+        "h.edn:3: "
+        + say("checkers.operation-of", model="counter", id=2)
+        + ": "
+        + say("errors.is-not", value="'write'", expected="read or add")
+        + " — "
+        + say("checkers.fits-none")
     )
 
 
 def test_an_argument_of_another_kind_is_named():
-    assert "h.edn:1: counter: the argument of add, operation 1: '\":a\"' is not a number" in refused(
-        "counter", told([("add", '":a"', "nil")])
-    )
-    assert "the argument of cas, operation 1: '3' is not [old new]" in refused("sequential", told([("cas", "3", "3")]))
+    assert "h.edn:1: " + quote("checkers.argument-of", model="counter", f="add", id=1) + ": " + is_not(
+        '":a"', "records.a-number"
+    ) in Heard(refused("counter", told([("add", '":a"', "nil")])))
+    assert quote("checkers.argument-of", f="cas", id=1) + ": " + quote(
+        "errors.is-not", value="'3'", expected="[old new]"
+    ) in Heard(refused("sequential", told([("cas", "3", "3")])))
 
 
 def test_what_a_read_returns_tells_a_set_from_a_counter():
     added = ("add", "1", "1")
-    assert "h.edn:3: counter: the answer of read, operation 2: '[1]' is not a number" in refused(
-        "counter", told([added, ("read", "nil", "#{1}")])
+    assert "h.edn:3: " + quote("checkers.answer-of", model="counter", f="read", id=2) + ": " + is_not(
+        "[1]", "records.a-number"
+    ) in Heard(refused("counter", told([added, ("read", "nil", "#{1}")])))
+    assert quote("errors.is-not", expected=quote("models.its-elements")) in Heard(
+        refused("set", told([added, ("read", "nil", "1")]))
     )
-    assert "is not its elements" in refused("set", told([added, ("read", "nil", "1")]))
 
 
 def test_one_answer_of_another_kind_is_wrong_and_not_foreign():
@@ -84,7 +95,11 @@ def test_one_answer_of_another_kind_is_wrong_and_not_foreign():
 
 def test_a_parameter_of_another_kind_is_refused():
     recorded = replace(read(io.BytesIO(told(OWN["tickets"]).encode()), "h.edn"), parameters={"seats": "many"})
-    with pytest.raises(BadInput, match=r"parameter seats: .* is not a whole number"):
+    with refusal(
+        quote("checkers.parameter", name="seats")
+        + ": "
+        + quote("errors.is-not", expected=quote("models.a-whole-number"))
+    ):
         MODELS["tickets"].check(recorded, Budget())
 
 

@@ -8,6 +8,7 @@ from collections import Counter
 import pytest
 import random_cas
 from many import seeds
+from quotes import Heard, quote
 
 from capgame.checkers import cas_register
 from capgame.checkers import register_referee as register_search
@@ -17,6 +18,7 @@ from capgame.checkers.verdict import Budget, Verdict
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import READS, Bank, Cart, Register, Tickets
 from capgame.values.sequential import Counter as CounterObject
+from capgame.words import say
 
 
 def every_order(calls, step, initial):
@@ -199,7 +201,7 @@ def test_what_the_budget_does_not_reach_is_unknown_and_says_which_keys():
 def test_memory_is_a_budget_too():
     result = cas_register.check(Recorded(hard("hard", 10, 10)), Budget(memory=500))
     assert (result.verdict, result.undecided) == (Verdict.UNKNOWN, ("hard",))
-    assert result.why.startswith("the budget of memory is spent")
+    assert Heard(result.why).startswith(quote("checkers.memory-spent"))
 
 
 def test_an_illegal_key_is_found_however_hard_the_keys_before_it_are():
@@ -219,4 +221,4 @@ def test_live_a_key_with_too_many_orders_is_given_up_and_never_charged(monkeypat
         referee.complete(op) if over else referee.invoke(op) for _, over, op in sorted(moments, key=lambda it: it[:2])
     ]
     assert not any(charges)
-    assert referee.unjudged == {"hard": "hard is not judged any more: too many orders are possible"}
+    assert referee.unjudged == {"hard": say("checkers.too-many-orders", key="hard")}

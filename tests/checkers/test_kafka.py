@@ -20,6 +20,7 @@ from capgame.checkers.verdict import Budget
 from capgame.errors import BadInput
 from capgame.history.operation import FAIL, INFO, OK, Operation, Recorded
 from capgame.history.read import read
+from capgame.words import say
 
 SENT = 'send [[:send "x" 1] [:send "x" 2] [:send "x" 3]] [[:send "x" [0 1]] [:send "x" [1 2]] [:send "x" [2 3]]]'
 ALL = 'poll [[:poll]] [[:poll {"x" [[0 1] [1 2] [2 3]]}]]'
@@ -179,7 +180,7 @@ def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
 def test_a_message_that_was_not_polled_yet_is_told() -> None:
     found = judged(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[0 1]]}]]'))
     assert (found.verdict.value, found.facts["unseen"]) == ("valid", 2)
-    assert found.lines == ("2 messages had not been polled yet, which is no fault here",)
+    assert found.lines == (say("checkers.log-unseen", count=2),)
 
 
 def test_consumers_that_subscribe_may_skip_and_go_back_between_polls() -> None:

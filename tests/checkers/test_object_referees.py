@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import quote
 from recording import Recording
 
 from capgame.checkers.bank_referee import BankReferee
@@ -11,6 +12,7 @@ from capgame.checkers.lock_referee import LockReferee
 from capgame.checkers.set import SetReferee
 from capgame.checkers.tickets_referee import TicketsReferee
 from capgame.errors import Undecided
+from capgame.words import say
 
 # ── counter
 
@@ -21,7 +23,9 @@ def test_a_read_below_what_had_been_acknowledged_is_stale():
     shift.did("read", 3, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == "eu1 read k2=3 at 0.3 s from n3, although what had been acknowledged made it 7 at least"
+    assert shift.said == quote("judge.read", who="eu1", value="k2=3", when="at 0.3 s…n3") + ", " + quote(
+        "judge.sum-at-least", sum=7
+    )
 
 
 def test_a_read_above_all_that_was_added_counts_something_twice():
@@ -29,7 +33,9 @@ def test_a_read_above_all_that_was_added_counts_something_twice():
     shift.did("add", 7)
     shift.did("read", 14)
     assert shift.kinds == ["double-add"]
-    assert shift.said == "eu1 read k2=14 at 0.3 s from n1, although all that had been added made it 7 at most"
+    assert shift.said == quote("judge.read", who="eu1", value="k2=14", when="at 0.3 s…n1") + ", " + quote(
+        "judge.sum-at-most", sum=7
+    )
 
 
 def test_an_add_under_way_may_count_or_not():
@@ -48,7 +54,9 @@ def test_a_read_is_a_phantom_once_the_add_that_it_counted_has_failed():
     assert shift.kinds == ["phantom-read"]
     assert anomaly.operations == (read.id, add.id)
     assert anomaly.at == add.ended
-    assert shift.said == "eu1 read k2=7 at 0.2 s from n1, although eu0's add of 7 was then refused at 0.3 s by n2"
+    assert shift.said == quote("judge.read", who="eu1", value="k2=7", when="at 0.2 s…n1") + ", " + quote(
+        "judge.add-then-refused", who="eu0", value=7, when="at 0.3 s by n2"
+    )
 
 
 def test_a_negative_add_that_is_missing_is_stale_and_not_counted_twice():
@@ -89,8 +97,10 @@ def test_a_view_without_an_acknowledged_element_is_stale():
     shift.did("add", 7, node="n2")
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == (
-        "eu1 viewed k2 at 0.3 s from n1 without 7, although its add had been acknowledged at 0.1 s by n2"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.without", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.3 s…n1"), element=7),
+        proof=quote("judge.its-was-acknowledged", noun="add", when="at 0.1 s by n2"),
     )
 
 
@@ -100,7 +110,11 @@ def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
     shift.did("view", (7,), node="n2")  # recovered
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == "eu2 viewed k2 at 0.5 s from n1 without 7, although eu1 had seen it there at 0.3 s from n2"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.without", answer=quote("judge.viewed", who="eu2", key="k2", when="at 0.5 s…n1"), element=7),
+        proof=quote("judge.seen-there", who="eu1", when="at 0.3 s…n2"),
+    )
 
 
 def test_an_element_that_was_removed_is_there_in_a_view_of_the_past():
@@ -109,8 +123,10 @@ def test_an_element_that_was_removed_is_there_in_a_view_of_the_past():
     shift.did("remove", 7, node="n2")
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == (
-        "eu2 viewed k2 at 0.5 s from n3 with 7, although its removal had been acknowledged at 0.3 s by n2"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.with", answer=quote("judge.viewed", who="eu2", key="k2", when="at 0.5 s…n3"), element=7),
+        proof=quote("judge.its-was-acknowledged", noun="removal", when="at 0.3 s by n2"),
     )
 
 
@@ -122,14 +138,22 @@ def test_an_element_that_was_seen_gone_does_not_come_back():
     shift.did("view", ())
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == "eu4 viewed k2 at 0.8 s from n3 with 7, although eu3 had seen it gone at 0.6 s from n1"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.with", answer=quote("judge.viewed", who="eu4", key="k2", when="at 0.8 s…n3"), element=7),
+        proof=quote("judge.seen-gone", who="eu3", when="at 0.6 s…n1"),
+    )
 
 
 def test_an_element_that_nobody_added_is_a_phantom():
     shift = Recording(SetReferee())
     shift.did("view", (7,))
     assert shift.kinds == ["phantom-read"]
-    assert shift.said == "eu0 viewed k2 at 0.1 s from n1 with 7, although nobody had added it"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.with", answer=quote("judge.viewed", who="eu0", key="k2", when="at 0.1 s…n1"), element=7),
+        proof=quote("judge.never-added"),
+    )
 
 
 def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
@@ -138,7 +162,11 @@ def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
     view = shift.did("view", (7,))
     shift.fail(add, node="n2")
     assert shift.charges[0].operations == (view.id, add.id)
-    assert shift.said == "eu1 viewed k2 at 0.2 s from n1 with 7, although its add was then refused at 0.3 s by n2"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.with", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.2 s…n1"), element=7),
+        proof=quote("judge.its-then-refused", noun="add", when="at 0.3 s by n2"),
+    )
 
 
 def test_a_view_that_relied_on_a_removal_is_charged_when_that_fails():
@@ -174,7 +202,7 @@ def test_a_key_to_which_an_element_is_added_again_is_left_alone():
     shift.did("add", 7)
     shift.did("view", ())
     assert shift.kinds == []
-    assert shift.referee.unjudged == {"k2": "set: 7 is added to k2 a second time"}
+    assert shift.referee.unjudged == {"k2": say("checkers.set-twice", value=7, key="k2")}
 
 
 # ── bank
@@ -187,8 +215,12 @@ def test_more_paid_out_than_there_ever_was_is_an_overdraft_with_its_amount():
     shift.did("withdraw", 40)
     assert shift.kinds == ["overdraft", "overdraft"]
     assert [anomaly.amount for anomaly in shift.charges] == [70, 40]
-    assert shift.charges[0].sentence == (
-        "eu1's withdrawal of 120 from a4 was acknowledged at 0.3 s by n2, although a4 was 70 short of it"
+    assert shift.charges[0].sentence == quote(
+        "judge.acknowledged-but",
+        who="eu1",
+        act="…120…a4",
+        when="at 0.3 s by n2",
+        why=quote("judge.short", account="a4", amount=70),
     )
 
 
@@ -206,9 +238,12 @@ def test_a_withdrawal_is_an_overdraft_once_the_deposit_that_covered_it_has_faile
     shift.fail(deposit)
     assert shift.kinds == ["overdraft"]
     assert shift.charges[0].amount == 10
-    assert shift.said == (
-        "eu1's withdrawal of 10 from a4 was acknowledged at 0.2 s by n1, although eu0's deposit of 10 to a4 was then "
-        "refused at 0.3 s by n1"
+    assert shift.said == quote(
+        "judge.acknowledged-but",
+        who="eu1",
+        act="…10…a4",
+        when="at 0.2 s by n1",
+        why=quote("judge.although-refused", who="eu0", act="…10…a4", when="at 0.3 s by n1"),
     )
 
 
@@ -218,7 +253,9 @@ def test_a_balance_without_an_acknowledged_deposit_is_stale():
     shift.did("balance", 100, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == "eu1 found 100 in a4 at 0.3 s from n3, although what had been acknowledged left 130 at least"
+    assert shift.said == quote("judge.found", who="eu1", value=100, account="a4", when="at 0.3 s…n3") + ", " + quote(
+        "judge.balance-at-least", sum=130
+    )
 
 
 def test_a_balance_above_all_that_was_paid_in_is_money_made():
@@ -226,8 +263,8 @@ def test_a_balance_above_all_that_was_paid_in_is_money_made():
     shift.did("deposit", 30)
     shift.did("balance", 160)
     assert shift.kinds == ["money-made"]
-    assert (
-        shift.said == "eu1 found 160 in a4 at 0.3 s from n1, although all that was paid in and out leaves 130 at most"
+    assert shift.said == quote("judge.found", who="eu1", value=160, account="a4", when="at 0.3 s…n1") + ", " + quote(
+        "judge.balance-at-most", sum=130
     )
 
 
@@ -243,7 +280,9 @@ def test_it_is_a_double_charge_if_a_withdrawal_was_sent_more_than_once():
     shift.did("withdraw", 30, attempts=2)
     shift.did("balance", 40)
     assert shift.kinds == ["double-charge"]
-    assert shift.said == "eu1 found 40 in a4 at 0.3 s from n1, although what had been acknowledged left 70 at least"
+    assert shift.said == quote("judge.found", who="eu1", value=40, account="a4", when="at 0.3 s…n1") + ", " + quote(
+        "judge.balance-at-least", sum=70
+    )
 
 
 def test_a_transfer_is_a_debit_here_and_a_credit_there():
@@ -264,8 +303,9 @@ def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_neve
     shift.did("withdraw", 61, no="insufficient")
     assert shift.kinds == ["stale-read", "phantom-read"]
     assert shift.charges[0].sentence == (
-        "eu1's withdrawal of 20 from a4 was called insufficient at 0.3 s from n1, although what had been acknowledged "
-        "left 60 at least"
+        quote("judge.was-called", who="eu1", act="…20…a4", no="insufficient", when="at 0.3 s…n1")
+        + ", "
+        + quote("judge.balance-at-least", sum=60)
     )
 
 
@@ -323,7 +363,9 @@ def test_a_total_that_is_given_binds_the_first_snapshot_too():
     shift.did("read", (("a", 5), ("b", 5)))
     shift.did("read", (("a", 25), ("b", -5)))
     assert shift.kinds == ["money-lost"]
-    assert shift.said == "eu0 read the balances at 0.1 s from n1, which come to 10, although there are 20 in all"
+    assert shift.said == quote(
+        "judge.read-balances", who="eu0", when="at 0.1 s…n1", why=quote("judge.total-wrong", total=10, expected=20)
+    )
 
 
 # ── tickets
@@ -336,8 +378,11 @@ def test_one_reservation_too_many_is_oversold():
     assert shift.kinds == ["oversold"]
     assert shift.charges[0].operations == (1, 0)
     assert shift.said == (
-        "eu1 reserved 2 for e1 at 0.3 s by n3, although no seat of 1 was left: eu0 had been given the last at 0.1 s by "
-        "n1"
+        say("judge.reserved", who="eu1", ticket=2, key="e1")
+        + " at 0.3 s by n3, "
+        + say("judge.no-seat", seats=1)
+        + ": "
+        + say("judge.last-seat", who="eu0", when="at 0.1 s by n1")
     )
 
 
@@ -380,8 +425,9 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     shift.fail(cancel)
     assert shift.kinds == ["oversold"]
     assert shift.said == (
-        "eu2 reserved 2 for e1 at 0.4 s by n1, although the cancellation of 1, which it needed, was then refused at "
-        "0.5 s by n1"
+        say("judge.reserved", who="eu2", ticket=2, key="e1")
+        + " at 0.4 s by n1, "
+        + say("judge.cancellation-refused", ticket=1, when="at 0.5 s by n1")
     )
 
 
@@ -390,7 +436,9 @@ def test_a_ticket_is_reserved_once():
     shift.did("reserve", 12)
     shift.did("reserve", 12, node="n2")
     assert shift.kinds == ["oversold"]
-    assert shift.said == "eu1 reserved 12 for e1 at 0.3 s by n2, although eu0 had been given it at 0.1 s by n1"
+    assert shift.said == say("judge.reserved", who="eu1", ticket=12, key="e1") + " at 0.3 s by n2, " + say(
+        "judge.ticket-given", who="eu0", when="at 0.1 s by n1"
+    )
 
 
 def test_a_list_without_an_acknowledged_reservation_is_stale():
@@ -398,8 +446,10 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
     shift.did("reserve", 1)
     shift.did("list", (), node="n2")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == (
-        "eu1 listed e1 at 0.3 s from n2 without 1, although its reservation had been acknowledged at 0.1 s by n1"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.without", answer=quote("judge.listed", who="eu1", key="e1", when="at 0.3 s…n2"), element=1),
+        proof=quote("judge.its-was-acknowledged", noun="reservation", when="at 0.1 s by n1"),
     )
 
 
@@ -408,8 +458,10 @@ def test_so_is_a_cancellation_that_finds_nothing():
     shift.did("reserve", 1)
     shift.did("cancel", 1, no="absent", node="n2")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == (
-        "eu1 was told absent of 1 of e1 at 0.3 s from n2, although its reservation had been acknowledged at 0.1 s by n1"
+    assert shift.said == quote(
+        "judge.although",
+        answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when="at 0.3 s…n2"),
+        proof=quote("judge.its-was-acknowledged", noun="reservation", when="at 0.1 s by n1"),
     )
 
 
@@ -430,8 +482,13 @@ def test_a_sold_out_that_was_never_true_is_a_phantom_and_one_that_is_true_no_lon
     shift.did("cancel", 2)
     shift.did("reserve", 4, no="sold-out")
     assert shift.kinds == ["phantom-read", "stale-read"]
-    assert shift.charges[0].sentence == (
-        "eu0 was told sold-out by e1 at 0.1 s from n1, although at most 0 of 1 seat can have been taken"
+    assert shift.charges[0].sentence == quote(
+        "judge.was-told",
+        who="eu0",
+        no="sold-out",
+        key="e1",
+        when="at 0.1 s…n1",
+        why=quote("judge.seats-free", taken=0, seats=quote("judge.seats", count=1)),
     )
 
 
@@ -460,8 +517,9 @@ def test_a_job_after_one_of_a_newer_holder_is_done_twice():
     assert shift.kinds == ["double-execution"]
     assert shift.charges[0].operations == (3, 1, 2, 0)
     assert shift.said == (
-        "dc3's job under l1 was done at 0.7 s by r1, although dc5 had been given the lock at 0.3 s by n2 "
-        "and had done a job at 0.5 s"
+        say("judge.job-done", who="dc3", key="l1", when="at 0.7 s by r1")
+        + ", "
+        + say("judge.newer-job", who="dc5", when="at 0.3 s by n2", done="at 0.5 s")
     )
 
 
@@ -497,7 +555,9 @@ def test_two_hold_a_mutex_at_once():
     shift.did("acquire", process=2, node="n2")
     assert shift.kinds == ["double-execution"]
     assert shift.said == (
-        "eu2 acquired l1 at 0.3 s by n2, although eu1 had acquired it at 0.1 s by n1 and not released it"
+        say("judge.acquired", who="eu2", key="l1", when="at 0.3 s by n2")
+        + ", "
+        + say("judge.lock-held", who="eu1", when="at 0.1 s by n1")
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -25,7 +26,7 @@ def told(model, *did):
 @pytest.mark.parametrize("value", ["x", (1,), True])
 def test_a_counter_holds_a_sum(value):
     kind, said = told("pn-counter", ("add", 1), ("read", 1), ("read", value))
-    assert (kind, "which is no sum" in said) == ("phantom-read", True)
+    assert (kind, quote("checkers.read-no-sum") in Heard(said)) == ("phantom-read", True)
 
 
 def test_a_set_holds_each_element_once():
@@ -45,10 +46,10 @@ def test_money_has_decimals():
 @pytest.mark.parametrize(
     ("model", "did", "name"),
     [
-        ("bank", [("deposit", 5), ("withdraw", 7)], "although the account was 2 short of it"),
-        ("bank", [("deposit", 5), ("balance", 9)], "found 9 in the account"),
-        ("append-kv", [("append", "a"), ("get", "b")], 'got "b"'),
+        ("bank", [("deposit", 5), ("withdraw", 7)], quote("judge.short", account=quote("judge.the-account"), amount=2)),
+        ("bank", [("deposit", 5), ("balance", 9)], quote("judge.found", value=9, account=quote("judge.the-account"))),
+        ("append-kv", [("append", "a"), ("get", "b")], quote("checkers.text-got", key="", value='"b"')),
     ],
 )
 def test_what_has_no_key_is_called_by_what_it_is(model, did, name):
-    assert name in told(model, *did)[1]
+    assert name in Heard(told(model, *did)[1])

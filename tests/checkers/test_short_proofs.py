@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -51,7 +52,7 @@ def test_nobody_is_charged_for_reading_what_a_charged_cas_left(model):
     shift.did("read", 6, process=3)
     (anomaly,) = MODELS[model].check(shift.recorded(), Budget()).anomalies
     assert anomaly.operations == (cas.id,)
-    assert "although nobody had written v5 to k2" in anomaly.sentence
+    assert quote("judge.although", proof=quote("judge.unwritten", value="v5", key="k2")) in Heard(anomaly.sentence)
 
 
 @pytest.mark.parametrize("model", WEAKER)

@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.cli import arguments
 from capgame.cli.app import run
@@ -26,20 +27,24 @@ def test_unknown_command_names_the_nearest(capsys: pytest.CaptureFixture[str]) -
     assert run(["fault"]) == 2
     said = capsys.readouterr()
     assert not said.out
-    assert said.err == "capgame: 'fault' is not a command — did you mean faults?\n"
+    assert (
+        said.err
+        == "capgame: " + is_not("fault", "cli.a-command") + " — " + quote("errors.did-you-mean", names="faults") + "\n"
+    )
 
 
 @pytest.mark.parametrize("words", [["--saves", "mine", "run", "first-cut"], ["--ink", "line", "run", "--seed", "7"]])
 def test_a_command_after_an_option_is_told_to_come_first(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert run(words) == 2
     assert (
-        capsys.readouterr().err == "capgame: 'run' is not an option — the command comes first: capgame run [options]\n"
+        capsys.readouterr().err
+        == "capgame: " + is_not("run", "cli.an-option") + " — " + quote("cli.command-first", command="run") + "\n"
     )
 
 
 def test_unknown_argument_names_the_nearest() -> None:
     """A misspelt option is not taken for a value."""
-    with pytest.raises(BadInput, match="did you mean --seed"):
+    with refusal("errors.did-you-mean", names="--seed"):
         parse("capgame run", [arguments.LEVEL, arguments.SEED], ["--sed", "7", "first-cut"])
 
 
@@ -53,7 +58,7 @@ def test_missing_argument_points_at_help(words: list[str]) -> None:
 @pytest.mark.parametrize("words", [["--seed", ""], ["--seed="], ["--move", ""]])
 def test_an_empty_value_is_a_mistake(words: list[str]) -> None:
     """A shell's unset variable does not mean the default."""
-    with pytest.raises(BadInput, match="it is empty"):
+    with refusal("cli.empty-advice"):
         parse("capgame run", [arguments.LEVEL, arguments.SEED, arguments.MOVE], ["first-cut", *words])
 
 
@@ -82,7 +87,9 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
     monkeypatch.setattr("capgame.tui.open_game.play", lambda *_args, **_more: 0)
     (tmp_path / "port.yaml").write_text("- 80\n")
     assert run([*words, "--levels", str(tmp_path)]) == 2
-    assert "port.yaml:1:1: file: is not a level" in capsys.readouterr().err
+    assert "port.yaml:1:1: file: " + quote("errors.is-not-at-all", expected=quote("loader.no-mapping")) in Heard(
+        capsys.readouterr().err
+    )
 
 
 def test_closed_streams_are_no_terminal() -> None:
@@ -136,7 +143,7 @@ def test_lists_fit_eighty_columns(name: str, capsys: pytest.CaptureFixture[str])
 def test_unknown_row_names_the_nearest(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     """Exit 2."""
     assert run(words) == 2
-    assert "did you mean" in capsys.readouterr().err
+    assert quote("errors.did-you-mean") in Heard(capsys.readouterr().err)
 
 
 def test_table_shows_no_escapes(capsys: pytest.CaptureFixture[str]) -> None:

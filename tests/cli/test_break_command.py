@@ -9,6 +9,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.cli.app import run
 from capgame.strategies import STRATEGIES
@@ -92,24 +93,24 @@ def test_a_strategy_of_ones_own_is_broken_too(capsys: pytest.CaptureFixture[str]
 @pytest.mark.parametrize(
     ("words", "says"),
     [
-        (["--claim", "no-bugs"], "--claim: 'no-bugs' is not a contract, a kind of wrong answer, or any"),
-        (["--most", "0"], "--most: '0' is not a whole number from 1 to 99"),
-        (["--out", "nowhere/x.yaml"], "--out: 'nowhere/x.yaml' is not a file in a folder that can be written"),
-        (["--out", "x.txt"], "x.txt' is not a path that ends in .yaml"),
-        (["--seed", "MANGOS"], "--seed: 'MANGOS' is not a seed"),
+        (["--claim", "no-bugs"], "--claim: " + is_not("no-bugs", "cli.a-claim", any="any")),
+        (["--most", "0"], "--most: " + is_not("0", "cli.a-count", most=99)),
+        (["--out", "nowhere/x.yaml"], "--out: " + is_not("nowhere/x.yaml", "cli.a-file-in-writable-folder")),
+        (["--out", "x.txt"], is_not("x.txt", "loader.a-path", suffix=".yaml")),
+        (["--seed", "MANGOS"], "--seed: " + is_not("MANGOS", "values.seed-length")),
     ],
 )
 def test_what_is_wrong_is_said_before_the_search(
     words: list[str], says: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["break", "watch.yaml", *words]) == 2
-    assert says in capsys.readouterr().err
+    assert says in Heard(capsys.readouterr().err)
 
 
 def test_a_search_that_goes_on_vouches_only_for_what_it_played(capsys):
     sound = ["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5"]
     assert broken(capsys, *sound[4:], "--from", "2", "--runs", "1")[1]["place"] == 3
     assert run([*sound, "--from", "999999"]) == 2
-    assert "is not a place in this search" in capsys.readouterr().err
+    assert quote("errors.is-not", expected=quote("chair.a-place")) in Heard(capsys.readouterr().err)
     assert run([*sound, "--from", "2"]) == 0
-    assert "It holds from place 2 on" in capsys.readouterr().out
+    assert quote("chair.holds-from", place=2) in Heard(capsys.readouterr().out)

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.checkers import models
 from capgame.checkers.model import ANYTHING, REGISTER
@@ -16,6 +17,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdi
 from capgame.cli import check
 from capgame.cli.app import run
 from capgame.history.operation import Recorded
+from capgame.words import say
 
 VALID = """
 {:process 1, :type :invoke, :f :write, :value 5, :time 1000}
@@ -45,8 +47,8 @@ def fake(monkeypatch, check_, *things):
 def test_valid_is_0(at, capsys) -> None:
     assert run(["check", at(VALID), "--model", "register"]) == 0
     said = capsys.readouterr()
-    assert said.out.startswith("valid: ")
-    assert "(2 operations) keeps register" in said.out
+    assert Heard(said.out).startswith(quote("check.headline-valid"))
+    assert quote("check.headline-valid", count=2, model="register") in Heard(said.out)
     assert not said.err
 
 
@@ -62,7 +64,7 @@ def test_invalid_is_1_with_a_sentence_for_each_anomaly(at, capsys) -> None:
 def test_what_is_left_of_the_same_kind_is_another_one(at, capsys) -> None:
     refused = VALID.replace(":ok, :f :write", ":fail, :f :write")
     assert run(["check", at(refused), "--model", "register"]) == 1
-    assert "(without it, another phantom-read)" in capsys.readouterr().out
+    assert quote("check.without-same", kind="phantom-read") in Heard(capsys.readouterr().out)
 
 
 def test_json_has_the_operations_as_data(at, capsys) -> None:
@@ -96,7 +98,7 @@ def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
     assert run(["check", at(VALID), "--model", "register", "--steps", "1000"]) == 3
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].startswith("unknown: ")
-    assert lines[1:4] == ["  the budget of steps is spent", "  decided: k1", "  undecided: k2"]
+    assert lines[1:4] == ["  " + say("checkers.steps-spent"), "  decided: k1", "  undecided: k2"]
 
 
 def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) -> None:
@@ -105,7 +107,7 @@ def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) ->
     assert run(["check", at(VALID), "--model", "register"]) == 1
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].endswith("5,000 stale-read")
-    assert lines[11] == "  and 4,990 more: --json has them all"
+    assert lines[11] == say("check.more-anomalies", count=4990)
     assert lines[12:14] == ["", "The first: number 0"]
     assert len(lines) < 30
 
@@ -132,7 +134,7 @@ def test_no_escape_sequence_of_a_history_reaches_the_terminal(at, capsys, monkey
 
 def test_a_workload_has_a_model(at, capsys) -> None:
     assert run(["check", at(VALID), "--workload", "register"]) == 0
-    assert "keeps cas-register" in capsys.readouterr().out
+    assert quote("check.headline-valid", model="cas-register") in Heard(capsys.readouterr().out)
 
 
 def test_every_workload_has_a_model_that_there_is() -> None:
@@ -142,16 +144,16 @@ def test_every_workload_has_a_model_that_there_is() -> None:
 def test_standard_input_is_a_history_too(capsys, monkeypatch) -> None:
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(VALID.encode())))
     assert run(["check", "-", "--model", "register"]) == 0
-    assert capsys.readouterr().out.startswith("valid: standard input (2 operations)")
+    assert Heard(capsys.readouterr().out).startswith(
+        quote("check.headline-valid", source=quote("check.stdin"), count=2)
+    )
 
 
 def test_what_a_history_begins_with_can_be_said(at, capsys) -> None:
     """A read of nil is a fact where nil is the beginning, and Knossos' 0 is not."""
     nil = STALE.replace(":ok, :f :read, :value 0", ":ok, :f :read, :value nil")
     assert run(["check", at(nil), "--model", "register"]) == 0
-    assert (
-        "1 read answered with nil says nothing here; if keys start as nil, add --initial nil" in capsys.readouterr().out
-    )
+    assert quote("check.silent", count=1) in Heard(capsys.readouterr().out)
     assert run(["check", at(nil), "--model", "register", "--initial", "nil"]) == 1
     nine = "{:process 2, :type :invoke, :f :read, :value nil}{:process 2, :type :ok, :f :read, :value 9}"
     assert run(["check", at(nine), "--model", "register", "--initial", "9"]) == 0
@@ -170,20 +172,28 @@ LEFT_OVER = """
 @pytest.mark.parametrize(
     ("words", "code", "said"),
     [
-        ([], 1, "although nobody had written 71 to b"),
-        (["--initial", "unknown"], 0, "found there from the beginning: b=71"),
-        (["--initial", "b=71"], 0, "keeps register"),
-        (["--initial", "b=71", "--initial", "a=2"], 0, "keeps register"),
-        (["--initial", "nil", "--initial", "b=70"], 1, "although nobody had written 71 to b"),
-        (["--initial", "c=71"], 2, "--initial: 'c' is not a key of this history — choose from b, a"),
-        (["--initial", "b=1", "--initial", "b=2"], 2, "--initial: 'b=2' is not the only one for b"),
-        (["--initial", "1", "--initial", "2"], 2, "--initial: '2' is not for use with another one"),
+        ([], 1, quote("judge.although", proof=quote("judge.unwritten", value=71, key="b"))),
+        (["--initial", "unknown"], 0, quote("checkers.from-beginning", shown="b=71")),
+        (["--initial", "b=71"], 0, quote("check.headline-valid", model="register")),
+        (["--initial", "b=71", "--initial", "a=2"], 0, quote("check.headline-valid", model="register")),
+        (
+            ["--initial", "nil", "--initial", "b=70"],
+            1,
+            quote("judge.although", proof=quote("judge.unwritten", value=71, key="b")),
+        ),
+        (
+            ["--initial", "c=71"],
+            2,
+            "--initial: " + is_not("c", "checkers.a-key") + " — " + quote("errors.choices", names="b, a", count=2),
+        ),
+        (["--initial", "b=1", "--initial", "b=2"], 2, "--initial: " + is_not("b=2", "check.only-initial", pair="b")),
+        (["--initial", "1", "--initial", "2"], 2, "--initial: " + is_not("2", "cli.with-another")),
     ],
 )
 def test_a_store_need_not_have_been_empty(at, capsys, words: list[str], code: int, said: str) -> None:
     assert run(["check", at(LEFT_OVER), "--model", "register", *words]) == code
     told = capsys.readouterr()
-    assert said in told.out + told.err
+    assert said in Heard(told.out + told.err)
 
 
 def test_what_a_key_began_with_is_data_like_any_other_value(at, capsys) -> None:
@@ -215,52 +225,85 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (["--model", "registr"], "--model: 'registr' is not a model — did you mean register or"),
-        ([], "--model: is not given, and this history does not say what was asked — a history is judged"),
-        (["--model", "register", "--workload", "bank"], "--workload: 'bank' is not for use with --model"),
-        (["--workload", "ban"], "--workload: 'ban' is not a workload that has a model — did you mean bank"),
+        (
+            ["--model", "registr"],
+            "--model: "
+            + is_not("registr", "check.a-model")
+            + " — "
+            + quote("errors.did-you-mean", names="register or…"),
+        ),
+        (
+            [],
+            "--model: "
+            + quote("errors.is-not-at-all", expected=quote("check.model-given"))
+            + " — "
+            + quote("check.fitting"),
+        ),
+        (["--model", "register", "--workload", "bank"], "--workload: " + is_not("bank", "cli.with", other="--model")),
+        (
+            ["--workload", "ban"],
+            "--workload: " + is_not("ban", "check.a-workload") + " — " + quote("errors.did-you-mean", names="bank"),
+        ),
         (
             ["--model", "register", "--format", "edn"],
-            "--format: 'edn' is not a format of histories — choose from jepsen-edn",
+            "--format: "
+            + is_not("edn", "formats.a-format")
+            + " — "
+            + quote("errors.choices", names="jepsen-edn…", count=5),
         ),
-        (["--model", "register", "--steps", "many"], "--steps: 'many' is not a whole number"),
-        (["--model", "register", "--steps", "0"], "--steps: '0' is not a whole number"),
-        (["--model", "register", "--values", "k"], "--values: 'k' is not keyed or plain"),
-        (["--model", "register", "--initial", "["], "--initial:1:2: EDN: is not complete"),
-        (["--model", "register", "--initial", "1 2"], "--initial: '1 2' is not one value"),
-        (["--model", "register", "--parameter", "seats"], "--parameter: 'seats' is not KEY=VALUE"),
+        (["--model", "register", "--steps", "many"], "--steps: " + is_not("many", "cli.a-count")),
+        (["--model", "register", "--steps", "0"], "--steps: " + is_not("0", "cli.a-count")),
+        (
+            ["--model", "register", "--values", "k"],
+            "--values: " + quote("errors.is-not", value="'k'", expected="keyed or plain"),
+        ),
+        (
+            ["--model", "register", "--initial", "["],
+            "--initial:1:2: EDN: " + quote("errors.is-not-at-all", expected="complete"),
+        ),
+        (["--model", "register", "--initial", "1 2"], "--initial: " + is_not("1 2", "check.one-value")),
+        (
+            ["--model", "register", "--parameter", "seats"],
+            "--parameter: " + quote("errors.is-not", value="'seats'", expected="KEY=VALUE"),
+        ),
         (
             ["--model", "bank", "--parameter", "openning=9"],
-            "'openning' is not a parameter of bank — did you mean op",
+            is_not("openning", "check.a-parameter", id="bank") + " — " + quote("errors.did-you-mean", names="opening"),
         ),
         (
             ["--model", "register", "--parameter", "opening=9"],
-            "'opening' is not a parameter of register — it takes none",
+            is_not("opening", "check.a-parameter", id="register") + " — " + quote("check.no-parameters"),
         ),
     ],
 )
 def test_bad_words_are_2(at, capsys, words: list[str], said: str) -> None:
     assert run(["check", at(VALID), *words]) == 2
-    assert said in capsys.readouterr().err
+    assert said in Heard(capsys.readouterr().err)
 
 
 def test_a_history_that_no_model_judges_says_what_is_in_it(at, capsys) -> None:
     text = VALID.replace(":write", ":launch").replace(":read", ":land")
     assert run(["check", at(text)]) == 2
-    assert "history: 'launch and land' is not what any model judges — capgame check --models" in capsys.readouterr().err
+    assert "history: " + is_not("launch and land", "check.judged-by-any") + " — " + quote(
+        "check.models-advice"
+    ) in Heard(capsys.readouterr().err)
 
 
 def test_a_file_that_is_not_there_is_2(tmp_path, capsys) -> None:
     assert run(["check", str(tmp_path / "none"), "--model", "register"]) == 2
-    assert "is not a file that can be read — No such file" in capsys.readouterr().err
+    assert quote("errors.is-not", expected=quote("errors.a-readable-file")) + " — No such file" in Heard(
+        capsys.readouterr().err
+    )
     assert run(["check", str(tmp_path), "--model", "register"]) == 2
-    assert "is not a file that can be read — Is a directory" in capsys.readouterr().err
+    assert quote("errors.is-not", expected=quote("errors.a-readable-file")) + " — Is a directory" in Heard(
+        capsys.readouterr().err
+    )
 
 
 def test_a_broken_file_says_where(at, capsys) -> None:
     path = at(VALID + "{:process 1, :type :start, :f :read}")
     assert run(["check", path, "--model", "register"]) == 2
-    assert f"{path}:6:20: :type: ':start' is not :invoke, :ok, :fail or :info" in capsys.readouterr().err
+    assert f"{path}:6:20: :type: " + is_not(":start", "formats.a-type") in Heard(capsys.readouterr().err)
 
 
 def test_what_run_writes_can_be_checked(tmp_path, capsys) -> None:
@@ -270,8 +313,12 @@ def test_what_run_writes_can_be_checked(tmp_path, capsys) -> None:
         assert run(["run", "first-cut", "--strategy", "raft", "--until", "2s", "--history", path]) == 0
         assert run(["check", path, "--model", "register"]) == 0
         assert run(["check", path]) == 0
-    told = capsys.readouterr().out
-    assert told.count("keeps register") == told.count("keeps cas-register") == 2
+    told = Heard(capsys.readouterr().out)
+    assert (
+        told.count(quote("check.headline-valid", model="register"))
+        == told.count(quote("check.headline-valid", model="cas-register"))
+        == 2
+    )
 
 
 @pytest.mark.parametrize("model", ["counter", "pn-counter"])
@@ -283,16 +330,16 @@ def test_a_counter_begins_with_what_somebody_says(at, capsys, model: str) -> Non
     assert run(["check", path, "--model", model]) == 1
     assert run(["check", path, "--model", model, "--initial", "10"]) == 0
     assert run(["check", path, "--model", model, "--initial", '"ten"']) == 2
-    assert "is not the number that a counter starts at" in capsys.readouterr().err
+    assert quote("errors.is-not", expected=quote("check.a-first-count")) in Heard(capsys.readouterr().err)
 
 
 def test_a_beginning_that_no_judge_would_look_at_is_refused(at, capsys) -> None:
     path = at("{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}")
     assert run(["check", path, "--model", "list-append", "--initial", "[1]"]) == 2
-    assert "it starts out empty" in capsys.readouterr().err
+    assert quote("check.begins-empty") in Heard(capsys.readouterr().err)
 
 
 def test_a_store_that_may_not_have_been_empty_is_told_with_its_option(at, capsys) -> None:
     path = at("{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value 5}")
     assert run(["check", path, "--model", "register"]) == 1
-    assert "it is valid: --initial unknown" in capsys.readouterr().out
+    assert quote("check.not-empty") in Heard(capsys.readouterr().out)

@@ -7,6 +7,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
@@ -38,7 +39,7 @@ def test_the_exit_code_is_that_of_the_worst(files, capsys, texts, code) -> None:
     assert run(["check", *files(*texts), "--model", "register"]) == code
     told = capsys.readouterr().out.splitlines()
     assert len(told) == len(texts) + 1
-    assert told[0].startswith("valid: ")
+    assert Heard(told[0]).startswith(quote("check.headline-valid"))
     assert told[-1].startswith(f"{len(texts)} histories: ")
 
 
@@ -46,8 +47,8 @@ def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
     run(["check", *files(INVALID, EMPTY), "--model", "register"])
     wrong, refused, total = capsys.readouterr().out.splitlines()
     assert "breaks register: 1 phantom-read — line 3: process 1 read 7" in wrong
-    assert refused.startswith("refused: ")
-    assert "no client did anything in it" in refused
+    assert Heard(refused).startswith(quote("cli.refused"))
+    assert quote("checkers.no-clients") in Heard(refused)
     assert total == "2 histories: 1 refused, 1 invalid"
 
 
@@ -81,23 +82,23 @@ def test_junit_has_a_case_for_each_history(files, tmp_path, capsys) -> None:
 
 def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) -> None:
     assert run(["check", *files(EMPTY), "--model", "register", "--junit", str(tmp_path / "junit.xml")]) == 2
-    assert "no client did anything in it" in capsys.readouterr().err
+    assert quote("checkers.no-clients") in Heard(capsys.readouterr().err)
     assert '<error type="refused"' in (tmp_path / "junit.xml").read_text()
 
 
 @pytest.mark.parametrize(
     ("text", "words", "said"),
     [
-        (LATE, ["--model", "set"], "reads may come late under --model set-full or durability, which it keeps"),
+        (LATE, ["--model", "set"], quote("checkers.late-reads", able="set-full or durability")),
         (
             "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n",
             ["--model", "cas-register"],
-            "if it found another value it is invalid: --failed-cas differs",
+            quote("checkers.cas-did-nothing", verdict="invalid"),
         ),
         (
             "0 :invoke :read nil\n0 :ok :read 0\n",
             ["--model", "register"],
-            "keys were taken to begin as nil; if they begin as 0 it is valid: --initial 0",
+            quote("checkers.other-beginning", taken="nil", spelt=0, verdict="valid") + ": --initial 0",
         ),
         (
             VALID.replace(":read 5", ':read "5"'),
@@ -108,7 +109,7 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
 )
 def test_what_a_verdict_leans_on_is_said(files, capsys, text, words, said) -> None:
     run(["check", *files(text), *words])
-    assert said in capsys.readouterr().out
+    assert said in Heard(capsys.readouterr().out)
     run(["check", *files(text), *words, "--initial", "0", "--failed-cas", "nothing"])
     assert "if " not in capsys.readouterr().out
 

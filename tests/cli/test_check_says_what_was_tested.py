@@ -6,6 +6,7 @@ import json
 from xml.etree import ElementTree
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
@@ -83,8 +84,8 @@ def test_a_system_that_never_served_is_not_valid(model, check) -> None:
     for ending in ("fail", "info", ""):
         code, said = check(ended(ASKED[model], ending, ending), "--model", model)
         assert code == 3, said
-        assert said.startswith("unknown: ")
-        assert said.splitlines()[1].startswith(("  no ", "  nothing was tested: "))
+        assert Heard(said).startswith(quote("check.headline-unknown"))
+        assert Heard(said.splitlines()[1]).startswith(("  no ", " " + quote("checkers.untested-failed")))
 
 
 @pytest.mark.parametrize("model", ASKED)
@@ -111,7 +112,7 @@ def test_the_reason_says_what_never_succeeded_and_where_to_look(check) -> None:
     _, said = check(failed, "--model", "register")
     assert "no read was ever answered with ok; see line 3, whose read failed: no-leader" in said
     _, said = check(ended(REGISTER[:1], "ok"), "--model", "register")
-    assert "nothing was tested: there is no read in it" in said
+    assert quote("checkers.untested-none", name="read") in Heard(said)
 
 
 def test_a_set_that_was_read_as_nil_was_never_read(check) -> None:
@@ -120,7 +121,7 @@ def test_a_set_that_was_read_as_nil_was_never_read(check) -> None:
     for model in ("set", "set-full", "counter"):
         code, said = check(ended(asked, "ok", "ok"), "--model", model)
         assert code == 3
-        assert "no read was answered with more than nil; see line 3" in said
+        assert quote("checkers.untested-nil", name="read", line=quote("checkers.line", line=3)) in Heard(said)
     assert check(ended(("write 1 1", "read nil nil"), "ok", "ok"), "--model", "register")[0] == 0
 
 
@@ -129,10 +130,10 @@ def test_a_kind_that_never_succeeded_is_a_warning_where_others_did(check) -> Non
     right = ended((*REGISTER, "cas [1 2] nil"), "ok", "ok", "info")
     code, said = check(right, "--model", "cas-register")
     assert code == 0
-    assert "no cas was ever answered with ok: 1 unsure" in said
+    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in Heard(said)
     code, said = check(right.replace(":f :read, :value 1", ":f :read, :value 7"), "--model", "cas-register")
     assert code == 1
-    assert "no cas was ever answered with ok: 1 unsure" in said
+    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in Heard(said)
 
 
 def test_every_kind_has_its_numbers(check) -> None:
@@ -169,5 +170,5 @@ def test_what_only_an_option_makes_telling_is_named(check) -> None:
     history = ended(("write 1 1", "cas [1 2] nil"), "ok", "fail")
     code, said = check(history, "--model", "cas-register")
     assert code == 3
-    assert "if it found another value it is invalid: --failed-cas differs" in said
+    assert quote("checkers.cas-did-nothing", verdict="invalid") in Heard(said)
     assert check(history, "--model", "cas-register", "--failed-cas", "differs")[0] == 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.cli import edit
 from capgame.cli.app import run
@@ -29,12 +30,12 @@ def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | N
     ("said", "told"),
     [
         ("first-cutt", "did you mean first-cut?; a file ends in .yaml"),
-        ("My Night.yaml", "use lowercase letters, digits and dashes"),
-        ("night.yaml", "needs a terminal"),
+        ("My Night.yaml", quote("loader.slug-advice")),
+        ("night.yaml", quote("cli.no-terminal")),
     ],
 )
 def test_what_cannot_be_opened_is_said(
     said: str, told: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["edit", said, "--saves", str(tmp_path)]) == 2
-    assert told in capsys.readouterr().err
+    assert told in Heard(capsys.readouterr().err)

@@ -10,6 +10,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.cli import check, registries
 from capgame.cli.app import run
@@ -50,7 +51,7 @@ sys.exit(main())"""
     assert (said.returncode, said.stderr) == (3, "")
     found = json.loads(said.stdout)
     assert [one["verdict"] for one in found["histories"]] == ["unknown", "valid"]
-    assert "it takes about 845 MB or more: allow more (ulimit -v)" in found["histories"][0]["why"]
+    assert quote("check.no-memory-of", needed=845) in Heard(found["histories"][0]["why"])
     wrong = [[it.get("type") for it in case if it.get("type")] for case in ElementTree.parse(junit).getroot()[0]]
     assert wrong == [["unknown"], []]
 
@@ -61,7 +62,7 @@ def test_memory_may_end_anywhere(part: str, histories: list[str], monkeypatch, c
     assert run(["check", histories[1], "--model", "register", "--json"]) == 3
     found = json.loads(capsys.readouterr().out)
     assert (found["verdict"], found["operations"]) == ("unknown", None)
-    assert found["why"].startswith("there was not enough memory")
+    assert Heard(found["why"]).startswith(quote("check.no-memory-of"))
 
 
 @pytest.mark.parametrize("error", [MemoryError, RecursionError])
@@ -71,9 +72,9 @@ def test_a_verdict_stands_without_its_explanation(error, histories: list[str], m
 
     monkeypatch.setattr(check, "explain", explain)
     assert run(["check", histories[1], "--model", "register"]) == 1
-    told = capsys.readouterr().out
-    assert told.startswith("invalid: ")
-    assert "not enough memory to say more about it" in told
+    told = Heard(capsys.readouterr().out)
+    assert told.startswith(quote("check.headline-invalid"))
+    assert quote("check.unexplained") in told
 
 
 def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch, capsys) -> None:
@@ -88,7 +89,7 @@ def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch
     said = capsys.readouterr()
     first, second, _ = said.out.splitlines()
     assert "a bug on our side: RecursionError: too deep" in first
-    assert second.startswith("valid: ")
+    assert Heard(second).startswith(quote("check.headline-valid"))
     assert "Traceback" in said.err
 
 
@@ -101,4 +102,4 @@ def test_no_command_crashes_with_the_exit_code_of_an_answer(error, code: int, mo
     assert run(["levels"]) == code
     said = capsys.readouterr().err
     assert ("Traceback" in said) == (code == 70)
-    assert said.splitlines()[-1].startswith("there was not enough memory" if code == 3 else "capgame has crashed")
+    assert Heard(said.splitlines()[-1]).startswith(quote("cli.no-memory") if code == 3 else "capgame has crashed")

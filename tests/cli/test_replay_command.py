@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import is_not, quote
 
 from capgame.game.result import RULES
 from capgame.levels.catalogue import find
@@ -43,10 +44,15 @@ def test_json_is_the_result_and_nothing_else(saved: str) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "code", "says"),
     [
-        ("outcome: won", "outcome: lost", 1, "outcome: the replay claims lost, the run has won"),
-        ("move: 16s", "move: 17s", 1, "second 17 is the first that differs"),
-        (f"rules: {RULES}", f"rules: {RULES + 1}", 3, "a newer capgame wrote it"),
-        ("move: 16s", "move: soon", 2, "-:7: move: 'soon' is not a verb"),
+        (
+            "outcome: won",
+            "outcome: lost",
+            1,
+            quote("records.claim-differs", key="outcome", claimed="lost", found="won"),
+        ),
+        ("move: 16s", "move: 17s", 1, quote("records.second-differs", second=17)),
+        (f"rules: {RULES}", f"rules: {RULES + 1}", 3, quote("records.newer")),
+        ("move: 16s", "move: soon", 2, "-:7: move: " + is_not("soon", "moves.a-verb")),
         ("seed: KIWI", "seed: \x1b[31m", 2, "-:6: character: 'U+001B'"),
         ("capgame replay 1", "\x1b]0;gone\x07", 2, "-:1: file: "),
     ],
@@ -69,7 +75,7 @@ def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(tmp_path: Path) ->
     said = capgame("replay", str(kept), "--json")
     assert said.returncode == 0
     assert json.loads(said.stdout)["outcome"] == "pending"
-    assert "the replay brought its own" in said.stderr
+    assert quote("cli.own-level") in said.stderr
 
 
 def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
@@ -84,9 +90,9 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
 @pytest.mark.parametrize(
     ("code", "exit_code", "says"),
     [
-        ("cap1:04XG", 2, "code: is not complete: its checksum does not match"),
+        ("cap1:04XG", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
         ("cap9:04XG", 3, "code: written in format 9"),
-        ("cap1:", 2, "code: is not complete"),
+        ("cap1:", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
     ],
 )
 def test_a_code_that_is_none_says_so(code: str, exit_code: int, says: str) -> None:

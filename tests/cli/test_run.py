@@ -10,8 +10,10 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, is_not, quote
 
 from capgame.cli.app import run
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -75,7 +77,7 @@ def test_a_play_is_run_whole(capsys: pytest.CaptureFixture[str]) -> None:
     assert document(["run", "first-cut", "--play", "reference", "--seed", "7", "--json"], capsys)["seed"] == "7"
     assert run(["run", "first-cut", "--play", "reference", "--strategy", "raft"]) == 2
     assert run(["run", "first-cut", "--play", "referense"]) == 2
-    assert "did you mean reference?" in capsys.readouterr().err
+    assert quote("errors.did-you-mean", names="reference") in Heard(capsys.readouterr().err)
 
 
 def test_everybody_gets_a_seed_of_their_own(capsys: pytest.CaptureFixture[str]) -> None:
@@ -99,29 +101,29 @@ def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFix
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        (["--strategy", "rafd"], "did you mean raft"),
+        (["--strategy", "rafd"], quote("errors.did-you-mean", names="raft")),
         (["--knob", "reads=local"], "reads"),
-        (["--knob", "reads=sometimes"], "one of log, index, lease, local"),
+        (["--knob", "reads=sometimes"], quote("strategies.takes-choice", words="log, index, lease, local")),
         (["--knob", "election-timeout=99s"], "election-timeout"),
-        (["--knob", "election-timeout=1"], "election-timeout: '1' is not a length of time with its unit"),
+        (["--knob", "election-timeout=1"], "election-timeout: " + is_not("1", "values.duration")),
         (["--seed", "KIWIKIWI"], "seed"),
         (["--seed", "U"], "seed"),
-        (["--move", "route eu n1"], "with its time"),
-        (["--move", "16s rout eu n1"], "did you mean route"),
+        (["--move", "route eu n1"], quote("moves.with-time")),
+        (["--move", "16s rout eu n1"], quote("errors.did-you-mean", names="route")),
         (["--move", "16s route eu"], "route"),
-        (["--move", "90s route eu n1"], "within the shift"),
-        (["--moves", "missing"], "a file that can be read"),
+        (["--move", "90s route eu n1"], quote("console.within-shift")),
+        (["--moves", "missing"], quote("errors.a-readable-file")),
         (["--until", "1:30"], "1m30s"),
         (["--expect", "stars are nice"], "PATH OP VALUE"),
         (["--history", "run.txt"], ".edn or .jsonl"),
-        (["--save", "no/such/folder"], "a file that can be written"),
+        (["--save", "no/such/folder"], quote("errors.a-writable-file")),
     ],
 )
 def test_bad_input_says_what_was_expected(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:
     """Exit 2, one message on standard error, nothing on standard output, no traceback."""
     assert run([*SHORT, *words] if "--until" not in words else ["run", "first-cut", *words]) == 2
     said = capsys.readouterr()
-    assert expected in said.err
+    assert expected in Heard(said.err)
     assert "Traceback" not in said.err
     assert not said.out
 
@@ -129,7 +131,7 @@ def test_bad_input_says_what_was_expected(words: list[str], expected: str, capsy
 def test_unknown_level_names_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
     """Exit 2."""
     assert run(["run", "first-cutt"]) == 2
-    assert "did you mean first-cut" in capsys.readouterr().err
+    assert quote("errors.did-you-mean", names="first-cut") in Heard(capsys.readouterr().err)
 
 
 def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
@@ -155,7 +157,7 @@ def test_a_person_is_told_where_a_run_was_saved(
         monkeypatch.setattr(getattr(sys, name), "isatty", lambda name=name: name != pipes)
     kept = tmp_path / "mine.capreplay"
     assert run(["run", "first-cut", "--until", "1s", "--save", str(kept), *words]) == 0
-    assert capsys.readouterr().err == (f"saved as {kept}, for capgame replay\n" if says else "")
+    assert capsys.readouterr().err == (say("cli.saved", path=kept) + "\n" if says else "")
 
 
 def test_a_saved_run_verifies_until_it_is_changed(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

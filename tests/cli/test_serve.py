@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from aiohttp.test_utils import TestClient, TestServer
+from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.levels.catalogue import find
@@ -22,7 +23,7 @@ def test_without_its_extra_it_says_how_to_get_it(
     monkeypatch.delitem(sys.modules, "capgame.web.server", raising=False)
     monkeypatch.setitem(sys.modules, "aiohttp", None)
     assert run(["serve", "--players", "0"]) == 2
-    assert "pip install 'capgame[web]'" in capsys.readouterr().err
+    assert quote("cli.serve-extra") in Heard(capsys.readouterr().err)
 
 
 @pytest.mark.parametrize(
@@ -30,19 +31,19 @@ def test_without_its_extra_it_says_how_to_get_it(
     [
         (["--players", "0"], "a whole number from 1 to 500"),
         (["--port", "http"], "a whole number from 1 to 65535"),
-        (["--url", "class.example"], "for example https://"),
-        (["--url", "http://[class/"], "for example https://"),
-        (["--level", "first-cut", "--seed", "KIWI", "--seed-per"], "leave one of the two out"),
+        (["--url", "class.example"], quote("cli.address-advice")),
+        (["--url", "http://[class/"], quote("cli.address-advice")),
+        (["--level", "first-cut", "--seed", "KIWI", "--seed-per"], quote("cli.leave-one-out")),
         (["--seed-per"], "say which level"),
-        (["--level", "-"], "an id or a file"),
-        (["--level", "frist-cut"], "did you mean first-cut?"),
+        (["--level", "-"], quote("cli.an-id-or-file")),
+        (["--level", "frist-cut"], quote("errors.did-you-mean", names="first-cut")),
         (["--level", "first-cut", "--seed", "?"], "a seed"),
     ],
 )
 def test_a_wrong_argument_is_told_at_once(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:
     """With what was expected."""
     assert run(["serve", *words]) == 2
-    assert expected in capsys.readouterr().err
+    assert expected in Heard(capsys.readouterr().err)
 
 
 def test_the_host_that_was_named_is_ours_and_so_is_a_level_in_a_file(
@@ -66,4 +67,4 @@ def test_the_host_that_was_named_is_ours_and_so_is_a_level_in_a_file(
     assert f"http://class.example:8000/results#{keys.results}\n" in said
     assert "--host" not in said
     assert run(["serve", "--level", str(mine), "--saves", str(tmp_path)]) == 0
-    assert "--host 0.0.0.0 lets others in" in capsys.readouterr().out
+    assert quote("cli.serve-only-here") in Heard(capsys.readouterr().out)

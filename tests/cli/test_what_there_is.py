@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.moves.verbs import VERBS
@@ -66,9 +67,9 @@ def test_every_fault_and_every_move_is_told_as_data(capsys: pytest.CaptureFixtur
 
 def test_a_move_says_in_words_too_which_strategies_know_it(capsys: pytest.CaptureFixture[str]) -> None:
     """Where not all of them do."""
-    words = " ".join(said(capsys, "moves").split())
-    assert "from one node to another (escrow)" in words
-    assert "agree on who belongs to the cluster (raft, chain)" in words
+    words = Heard(" ".join(said(capsys, "moves").split()))
+    assert quote("moves.rebalance") + " (escrow)" in words
+    assert quote("moves.reconfigure") + " (raft, chain)" in words
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 
 from capgame import files
 from capgame.cli.app import run
@@ -26,7 +27,7 @@ def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.Captur
         assert run([*QUICK, str(path)]) == 2
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
-    assert "mine.capreplay' is not a file that can be written" in capsys.readouterr().err
+    assert "mine.capreplay' is not " + quote("errors.a-writable-file") in Heard(capsys.readouterr().err)
     assert [file.read_text() for file in tmp_path.iterdir()] == ["old"]
     assert run([*QUICK, str(path)]) == 0
     assert path.read_text().startswith("capgame replay 1")
@@ -50,7 +51,7 @@ def test_a_full_disk_takes_no_runs_with_it(tmp_path: Path, capsys: pytest.Captur
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
     said = capsys.readouterr()
     assert "small" in said.out
-    assert "o.csv' is not a file that can be written" in said.err
+    assert quote("errors.is-not", value="…o.csv'", expected=quote("errors.a-writable-file")) in Heard(said.err)
 
 
 def test_a_full_disk_leaves_no_half_of_a_new_level(tmp_path: Path) -> None:

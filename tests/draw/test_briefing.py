@@ -8,6 +8,7 @@ import pytest
 from briefing_views import LEVELS, SCREENS, SMALL, WIDE, brief, picture
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from quotes import Heard, quote
 from rich.cells import cell_len
 
 from capgame.draw.briefing import PLAN, BriefingLook, draw_briefing, draw_paper
@@ -35,7 +36,7 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
     """Over both pages: every offer, every knob with its value in brackets, every bar with its time, the contract."""
     view = brief(LEVELS[level])
     pages = [draw_briefing(size, view, Look(ink=Ink.LINE), BriefingLook(page=page)).text() for page in (0, 1)]
-    shown = "\n".join(pages)
+    shown = Heard("\n".join(pages))
     for card in view.offers:
         assert f"[{card.name}]" in shown if card.chosen else card.name in shown
     for knob in view.knobs:
@@ -44,7 +45,13 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
     for day in view.good_day:
         assert f"{day.group[:6]}" in shown
         assert f"{day.f}  " in shown
-    for words in ("may go unanswered", "room for", "pay with", "nobody knows what", "n1"):
+    for words in (
+        quote("screens.may-fail"),
+        quote("screens.room-for"),
+        quote("screens.pay-with"),
+        "nobody knows what",
+        "n1",
+    ):
         assert words in shown
 
 
@@ -53,7 +60,9 @@ def test_every_level_has_room_for_what_was_promised_and_what_pays() -> None:
     levels = every()
     for level in levels:
         view = briefing_view(level, new=introduced(level, levels), tried=False)
-        assert "pay with" in draw_briefing((80, 24), view, Look(), BriefingLook()).text(), level.id
+        assert quote("screens.pay-with") in Heard(draw_briefing((80, 24), view, Look(), BriefingLook()).text()), (
+            level.id
+        )
 
 
 def test_an_answer_that_is_late_on_a_good_day_says_so() -> None:
@@ -74,17 +83,23 @@ def test_the_marked_knob_keeps_its_note_where_others_fold() -> None:
 
 def test_who_may_only_watch_is_told_no_price() -> None:
     view = brief()
-    text = draw_briefing((120, 40), replace(view, purse=replace(view.purse, verbs=())), Look(), BriefingLook()).text()
+    text = Heard(
+        draw_briefing((120, 40), replace(view, purse=replace(view.purse, verbs=())), Look(), BriefingLook()).text()
+    )
     assert "just watch" in text
-    assert "pay with" not in text
+    assert quote("screens.pay-with") not in text
 
 
 def test_hints_come_one_by_one() -> None:
     """In a box that says which of how many; there may be none."""
-    for asked, words in ((1, "Who is cut off?"), (2, "HINT 2 OF 2"), (9, "HINT 2 OF 2")):
-        assert words in draw_briefing((80, 24), brief(), Look(), BriefingLook(hints=asked)).text()
+    for asked, words in (
+        (1, "Who is cut off?"),
+        (2, quote("screens.hint-of", number=2, most=2)),
+        (9, quote("screens.hint-of", number=2, most=2)),
+    ):
+        assert words in Heard(draw_briefing((80, 24), brief(), Look(), BriefingLook(hints=asked)).text())
     none = brief(replace(SMALL, hints=()))
-    assert "There are no hints" in draw_briefing((80, 24), none, Look(), BriefingLook(hints=1)).text()
+    assert quote("screens.no-hints") in Heard(draw_briefing((80, 24), none, Look(), BriefingLook(hints=1)).text())
 
 
 def test_clicks_mean_offers_knobs_and_values() -> None:

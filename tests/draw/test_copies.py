@@ -7,6 +7,7 @@ from dataclasses import replace
 from capgame.draw.look import Look
 from capgame.draw.side import draw_copies
 from capgame.telling.shift_view import NodeView
+from capgame.words import say
 
 OLD = NodeView("n1", "a", "follower", False, 1, "t", 20, 5, forked=True, tail=(1,) * 20, committed=12)
 NEW = NodeView("n2", "b", "leader", True, 2, "t", 18, 0, tail=(1,) * 15 + (2,) * 3, committed=15)
@@ -24,8 +25,8 @@ def test_a_term_is_marked_as_one() -> None:
 
 
 def test_either_side_of_a_fork_may_die_until_one_is_committed() -> None:
-    assert drawn(OLD, NEW)[-1].strip() == "▓ 3 or ╳ 5 will be dropped"
-    assert drawn(OLD, replace(NEW, committed=16))[-1].strip() == "╳ 5 will be dropped"
+    assert drawn(OLD, NEW)[-1].strip() == "▓ 3 or ╳ 5 " + say("screens.dropped")
+    assert drawn(OLD, replace(NEW, committed=16))[-1].strip() == "╳ 5 " + say("screens.dropped")
 
 
 def test_committed_entries_stay_although_their_leader_is_gone() -> None:
@@ -34,4 +35,4 @@ def test_committed_entries_stay_although_their_leader_is_gone() -> None:
     orphan = replace(NEW, role="follower", leads=False, forked=True, committed=18)
     rows = drawn(deluded, orphan)
     assert ["╳" in row for row in rows[1:3]] == [True, False]
-    assert rows[-1].strip() == "╳ 5 will be dropped"
+    assert rows[-1].strip() == "╳ 5 " + say("screens.dropped")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from quotes import Heard, quote
 from shift_views import first_cut, look
 
 from capgame.draw.shift import draw_moves
@@ -20,5 +21,5 @@ def test_who_only_watches_is_shown_no_purse() -> None:
     for most in (4, 0):
         canvas = look().canvas(80, 2)
         draw_moves(canvas, replace(first_cut(), verbs=(), attention=AttentionView(most, most, None)), look())
-        shown.append("ATTENTION" in canvas.text())
+        shown.append(quote("screens.attention-head") in Heard(canvas.text()))
     assert shown == [True, False]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from quotes import Heard, quote
 from report_views import lost_by_uptime
 
 from capgame.telling.causes import ending
@@ -14,5 +15,5 @@ def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
     lost = lost_by_uptime()
     missing = lost.uptime.offered - lost.uptime.in_time
     heavy = replace(lost, uptime=replace(lost.uptime, spent=2 * missing + 0.5))
-    assert "which counts" not in ending(lost).sentence
+    assert quote("causes.missed-weighed") not in Heard(ending(lost).sentence)
     assert f"were not served in time, which counts as {2 * missing + 0.5:,}; the budget was " in ending(heavy).sentence

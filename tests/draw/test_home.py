@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 from report_views import home
 
 from capgame.draw.canvas import Ink
@@ -19,13 +20,13 @@ def test_after_the_last_level_there_is_more_to_do(size: tuple[int, int]) -> None
     """Stars and strategies that are left, and the commands that make, hunt and judge, each to its end."""
     stations = tuple(replace(station, stars=3 - place % 2, open=True) for place, station in enumerate(home().stations))
     view = replace(home(), stations=stations, unwon=(("A Small Cut", ("pb-async",)),))
-    text = draw_home(size, view, Look(ink=Ink.LINE)).text()
+    text = Heard(draw_home(size, view, Look(ink=Ink.LINE)).text())
     for words in (
-        "EVERY LEVEL WON", "6 stars to go", "A Small Cut with pb-async",
+        quote("screens.all-won"), "6 stars to go", "A Small Cut with pb-async",
         "capgame new my-level.yaml", "capgame soak --seconds 2000", "capgame check history.edn --model register",
     ):  # fmt: skip
         assert words in text, text
-    assert "EVERY LEVEL" not in draw_home(size, home(), Look(ink=Ink.LINE)).text()
+    assert quote("screens.all-won") not in Heard(draw_home(size, home(), Look(ink=Ink.LINE)).text())
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])

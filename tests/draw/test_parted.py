@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from quotes import Heard, quote
 from report_views import LEVEL, result
 
 from capgame.game.result import MoveMade, Result
@@ -22,6 +23,10 @@ def test_runs_part_at_the_first_move_that_one_of_them_has_alone() -> None:
     new = moved((16, "route eu n1"), (30, "route us n2"))
     view = both_view(old, new, LEVEL, "the run before")
     assert view.parted == 20 * S
-    assert view.changed[0].startswith(
-        "Identical until 0:20. Then: shed eu 50 at 0:20, shed eu 0 at 0:40 in the run before"
+    assert Heard(view.changed[0]).startswith(
+        quote(
+            "comparison.alike-until",
+            at="0:20",
+            moves=quote("comparison.moves", old="shed eu 50 at 0:20, shed eu 0 at 0:40", name="the run before"),
+        )
     )

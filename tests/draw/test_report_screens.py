@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from quotes import Heard, quote
 from report_views import (
     HELP_KEYS,
     LEVEL,
@@ -78,9 +79,9 @@ def test_every_cause_can_be_opened(size: tuple[int, int]) -> None:
 
 def test_the_worst_cause_is_open_at_once() -> None:
     """Without a selection the dearest cause is, and at 80 columns it alone has a sentence."""
-    text = draw_postmortem((80, 24), report(lost_by_uptime()), Look()).text()
+    text = Heard(draw_postmortem((80, 24), report(lost_by_uptime()), Look()).text())
     assert "▸  268 – refused, eu" in text
-    assert "writes got no answer" not in text
+    assert quote("refusals.unanswered", subject="writes") not in text
 
 
 def test_a_selection_out_of_range_is_the_nearest() -> None:
@@ -109,8 +110,8 @@ def test_offers_of_two_products_all_fit_on_their_row(size: tuple[int, int]) -> N
 
 def test_one_offer_is_no_choice() -> None:
     """What is not unlocked is neither offered nor drawn on the frontier."""
-    text = draw_postmortem((120, 40), report(lost_by_uptime(), unlocked=("raft",)), Look()).text()
-    assert "again with" not in text
+    text = Heard(draw_postmortem((120, 40), report(lost_by_uptime(), unlocked=("raft",)), Look()).text())
+    assert quote("report.again-with") not in text
     assert "pb-async" not in text
 
 
@@ -145,15 +146,15 @@ def test_help_fits_one_page_at_120() -> None:
     most = rows_above((80, 24), help_page(80, HELP_KEYS, look))
     pages = [help_screen((80, 24), look, top).text() for top in (0, most, most + 99)]
     assert most > 0
-    assert "type a move" in pages[0]
-    assert "settle" in pages[1]
+    assert quote("keys.type-a-move-tab-helps") in Heard(pages[0])
+    assert quote("help.settle-word") in Heard(pages[1])
     assert pages[1] == pages[2]
 
 
 def test_help_says_that_uptime_is_goodput() -> None:
     """Uptime is what was answered in time, and a wrong answer counts: truth pays for it."""
-    text = help_screen((120, 40), Look()).text()
-    assert "answered in time, right or wrong: goodput (yield)" in text
+    text = Heard(help_screen((120, 40), Look()).text())
+    assert quote("help.uptime") in text
 
 
 # -- parts
@@ -177,7 +178,16 @@ def test_the_bar_of_what_was_served_has_one_scale() -> None:
     draw_ceilings(canvas, 0, 0, 100, split)
     bar, legend = canvas.text().split("\n")
     assert [bar.count(glyph) for glyph in "█╱▒░"] == [88, 7, 3, 2]
-    assert legend == "█ served 88    ╱ a majority could have 7    ▒ one side could have 3    ░ any copy could have 2"
+    assert (
+        legend
+        == "█ served 88    ╱ "
+        + say("postmortem.majority-could")
+        + " 7    ▒ "
+        + say("postmortem.one-side-could")
+        + " 3    ░ "
+        + say("postmortem.any-copy-could")
+        + " 2"
+    )
 
 
 @given(st.lists(st.integers(0, 1_000_000), min_size=3, max_size=3), st.integers(10, 120))
@@ -198,7 +208,7 @@ def test_what_a_way_to_serve_reaches_is_told_only_above_what_was_served() -> Non
     lost = lost_by_uptime()
     ceilings = CeilingShares(majority=None, one_history=lost.uptime.value - 0.01, any_replica=1.0)
     seen = report(replace(lost, uptime=replace(lost.uptime, ceilings=ceilings)))
-    assert within_reach(seen.ceilings) == "within reach: any copy 100%"
+    assert within_reach(seen.ceilings) == say("report.reach", shares=say("causes.could-any-copy") + " 100%")
 
 
 def test_every_digit_is_three_by_three() -> None:
@@ -218,7 +228,7 @@ def crowd(*places: tuple[int, int]) -> tuple[FrontierPoint, ...]:
 def plotted(width: int, height: int, points: tuple[FrontierPoint, ...]) -> str:
     canvas = Canvas(width, height, NIGHT, Ink.LINE)
     draw_frontier(canvas, Rect(0, 0, width, height), points, (700, 850))
-    return canvas.text()
+    return Heard(canvas.text())
 
 
 @given(st.lists(st.tuples(HALF, HALF), max_size=5), st.integers(16, 80), st.integers(4, 24))
@@ -234,7 +244,17 @@ def test_names_on_the_frontier_never_overlap(places: list[tuple[int, int]], widt
 def test_a_roomy_frontier_names_every_run() -> None:
     """Four strategies at a distance are all named, and so are the win and both curves."""
     text = plotted(60, 20, crowd((100, 1000), (900, 20), (300, 400), (800, 900)))
-    for word in ("strategy-0", "strategy-1", "strategy-2", "strategy-3", "you", "won ★", "★★★", "uptime →", "100%"):
+    for word in (
+        "strategy-0",
+        "strategy-1",
+        "strategy-2",
+        "strategy-3",
+        quote("postmortem.you"),
+        quote("screens.won-corner"),
+        "★★★",
+        "uptime →",
+        "100%",
+    ):
         assert word in text
 
 
@@ -260,8 +280,8 @@ def test_the_corners_of_the_frontier_are_inside() -> None:
 def test_an_unknown_frontier_shows_the_player_alone() -> None:
     """Until the others are known there is one point, and the note says so."""
     view = postmortem_view(lost_by_truth(), LEVEL, None, None)
-    text = draw_postmortem((120, 40), view, Look()).text()
-    assert "only you so far" in text
+    text = Heard(draw_postmortem((120, 40), view, Look()).text())
+    assert quote("postmortem.only-you") in text
     assert "◉ you" in text
 
 
@@ -276,7 +296,7 @@ def test_a_move_that_came_to_nothing_is_not_counted() -> None:
     refused = MoveMade(20_000_000, "route eu n3", "refused", "eu is there already")
     run = replace(won(), moves=(*won().moves, refused))
     text = draw_postmortem((120, 40), postmortem_view(run, LEVEL, None, None), Look()).text()
-    assert " · 1 move · " in text.splitlines()[0]
+    assert " · " + quote("screens.moves", count=1) + " · " in Heard(text.splitlines()[0])
     assert "route eu n1" in text  # the course of the shift has the same moves as the title
     assert "route eu n3" not in text
 
@@ -289,4 +309,4 @@ def test_a_run_that_was_watched_is_nobody_s_best() -> None:
         assert "best" not in text
         assert "you, raft" not in text
         again = postmortem_view(run, LEVEL, frontier(), 700, watched=True)
-        assert "best 700" in draw_postmortem((120, 40), again, Look()).text()
+        assert quote("screens.best-score", best=700) in Heard(draw_postmortem((120, 40), again, Look()).text())

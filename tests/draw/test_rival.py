@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 from shift_views import first_cut, look, two_products
 
 from capgame.draw.shift import draw_shift
@@ -38,5 +39,7 @@ def test_why_the_clock_stands_is_said_whole_before_who_is_ahead(view: ShiftView,
 def test_of_several_products_only_points_are_compared() -> None:
     """The other run may have shown another one."""
     title, *rows = top(two_products(), 40)
-    assert "40 points ahead of the old run" in title
+    assert quote("screens.count-points", count=40) + " " + quote(
+        "screens.ahead-of", name=quote("console.old-run")
+    ) in Heard(title)
     assert not any("│" in row for row in rows)

@@ -8,6 +8,7 @@ import pytest
 from golden import hold
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from quotes import Heard, quote
 from report_views import LEVEL, lost_by_truth
 
 from capgame.draw.canvas import Canvas, Ink, Rect
@@ -25,11 +26,12 @@ VIEW = SequenceView(
     charged=True,
     key="k7",
     steps=(
-        Step(12 * S, "fault", "n3 was cut off from n1 and n2."),
+        Step(12 * S, "fault", quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "."),
         Step(13 * S, "move", "Your “promote n3” takes effect: n3 takes over.", ("n3",)),
-        Step(14 * S, "ok", "us3 wrote k7=v57, acknowledged by n1. Its message to n3 was lost.", ("us3", "n1"), "w v57"),
+        Step(14 * S, "ok", "us3 wrote k7=v57, acknowledged by n1. " + quote("story.message-was-lost", nodes="n3"),
+            ("us3", "n1"), "w v57"),
         Step(15 * S, "wrong", "eu5 read k7=v41 from n3, although v57 had been there.", ("eu5", "n3"), "r v41"),
-        Step(42 * S, "lost", "n1 discards it, and no replica has it any more.", ("n1",)),
+        Step(42 * S, "lost", quote("story.give-up", nodes="n1", count=1), ("n1",)),
     ),
     lines=(
         Line("us3", False), Line("n1", True, (False, False, True, True, False)), Line("n3", True, (False,) * 5),
@@ -50,13 +52,13 @@ def test_the_page_looks_as_it_did() -> None:
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 def test_no_sentence_is_cut(size: tuple[int, int]) -> None:
-    shown = " ".join(draw_sequence_page(size, report(), 0, VIEW, Look()).text().split())
+    shown = Heard(" ".join(draw_sequence_page(size, report(), 0, VIEW, Look()).text().split()))
     assert all(step.sentence in shown for step in VIEW.steps)
 
 
 def test_while_the_run_is_played_again_the_sentence_is_there_already() -> None:
-    text = draw_sequence_page((120, 40), report(), 0, None, Look(), ready=False).text()
-    assert "Replaying the shift" in text
+    text = Heard(draw_sequence_page((120, 40), report(), 0, None, Look(), ready=False).text())
+    assert quote("report.sequence-waiting") in text
     assert report().causes[0].sentence.split()[-1] in text
 
 

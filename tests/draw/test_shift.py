@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from quotes import Heard, quote
 from rich.cells import cell_len
 from shift_views import VIEWS, first_cut, fork, look, one_region, picking, routed, three_regions
 
@@ -59,11 +60,13 @@ def test_what_the_player_has_set_is_on_a_narrow_chip_too(nodes: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("size", "words"), [((120, 40), "57% of budget left"), ((80, 24), "57% left")], ids=["120", "80"]
+    ("size", "words"),
+    [((120, 40), "57% " + quote("screens.of-budget-left")), ((80, 24), "57% left")],
+    ids=["120", "80"],
 )
 def test_the_share_of_a_budget_says_that_it_is_what_is_left(size: tuple[int, int], words: str) -> None:
     """Beside it stands another share, the uptime itself."""
-    assert words in draw_shift(size, first_cut(), look()).text()
+    assert words in Heard(draw_shift(size, first_cut(), look()).text())
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
@@ -142,21 +145,23 @@ def test_the_headline_is_read_to_its_end_before_the_keys_that_have_room() -> Non
 
 def test_trouble_is_told_without_colour() -> None:
     """In line ink a refused group, a routed one and a wall are different text, not different hues."""
-    page = draw_shift((120, 40), first_cut(), look(Ink.LINE)).text()
+    page = Heard(draw_shift((120, 40), first_cut(), look(Ink.LINE)).text())
     calm = draw_shift((120, 40), routed(), look(Ink.LINE)).text()
     assert "╱" * 20 in page
     assert "╱" * 20 not in calm
-    assert "✕ CUT 3.4s" in page
+    assert quote("screens.wall-cut") + " 3.4s" in page
     assert "╳" * 10 in draw_shift((120, 40), fork(), look(Ink.LINE)).text()
 
 
 def test_the_words_are_those_of_the_screens_page() -> None:
     """Budgets, ages and prices are said in people's words."""
-    page = draw_shift((120, 40), fork(), look()).text()
-    for words in ("UPTIME  98.1%  promised 95%", "62% of budget left", "gone in 9s   38% of budget left", "✕ CUT 4.6s",
-                  "score 705", "▸ 0:24.6 / 1:30  1×", "+1 in 7s", "#418 +9", "who holds what"):  # fmt: skip
+    page = Heard(draw_shift((120, 40), fork(), look()).text())
+    for words in ("UPTIME 98.1% " + quote("screens.promised", share="95%"), "62% " + quote("screens.of-budget-left"),
+        quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"), quote("screens.wall-cut")
+        + " 4.6s",
+                  "score 705", "▸ 0:24.6 / 1:30  1×", "+1 in 7s", "#418 +9", quote("screens.who-holds")):  # fmt: skip
         assert words in page
-    assert "SPENT 140%" in draw_shift((80, 24), three_regions(), look()).text()
+    assert quote("screens.budget-spent", percent=140) in Heard(draw_shift((80, 24), three_regions(), look()).text())
 
 
 def test_a_node_alone_in_its_region_has_its_wall_in_the_gutter() -> None:
@@ -202,10 +207,10 @@ def test_pairs_of_regions_own_the_gutter(sides: tuple[tuple[str, ...], ...], lyi
 
 def test_a_cut_of_single_links_is_marked_on_them() -> None:
     """A ring round n5, crosses on n2-n3, and arrows that stop on the way from n1 to n4."""
-    page = draw_shift((120, 40), one_region(), look()).text()
+    page = Heard(draw_shift((120, 40), one_region(), look()).text())
     assert page.count("╳╳╳") == 1
     assert page.count("▸▸╳") == 1
-    assert page.count("✕ CUT") == 1
+    assert page.count(quote("screens.wall-cut")) == 1
 
 
 def test_a_wall_grows_from_its_middle() -> None:

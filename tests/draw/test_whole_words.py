@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from quotes import Heard, quote
 from report_views import report as view_of
 from report_views import won
 
@@ -62,8 +63,8 @@ def test_long_names_of_many_nodes_are_told_apart_in_space_time() -> None:
 
 def test_the_title_names_a_night_whole_or_leaves_out_what_matters_less() -> None:
     shown = replace(view_of(won()), title="The King Who Did Not Know", place="2·3", seed="SATIN")
-    title = words(draw_postmortem((80, 24), shown, LOOK)).splitlines()[0]
-    assert "  raft · night SATIN  " in title
+    title = Heard(words(draw_postmortem((80, 24), shown, LOOK)).splitlines()[0])
+    assert " raft · " + quote("screens.night", night="SATIN") + " " in title
 
 
 def test_of_a_cause_that_is_not_selected_whole_sentences_are_told() -> None:

@@ -7,6 +7,7 @@ import pytest
 from capgame.game.ceilings import Ceiling
 from capgame.game.refusals import Cause, causes
 from capgame.history.operation import Completion, Operation
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 
 MS = 1_000
@@ -57,7 +58,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             26 * S,
             26 * S,
             Ceiling.ONE_HISTORY,
-            "its answer took 812 ms; 400 ms were promised.",
+            say("refusals.late-once", took=812, promised=400),
         ),
         Cause(
             "refused: no primary in reach", "west", 1, 60 * S, 60 * S, Ceiling.NOBODY, "reads had no primary in reach."
@@ -71,7 +72,7 @@ def test_what_is_late_is_measured_by_what_was_promised_alike() -> None:
     writes = [op(9, 0, Completion.OK, took=2_000 * MS, f="write")]
     writes[0].deadline_us = 1_000 * MS
     (cause,) = causes([*reads, *writes], [Ceiling.MAJORITY] * 4)
-    assert cause.sentence == "half of the reads took 500 ms or more; 400 ms were promised."
+    assert cause.sentence == say("refusals.late", subject="reads", took=500, promised=400)
 
 
 def test_silence_names_whom_was_asked() -> None:
@@ -80,20 +81,22 @@ def test_silence_names_whom_was_asked() -> None:
     assert (cause.cause, cause.count) == ("unanswered", 3)
     assert cause.sentence == "reads and writes got no answer from n1 and n2."
     many = [op(number, number, None, asked=f"n{number}") for number in range(1, 4)]
-    assert causes(many, [Ceiling.MAJORITY] * 3)[0].sentence == "reads got no answer from any replica."
+    assert causes(many, [Ceiling.MAJORITY] * 3)[0].sentence == say(
+        "refusals.unanswered", subject="reads", nodes=say("refusals.any-replica")
+    )
 
 
 def test_what_may_have_happened_says_why_nobody_knows() -> None:
     (cause,) = causes([op(1, 0, Completion.INFO, f="write", why="n2 has not answered in time")], [Ceiling.MAJORITY])
     assert (cause.cause, cause.sentence) == (
         "unanswered: n2 has not answered in time",
-        "writes got no answer: n2 has not answered in time.",
+        say("refusals.unanswered-why", subject="writes", why="n2 has not answered in time"),
     )
 
 
 def test_a_refusal_that_is_no_lack_is_quoted() -> None:
     (cause,) = causes([op(1, 0, Completion.FAIL, f="write", why="n1 is fenced")], [Ceiling.MAJORITY])
-    assert cause.sentence == "writes were refused: n1 is fenced."
+    assert cause.sentence == say("refusals.refused", subject="writes", why="n1 is fenced")
 
 
 def test_the_largest_comes_first_and_ties_go_by_name() -> None:
@@ -131,5 +134,5 @@ def test_every_workload_has_a_word_for_many_of_what_is_asked(
 ) -> None:
     refused = [op(number, 0, Completion.FAIL, f=f, why="n1 is fenced") for number, f in enumerate(asked, 1)]
     (cause,) = causes(refused, [Ceiling.MAJORITY] * len(refused), WORKLOADS[workload].plural)
-    assert cause.sentence == f"{subject} were refused: n1 is fenced."
+    assert cause.sentence == say("refusals.refused", subject=subject, why="n1 is fenced")
     assert set(WORKLOADS[workload].nouns) <= set(WORKLOADS[workload].operations)

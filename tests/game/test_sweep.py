@@ -6,10 +6,10 @@ import csv
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 from results import made
 
 from capgame.cli.app import run
-from capgame.errors import BadInput
 from capgame.game.grid import Swept, nights, points, values
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
@@ -35,7 +35,7 @@ def test_a_range_means_every_value_between(strategy: str, knob: str, text: str, 
 
 
 def test_a_range_that_goes_down_is_refused() -> None:
-    with pytest.raises(BadInput, match="from its low end"):
+    with refusal("console.a-range"):
         values(STRATEGIES["quorum"].knobs["r"], "4..2", ())
 
 
@@ -57,7 +57,7 @@ def test_a_strategy_without_the_knob_is_there_to_compare() -> None:
         ("dynamo-lww", (("r", "3"),)),
         ("raft", (("r", ""),)),
     ]
-    with pytest.raises(BadInput, match="'q' is not a knob of dynamo-lww or raft"):
+    with refusal(is_not("q", "console.a-knob-of", offers="dynamo-lww or raft")):
         list(points(level, offers, {"q": "1"}, 1))
 
 
@@ -93,7 +93,9 @@ def test_a_run_without_a_result_is_named(monkeypatch: pytest.MonkeyPatch, capsys
     monkeypatch.setattr("capgame.game.grid.run_level", lose)
     asked = ("--strategies", "raft", "--seeds", "1", "--jobs", "1", "--knob", "pre-vote=off")
     assert run(["sweep", str(SMALL), *asked]) == 3
-    assert "raft, pre-vote=off, night KIWI: no result: the process that played it was killed" in capsys.readouterr().err
+    assert quote(
+        "cli.sweep-no-result", point="…raft, pre-vote=off, " + quote("cli.night", seed="KIWI"), why=quote("pool.killed")
+    ) in Heard(capsys.readouterr().err)
 
 
 def test_what_begins_like_a_formula_stays_text() -> None:

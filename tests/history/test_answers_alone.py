@@ -5,10 +5,10 @@ from __future__ import annotations
 import io
 
 import pytest
+from quotes import is_not, refusal
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget, Result
-from capgame.errors import BadInput
 from capgame.history.read import read
 
 
@@ -53,5 +53,5 @@ def test_what_timed_out_may_have_been_read() -> None:
     ids=["others were invoked", "no transaction"],
 )
 def test_an_answer_that_should_have_a_question_is_refused(text: str) -> None:
-    with pytest.raises(BadInput, match="h:1:1: process: '0' is not waiting for an answer"):
+    with refusal("h:1:1: process: " + is_not("0", "formats.waiting")):
         read(io.BytesIO(text.encode()), "h")

@@ -6,6 +6,7 @@ import pytest
 
 from capgame.errors import BadInput
 from capgame.history.read import read
+from capgame.words import say
 
 EDN = "{{:process 3, :type :{0}, :f :txn, :value {1}}}\n"
 LOG = "3\t:{0}\t:txn\t{1}\n"
@@ -68,4 +69,4 @@ def test_a_step_may_be_spelt_in_full_in_the_answer() -> None:
 def test_an_ok_without_a_value_says_nothing_of_reads() -> None:
     recorded = read(io.BytesIO(written("edn", "ok", "nil")), "h")
     assert [step[1:] for step in recorded.operations[0].value] == [(7, 1), (9, 2)]
-    assert recorded.notes == ("1 transaction answered with ok and no value: what was read is unknown",)
+    assert recorded.notes == (say("formats.silent", count=1),)

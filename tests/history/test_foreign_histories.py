@@ -6,6 +6,7 @@ import io
 import re
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -171,22 +172,28 @@ def test_what_is_wrong_in_what_others_write_is_found(what: str) -> None:
 REFUSED = {
     "transactions": (
         calls((":txn", "[[:append 1 2] [:r 1 nil]]", "nil")),
-        "h:1: register: operation 1: 'txn' is not read or write",
+        "h:1: "
+        + quote("checkers.operation-of", model="register", id=1)
+        + ": "
+        + quote("errors.is-not", value="'txn'", expected="read or write"),
     ),
     "another operation": (calls((":write", "1", "1"), (":enqueue", "1", "1")), "h:3: register: operation 2: 'enqueue'"),
     "a test": (
         "{:valid? true, :history [" + WRITE + "]}",
-        "h:1:1: :process: is not there: the map has :valid? :history",
+        "h:1:1: :process: " + quote("errors.is-not-at-all", expected=quote("formats.in-map", known=":valid? :history")),
     ),
     "the results of a test": (
         "{:stats {:valid? true}, :valid? false}",
-        "the map has :stats :valid? — these are a test's results: check the history.edn next to them",
+        quote("formats.in-map", known=":stats :valid?") + " — " + quote("formats.results"),
     ),
     "no process at all": (
         '{"type":"invoke","f":"write","value":1}',
         'the object has type, f, value — an operation is {"process":0,"type":"invoke","f":"read","value":null}',
     ),
-    "no process": (WRITE.replace("process 0", "process nil"), "h:1:11: :process: 'nil' is not a whole number"),
+    "no process": (
+        WRITE.replace("process 0", "process nil"),
+        "h:1:11: :process: " + is_not("nil", "formats.a-process"),
+    ),
 }
 
 
@@ -195,7 +202,7 @@ def test_what_cannot_be_judged_is_refused_with_the_reason(what: str) -> None:
     text, message = REFUSED[what]
     with pytest.raises(BadInput) as caught:
         judged(text, "register")
-    assert message in str(caught.value)
+    assert message in Heard(caught.value)
 
 
 STEPS = (("append", 4, 1), ("r", 5, None)), (("append", 4, 1), ("r", 5, (1, 2)))

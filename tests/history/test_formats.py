@@ -6,8 +6,8 @@ import io
 from fractions import Fraction
 
 import pytest
+from quotes import is_not, quote, refusal
 
-from capgame.errors import BadInput
 from capgame.history.formats.edn import Reader
 from capgame.history.formats.source import Source
 from capgame.history.operation import TRUE, Completion, Literal
@@ -123,7 +123,12 @@ def test_a_pair_is_a_value_where_not_all_are_pairs_of_a_key():
     assert seen(history(write + read_))[0] == (0, "write", "", (1, 2), None, "")
     assert seen(history(write))[0] == (0, "write", "1", 2, None, "")
     assert seen(history(write, keyed=False))[0] == (0, "write", "", (1, 2), None, "")
-    with pytest.raises(BadInput, match=r"h\.edn:1:1: value: 'nil' is not \[key value\] — say --values plain"):
+    with refusal(
+        "h.edn:1:1: value: "
+        + quote("errors.is-not", value="'nil'", expected="[key value]")
+        + " — "
+        + quote("formats.plain-advice")
+    ):
         history(read_, keyed=True)
 
 
@@ -142,7 +147,7 @@ def test_a_file_is_read_piece_by_piece():
     found = history("".join(lines))
     assert [op.value for op in found.operations] == [f"ä{'€' * (n % 700)}" for n in range(3_000)]
     assert list(found.lines) == list(range(1, 3_001))
-    with pytest.raises(BadInput, match=r"h\.edn:3001:23: :type: ':maybe' is not :invoke, :ok, :fail or :info"):
+    with refusal("h.edn:3001:23: :type: " + is_not(":maybe", "formats.a-type")):
         history("".join(lines) + "{:process 7,    :type :maybe, :f :read}")
 
 

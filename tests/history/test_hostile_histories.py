@@ -7,6 +7,7 @@ import io
 import time
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.history.read import read
@@ -15,7 +16,7 @@ from capgame.history.read import read
 def refused(content: bytes, format_: str | None = None) -> str:
     with pytest.raises(BadInput) as caught:
         read(io.BytesIO(content), "bad", format_)
-    return str(caught.value)
+    return Heard(caught.value)
 
 
 INVOKE = b"{:process 3, :type :invoke, :f :write, :value 1}\n"
@@ -25,60 +26,142 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
 @pytest.mark.parametrize(
     ("content", "message"),
     [
-        (b"", "bad:1:1: history: is not there: the file is empty"),
-        (b" \n\t\n", "bad:1:1: history: is not there: the file is empty"),
-        (b"hello", "bad:1:1: history: 'hello' is not a history in a known format"),
-        (INVOKE + b"{:process \0 3}", "bad:2:11: history: 'NUL' is not a character of a text"),
-        (INVOKE + b"; caf\xe9\n", "bad:2:6: history: 'byte 0xe9' is not text in UTF-8"),
-        (INVOKE.decode().encode("utf-16") + b"\x00\xd8", "bad:2:1: history: 'byte 0x00' is not text in UTF-16"),
-        (gzip.compress(INVOKE, mtime=0)[:-9], "bad:1:1: history: 'gzip' is not complete"),
-        (b"\x1f\x8b" + INVOKE, "bad:1:1: history: 'gzip' is not complete"),
-        (INVOKE + b"; \xe2\x82", "bad:2:3: history: 'byte 0xe2' is not text in UTF-8"),
-        (INVOKE + INVOKE, "bad:2:1: process: '3' is not free to invoke: its operation of line 1 has not completed"),
-        (b"{:process 3, :type :ok, :f :write, :value 1}", "bad:1:1: process: '3' is not waiting for an answer"),
-        (INVOKE + b" {:process 3, :type :ok, :f :cas, :value 1}", "bad:2:2: f: 'cas' is not write, which process 3"),
-        (b"{:process 3, :type :invoke}", "bad:1:1: :f: is not there: the map has :process :type"),
-        (b"{:process 3.5, :type :invoke, :f :read}", "bad:1:11: :process: '3.5' is not a whole number, or :nemesis"),
-        (b"{:process 3, :type :start, :f :read}", "bad:1:20: :type: ':start' is not :invoke, :ok, :fail or :info"),
-        (b"{:process 3, :type :invoke, :f 7}", "bad:1:32: :f: '7' is not a keyword"),
-        (b"{:process 3, :type :invoke, :f :read, :time :now}", "bad:1:45: :time: ':now' is not a number of nanosec"),
-        (b"{:process 3, :process 4, :type :invoke, :f :read}", "bad:1:1: EDN: ':process' is not given once: every key"),
-        (b"{:process 3, :type :invoke, :f :read, :value}", "bad:1:1: EDN: '{' is not a map: a key has no value"),
-        (b"{:process 3, :type :invoke, :f :write, :value #{1 1}}", "bad:1:47: EDN: '1' is not given once: every elem"),
-        (b"{:process 3, :type :invoke, :f :write, :value ##Inf}", "bad:1:47: EDN: '##Inf' is not a finite number"),
-        (b"{:process 3, :type :invoke, :f :write, :value 1e999}", "bad:1:47: EDN: '1e999' is not a finite number"),
-        (b"{:process 3, :type :invoke, :f :write, :value 1/0}", "bad:1:47: EDN: '1/0' is not a finite number"),
-        (b"{:process 3, :type :invoke, :f :write, :value 12x}", "bad:1:47: EDN: '12x' is not a number, a keyword"),
-        (b"{:process 3, :type :invoke, :f :write, :value " + b"9" * 9_999 + b"}", "is not a finite number of at most"),
-        (b'{:process 3, :type :invoke, :f :write, :value "\\q"}', "is not a string with EDN's escapes"),
-        (b'{:process 3, :type :invoke, :f :write, :value "abc}\n', "is not a string that ends"),
-        (b"[" + INVOKE, "bad:2:1: EDN: is not complete: its ] is missing"),
-        (b"[" + INVOKE + b"] 5", "bad:2:3: EDN: '5' is not the end"),
-        (b"[" + INVOKE + b"}", "bad:2:1: history: '}' is not an operation"),
-        (b"{:process 3, :type [:invoke}", "bad:1:28: EDN: '}' is not ] — the [ of line 1 is open"),
-        (b"{:process 3", "is not complete — the file ends in the middle of a form"),
-        (INVOKE + b"#_", "is not complete — the file ends in the middle of a form"),
-        (b"[1 2 3]", "bad:1:2: history: '1' is not an operation — each is a map"),
-        (b"{:a " + b"[" * 200_000, "is not nested at most 100 deep"),
-        (b"[" * 1_000_000, "bad:1:2: history: '[' is not an operation"),
-        (b"{" * 1_000_000, "is not nested at most 100 deep"),
-        (b'{"process":1,"type":"invoke","f":"write","value":NaN}', "bad:1:1: number: 'NaN' is not finite"),
-        (b'{"process":1,"type":"invoke","f":"write","value":1e999}', "bad:1:1: number: '1e999' is not finite"),
-        (b'{"process":1,"process":2}', "bad:1:1: key: 'process' is not given once in an object"),
-        (b'{"process":1,"type":"invoke"', "bad:1:29: JSON: is not one object per line"),
-        (b'[{"process":1}]', 'bad:1:1: "type": is not there'),
-        (b'[{"process":1,\n"type" 3}]', "bad:2:8: JSON: '3}]' is not one object per line, or an array of them"),
-        (b'[{"process":1,"type":"invoke","f":"w"}', "bad:1:39: JSON: is not an object, an operation — is the file cut"),
-        (b'{"process":1,"type":"invoke","f":"w","value":' + b"[" * 100_000, "is not nested at most 100 deep"),
-        (b'{"process":true,"type":"invoke","f":"w"}', "bad:1:1: \"process\": 'true' is not a whole number"),
-        (b'{"process":1,"f":"w"}', 'bad:1:1: "type": is not there: the object has process, f'),
+        (b"", "bad:1:1: history: " + quote("errors.is-not-at-all", expected=quote("formats.empty"))),
+        (b" \n\t\n", "bad:1:1: history: " + quote("errors.is-not-at-all", expected=quote("formats.empty"))),
+        (b"hello", "bad:1:1: history: " + is_not("hello", "formats.a-known-format")),
+        (INVOKE + b"{:process \0 3}", "bad:2:11: history: " + is_not("NUL", "formats.a-character")),
+        (INVOKE + b"; caf\xe9\n", "bad:2:6: history: " + is_not("byte 0xe9", "formats.text-in", encoding="UTF-8")),
+        (
+            INVOKE.decode().encode("utf-16") + b"\x00\xd8",
+            "bad:2:1: history: " + is_not("byte 0x00", "formats.text-in", encoding="UTF-16"),
+        ),
+        (
+            gzip.compress(INVOKE, mtime=0)[:-9],
+            "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected="complete"),
+        ),
+        (b"\x1f\x8b" + INVOKE, "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected="complete")),
+        (INVOKE + b"; \xe2\x82", "bad:2:3: history: " + is_not("byte 0xe2", "formats.text-in", encoding="UTF-8")),
+        (INVOKE + INVOKE, "bad:2:1: process: " + is_not("3", "formats.free", first=1)),
+        (b"{:process 3, :type :ok, :f :write, :value 1}", "bad:1:1: process: " + is_not("3", "formats.waiting")),
+        (
+            INVOKE + b" {:process 3, :type :ok, :f :cas, :value 1}",
+            "bad:2:2: f: " + is_not("cas", "formats.invoked", f="write", process=3),
+        ),
+        (
+            b"{:process 3, :type :invoke}",
+            "bad:1:1: :f: " + quote("errors.is-not-at-all", expected=quote("formats.in-map", known=":process :type")),
+        ),
+        (b"{:process 3.5, :type :invoke, :f :read}", "bad:1:11: :process: " + is_not("3.5", "formats.a-process")),
+        (b"{:process 3, :type :start, :f :read}", "bad:1:20: :type: " + is_not(":start", "formats.a-type")),
+        (b"{:process 3, :type :invoke, :f 7}", "bad:1:32: :f: " + is_not("7", "formats.a-keyword")),
+        (
+            b"{:process 3, :type :invoke, :f :read, :time :now}",
+            "bad:1:45: :time: " + is_not(":now", "formats.nanoseconds"),
+        ),
+        (
+            b"{:process 3, :process 4, :type :invoke, :f :read}",
+            "bad:1:1: EDN: " + is_not(":process", "formats.once-per-map"),
+        ),
+        (b"{:process 3, :type :invoke, :f :read, :value}", "bad:1:1: EDN: " + is_not("{", "formats.a-whole-map")),
+        (
+            b"{:process 3, :type :invoke, :f :write, :value #{1 1}}",
+            "bad:1:47: EDN: " + is_not("1", "formats.once-per-set"),
+        ),
+        (
+            b"{:process 3, :type :invoke, :f :write, :value ##Inf}",
+            "bad:1:47: EDN: " + is_not("##Inf", "formats.a-finite-number"),
+        ),
+        (
+            b"{:process 3, :type :invoke, :f :write, :value 1e999}",
+            "bad:1:47: EDN: " + is_not("1e999", "formats.a-short-number"),
+        ),
+        (
+            b"{:process 3, :type :invoke, :f :write, :value 1/0}",
+            "bad:1:47: EDN: " + is_not("1/0", "formats.a-short-number"),
+        ),
+        (b"{:process 3, :type :invoke, :f :write, :value 12x}", "bad:1:47: EDN: " + is_not("12x", "formats.a-value")),
+        (
+            b"{:process 3, :type :invoke, :f :write, :value " + b"9" * 9_999 + b"}",
+            quote("errors.is-not", expected=quote("formats.a-short-number")),
+        ),
+        (
+            b'{:process 3, :type :invoke, :f :write, :value "\\q"}',
+            quote("errors.is-not", expected=quote("formats.escapes")),
+        ),
+        (
+            b'{:process 3, :type :invoke, :f :write, :value "abc}\n',
+            quote("errors.is-not", expected=quote("formats.a-closed-string")),
+        ),
+        (
+            b"[" + INVOKE,
+            "bad:2:1: EDN: " + quote("errors.is-not-at-all", expected=quote("formats.unclosed", close="]")),
+        ),
+        (b"[" + INVOKE + b"] 5", "bad:2:3: EDN: " + is_not("5", "formats.the-end")),
+        (b"[" + INVOKE + b"}", "bad:2:1: history: " + is_not("}", "formats.an-operation")),
+        (
+            b"{:process 3, :type [:invoke}",
+            "bad:1:28: EDN: "
+            + quote("errors.is-not", value="'}'", expected="]")
+            + " — "
+            + quote("formats.still-open", begin="[", line=1),
+        ),
+        (b"{:process 3", quote("errors.is-not-at-all", expected="complete") + " — " + quote("formats.ends-early")),
+        (INVOKE + b"#_", quote("errors.is-not-at-all", expected="complete") + " — " + quote("formats.ends-early")),
+        (b"[1 2 3]", "bad:1:2: history: " + is_not("1", "formats.an-operation") + " — " + quote("formats.each-a-map")),
+        (b"{:a " + b"[" * 200_000, quote("errors.is-not", expected=quote("formats.nested", depth=100))),
+        (b"[" * 1_000_000, "bad:1:2: history: " + is_not("[", "formats.an-operation")),
+        (b"{" * 1_000_000, quote("errors.is-not", expected=quote("formats.nested", depth=100))),
+        (
+            b'{"process":1,"type":"invoke","f":"write","value":NaN}',
+            "bad:1:1: number: " + is_not("NaN", "formats.finite"),
+        ),
+        (
+            b'{"process":1,"type":"invoke","f":"write","value":1e999}',
+            "bad:1:1: number: " + is_not("1e999", "formats.finite"),
+        ),
+        (b'{"process":1,"process":2}', "bad:1:1: key: " + is_not("process", "formats.once-in-object")),
+        (
+            b'{"process":1,"type":"invoke"',
+            "bad:1:29: JSON: " + quote("errors.is-not-at-all", expected=quote("formats.objects")),
+        ),
+        (b'[{"process":1}]', 'bad:1:1: "type": ' + quote("errors.is-not-at-all", expected=quote("formats.in-object"))),
+        (b'[{"process":1,\n"type" 3}]', "bad:2:8: JSON: " + is_not("3}]", "formats.objects")),
+        (
+            b'[{"process":1,"type":"invoke","f":"w"}',
+            "bad:1:39: JSON: "
+            + quote("errors.is-not-at-all", expected=quote("formats.an-object"))
+            + " — "
+            + quote("formats.cut-off"),
+        ),
+        (
+            b'{"process":1,"type":"invoke","f":"w","value":' + b"[" * 100_000,
+            quote("errors.is-not", expected=quote("formats.nested", depth=100)),
+        ),
+        (
+            b'{"process":true,"type":"invoke","f":"w"}',
+            'bad:1:1: "process": ' + is_not("true", "formats.a-json-process"),
+        ),
+        (
+            b'{"process":1,"f":"w"}',
+            'bad:1:1: "type": '
+            + quote("errors.is-not-at-all", expected=quote("formats.in-object", known="process, f")),
+        ),
         (b"INFO jepsen.util - 3\t:invoke\t:read\n", "bad:1:20: operation:"),
-        (b"INFO jepsen.util - x\t:invoke\t:read\tnil\n", "bad:1:20: process: 'x' is not a whole number"),
-        (b"INFO jepsen.util - 3\t:invke\t:read\tnil\n", "bad:1:22: type: ':invke' is not one of :invoke"),
-        (b"INFO jepsen.util - 3\t:invoke\tread\tnil\n", "bad:1:30: f: 'read' is not a keyword"),
-        (b"INFO jepsen.util - 3\t:invoke\t:cas\t[1 2\n", "bad:1:35: EDN: is not complete"),
-        (b"INFO jepsen.util - 3\t:invoke\t:cas\t1 2\n", "bad:1:35: value: '1 2' is not one value"),
-        (b'{:process 0, :type :invoke, :f :read, :key "0"}', "is not put, append or get"),
+        (b"INFO jepsen.util - x\t:invoke\t:read\tnil\n", "bad:1:20: process: " + is_not("x", "formats.a-process")),
+        (
+            b"INFO jepsen.util - 3\t:invke\t:read\tnil\n",
+            "bad:1:22: type: " + is_not(":invke", "formats.one-of", types=":invoke…"),
+        ),
+        (b"INFO jepsen.util - 3\t:invoke\tread\tnil\n", "bad:1:30: f: " + is_not("read", "formats.an-f")),
+        (
+            b"INFO jepsen.util - 3\t:invoke\t:cas\t[1 2\n",
+            "bad:1:35: EDN: " + quote("errors.is-not-at-all", expected="complete"),
+        ),
+        (b"INFO jepsen.util - 3\t:invoke\t:cas\t1 2\n", "bad:1:35: value: " + is_not("1 2", "check.one-value")),
+        (
+            b'{:process 0, :type :invoke, :f :read, :key "0"}',
+            quote("errors.is-not", expected=quote("formats.a-kv-operation")),
+        ),
     ],
 )
 def test_what_is_wrong_is_said_where_it_stands(content: bytes, message: str) -> None:
@@ -87,7 +170,7 @@ def test_what_is_wrong_is_said_where_it_stands(content: bytes, message: str) -> 
 
 
 def test_a_key_value_history_needs_its_keys() -> None:
-    assert "bad:1:1: :key: is not there" in refused(READ, "porcupine-kv")
+    assert "bad:1:1: :key: " + quote("errors.is-not-at-all", expected="there") in refused(READ, "porcupine-kv")
 
 
 def test_a_remark_without_an_invocation_is_passed_over() -> None:
@@ -131,5 +214,7 @@ def test_a_line_of_a_megabyte_is_read_in_time(content: bytes) -> None:
 )
 def test_a_key_that_stands_twice_is_seen_however_it_is_written(twice: bytes) -> None:
     content = b'{"process":1,"type":"invoke",' + twice + b"}"
-    assert "is not given once in an object" in refused(content)
-    assert "is not given once in an object" in refused(b'{"process":1,"type":"invoke","f":"a\\":b",' + twice + b"}")
+    assert quote("errors.is-not", expected=quote("formats.once-in-object")) in refused(content)
+    assert quote("errors.is-not", expected=quote("formats.once-in-object")) in refused(
+        b'{"process":1,"type":"invoke","f":"a\\":b",' + twice + b"}"
+    )

@@ -6,10 +6,10 @@ import io
 from collections.abc import Callable
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.checkers.models import MODELS, otherwise
 from capgame.checkers.verdict import Budget
-from capgame.errors import BadInput
 from capgame.history.operation import Recorded
 from capgame.history.read import read
 
@@ -73,7 +73,7 @@ def test_a_line_without_its_key_has_that_of_its_question_or_answer(
     clean, found = history(written(KEYED)), history(written(without(**values)))
     assert found.operations == clean.operations
     assert (clean.notes, len(found.notes)) == ((), 1)
-    assert f"the key is missing in line {line}:" in found.notes[0]
+    assert quote("formats.key-missing", lines=line) in Heard(found.notes[0])
 
 
 def test_an_answer_of_nil_without_a_key_says_nothing() -> None:
@@ -88,7 +88,7 @@ def test_an_answer_of_nil_without_a_key_says_nothing() -> None:
 def test_an_update_that_nobody_names_the_key_of_may_have_been_of_any(values: dict[str, str]) -> None:
     found = history(edn(without(**values)))
     assert judged(found) == "valid"
-    assert "neither request nor answer names it" in found.notes[0]
+    assert quote("formats.nameless") in Heard(found.notes[0])
     assert [found.lines[op.id - 1] for op in found.operations] == list(found.lines)
 
 
@@ -99,14 +99,14 @@ def test_a_read_that_nobody_names_the_key_of_says_nothing() -> None:
 
 
 def test_an_answer_about_another_key_is_refused() -> None:
-    with pytest.raises(BadInput, match=r"h:6:1: answer: '\[7 2\]' is not about 6, which process 1 asked for in line 5"):
+    with refusal("h:6:1: answer: " + is_not("[7 2]", "formats.about-key", key=6, process=1, line=5)):
         history(edn(without(_5="[7 2]")))
 
 
 def test_a_file_with_keys_in_a_few_lines_is_refused_unless_somebody_says_what_they_are() -> None:
     plain = [(0, "invoke", "write", "9"), (0, "ok", "write", "9"), (0, "invoke", "read", "nil"), (0, "ok", "read", "9")]
     text = edn([*plain, *plain, *KEYED[:2], *KEYED[4:6]])
-    with pytest.raises(BadInput, match=r"h:11:1: value: '\[6 2\]' .* --values keyed or plain says how to read it"):
+    with refusal("h:11:1: value: '[6 2]' …" + quote("formats.values-advice")):
         history(text)
     assert judged(history(text, keyed=True)) == "valid"
     assert history(text, keyed=False).operations[-1].value == (6, 2)

@@ -7,6 +7,7 @@ import json
 from typing import Any
 
 import pytest
+from quotes import is_not, quote, refusal
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -44,7 +45,9 @@ def test_calls_and_returns_are_the_only_clock(lines: bool) -> None:
 
 
 def test_what_a_number_means_is_asked_and_never_guessed() -> None:
-    with pytest.raises(BadInput, match=r"h:1:1: Op: '1' is not the name of an operation — .* --operation 1=read"):
+    with refusal(
+        "h:1:1: Op: " + is_not("1", "formats.an-operation-name") + " — " + quote("formats.operation-advice", spelt=1)
+    ):
         history([operation(0, 0, 1, 1, "a")], {"0": "read"})
     assert history([operation(0, 0, 1, "write", "a")]).operations[0].f == "write"
 
@@ -85,9 +88,25 @@ def test_requests_of_etcds_robustness_tests_are_reads_and_writes() -> None:
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"Return": -1}, "Call: '0, and Return -1' is not a number of nanoseconds"),
-        ({"Input": {}}, "Op: is not there: the Input has no fields"),
-        ({"Input": 5}, "Input: '5' is not an object with Op, Key and Value"),
+        (
+            {"Return": -1},
+            (
+                "Call: "
+                + quote(
+                    "errors.is-not",
+                    value="'" + quote("formats.call-and-return", call=0, end=-1) + "'",
+                    expected=quote("formats.a-call"),
+                )
+            ).pattern,
+        ),
+        (
+            {"Input": {}},
+            (
+                "Op: "
+                + quote("errors.is-not-at-all", expected=quote("formats.in-input", known=quote("formats.no-fields")))
+            ).pattern,
+        ),
+        ({"Input": 5}, ("Input: " + is_not("5", "formats.an-input")).pattern),
     ],
 )
 def test_what_is_no_operation_is_refused(change: dict[str, Any], said: str) -> None:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable
 
 import pytest
+from quotes import Heard, quote, refusal
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -193,7 +194,7 @@ def test_clients_one_after_the_other_are_put_in_order(text: str) -> None:
         (1, 1, 0, 1), (2, 1, 2, 3), (3, 2, 4, 5)
     ]  # fmt: skip
     assert (list(found.lines), found.where(2)) == ([1, 5, 3], "h:5")
-    assert "--order lines" in found.notes[0]
+    assert quote("formats.sorted") in Heard(found.notes[0])
     assert judged(text) == "valid"
     assert judged(text, by_lines=True) == "invalid"
 
@@ -220,7 +221,7 @@ def test_a_key_that_stands_in_the_answer_alone_is_that_of_the_question() -> None
 
 def test_an_answer_about_another_key_is_refused() -> None:
     text = lines_of('0,"type":"invoke","f":"read","key":"y"', '0,"type":"ok","f":"read","key":"x","value":1')
-    with pytest.raises(BadInput, match=r"h:2:.*is not y, which line 1 asked about"):
+    with refusal("h:2:…" + quote("errors.is-not", expected=quote("formats.asked-about", key="y", line=1))):
         history(text)
 
 

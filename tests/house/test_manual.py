@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from golden import hold
+from quotes import quote
 
 from capgame.cli.manual import manual_page, narrow, topics
 from capgame.levels.editor_schema import rows
@@ -45,7 +46,7 @@ def test_the_page_of_commands_is_in_the_readers_language() -> None:
 
 def test_each_topic_is_listed() -> None:
     assert {line.split()[0] for line in capgame("docs").stdout.splitlines()[1:]} == {"commands", *topics()}
-    assert "did you mean levels" in capgame("docs", "level").stderr
+    assert quote("errors.did-you-mean", names="levels") in capgame("docs", "level").stderr
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.levels.catalogue import find
 from capgame.levels.guide import help_at, instant_at, place_of
@@ -37,8 +38,12 @@ def test_the_first_word_that_fits(before: str, first: str | None) -> None:
 
 
 def test_the_key_under_the_cursor_is_told_also_from_within_its_value() -> None:
-    assert help_at(place_of(f"{FAULT}for: 2"), LEVEL).says.startswith("for: how long it holds")
-    assert "how often its customers ask" in help_at(place_of("cluster:\n  regions:\n    us: {clients: 2"), None).says
+    assert Heard(help_at(place_of(f"{FAULT}for: 2"), LEVEL).says).startswith(
+        "for: " + quote("reference.how-long-it-holds")
+    )
+    assert quote("reference.how-often-its-customers") in Heard(
+        help_at(place_of("cluster:\n  regions:\n    us: {clients: 2"), None).says
+    )
 
 
 def test_examples_are_told_from_all_that_may_be_said() -> None:

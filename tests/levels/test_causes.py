@@ -6,6 +6,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
+from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -14,6 +15,7 @@ from capgame.levels.night import NIGHTS, as_if, night, nights_with, pages, play_
 from capgame.lint.linter import Remembered, lint
 from capgame.playground.cluster_form import of_one_night
 from capgame.pool.pool import ThisProcess
+from capgame.words import say
 
 LEVEL = load_file(Path(__file__).parent / "two-causes.yaml")
 CUT = next(nights_with(LEVEL, "cut"))
@@ -63,13 +65,13 @@ def test_what_a_cause_decides_is_in_the_hash_and_its_prose_is_not():
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
-        ("if: dead,", "if: deaf,", r"faults\[0\].if: 'deaf' is not a cause of this level.*dead"),
-        ("back., if: cut", "back., if: cut or gone", r"pages\[0\].if: 'gone' is not a cause"),
-        ("n1 if cut", "n1 if cat", r"plays\[2\].moves\[2\]: 'cat' is not a cause"),
+        ("if: dead,", "if: deaf,", ("faults[0].if: " + is_not("deaf", "loader.a-cause") + "…dead").pattern),
+        ("back., if: cut", "back., if: cut or gone", ("pages[0].if: " + is_not("gone", "loader.a-cause")).pattern),
+        ("n1 if cut", "n1 if cat", ("plays[2].moves[2]: " + is_not("cat", "loader.a-cause")).pattern),
         ("n1 if cut", "n1", r"plays\[2\].moves\[2\]"),  # page 2 does not ring where n1 is dead
         ("page 2 + 2s", "page 3 + 2s", r"plays\[2\].moves\[2\]"),
-        ("cause: cut,", "cause: cut, seed: ELK,", "for use with `seed`"),
-        ("{south: 1/s}", "{west: 1/s}", "'west' is not a region with customers"),
+        ("cause: cut,", "cause: cut, seed: ELK,", quote("cli.with", other="`seed`").pattern),
+        ("{south: 1/s}", "{west: 1/s}", is_not("west", "loader.a-region-with-customers").pattern),
         ("  dead: {was: n1 was dead.}\n", "", "2 to 8 causes"),
     ],
 )
@@ -98,4 +100,4 @@ def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
 
 
 def test_the_lint_tells_of_a_long_quiet_end():
-    assert ("quiet-end", "the end of the shift (dead)") in found(changed("duration: 40s", "duration: 50s"))[0]
+    assert ("quiet-end", say("lint.the-end") + " (dead)") in found(changed("duration: 40s", "duration: 50s"))[0]

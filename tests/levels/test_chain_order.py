@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -42,7 +43,9 @@ def test_the_order_is_part_of_what_a_replay_checks() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "complaint"), [("[n1, n1]", "named once"), ("[n1, n99]", "a node of this level")], ids=("twice", "unknown")
+    ("said", "complaint"),
+    [("[n1, n1]", "named once"), ("[n1, n99]", quote("loader.a-node-here").pattern)],
+    ids=("twice", "unknown"),
 )
 def test_who_cannot_stand_in_it_is_refused(said: str, complaint: str) -> None:
     with pytest.raises(BadInput, match=complaint):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.setting import topology
@@ -45,7 +46,7 @@ def complaint(was: str, now: str) -> str:
     assert was in CHAIR
     with pytest.raises(BadInput) as refused:
         load_text(TEXT + CHAIR.replace(was, now), "c.yaml")
-    return str(refused.value)
+    return Heard(refused.value)
 
 
 def filled(level: Level, word: str) -> list[str]:
@@ -70,22 +71,49 @@ def test_a_script_costs_what_its_words_do() -> None:
     assert price_of((*chair.script, *asleep), chair.words, topology(level)) == 4
     longer = load_text(TEXT + "faults: [{at: 4s, pause: n1, for: 7s}, {at: 4s, pause: n1}]").faults
     assert price_of(longer[:1], chair.words, topology(level)) == 2
-    with pytest.raises(BadInput, match="'pause n1' is not a fault that its words allow"):
+    with refusal(is_not("pause n1", "loader.an-allowed-fault")):
         price_of(longer, chair.words, topology(level))
 
 
 @pytest.mark.parametrize(
     ("was", "now", "says"),
     [
-        ("par: 3", "par: 2", "chair.par: '2' is not what `script` costs — write 3"),
-        ("par: 3", "par: 3\n  holds: 2", "chair: is not consistent: it has a par, and it holds"),
-        ("cut: n2 n1 | *", "cut: n2 | n1", "chair.script: 'cut n2 | n1' is not a fault that its words allow"),
-        ("{pause: X, for: 6s}", "{pause: W}", "c.yaml:18:35: chair.words.pause.is.pause: 'W' is not a node or region"),
-        ("{pause: X, for: 6s}", "{pause: X, at: 6s}", "chair.words.pause.is: 'at' is not a key of a word"),
-        ("{cut: X Y | *}", "{cut: X Y Z | *}", "chair.words.split.is: 'X Y Z | *' is not possible on this cluster"),
-        ("price: 1, is: {pause", "price: 0, is: {pause", "chair.words.pause.price: '0' is not a whole number from 1"),
-        ("par: 3", "par: 3\n  breaks: [no-bugs]", "chair.breaks[0]: 'no-bugs' is not a contract or a kind of wrong"),
-        ("par: 3", "par: 3\n  remedy: rafd", "chair.remedy: 'rafd' is not an offer of this level — did you mean raft"),
+        (
+            "par: 3",
+            "par: 2",
+            "chair.par: " + is_not("2", "loader.script-cost") + " — " + quote("loader.write", example=3),
+        ),
+        (
+            "par: 3",
+            "par: 3\n  holds: 2",
+            "chair: " + quote("errors.is-not-at-all", expected=quote("loader.par-and-holds")),
+        ),
+        ("cut: n2 n1 | *", "cut: n2 | n1", "chair.script: " + is_not("cut n2 | n1", "loader.an-allowed-fault")),
+        (
+            "{pause: X, for: 6s}",
+            "{pause: W}",
+            "c.yaml:18:35: chair.words.pause.is.pause: " + is_not("W", "faults.node-or-region"),
+        ),
+        ("{pause: X, for: 6s}", "{pause: X, at: 6s}", "chair.words.pause.is: " + is_not("at", "loader.a-word-key")),
+        (
+            "{cut: X Y | *}",
+            "{cut: X Y Z | *}",
+            "chair.words.split.is: " + is_not("X Y Z | *", "loader.possible-on-cluster"),
+        ),
+        (
+            "price: 1, is: {pause",
+            "price: 0, is: {pause",
+            "chair.words.pause.price: " + is_not("0", "errors.a-number-between", least=1),
+        ),
+        ("par: 3", "par: 3\n  breaks: [no-bugs]", "chair.breaks[0]: " + is_not("no-bugs", "loader.a-contract-or-kind")),
+        (
+            "par: 3",
+            "par: 3\n  remedy: rafd",
+            "chair.remedy: "
+            + is_not("rafd", "loader.an-offer-here")
+            + " — "
+            + quote("errors.did-you-mean", names="raft"),
+        ),
     ],
 )
 def test_what_is_wrong_is_said_at_its_key(was: str, now: str, says: str) -> None:
@@ -101,4 +129,6 @@ def test_only_what_changes_the_game_is_in_the_hash() -> None:
 
 
 def test_a_puzzle_has_no_causes():
-    assert "is not possible in a puzzle" in complaint("chair:\n", "causes: {x: {was: One.}, y: {was: Two.}}\nchair:\n")
+    assert quote("errors.is-not-at-all", expected=quote("chair.no-causes")) in complaint(
+        "chair:\n", "causes: {x: {was: One.}, y: {was: Two.}}\nchair:\n"
+    )

@@ -9,6 +9,7 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.expect import Expectation, Failed, Held
@@ -137,30 +138,66 @@ def test_a_timed_claim_knows_its_instant_and_arguments() -> None:
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [
-        ("", "expectation: is not PATH OP VALUE or AT FUNCTION OP VALUE"),
-        ("stars", "expectation: 'stars' is not PATH OP VALUE"),
-        ("stars is", "expectation: 'stars is' is not PATH OP VALUE"),
-        ("stars == 3", "expectation: 'stars == 3' is not PATH OP VALUE"),
-        ("star is 3", "path: 'star' is not a key of the result — did you mean stars?"),
-        ("counts.stale is 3", "path: 'counts.stale' is not a key of the result — did you mean counts.stale-read"),
-        ("stars is high", "value: 'high' is not a number such as 20"),
-        ("uptime >= 0.93", "share: '0.93' is not a percentage — write 93%"),
-        ("outcome > lost", "operator: '>' is not usable here: outcome has no order"),
-        ("uptime >= none", "operator: '>=' is not usable here"),
-        ("leader is n1", "expectation: 'leader is n1' is not complete: it has no instant — write for example `24s"),
-        ("24s ledaer is n1", "function: 'ledaer' is not one that can be asked of an instant — did you mean leader?"),
-        ("24 leader is n1", "at: '24' is not a time of the shift with its unit — write 24s"),
-        ("24s term is 3", "term: 'nothing' is not term(node) — write term(node)"),
-        ("24s leader(n1) is n1", "leader: 'n1' is not leader — write leader"),
-        ("24s served(eu, 2) is 1%", "window: '2' is not a length of time with its unit — write 2s or 2ms"),
+        ("", "expectation: " + quote("errors.is-not-at-all", expected=quote("loader.an-expectation"))),
+        ("stars", "expectation: " + is_not("stars", "loader.an-expectation")),
+        ("stars is", "expectation: " + is_not("stars is", "loader.an-expectation")),
+        ("stars == 3", "expectation: " + is_not("stars == 3", "loader.an-expectation")),
+        (
+            "star is 3",
+            "path: " + is_not("star", "loader.a-result-key") + " — " + quote("errors.did-you-mean", names="stars"),
+        ),
+        (
+            "counts.stale is 3",
+            "path: "
+            + is_not("counts.stale", "loader.a-result-key")
+            + " — "
+            + quote("errors.did-you-mean", names="counts.stale-read…"),
+        ),
+        ("stars is high", "value: " + is_not("high", "loader.kind-number")),
+        (
+            "uptime >= 0.93",
+            "share: " + is_not("0.93", "values.share") + " — " + quote("moves.write-usage", usage="93%"),
+        ),
+        ("outcome > lost", "operator: " + is_not(">", "loader.no-order", found="outcome")),
+        ("uptime >= none", "operator: " + is_not(">=", "loader.no-order")),
+        (
+            "leader is n1",
+            "expectation: "
+            + is_not("leader is n1", "loader.no-instant")
+            + " — "
+            + quote("loader.example", example="`24s…"),
+        ),
+        (
+            "24s ledaer is n1",
+            "function: " + is_not("ledaer", "loader.a-function") + " — " + quote("errors.did-you-mean", names="leader"),
+        ),
+        ("24 leader is n1", "at: " + is_not("24", "values.instant") + " — " + quote("moves.write-usage", usage="24s")),
+        (
+            "24s term is 3",
+            "term: "
+            + quote("errors.is-not", value="'nothing'", expected="term(node)")
+            + " — "
+            + quote("loader.write", example="term(node)"),
+        ),
+        (
+            "24s leader(n1) is n1",
+            "leader: "
+            + quote("errors.is-not", value="'n1'", expected="leader")
+            + " — "
+            + quote("loader.write", example="leader"),
+        ),
+        (
+            "24s served(eu, 2) is 1%",
+            "window: " + is_not("2", "values.duration") + " — " + quote("moves.write-usage", usage="2s or 2ms"),
+        ),
         ("24s served(eu", "— quote this"),
-        ("24s alive(n1) is maybe", "value: 'maybe' is not yes or no"),
+        ("24s alive(n1) is maybe", "value: " + is_not("maybe", "loader.kind-answer")),
     ],
 )
 def test_what_is_no_claim_is_refused_in_words(text: str, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         Expectation.parse(text)
-    assert complaint in str(refused.value)
+    assert complaint in Heard(refused.value)
 
 
 @given(st.text(max_size=60))

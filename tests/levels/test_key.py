@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Annotated
 
 import pytest
+from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.file_model import model_of
@@ -12,6 +13,7 @@ from capgame.levels.names import names_of
 from capgame.levels.products import read_checked
 from capgame.levels.value_types import Length, count
 from capgame.levels.yaml_reader import read_yaml
+from capgame.words import say
 
 
 @dataclass(frozen=True)
@@ -34,9 +36,21 @@ def test_a_file_spells_the_fields_that_are_keys() -> None:
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [
-        ("litres: 9", "k.yaml:1:9: litres: '9' is not a whole number from 1 to 5 — write it in digits"),
+        (
+            "litres: 9",
+            "k.yaml:1:9: litres: "
+            + is_not("9", "errors.a-number-between", least=1, most=5)
+            + " — "
+            + quote("cli.in-digits"),
+        ),
         ("boils-in: 1s", "k.yaml:1:1: kettle: is not complete: litres is missing — add `litres: 2`"),
-        ("litres: 1\nowner: me", "k.yaml:2:1: key: 'owner' is not a key of a kettle — choose from litres, boils-in"),
+        (
+            "litres: 1\nowner: me",
+            "k.yaml:2:1: key: "
+            + is_not("owner", "loader.a-key-of-a", what="kettle")
+            + " — "
+            + quote("errors.choices", names="litres, boils-in", count=2),
+        ),
     ],
 )
 def test_what_is_wrong_is_said_with_its_place(text: str, complaint: str) -> None:
@@ -48,8 +62,10 @@ def test_what_is_wrong_is_said_with_its_place(text: str, complaint: str) -> None
 def test_authors_and_editors_are_told_of_it() -> None:
     assert [declared.row() for declared in keys_of(Kettle).values()] == [
         Row("", "1 to 5", "", "how much it holds"),
-        Row("", "a time", "1m30s", "how long one waits"),
+        Row("", say("reference.a-time"), "1m30s", "how long one waits"),
     ]
     schema = model_of(Kettle).model_json_schema()
     assert schema["required"] == ["litres"]
-    assert schema["properties"]["boils-in"]["description"] == "how long one waits — a time (default: 1m30s)"
+    assert schema["properties"]["boils-in"]["description"] == say(
+        "reference.says-default", help="how long one waits", takes=say("reference.a-time"), default="1m30s"
+    )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.load import load_bytes, load_text
@@ -30,7 +31,7 @@ def cases() -> list[tuple[str, str, str]]:
 def complaint_of(text: str) -> str:
     with pytest.raises(BadInput) as refused:
         load_text(text, "harbour.yaml")
-    return str(refused.value)
+    return Heard(refused.value)
 
 
 @pytest.mark.parametrize(("was", "now", "complaint"), cases())
@@ -73,12 +74,16 @@ def test_one_mistake_is_one_complaint(was: str, now: str) -> None:
 
 def test_a_knob_out_of_range_says_the_range() -> None:
     complaint = complaint_of(HARBOUR.replace("pre-vote: on", "election-timeout: 1h"))
-    assert complaint.startswith("harbour.yaml:12:40: strategies.raft.election-timeout: '1h' is not a time from ")
+    assert complaint.startswith(
+        "harbour.yaml:12:40: strategies.raft.election-timeout: " + is_not("1h", "strategies.takes-time")
+    )
 
 
 def test_a_play_sets_a_knob_out_of_range_before_it_sets_one_that_no_plan_may() -> None:
     complaint = complaint_of(HARBOUR.replace("{election-timeout: 2s}", "{reads: never}"))
-    assert complaint.startswith("harbour.yaml:36:20: plays[1].knobs.reads: 'never' is not one of ")
+    assert complaint.startswith(
+        "harbour.yaml:36:20: plays[1].knobs.reads: " + is_not("never", "strategies.takes-choice")
+    )
 
 
 def test_a_play_that_names_a_strategy_takes_its_first_offer() -> None:
@@ -88,30 +93,41 @@ def test_a_play_that_names_a_strategy_takes_its_first_offer() -> None:
 
 def test_strings_of_a_level_cannot_steer_the_terminal() -> None:
     complaint = complaint_of(HARBOUR.replace("seed: oil", 'seed: "\\e[31m\\u202eoil"'))
-    assert complaint.startswith("harbour.yaml:17:7: seed: '?[31m?oil' is not a seed")
+    assert complaint.startswith("harbour.yaml:17:7: seed: " + is_not("?[31m?oil", "values.seed-length"))
 
 
 @pytest.mark.parametrize(
     ("data", "complaint"),
     [
-        (b"", "x.yaml:1:1: file: is not a level: it is empty"),
-        (b"# nothing\n", "x.yaml:1:1: file: is not a level: it is empty"),
-        (b"- a\n", "x.yaml:1:1: file: is not a level: it has to be keys with values"),
-        (b"a: \0", "x.yaml:1:4: character: 'U+0000' is not one that a level may contain"),
-        (b"a: b\nc: \xff\xfe", "x.yaml:2:4: text: 'byte 0xff' is not UTF-8"),
-        (b"a: b\n---\nc: d\n", "x.yaml:2:1: document: '---' is not the only one in its file"),
-        (b"a: " + b"[" * 5000, "x.yaml:1:2001: line: is not at most 2,000 characters long"),
-        (b"a: " + b"[" * 1000, "x.yaml:1:20: nesting: is not at most 16 deep"),
-        (b"a: &a [x]\nb: [*a, *a]\n", "x.yaml:1:4: anchor: '&a' is not allowed: levels have no anchors"),
-        (b"? [a]\n: b\n", "x.yaml:1:3: key: is not one word: it is a list or a mapping"),
-        (b'a: "\\UFFFFFFFF"\n', "x.yaml:1:1: file: is not YAML"),
-        (b"a: 1\n" * 2_000_000, "x.yaml:1:1: file: is not at most 1,000,000 bytes"),
+        (b"", "x.yaml:1:1: file: " + quote("errors.is-not-at-all", expected=quote("loader.empty"))),
+        (b"# nothing\n", "x.yaml:1:1: file: " + quote("errors.is-not-at-all", expected=quote("loader.empty"))),
+        (b"- a\n", "x.yaml:1:1: file: " + quote("errors.is-not-at-all", expected=quote("loader.no-mapping"))),
+        (b"a: \0", "x.yaml:1:4: character: " + is_not("U+0000", "loader.a-character")),
+        (b"a: b\nc: \xff\xfe", "x.yaml:2:4: text: " + quote("errors.is-not", value="'byte 0xff'", expected="UTF-8")),
+        (b"a: b\n---\nc: d\n", "x.yaml:2:1: document: " + is_not("---", "loader.only-document")),
+        (
+            b"a: " + b"[" * 5000,
+            "x.yaml:1:2001: line: "
+            + quote("errors.is-not-at-all", expected=quote("loader.a-short-line", line_max=2000)),
+        ),
+        (
+            b"a: " + b"[" * 1000,
+            "x.yaml:1:20: nesting: " + quote("errors.is-not-at-all", expected=quote("loader.depth", depth_max=16)),
+        ),
+        (b"a: &a [x]\nb: [*a, *a]\n", "x.yaml:1:4: anchor: " + is_not("&a", "loader.no-anchor")),
+        (b"? [a]\n: b\n", "x.yaml:1:3: key: " + quote("errors.is-not-at-all", expected=quote("loader.key-word"))),
+        (b'a: "\\UFFFFFFFF"\n', "x.yaml:1:1: file: " + quote("errors.is-not-at-all", expected="YAML…")),
+        (
+            b"a: 1\n" * 2_000_000,
+            "x.yaml:1:1: file: "
+            + quote("errors.is-not-at-all", expected=quote("records.within-bytes", bytes_max=1000000)),
+        ),
     ],
 )
 def test_what_is_hardly_yaml_is_refused_quickly_and_in_words(data: bytes, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         load_bytes(data, "x.yaml")
-    assert str(refused.value).startswith(complaint)
+    assert Heard(refused.value).startswith(complaint)
 
 
 def test_numbers_of_any_length_are_texts() -> None:

@@ -8,12 +8,14 @@ from dataclasses import fields, is_dataclass
 from pathlib import Path
 
 import pytest
+from quotes import is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.levels import catalogue
 from capgame.levels.expect import Expectation
 from capgame.levels.level import Level, RateStep
 from capgame.levels.load import load_file, load_text
+from capgame.words import say
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 
@@ -137,18 +139,20 @@ def test_a_level_in_a_folder_of_ones_own_is_found_and_listed(tmp_path: Path) -> 
 
 def test_a_file_that_is_not_named_for_its_level_is_refused(tmp_path: Path) -> None:
     (tmp_path / "port.yaml").write_text(HARBOUR)
-    with pytest.raises(BadInput, match="id: 'harbour' is not the name of its file, port"):
+    with refusal("id: " + is_not("harbour", "loader.file-name", name="port")):
         catalogue.find("port", (tmp_path,))
 
 
 def test_an_unknown_id_names_the_nearest() -> None:
-    with pytest.raises(BadInput, match=r"level: 'first-cat' is not the id of a level — did you mean first-cut"):
+    with refusal(
+        "level: " + is_not("first-cat", "records.a-level-id") + " — " + quote("errors.did-you-mean", names="first-cut…")
+    ):
         catalogue.find("first-cat")
 
 
 @pytest.mark.parametrize("name", ["missing.yaml", "\0.yaml", "."])
 def test_a_path_that_cannot_be_read_is_bad_input(name: str, tmp_path: Path) -> None:
-    with pytest.raises(BadInput, match="is not"):
+    with refusal("errors.is-not"):
         load_file(tmp_path / name)
 
 
@@ -170,4 +174,4 @@ def test_a_deadline_without_its_unit_is_one_finding_under_its_own_key(deadline: 
     with pytest.raises(BadInput) as refused:
         load_text(catalogue.find("first-cut").source.replace("deadline: 400ms", f"deadline: {deadline}"))
     (problem,) = refused.value.problems
-    assert (problem.thing, problem.advice) == (thing, "write 250s or 250ms")
+    assert (problem.thing, problem.advice) == (thing, say("moves.write-usage", usage="250s or 250ms"))

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 
-import pytest
+from quotes import refusal
 
-from capgame.errors import BadInput
 from capgame.levels.catalogue import find
 from capgame.levels.load import load_text
 
@@ -16,5 +15,5 @@ def test_locks_without_a_resource_are_refused() -> None:
     assert load_text(text).cluster.resource
     without = re.sub(r"^  resource: .*\n", "", text, flags=re.MULTILINE)
     assert without != text
-    with pytest.raises(BadInput, match="resource is missing"):
+    with refusal("loader.resource-missing"):
         load_text(without)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -93,31 +94,32 @@ def test_the_console_may_open_with_the_pager() -> None:
 @pytest.mark.parametrize(
     ("was", "now", "told"),
     [
-        ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: '12s..8s' is not a range from low"),
+        ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: " + is_not("12s..8s", "faults.ascending")),
         ("at: 8s..12s", "at: 30s..50s", "x:17:10: faults[0].at: '30s..50s' is not within the shift of 40s"),
         ("fault 1 + 20s", "fault 2 + 20s", "faults[1].at: 'fault 2 + 20s' is not after a fault that is listed before"),
         ("fault 1 + 20s", "fault 1 + 30s", "x:18:10: faults[1].at: 'fault 1 + 30s' is not within the shift of 40s"),
-        ("fault 1 + 20s", "fault 1 + 1s, say: x", "is not read: `warn` tells its symptom alone"),
-        ("crash: n1 or n2", "crash: n1 or n7", "x:18:57: faults[1].crash: 'n7' is not a node or region"),
-        ("page 1 + 2s route", "page 0 + 2s route", "moves[0]: 'page 0 + 2s route eu n1' is not timed from a page"),
-        ("page 1 + 2s route", "page 7 + 2s route", "that night has 2 pages"),
+        ("fault 1 + 20s", "fault 1 + 1s, say: x", quote("errors.is-not", expected=quote("faults.read"))),
+        ("crash: n1 or n2", "crash: n1 or n7", "x:18:57: faults[1].crash: " + is_not("n7", "faults.node-or-region")),
+        ("page 1 + 2s route", "page 0 + 2s route", "moves[0]: "
+         + is_not("page 0 + 2s route eu n1", "values.page-from-one")),
+        ("page 1 + 2s route", "page 7 + 2s route", quote("values.pages", count=2)),
         ("page 1 + 2s route", "page 2 + 35s route", "is not within the shift of 40s — that night it is "),
         ("page 1 + 3s leader", "page 3 + 3s leader", "x:22:61: plays[0].expect[0]: "),
-        ("allow: [route]", "allow: [route], from: pager", "moves.from: 'pager' is not when moves are first allowed"),
+        ("allow: [route]", "allow: [route], from: pager", "moves.from: " + is_not("pager", "loader.a-moves-from")),
     ],
 )  # fmt: skip
 def test_nonsense_has_its_place(was: str, now: str, told: str) -> None:
     assert was in OPEN
     with pytest.raises(BadInput) as refused:
         load_text(OPEN.replace(was, now, 1), "x")
-    assert told in str(refused.value)
+    assert told in Heard(refused.value)
 
 
 def test_who_waits_for_the_pager_has_to_hear_it() -> None:
     """A level without faults and pages would never take a move."""
     text = begin("quiet")
     start, end = text.index("faults:"), text.index("\nmoves:")
-    with pytest.raises(BadInput, match="nothing ever pages"):
+    with refusal("loader.nothing-pages"):
         load_text(text[:start] + text[end:])
 
 
@@ -129,5 +131,5 @@ def test_a_playtest_is_held_against_its_night(tmp_path: Path) -> None:
     path.write_text(text, encoding="utf-8")
     assert load_playtest(path).plays[0].moves == ("page 1 + 4s route eu n1",)
     path.write_text(text.replace("page 1", "page 5"), encoding="utf-8")
-    with pytest.raises(BadInput, match=r"open.playtest.yaml:3:33: plays\[0\]\.moves\[0\]: .* that night has 2 pages"):
+    with refusal("open.playtest.yaml:3:33: plays[0].moves[0]: … " + quote("values.pages", count=2)):
         load_playtest(path)

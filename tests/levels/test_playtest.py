@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import begin
@@ -23,7 +24,7 @@ def complaint_of(folder: Path, text: str) -> str:
     path = written(folder, text)
     with pytest.raises(BadInput) as refused:
         load_playtest(path)
-    return str(refused.value).replace(str(path), "mine")
+    return Heard(str(refused.value).replace(str(path), "mine"))
 
 
 def test_plays_are_those_of_a_level_with_their_places(tmp_path: Path) -> None:
@@ -44,18 +45,38 @@ def test_a_level_beside_it_is_found_from_there(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [
-        ("plays: []\n", "mine:1:1: level: is not the id of a level, or a path — add `level: first-cut`"),
-        ("level: frist-cut\nplays: []\n", "mine:1:8: level: 'frist-cut' is not the id of a level — did you mean"),
+        (
+            "plays: []\n",
+            "mine:1:1: level: "
+            + quote("errors.is-not-at-all", expected=quote("loader.an-id-or-path"))
+            + " — "
+            + quote("loader.add", example="level: first-cut"),
+        ),
+        (
+            "level: frist-cut\nplays: []\n",
+            "mine:1:8: level: " + is_not("frist-cut", "records.a-level-id") + " — " + quote("errors.did-you-mean"),
+        ),
         ("level: none.yaml\nplays: []\n", "mine:1:8: level: "),
         ("level: [first-cut]\nplays: []\n", "mine:1:8: level: "),
-        ("level: first-cut\n", "mine:1:1: playtest: is not complete: plays is missing"),
-        ("level: first-cut\nplay: []\n", "mine:2:1: key: 'play' is not a key of a playtest — did you mean plays?"),
-        ("level: first-cut\nplays:\n" + LATE + LATE, "mine:4:12: plays: 'late' is not a new name"),
+        (
+            "level: first-cut\n",
+            "mine:1:1: playtest: " + quote("errors.is-not-at-all", expected=quote("loader.missing", key="plays")),
+        ),
+        (
+            "level: first-cut\nplay: []\n",
+            "mine:2:1: key: "
+            + is_not("play", "loader.a-key-of-a", what="playtest")
+            + " — "
+            + quote("errors.did-you-mean", names="plays"),
+        ),
+        ("level: first-cut\nplays:\n" + LATE + LATE, "mine:4:12: plays: " + is_not("late", "loader.play-twice")),
         (
             "level: first-cut\nplays:\n" + LATE.replace("eu n1", "eu n9"),
             (
-                "mine:3:55: plays[0].moves[0]: 'n9' is not a NODE|home that route takes here — "
-                "choose from n1, n2, n3, home"
+                "mine:3:55: plays[0].moves[0]: "
+                + is_not("n9", "moves.of-verb-here", value="NODE|home", verb="route")
+                + " — "
+                + quote("errors.choices", names="n1, n2, n3, home", count=4)
             ),
         ),
         ("level: first-cut\nplays:\n" + LATE.replace("41s", "60s"), "mine:3:42: plays[0].moves[0]: '60s route eu n1'"),

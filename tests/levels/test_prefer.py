@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import quote
 
 from capgame.errors import BadInput
 from capgame.game.setting import geography
@@ -35,7 +36,9 @@ def test_the_order_reaches_the_ring() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "complaint"), [("[n1, n1]", "named once"), ("[n1, n99]", "a node of this level")], ids=("twice", "unknown")
+    ("said", "complaint"),
+    [("[n1, n1]", quote("loader.named-once").pattern), ("[n1, n99]", quote("loader.a-node-here").pattern)],
+    ids=("twice", "unknown"),
 )
 def test_who_cannot_be_preferred_is_refused(said: str, complaint: str) -> None:
     """A name that is no node, and one that comes twice."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.setting import choose
@@ -19,14 +20,16 @@ PRODUCTS = (Path(__file__).parent / "two-products.yaml").read_text(encoding="utf
 def complaint_of(text: str) -> str:
     with pytest.raises(BadInput) as bad:
         load_text(text, "harbour.yaml")
-    return str(bad.value)
+    return Heard(bad.value)
 
 
 def test_shares_of_a_register_are_refused_at_the_offer() -> None:
     shared = HARBOUR.replace("plain: {is: raft, unlock: first-win}", "plain: {is: escrow}")
     assert complaint_of(shared).splitlines()[0] == (
-        "harbour.yaml:13:3: strategies.plain: 'escrow' is not for a register workload: shares are parts of a stock "
-        "(seats, money), and there is none here — offer another strategy"
+        "harbour.yaml:13:3: strategies.plain: "
+        + is_not("escrow", "loader.for-workload", kind="register", reason=quote("strategies.escrow-no-stock"))
+        + " — "
+        + quote("loader.offer-another-strategy")
     )
 
 
@@ -37,10 +40,12 @@ def test_a_share_is_for_somebody_who_is_there() -> None:
     box = box.replace("  plain:", "  escrow: {shares: eu:50 n1:50}\n  plain:")
     box = box.replace("[election-timeout]", "[election-timeout, shares]")
     assert complaint_of(box.replace("eu:50", "uk:50")) == (
-        "harbour.yaml:13:20: strategies.escrow.shares: 'uk' is not a region or a node that holds data — "
-        "choose from us, eu, n1, n2, n3"
+        "harbour.yaml:13:20: strategies.escrow.shares: "
+        + is_not("uk", "strategies.a-place-with-data")
+        + " — "
+        + quote("errors.choices", names="us, eu, n1, n2, n3", count=5)
     )
-    with pytest.raises(BadInput, match="shares: 'n9' is not a region or a node that holds data"):
+    with refusal("shares: " + is_not("n9", "strategies.a-place-with-data")):
         choose(load_text(box), offer="escrow", knobs={"shares": "us:50 n9:50"})
 
 
@@ -48,34 +53,37 @@ def test_a_lease_is_refused_where_no_directory_can_keep_it() -> None:
     """Its primary would never serve; nor may a plan choose it."""
     leased = HARBOUR.replace("  plain:", "  pb: {is: primary-backup, lease: directory}\n  plain:")
     assert complaint_of(leased) == (
-        "harbour.yaml:13:35: strategies.pb.lease: 'directory' is not available: no other product has "
-        "a compare-and-set that "
-        "all its offers agree on — add a config product with raft, or write off"
+        "harbour.yaml:13:35: strategies.pb.lease: "
+        + is_not("directory", "loader.no-directory")
+        + " — "
+        + quote("loader.directory-advice")
     )
     planned = leased.replace("lease: directory", "lease: off").replace(
         "[election-timeout]", "[election-timeout, lease]"
     )
-    assert "plan.knobs[1]: 'lease' is not a choice where no product can be the directory" in complaint_of(planned)
+    assert "plan.knobs[1]: " + is_not("lease", "loader.directory-choice") in complaint_of(planned)
 
 
 def test_a_directory_agrees_whatever_is_chosen_for_it() -> None:
     bank = (Path(__file__).parent / "leased-bank.yaml").read_text(encoding="utf-8")
     either = bank.replace("{raft: {leader: c1}}", "{raft: {leader: c1}, majority: {}}")
     assert load_text(bank)
-    assert "strategies.pb.lease: 'directory' is not available" in complaint_of(either)
+    assert "strategies.pb.lease: " + is_not("directory", "loader.no-directory") in complaint_of(either)
 
 
 def test_a_lock_without_agreement_is_refused() -> None:
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     lock = HARBOUR.replace(asked, "kind: lock, hold: 150ms, locks: 4")
     lock = lock.replace("plain: {is: raft, unlock: first-win}", "crdt: {}")
-    assert "strategies.crdt: 'crdt' is not for a lock workload: a lock needs consensus" in complaint_of(lock)
+    assert "strategies.crdt: " + is_not(
+        "crdt", "loader.for-workload", kind="lock", reason=quote("strategies.crdt-no-lock")
+    ) in complaint_of(lock)
 
 
 def test_each_product_is_looked_at_by_itself() -> None:
     shared = PRODUCTS.replace("raft: {leader: n1}", "escrow: {}", 1)
     assert shared != PRODUCTS
-    assert "'escrow' is not for a register workload" in complaint_of(shared)
+    assert is_not("escrow", "loader.for-workload", kind="register") in complaint_of(shared)
 
 
 def test_a_pair_that_is_refused_is_not_complained_about_where_the_workload_is_wrong_itself() -> None:
@@ -94,4 +102,6 @@ def test_every_offer_of_a_level_keeps_what_is_asked() -> None:
 def test_workers_have_habits_of_their_own(habit: str) -> None:
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     lock = HARBOUR.replace(asked, f"kind: lock, hold: 150ms, locks: 4, {habit}")
-    assert f"workload: '{habit.split(':')[0]}' is not a key of a lock workload" in complaint_of(lock)
+    assert "workload: " + quote(
+        "errors.is-not", value=f"'{habit.split(':')[0]}'", expected=quote("loader.a-workload-key", id="lock")
+    ) in complaint_of(lock)

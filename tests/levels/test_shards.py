@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.load import load_text
@@ -23,8 +24,10 @@ def test_a_shard_that_a_region_lacks_is_refused_where_every_region_keeps_every_k
     with pytest.raises(BadInput) as bad:
         load_text(sharded("[n1, n2]", "causal"), "harbour.yaml")
     assert str(bad.value) == (
-        "harbour.yaml:6:16: cluster.shards.k1: 'n1 n2' is not in every region: causal keeps each key in all of them, "
-        "and eu has none of these nodes — add n3"
+        "harbour.yaml:6:16: cluster.shards.k1: "
+        + is_not("n1 n2", "loader.in-every-region", whole="causal", region="eu")
+        + " — "
+        + quote("loader.add-nodes", holders="n3")
     )
 
 

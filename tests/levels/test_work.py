@@ -1,11 +1,13 @@
 """A level is held to what a run of it would take, estimated before it runs."""
 
 import pytest
+from quotes import Heard, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.load import load_text
 from capgame.levels.reading import events_of, operations_of
+from capgame.words import say
 
 SHIFT = """capgame: 1
 id: shift
@@ -39,12 +41,12 @@ def test_a_level_that_would_run_for_hours_is_refused_with_what_to_do():
     (problem,) = refused.value.problems
     assert problem.where == "shift.yaml:13:1"
     assert problem.value == "1,800,000 operations, 15 nodes, 1 fault"
-    assert problem.expected == "a run of about 12m at most: it would take about 17m"
-    assert "shorten `duration`" in problem.advice
+    assert problem.expected == say("loader.too-much-work", most="12m", takes="17m")
+    assert quote("loader.work-advice") in Heard(problem.advice)
 
 
 def test_a_cut_that_comes_and_goes_all_the_time_is_counted_each_time():
-    with pytest.raises(BadInput, match="would take about"):
+    with refusal("loader.too-much-work"):
         shift(rate=1, flap=", flap: {down: 10us, every: 20us}")
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from concurrent.futures import Future
 
+from quotes import Heard, quote
 from results import made
 
 from capgame.levels.catalogue import find
@@ -39,7 +40,7 @@ def test_a_night_that_is_lost_is_a_warning() -> None:
     """With the command that plays it; enough others are won, so the level stays clean."""
     (warning,) = robust(LEVEL, scored(905, 880, 0, 890, 930, 850, 900, 901, 870))
     assert warning.note
-    assert warning.tried.startswith("the reference loses 1 of 9 other nights")
+    assert Heard(warning.tried).startswith(quote("linter.loses", lost=1, count=9))
     assert warning.again.startswith("capgame run first-cut")
 
 

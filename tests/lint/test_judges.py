@@ -10,6 +10,7 @@ from results import made
 from capgame.levels.catalogue import find
 from capgame.lint.criteria import RULES
 from capgame.lint.tries import TrialOutcome
+from capgame.words import say
 
 LEVEL = find("first-cut")
 DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0}}
@@ -18,7 +19,7 @@ DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0
 @pytest.mark.parametrize(
     ("name", "ended", "said"),
     [
-        ("winnable", {"stars": 2}, "the reference play"),
+        ("winnable", {"stars": 2}, say("linter.the-reference-play")),
         ("ceilings", {"uptime": DISORDER}, "majority <= one-history <= any-replica: 0.9000, 0.8000, 1.0000"),
     ],
 )

@@ -12,10 +12,12 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.levels.catalogue import begin, find
 from capgame.levels.load import load_file
+from capgame.words import say
 
 ROOT = Path(__file__).parents[2]
 CAPGAME = [sys.executable, "-m", "capgame"]
@@ -53,7 +55,7 @@ def test_findings_can_be_read_and_pasted(quick: Path, capsys: pytest.CaptureFixt
     """A line a rule; prose stays within 80 cells, places and commands are whole."""
     assert run(["lint", str(quick), "--jobs", "1"]) == 1
     lines = capsys.readouterr().out.splitlines()
-    assert "  schema      ok" in lines
+    assert say("pages.lint-ok", rule="schema") in lines
     assert [line for line in lines if line.startswith("  left-alone  FOUND")]
     assert [line for line in lines if line.strip().startswith(f"{quick}:")]
     long = [line for line in lines if len(line) > 80]
@@ -153,11 +155,11 @@ def test_a_new_level_may_begin_as_another(tmp_path: Path, capsys: pytest.Capture
     """Whole, with its comments; only its names are the author's. What is no level leaves no file."""
     path = tmp_path / "my-cut.yaml"
     assert run(["new", str(path), "--like", "first-cut"]) == 0
-    assert "For now it plays like first-cut" in capsys.readouterr().out
+    assert quote("cli.new-like", id="first-cut") in Heard(capsys.readouterr().out)
     made, like = load_file(path), find("first-cut")
     assert (made.id, made.title, made.faults) == ("my-cut", "My cut", like.faults)
     changed = [line for line in made.source.splitlines() if line not in like.source.splitlines()]
     assert changed == ["# yaml-language-server: $schema=level.schema.json", "id: my-cut", "title: My cut"]
     assert run(["new", str(tmp_path / "other.yaml"), "--like", "first-cat"]) == 2
-    assert "did you mean first-cut" in capsys.readouterr().err
+    assert quote("errors.did-you-mean", names="first-cut…") in Heard(capsys.readouterr().err)
     assert not (tmp_path / "other.yaml").exists()

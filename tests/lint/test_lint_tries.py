@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from quotes import is_not, quote
 from results import made
 
 from capgame.errors import BadInput, Undecided
@@ -172,7 +173,9 @@ def test_a_level_that_costs_processes_is_named() -> None:
             lost.set_exception(Lost())
             return lost
 
-    with pytest.raises(Undecided, match=r"first-cut\.yaml: not linted: the process that played it was killed"):
+    with pytest.raises(
+        Undecided, match=quote("linter.not-linted", path="…first-cut.yaml", lost=quote("pool.killed")).pattern
+    ):
         lint(FIRST_CUT, Fragile(), Remembered(None))
 
 
@@ -198,4 +201,4 @@ def test_schema_findings_keep_place_value_and_advice() -> None:
         ("schema", "bad.yaml:5:6", "act"),
         ("schema", "bad.yaml:23:11", "score.uptime"),
     ]
-    assert found[1].happened == "'72' is not a percentage — write 72%"
+    assert found[1].happened == is_not("72", "values.share") + " — " + quote("moves.write-usage", usage="72%")

@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 from results import made
 
 from capgame.cli.app import run
@@ -14,6 +15,7 @@ from capgame.levels.catalogue import begin, find
 from capgame.levels.level import Level
 from capgame.lint.linter import standings, warnings, wins
 from capgame.lint.tries import LOST, Trial, TrialOutcome, left_alone, trial_of
+from capgame.words import say
 
 FIRST_CUT = find("first-cut")
 
@@ -34,7 +36,7 @@ def outcomes(level: Level, **scores: int) -> dict[Trial, TrialOutcome]:
 def test_a_level_says_how_each_strategy_wins() -> None:
     """By the play that scores most, or by being left alone."""
     assert wins(FIRST_CUT, outcomes(FIRST_CUT, reference=800)) == {"raft": "reference", "primary-backup": ""}
-    assert wins(FIRST_CUT, outcomes(FIRST_CUT, reference=800, idle=900))["raft"] == "left alone"
+    assert wins(FIRST_CUT, outcomes(FIRST_CUT, reference=800, idle=900))["raft"] == say("linter.by-itself")
 
 
 def test_no_strategy_wins_everywhere_or_nowhere() -> None:
@@ -46,8 +48,8 @@ def test_no_strategy_wins_everywhere_or_nowhere() -> None:
     ])  # fmt: skip
     said = {warning.tried.partition(",")[0]: warning.happened for warning in warnings([], table)}
     assert list(said) == ["crdt", "raft"]
-    assert said["crdt"].startswith("it wins none of them")
-    assert said["raft"].startswith("it wins them all")
+    assert Heard(said["crdt"]).startswith(quote("linter.wins-none"))
+    assert Heard(said["raft"]).startswith(quote("linter.wins-all"))
 
 
 def test_levels_that_clash_or_bring_nothing_are_named() -> None:
@@ -57,7 +59,9 @@ def test_levels_that_clash_or_bring_nothing_are_named() -> None:
     assert [(w.rule, w.tried) for w in warnings([FIRST_CUT, again], [])] == [("nothing-new", "again")]
     assert next((w.rule, w.tried) for w in warnings([FIRST_CUT, twin], [])) == ("clash", "id first-cut")
     beside = replace(again, number=FIRST_CUT.number)
-    assert ("clash", "act 1, number 1") in [(w.rule, w.tried) for w in warnings([FIRST_CUT, beside], [])]
+    assert ("clash", say("linter.place", act=1, number=1)) in [
+        (w.rule, w.tried) for w in warnings([FIRST_CUT, beside], [])
+    ]
 
 
 def test_a_folder_is_a_pack(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

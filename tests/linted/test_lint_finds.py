@@ -8,10 +8,12 @@ from typing import TypeAlias
 
 import pytest
 from many import some
+from quotes import Heard, quote
 
 from capgame.levels.load import load_text
 from capgame.lint.linter import Remembered, Report, lint
 from capgame.pool.pool import Processes
+from capgame.words import say
 
 SOUND = (Path(__file__).parents[1] / "lint" / "small.yaml").read_text(encoding="utf-8")
 REFERENCE = "moves: [page 1 + 2s route eu n1], expect: [stars is 3]"
@@ -118,7 +120,9 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
     (finding,) = [finding for finding in report(*changes).findings if not finding.note]
     assert finding.tried == "the reference, answering 8s after each page"
     assert finding.happened.startswith("lost: uptime 7")
-    assert finding.happened.endswith("% of 74% promised — make the fault last longer, or promise less uptime")
+    assert Heard(finding.happened).endswith(
+        quote("linter.of-promised", value="72.88%", slo="74%") + " — " + quote("linter.in-time-advice")
+    )
     assert finding.again == "capgame run sabotaged.yaml --move '13s route eu n1'"
     assert finding.where.startswith("sabotaged.yaml:")
 
@@ -127,7 +131,7 @@ def test_a_level_may_say_that_foresight_is_its_lesson(report: Linted) -> None:
     """Then a move at 0:00 may win it; else the finding names the move that wins most, once an offer."""
     early = [finding for finding in report((CALLED, "")).findings if not finding.note]
     assert [finding.tried for finding in early] == [
-        f"{offer}: 0s route eu n1, before anyone can know" for offer in ("raft", "pb-async")
+        say("linter.foresight", name=offer, moves="0s route eu n1") for offer in ("raft", "pb-async")
     ]
     assert all("lesson.foresight" in finding.happened for finding in early)
     said = LESSON.replace("}", ", foresight: Who plans for the cut has no night shift.}")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.moves.legal import Board, check, complete, every
@@ -35,20 +36,25 @@ def test_a_legal_move_passes(text: str) -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("promote n1", "not allowed in this level — allowed: route"),
-        ("route ap n1", "'ap' is not a GROUP that route takes here"),
-        ("route eu n4", "choose from n1, n2, n3, home"),
-        ("route eu eu", "'eu' is not a NODE|home that route takes here"),
+        (
+            "promote n1",
+            quote("errors.is-not", expected=quote("moves.allowed-here"))
+            + " — "
+            + quote("moves.allowed", allowed="route"),
+        ),
+        ("route ap n1", is_not("ap", "moves.of-verb-here", value="GROUP", verb="route")),
+        ("route eu n4", quote("errors.choices", names="n1, n2, n3, home", count=4)),
+        ("route eu eu", is_not("eu", "moves.of-verb-here", value="NODE|home", verb="route")),
     ],
 )
 def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:
     with pytest.raises(BadInput) as refused:
         check(parse_move(text), FIRST_CUT)
-    assert told in str(refused.value)
+    assert told in Heard(refused.value)
 
 
 def test_nobody_gives_to_itself() -> None:
-    with pytest.raises(BadInput, match="'n1' is not a different NODE from the one before"):
+    with refusal(is_not("n1", "moves.another", value="NODE")):
         check(parse_move("rebalance n1 n1 5"), Board(allow=("rebalance",), nodes=("n1", "n2")))
 
 

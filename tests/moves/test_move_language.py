@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.moves.move import Move, parse_move, parse_script, parse_timed
@@ -20,24 +21,24 @@ def test_a_move_may_have_a_time() -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("", "it is empty"),
+        ("", quote("moves.empty")),
         ("16s", "no verb"),
-        ("-1s route eu n1", "'-1s' is not a time of the shift with its unit, not negative"),
-        ("rout eu n1", "did you mean route"),
-        ("ROUTE eu n1", "did you mean route"),
+        ("-1s route eu n1", is_not("-1s", "values.not-negative", expected=quote("values.instant"))),
+        ("rout eu n1", quote("errors.did-you-mean", names="route…")),
+        ("ROUTE eu n1", quote("errors.did-you-mean", names="route…")),
         ("zzz", "choose from route, tune"),
-        ("route eu", "write route GROUP NODE|home"),
+        ("route eu", quote("moves.write-usage", usage="route GROUP NODE|home")),
         ("fence", "fence takes 1, and 0 are given"),
         ("fence n1 n2", "fence takes 1, and 2 are given"),
-        ("16 route eu n1", "write 16s"),
-        ("0:16 route eu n1", "write 16s"),
-        ("\x1b[2J", "is not a verb"),
+        ("16 route eu n1", quote("moves.write-usage", usage="16s")),
+        ("0:16 route eu n1", quote("moves.write-usage", usage="16s")),
+        ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ],
 )
 def test_what_is_no_move_is_refused_with_the_next_step(text: str, told: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_move(text)
-    assert told in str(refused.value)
+    assert told in Heard(refused.value)
     assert "\x1b" not in str(refused.value)
 
 

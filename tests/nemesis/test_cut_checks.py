@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.nemesis.cuts import Topology, parse_cut, parse_machines
 from capgame.nemesis.fault import check_cut, check_machines
@@ -26,10 +27,10 @@ def test_a_cut_that_fits_has_no_complaint(text: str) -> None:
 def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
     first, second = complaints("usa | n1 c:ue")
     assert "'usa'" in first
-    assert "column 1" in first
-    assert "did you mean us" in first
+    assert quote("faults.column", column=1) in Heard(first)
+    assert quote("errors.did-you-mean", names="us or c:us") in Heard(first)
     assert "'c:ue'" in second
-    assert "column 10" in second
+    assert quote("faults.column", column=10) in Heard(second)
     assert "c:eu" in second
 
 
@@ -51,18 +52,18 @@ def test_nothing_stands_on_two_sides(text: str, beside: str) -> None:
 @pytest.mark.parametrize("text", ["c:us | c:eu", "us eu | *"])
 def test_a_cut_that_cuts_nothing_is_a_mistake(text: str) -> None:
     (complaint,) = complaints(text)
-    assert "about any link of this cluster" in complaint
+    assert quote("faults.any-link") in Heard(complaint)
 
 
 def test_rings_and_bridges_need_nodes() -> None:
     assert "'us'" in complaints("ring(us n3 n2 n1)")[0]
-    assert "name the nodes that hear both sides" in complaints("[n1] ~*~ [n3]")[0]
+    assert quote("faults.bridge-nodes") in Heard(complaints("[n1] ~*~ [n3]")[0])
 
 
 def test_what_is_drawn_needs_enough_nodes() -> None:
     lonely = Topology({"us": ("n1",)})
-    assert "halves needs 2" in complaints("halves", lonely)[0]
-    assert "majority needs 3" in complaints("majority", Topology({"us": ("n1", "n2")}))[0]
+    assert quote("faults.halves-needs") in Heard(complaints("halves", lonely)[0])
+    assert quote("faults.majority-needs") in Heard(complaints("majority", Topology({"us": ("n1", "n2")}))[0])
 
 
 def test_only_machines_crash() -> None:

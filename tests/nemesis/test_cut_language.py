@@ -5,10 +5,12 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from quotes import Heard, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.nemesis import cuts
 from capgame.nemesis.cuts import Bridge, Cut, Halves, Majority, Name, OneWay, Ring, Side, Sides
+from capgame.words import say
 
 
 def side(text: str) -> Side:
@@ -44,10 +46,10 @@ def test_every_shape_can_be_written(text: str, cut: Cut) -> None:
     [
         ("us | eu ap", "us | eu ap"),
         ("* -/> n1", "n1 hears no other machine"),
-        ("n1 -/> *", "no other machine hears n1"),
+        ("n1 -/> *", say("faults.nobody-hears", source="n1")),
         ("n1 -/> [n2 n3]", "n2 n3 hear nothing from n1"),
         ("n1 n2 ~n3~ n4 n5", "only n3 hears both n1 n2 and n4 n5"),
-        ("ring(n1 n2 n3 n4)", "each of n1 n2 n3 n4 hears only its two neighbours"),
+        ("ring(n1 n2 n3 n4)", say("faults.ring", nodes="n1 n2 n3 n4")),
         ("c:eu | n4 n5", "eu’s customers | n4 n5"),
         ("n4 -/> c:eu", "eu’s customers hear nothing from n4"),
     ],
@@ -59,26 +61,26 @@ def test_a_player_need_not_know_the_marks(text: str, told: str) -> None:
 @pytest.mark.parametrize(
     ("text", "column", "complaint"),
     [
-        ("", 1, "a side is empty"),
-        ("n1 |", 5, "a side is empty"),
-        ("| n1", 1, "a side is empty"),
-        ("n1 | | n2", 6, "a side is empty"),
+        ("", 1, quote("faults.side-empty")),
+        ("n1 |", 5, quote("faults.side-empty")),
+        ("| n1", 1, quote("faults.side-empty")),
+        ("n1 | | n2", 6, quote("faults.side-empty")),
         ("[n1 n2 | n3", 1, "never closed"),
         ("n1 n2] | n3", 6, "never opened"),
-        ("[] | n3", 1, "these brackets are empty"),
+        ("[] | n3", 1, quote("faults.brackets-empty")),
         ("[[n1] | n3", 1, "never closed"),
         ("n1 n2", 6, "second side"),
-        ("n1, n2 | n3", 3, ", has no meaning"),
-        ("n1 & n3", 4, "& has no meaning"),
-        ("n1 | n2 -/> n3", 9, "does not belong"),
-        ("n1 -/- n2 -/- n3", 11, "does not belong"),
-        ("n1 -> n2", 4, "for link faults"),
-        ("n1 ~n2 | n3", 4, "no second one"),
-        ("ring n1 n2 n3 n4", 6, "a ring has ( here"),
+        ("n1, n2 | n3", 3, quote("faults.no-meaning", mark=",")),
+        ("n1 & n3", 4, quote("faults.no-meaning", mark="&")),
+        ("n1 | n2 -/> n3", 9, quote("faults.too-much")),
+        ("n1 -/- n2 -/- n3", 11, quote("faults.too-much")),
+        ("n1 -> n2", 4, quote("faults.for-links")),
+        ("n1 ~n2 | n3", 4, quote("faults.tilde")),
+        ("ring n1 n2 n3 n4", 6, quote("faults.ring-bracket")),
         ("ring(n1 n2 n3 n4", 5, "never closed"),
-        ("ring(n1 n2 n3)", 5, "cuts nothing"),
-        ("halves | n1", 8, "does not belong"),
-        ("n1 | \x1b[31mn2", 6, "has no meaning"),
+        ("ring(n1 n2 n3)", 5, quote("faults.ring-small")),
+        ("halves | n1", 8, quote("faults.too-much")),
+        ("n1 | \x1b[31mn2", 6, quote("faults.no-meaning")),
     ],
 )
 def test_a_text_that_is_no_cut_is_refused_at_its_column(text: str, column: int, complaint: str) -> None:
@@ -86,8 +88,8 @@ def test_a_text_that_is_no_cut_is_refused_at_its_column(text: str, column: int, 
         cuts.parse_cut(text, "cut")
     (problem,) = refused.value.problems
     assert problem.thing == "cut"
-    assert problem.expected.startswith(f"a cut: column {column}: ")
-    assert complaint in problem.expected
+    assert Heard(problem.expected).startswith(quote("faults.at-column", kind=quote("faults.a-cut"), column=column))
+    assert complaint in Heard(problem.expected)
     assert problem.advice
     assert "\x1b" not in str(problem)
 
@@ -99,13 +101,13 @@ def test_single_links_go_one_way_or_both() -> None:
 
 @pytest.mark.parametrize("text", ["n1", "n1 | n3", "n1 -/> n3", "n1 <-> n3 <-> n4", "n1 <->"])
 def test_a_cut_is_not_a_link(text: str) -> None:
-    with pytest.raises(BadInput, match="a link: column"):
+    with refusal("faults.at-column", kind=quote("faults.a-link")):
         cuts.parse_link(text)
 
 
 def test_machines_are_a_list_of_names() -> None:
     assert cuts.parse_machines("[ap1 aa]", "crash") == cuts.parse_machines("ap1 aa", "crash") == side("ap1 aa")
-    with pytest.raises(BadInput, match="a node, or several: column 4"):
+    with refusal("faults.at-column", kind=quote("faults.nodes"), column=4):
         cuts.parse_machines("n1 | n2", "crash")
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.errors import BadInput
 from capgame.nemesis.cuts import Topology, parse_cut, parse_link, parse_machines
@@ -70,54 +71,62 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
     )
     assert [thing for thing, _ in found] == ["fro", "disk", "at", "cut", "flap.evry", "flap", "warn"]
     told = dict(found)
-    assert "write 1m30s" in told["at"]
-    assert "did you mean for?" in told["fro"]
-    assert "column 6" in told["cut"]
-    assert "did you mean every?" in told["flap.evry"]
+    assert quote("moves.write-usage", usage="1m30s") in Heard(told["at"])
+    assert quote("errors.did-you-mean", names="for") in Heard(told["fro"])
+    assert quote("faults.column", column=6) in Heard(told["cut"])
+    assert quote("errors.did-you-mean", names="every") in Heard(told["flap.evry"])
 
 
 @pytest.mark.parametrize(
     ("mapping", "thing", "told"),
     [
-        ({"at": "1s"}, "fault", "it has no fault word"),
+        ({"at": "1s"}, "fault", quote("faults.no-word")),
         ({"cut": "n3 | n1"}, "fault", "it has no at"),
-        ({"at": "1s", "cutt": "n3 | n1"}, "cutt", "did you mean cut?"),
-        ({"at": "1s", "cut": "n3 | n1", "crash": "n1"}, "crash", "only fault word"),
+        ({"at": "1s", "cutt": "n3 | n1"}, "cutt", quote("errors.did-you-mean", names="cut")),
+        ({"at": "1s", "cut": "n3 | n1", "crash": "n1"}, "crash", quote("faults.only-word")),
         ({"at": "1s", "link": "n1 <-> n3"}, "link", "add one or more of delay, loss"),
         ({"at": "1s", "clock": "n1"}, "clock", "add one or more of jump, skew, drift"),
-        ({"at": "1s", "link": "n1 <-> n3", "loss": "0.3"}, "loss", "write 30%"),
-        ({"at": "1s", "link": "n1 <-> n3", "bandwidth": "0/s"}, "bandwidth", "a rate above 0/s"),
+        ({"at": "1s", "link": "n1 <-> n3", "loss": "0.3"}, "loss", quote("moves.write-usage", usage="30%")),
+        ({"at": "1s", "link": "n1 <-> n3", "bandwidth": "0/s"}, "bandwidth", quote("faults.rate")),
         ({"at": "1s", "slow": "n1"}, "slow", "add factor"),
-        ({"at": "1s", "slow": "n1", "factor": "1"}, "factor", "a whole number from 2 to 1000"),
-        ({"at": "1s", "slow": "n1", "factor": "20x"}, "factor", "write for example 20"),
-        ({"at": "1s", "clock": "n1", "drift": "-95%"}, "drift", "-80% or more: no clock runs slower"),
+        ({"at": "1s", "slow": "n1", "factor": "1"}, "factor", quote("faults.factor", factor_max=1000)),
+        ({"at": "1s", "slow": "n1", "factor": "20x"}, "factor", quote("moves.for-example", example=20)),
+        ({"at": "1s", "clock": "n1", "drift": "-95%"}, "drift", quote("faults.slowest", slowest="-80%")),
         ({"at": "1s", "slow": "holder", "factor": "2"}, "slow", "a node or region (column 1)"),
         ({"at": "1s", "crash": "n1, n2"}, "crash", "column 3: , has no meaning"),
         ({"at": "1s", "load": "n1"}, "load", "add rate"),
-        ({"at": "1s", "load": "n1", "rate": "72"}, "rate", "write 72/s"),
+        ({"at": "1s", "load": "n1", "rate": "72"}, "rate", quote("moves.write-usage", usage="72/s")),
         ({"at": "1s", "transfer": "n1 n2"}, "transfer", "one node alone (column 4)"),
         ({"at": "1s", "transfer": "us"}, "transfer", "a node (column 1)"),
-        ({"at": "1s", "transfer": "n3", "for": "2s"}, "for", "take it out"),
-        ({"at": "1s", "stale-plan": "2s"}, "stale-plan", "earlier than the fault itself, at 1s"),
-        ({"at": "1s", "stale-plan": "early"}, "stale-plan", "a time of the shift with its unit"),
-        ({"at": "1", "stale-plan": "2s"}, "at", "write 1s"),
-        ({"at": "1s", "disk-ful": "n1"}, "disk-ful", "did you mean disk-full or disk?"),
+        ({"at": "1s", "transfer": "n3", "for": "2s"}, "for", quote("faults.at-once")),
+        ({"at": "1s", "stale-plan": "2s"}, "stale-plan", quote("faults.earlier", at="1s")),
+        ({"at": "1s", "stale-plan": "early"}, "stale-plan", quote("values.instant")),
+        ({"at": "1", "stale-plan": "2s"}, "at", quote("moves.write-usage", usage="1s")),
+        ({"at": "1s", "disk-ful": "n1"}, "disk-ful", quote("errors.did-you-mean", names="disk-full or disk")),
         ({"at": "1s", "crash": "n1", "disk": "lost"}, "disk", "one of keep, lose, wipe"),
-        ({"at": "1s", "crash": "n1", "for": "0s"}, "for", "longer than zero"),
-        ({"at": "1s", "restart": "n1", "for": "3s"}, "for", "take it out"),
-        ({"at": "1s", "crash": "n1", "warn": "2s"}, "warn", "at most `at` before"),
-        ({"at": "5s", "crash": "n1", "warn": "2s", "say": "It is n1."}, "say", "take one of them away"),
-        ({"at": "1s", "cut": "n3 | n1", "flap": "3s"}, "flap", "write flap: {down: 3s, every: 6s}"),
-        ({"at": "1s", "cut": "n3 | n1", "flap": {"down": "6s", "every": "6s"}}, "flap.down", "shorter than every 6s"),
-        ({"at": "1s", "crash": "n1", "flap": {"down": "3s", "every": "6s"}}, "flap", "not a key of crash"),
-        ({"at": {"x": "1s"}, "crash": "n1"}, "at", "not a text"),
-        ({"at": "1s", "cut": {"x": "1s"}}, "cut", "not a text"),
+        ({"at": "1s", "crash": "n1", "for": "0s"}, "for", quote("faults.no-time")),
+        ({"at": "1s", "restart": "n1", "for": "3s"}, "for", quote("faults.at-once")),
+        ({"at": "1s", "crash": "n1", "warn": "2s"}, "warn", quote("faults.warn-advice")),
+        ({"at": "5s", "crash": "n1", "warn": "2s", "say": "It is n1."}, "say", quote("faults.take-one")),
+        ({"at": "1s", "cut": "n3 | n1", "flap": "3s"}, "flap", quote("faults.flap-advice")),
+        (
+            {"at": "1s", "cut": "n3 | n1", "flap": {"down": "6s", "every": "6s"}},
+            "flap.down",
+            quote("faults.shorter", flap="6s"),
+        ),
+        (
+            {"at": "1s", "crash": "n1", "flap": {"down": "3s", "every": "6s"}},
+            "flap",
+            quote("errors.is-not-at-all", expected=quote("faults.key-of", word="crash")),
+        ),
+        ({"at": {"x": "1s"}, "crash": "n1"}, "at", quote("errors.is-not-at-all", expected=quote("faults.a-text"))),
+        ({"at": "1s", "cut": {"x": "1s"}}, "cut", quote("errors.is-not-at-all", expected=quote("faults.a-text"))),
     ],
 )
 def test_a_bad_fault_names_the_key_and_the_mend(mapping: Mapped, thing: str, told: str) -> None:
     ((named, message),) = problems(mapping)
     assert named == thing
-    assert told in message
+    assert told in Heard(message)
 
 
 def test_the_table_is_whole() -> None:

@@ -11,6 +11,7 @@ from capgame.nemesis.cuts import Topology, tell_cut
 from capgame.nemesis.script import Nemesis
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import Fault, Flap
+from capgame.words import say
 
 TOPOLOGY = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))
 SLOW = (("factor", 100),)
@@ -311,7 +312,9 @@ def test_everything_inbound_may_be_cut_customers_included() -> None:
     lab, _ = staged(Fault(1 * S, "cut", "* c:us -/> primary", for_us=2 * S))
     lab.advance(2 * S)
     assert down(lab) == {"n2>n1", "n3>n1", "c:us>n1"}
-    assert tell_cut("* c:us -/> primary") == "primary hears no other machine, nor us’s customers"
+    assert tell_cut("* c:us -/> primary") == say(
+        "faults.hears-nobody-nor", target="primary", source=say("faults.customers", group="us"), count=1
+    )
 
 
 def test_settle_ends_whatever_holds_a_machine() -> None:

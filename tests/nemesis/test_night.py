@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.nemesis.cuts import Topology
@@ -74,23 +75,33 @@ def test_a_node_may_be_called_or() -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("16s..10s", "not a range from low to high — write 10s..16s"),
-        ("10s..10s", "not a range from low to high — write 10s"),
-        ("10..16s", "'10' is not a time of the shift with its unit — write 10s"),
-        ("10s..", "not a range with both its ends"),
-        ("10s-16s", "write 10s..16s"),
-        ("10s to 16s", "write 10s..16s"),
-        ("fault 0 + 2s", "counted from 1"),
-        ("fault one + 2s", "counted from 1"),
-        ("fault 1", "write for example fault 1 + 20s"),
-        ("fault 1 5s", "write for example fault 1 + 5s"),
-        ("1:30", "write 1m30s"),
+        (
+            "16s..10s",
+            quote("errors.is-not", expected=quote("faults.ascending"))
+            + " — "
+            + quote("moves.write-usage", usage="10s..16s"),
+        ),
+        (
+            "10s..10s",
+            quote("errors.is-not", expected=quote("faults.ascending"))
+            + " — "
+            + quote("moves.write-usage", usage="10s"),
+        ),
+        ("10..16s", is_not("10", "values.instant") + " — " + quote("moves.write-usage", usage="10s")),
+        ("10s..", quote("errors.is-not", expected=quote("faults.both-ends"))),
+        ("10s-16s", quote("moves.write-usage", usage="10s..16s")),
+        ("10s to 16s", quote("moves.write-usage", usage="10s..16s")),
+        ("fault 0 + 2s", quote("faults.after-fault")),
+        ("fault one + 2s", quote("faults.after-fault")),
+        ("fault 1", quote("moves.for-example", example=quote("game.fault-n", n=1) + " + 20s")),
+        ("fault 1 5s", quote("moves.for-example", example=quote("game.fault-n", n=1) + " + 5s")),
+        ("1:30", quote("moves.write-usage", usage="1m30s")),
     ],
 )
 def test_a_time_that_is_none_is_told_what_was_meant(text: str, told: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_when(text)
-    assert told in str(refused.value)
+    assert told in Heard(refused.value)
 
 
 def test_every_alternative_is_looked_at() -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from command import capgame
+from quotes import quote
 
 from capgame import nodes
 from capgame.nodes._faults import Fault, unreachable
@@ -124,26 +125,29 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ("-w broadcats --bin sh", "did you mean broadcast"),
-        ("--bin sh --latency 100ms", "without a unit"),
+        ("-w broadcats --bin sh", quote("errors.did-you-mean", names="broadcast")),
+        ("--bin sh --latency 100ms", quote("nodes.no-unit")),
         ("--bin sh --rate nan", "a number from 0"),
         ("--bin sh --concurrency 0n", "2n for two a node"),
-        ("--bin sh --nemesis partition,clock", "choose from partition, kill, pause"),
-        ("--bin sh --nodes a,lin-kv", "services have theirs"),
-        ("--bin sh --consistency-models serialisable", "did you mean serializable"),
-        ("--bin sh --challenge echo --rate 1", "not for use with --challenge"),
-        ("--bin sh --node-cont 3", "did you mean --node-count"),
-        ("--bin sh --history nowhere/h.edn", "a file that can be written"),
-        ("-w echo", "capgame new node.py"),
-        ("--bin ./nothing", "no such file"),
+        ("--bin sh --nemesis partition,clock", quote("errors.choices", names="partition, kill, pause", count=3)),
+        ("--bin sh --nodes a,lin-kv", quote("nodes.name-expected")),
+        ("--bin sh --consistency-models serialisable", quote("errors.did-you-mean", names="serializable…")),
+        (
+            "--bin sh --challenge echo --rate 1",
+            quote("errors.is-not-at-all", expected=quote("cli.with", other="--challenge")),
+        ),
+        ("--bin sh --node-cont 3", quote("errors.did-you-mean", names="--node-count…")),
+        ("--bin sh --history nowhere/h.edn", quote("errors.a-writable-file")),
+        ("-w echo", quote("nodes.bin-wanted")),
+        ("--bin ./nothing", quote("nodes.bin-missing")),
         ("--bin .", "a folder"),
         ("--bin plain.py", "chmod +x plain.py"),
         ("--bin foreign.py", "asks for /nowhere/python"),
-        ("--bin dos.py", "carriage return"),
+        ("--bin dos.py", quote("nodes.bin-crlf")),
         ("--bin bare.py", "#!/usr/bin/env python3"),
-        ("--bin bare", "nor a binary for this machine"),
-        ("--bin bare --out ./bare", "this test reads it"),
-        ("--look bare.py", "not a recording"),
+        ("--bin bare", quote("nodes.bin-format")),
+        ("--bin bare --out ./bare", quote("nodes.out-is-input")),
+        ("--look bare.py", quote("errors.is-not", expected=quote("nodes.recording-expected"))),
     ],
 )
 def test_bad_arguments_are_refused_with_254(words: str, said: str, tmp_path: Path, monkeypatch) -> None:

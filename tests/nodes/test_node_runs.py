@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from programs import example, run, script, verdict
+from quotes import Heard, quote
 
 from capgame import nodes
 from capgame.nodes import _run
@@ -31,11 +32,11 @@ TWINS = {
     "counts-twice": (
         "counter.c",
         f"{COUNTER} --nemesis partition",
-        "as if it counted them twice",
+        quote("nodes.because-own-twice"),
     ),
-    "same-ids": ("counter.c", "-w unique-ids --rate 100 --time-limit 0.5", "had already handed it out"),
+    "same-ids": ("counter.c", "-w unique-ids --rate 100 --time-limit 0.5", quote("nodes.id-twice")),
     "stale-leader": ("raft.py", f"-w lin-kv {RAFT}", "without hearing from any other node."),
-    "offset-twice": ("log.py", LOG, "had already given it to message"),
+    "offset-twice": ("log.py", LOG, quote("nodes.offset-twice")),
 }
 SLOW = ("from-memory", "stale-leader")
 
@@ -45,7 +46,7 @@ def test_an_example_passes_and_its_twin_fails_the_same_run(mistake: str, tmp_pat
     name, flags, sentence = TWINS[mistake]
     wrong = run(tmp_path, flags, example(name, tmp_path, mistake))
     assert wrong.returncode == 1, wrong.stdout
-    assert sentence in wrong.stdout
+    assert sentence in Heard(wrong.stdout)
     failed = (tmp_path / "run.captest").rename(tmp_path / "failed.captest")
     mended = run(tmp_path, f"--again {failed} --history {tmp_path / 'h.edn'}", example(name, tmp_path))
     assert mended.returncode == 0, mended.stdout
@@ -119,19 +120,26 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
     """
     said = run(tmp_path, ECHO, script(tmp_path, each))
     assert said.returncode == 0
-    for words in ("text on stdout", "did you mean lin-kv", 'type "now"', "c77", '"in_reply_to": 1', 'a field "note"'):
-        assert words in said.stderr
-        assert words in said.stdout
-    assert "It stops listening to a node" in said.stdout
+    for words in (
+        quote("nodes.stdout-text"),
+        quote("errors.did-you-mean", names="lin-kv"),
+        'type "now"',
+        "c77",
+        '"in_reply_to": 1',
+        'a field "note"',
+    ):
+        assert words in Heard(said.stderr)
+        assert words in Heard(said.stdout)
+    assert quote("nodes.maelstrom-deaf") in Heard(said.stdout)
     assert "\x1b" not in said.stdout + said.stderr
 
 
 @pytest.mark.parametrize(
     ("each", "code", "said"),
     [
-        ("continue", 255, "n0 didn't answer init within"),
+        ("continue", 255, quote("nodes.init-silent", node="n0")),
         ("sys.exit('no module named x')", 255, "no module named x"),
-        ("print('{\"src\": 1}', end=''); sys.exit()", 255, "without a newline"),
+        ("print('{\"src\": 1}', end=''); sys.exit()", 255, quote("nodes.no-newline")),
         ("if kind == 'echo': sys.exit(3)", 1, "n0 exited with status 3"),
         ("if kind == 'echo': reply(); continue", 1, 'Expected something like {"type":"echo_ok","echo"'),
         ("if kind == 'echo': reply(echo='no'); continue", 1, 'and answered "no"'),
@@ -141,7 +149,7 @@ def test_a_broken_node_is_told_what_was_expected(each: str, code: int, said: str
     monkeypatch.setattr(_run, "INIT_S", 0.2 if each == "continue" else 10)
     answer = run(tmp_path, ECHO, script(tmp_path, each))
     assert answer.returncode == code
-    assert said in answer.stdout
+    assert said in Heard(answer.stdout)
 
 
 def test_floods_cost_neither_the_verdict_nor_the_disk(tmp_path: Path) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from programs import Story, lost_in_a_cut, text
+from quotes import Heard, quote
 
 from capgame import nodes
 
@@ -21,7 +22,9 @@ def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: P
     (finding,) = report.findings
     assert finding.sentence == "n0 acknowledged broadcast 7 at 0.4 s, but n1 didn't have it in its final read at 1.1 s."
     because, steps = nodes.trail(report.recording, finding)
-    assert because.startswith("The only message to n1 that contained 7 was sent at 0.6 s and lost in the cut.")
+    assert Heard(because).startswith(
+        quote("nodes.because-lost", node="n1", element=7, at="0.6", how=quote("nodes.how-cut"), count=1)
+    )
     assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
     assert "n1 is cut off from n0 and n2: meanwhile 1 write (1 acknowledged)" in text(report)
 
@@ -40,10 +43,14 @@ def test_maelstrom_only_looks_at_the_last_final_read(tmp_path: Path, finals: tup
     [
         (([1], [1], [1]), "valid", ""),
         (([1, 2], [1, 2], [1, 2]), "valid", ""),
-        (([1, 2], [1], [1, 2]), "invalid", "n0 had 2 in a read at 0.4 s, but n1 didn't have it"),
+        (
+            ([1, 2], [1], [1, 2]),
+            "invalid",
+            quote("nodes.lost", had=quote("nodes.had-shown", node="n0", element=2, at="0.4"), nodes="n1"),
+        ),
         (([1, 1], [1], [1]), "invalid", "n0 had 1 more than once"),
-        (([1, "1"], [1], [1]), "invalid", 'n0 had "1" in a read at 0.4 s, but no client ever sent that'),
-        (([1], [1]), "unknown", "No final read was answered by n2"),
+        (([1, "1"], [1], [1]), "invalid", quote("nodes.phantom", node="n0", element='"1"', at="0.4")),
+        (([1], [1]), "unknown", quote("nodes.untested-final", nodes="n2")),
     ],
 )
 def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple, verdict: str, said: str) -> None:
@@ -53,16 +60,16 @@ def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple
     story.finals(*finals)
     report = story.end()
     assert report.verdict == verdict
-    assert said in text(report)
+    assert said in Heard(text(report))
 
 
 @pytest.mark.parametrize(
     ("read", "said"),
     [
         (10, "valid"),
-        (7, "3 too few.\n  That is exactly the sum of the 2 adds that were acknowledged on the far side of a cut"),
-        (17, "7 too many.\n  That is exactly the sum of the 2 adds that n0 acknowledged itself"),
-        (11, "It first showed at 0.8 s, when n0 read 11 although clients had only sent 10"),
+        (7, quote("nodes.too-few", count=3) + ". " + quote("nodes.because-cut-adds", count=2)),
+        (17, quote("nodes.too-many", count=7) + ". " + quote("nodes.because-own-twice", count=2, node="n0")),
+        (11, quote("nodes.because-overshot", at="0.8", node="n0", value=11, most=10)),
     ],
 )
 def test_a_wrong_count_is_matched_with_the_usual_mistakes(tmp_path: Path, read: int, said: str) -> None:
@@ -74,7 +81,7 @@ def test_a_wrong_count_is_matched_with_the_usual_mistakes(tmp_path: Path, read: 
     story.op(2, "add", 2)
     story.fault("heal")
     story.finals(read, 10, 10)
-    assert said in text(story.end())
+    assert said in Heard(text(story.end()))
 
 
 def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
@@ -84,10 +91,10 @@ def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
     story.fault("kill", "n1")
     story.fault("restart", "n1")
     story.op(1, "read", None, None, key=0)
-    said = text(story.end())
-    assert "read k0=nil at 0.6 s from n1" in said
+    said = Heard(text(story.end()))
+    assert quote("judge.read", value="k0=nil", when="at 0.6 s…n1") in said
     assert "n1 had been killed at 0.4 s" in said
-    assert 'it takes "key does not exist" for a failed read' in said
+    assert quote("nodes.maelstrom-nil") in said
 
 
 @pytest.mark.parametrize(("error", "verdict"), [("precondition-failed", "unknown"), ("not-supported", "invalid")])
@@ -176,7 +183,7 @@ def test_a_damaged_recording_is_refused_or_judged_and_never_a_crash(tmp_path: Pa
 def test_a_released_recording_is_still_judged(path: Path) -> None:
     said = capgame("test", "--look", str(path))
     assert said.returncode == 1
-    assert "and lost in the cut. Nobody sent it again." in said.stdout
+    assert quote("nodes.because-lost", how=quote("nodes.how-cut"), count=1) in said.stdout
 
 
 @pytest.mark.parametrize("early", [True, False], ids=["ahead of the elements", "behind them"])
@@ -191,7 +198,7 @@ def test_a_round_number_is_not_taken_for_an_element(tmp_path: Path, early: bool)
     for number in range(2):
         story.message("n2", "n1", type="ping", round=number)
     story.finals([0, 1], [0], [0, 1])
-    assert "The only message to n1 that contained 1 was" in text(story.end())
+    assert quote("nodes.because-lost", node="n1", element=1, count=1) in Heard(text(story.end()))
 
 
 def test_a_stale_read_of_seq_kv_is_named_as_the_cause(tmp_path: Path) -> None:
@@ -202,8 +209,8 @@ def test_a_stale_read_of_seq_kv_is_named_as_the_cause(tmp_path: Path) -> None:
     story.event("stale", "n0", '"sum"', "0", "4")
     story.message("seq-kv", "n0", type="read_ok", value=0, in_reply_to=9)
     story.event("done", 0, "ok", 0, "n0", "")
-    said = text(story.end())
-    assert 'seq-kv had given n0 a stale value of "sum" at 0.5 s: 0, when it held 4.' in said
+    said = Heard(text(story.end()))
+    assert quote("nodes.because-stale", node="n0", key='"sum"', at="0.5", value=0, newest=4) in said
     assert 'seq-kv → n0 {"type":"read_ok","value":0}' in said
 
 
@@ -215,7 +222,7 @@ def test_a_log_whose_final_polls_fail_is_not_valid(tmp_path: Path) -> None:
     story.op(0, "send", [["send", "9", 2]], [["send", "9", [1, 2]]])
     story.op(0, "assign", ["9"], final=True)
     story.op(0, "poll", [["poll"]], final=True, ends="info", error="net-timeout")
-    assert story.end().untested.startswith("1 acknowledged message was never polled")
+    assert Heard(story.end().untested).startswith(quote("nodes.untested-unpolled", count=1))
 
 
 @pytest.mark.parametrize(("killed", "verdict"), [("n1", "valid"), ("n2", "invalid")])

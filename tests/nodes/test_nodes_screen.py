@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from programs import Story, lost_in_a_cut
+from quotes import Heard, quote
 
 from capgame import nodes
 from capgame.draw.canvas import Ink
@@ -44,13 +45,13 @@ def test_a_wrong_answer_is_followed_back_page_by_page(tmp_path: Path) -> None:
     why, at_the_cut, healed, messages, stderr, end, helped = asyncio.run(
         after_each(screen, tmp_path, "5", "1", "right_square_bracket", "3", "i", "1", "question_mark")
     )
-    assert '{"type":"gossip","elements":[7]} ✕ lost in the cut' in why
+    assert '{"type":"gossip","elements":[7]} ' + quote("nodes.lost-cut") in Heard(why)
     assert "╱ cut off" in at_the_cut
-    assert "the network is healed" in healed
+    assert quote("nodes.fault-heal") in Heard(healed)
     assert "╱ cut off" not in healed + end
     assert "n0 ✕ n1" in messages
     assert "nothing ?[2J new" in stderr
-    assert "heal everything" in helped
+    assert quote("nodes.help-heal") in Heard(helped)
 
 
 def test_keys_become_orders_and_undo_what_holds(tmp_path: Path) -> None:
@@ -82,9 +83,9 @@ def test_every_page_is_drawn_for_any_cluster(count: int, size: tuple[int, int], 
         scene = Scene(
             nodes.Playback(report.recording), 400_000, page, report=report, verdict=nodes.lines(report), trail=trail
         )
-        picture = draw_nodes(size, scene, Look(ink=Ink.ASCII)).text()
+        picture = Heard(draw_nodes(size, scene, Look(ink=Ink.ASCII)).text())
         assert picture.isascii()
-        assert size[0] < 80 or "handed out the id" in picture
+        assert size[0] < 80 or quote("nodes.id-twice") in picture
 
 
 def test_ctrl_c_leaves(tmp_path: Path) -> None:

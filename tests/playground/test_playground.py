@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from quotes import Heard, quote, refusal
 
-from capgame.errors import BadInput
 from capgame.game.conclusion import conclude
 from capgame.game.session import Session
 from capgame.levels.catalogue import find
@@ -117,7 +117,7 @@ def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() ->
     assert workloads_of("majority")[:2] == ("register", "config")
     form = SetupForm("", {}, title="", does="")
     told = {kind: form.rows({"strategy": "majority", "workload": kind})[1].help for kind in ("register", "counter")}
-    assert ["concurrent updates get lost" in said for said in told.values()] == [False, True]
+    assert [quote("sandbox.not-for") in Heard(said) for said in told.values()] == [False, True]
 
 
 def test_another_cluster_keeps_the_names_that_faults_speak_of() -> None:
@@ -237,12 +237,12 @@ def test_a_level_that_somebody_changed_meanwhile_is_not_saved_over(tmp_path: Pat
     form, said = saving.form(stage.level, web=False)
     assert (said["file"], form.wrong(said)) == ("mine.yaml", "")
     file.write_text(stage.text + "# A remark.\n")
-    assert "won't be overwritten" in form.wrong(said)
+    assert quote("sandbox.exists") in Heard(form.wrong(said))
     assert saving.form(stage.level, web=False)[1]["file"] == "mine-2.yaml"
 
 
 def test_machines_that_are_no_numbers_are_refused() -> None:
-    with pytest.raises(BadInput, match=r"write for example 3\+2"):
+    with refusal("moves.for-example", example="3+2"):
         begin({"machines": "many"})
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from quotes import quote
 
 from capgame.cli import lint, soak, sweep
 from capgame.cli.app import INTERRUPTED, run
@@ -22,6 +23,7 @@ from capgame.edition import edition
 from capgame.errors import BadInput
 from capgame.pool.dask_cluster import DaskCluster, _do_there, _pass_on
 from capgame.pool.pool import Gone, Lost, Pool, ThisProcess, in_order
+from capgame.words import say
 
 SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
 
@@ -51,7 +53,10 @@ def test_what_a_worker_says_is_said_here() -> None:
 
 @pytest.mark.parametrize(
     ("editions", "complaint"),
-    [({}, "a cluster that has workers"), ({"w1": edition(), "w2": "another"}, "a cluster with this capgame — w2 has")],
+    [
+        ({}, quote("pool.a-cluster-with-workers").pattern),
+        ({"w1": edition(), "w2": "another"}, "a cluster with this capgame — w2 has"),
+    ],
     ids=["no worker", "another capgame"],
 )
 def test_a_cluster_is_looked_at_first(
@@ -93,8 +98,15 @@ def connected() -> DaskCluster:
 @pytest.mark.parametrize(
     ("error", "complaint"),
     [
-        (ModuleNotFoundError("capgame"), "not a scheduler that has capgame — pip install the same capgame where"),
-        (ConnectionResetError(), "not a scheduler that stays"),
+        (
+            ModuleNotFoundError("capgame"),
+            (
+                quote("errors.is-not", expected=quote("pool.a-scheduler-with-capgame"))
+                + " — "
+                + quote("pool.install-at-scheduler")
+            ).pattern,
+        ),
+        (ConnectionResetError(), quote("errors.is-not", expected=quote("pool.a-lasting-scheduler")).pattern),
     ],
 )
 def test_the_scheduler_is_looked_at_too(dask: mock.MagicMock, error: Exception, complaint: str) -> None:
@@ -122,14 +134,14 @@ def test_a_scheduler_may_go_at_any_moment(dask: mock.MagicMock, part: str, error
         for one in in_order(pool, [str] * 20):
             done.append(one.result())
 
-    with connected() as pool, pytest.raises(Gone, match="the scheduler is gone"):
+    with connected() as pool, pytest.raises(Gone, match=quote("pool.scheduler-gone").pattern):
         take_all(pool)
     assert done == [""] * 3
 
 
 def test_a_worker_with_another_capgame_does_nothing() -> None:
     """It may have come after the cluster was looked at; what others have done stays good."""
-    with pytest.raises(Gone, match="has a different capgame"):
+    with pytest.raises(Gone, match=quote("pool.late-worker").pattern):
         _do_there("another", b"")
 
 
@@ -155,7 +167,7 @@ def test_a_hunt_tells_what_was_done_before_the_cluster_went(
     assert run(asked) == INTERRUPTED
     said = capsys.readouterr()
     assert json.loads(said.out)["runs"] == 1
-    assert said.err == "--dask: the scheduler is gone; until then: 1 run\n"
+    assert said.err == say("cli.soak-gone", gone=say("pool.scheduler-gone"), count=1) + "\n"
 
 
 def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
@@ -167,7 +179,7 @@ def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
     assert run(["lint", str(unreadable), SMALL, "--no-cache", "--json"]) == INTERRUPTED
     said = capsys.readouterr()
     assert [level["path"] for level in json.loads(said.out)["levels"]] == [str(unreadable)]
-    assert said.err == "--dask: the scheduler is gone\ninterrupted: 1 of 2 levels were linted\n"
+    assert said.err == say("pool.scheduler-gone") + "\n" + say("cli.lint-interrupted", done=1, count=2) + "\n"
 
 
 def test_a_cluster_that_goes_takes_no_finished_run_with_it(

@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from quotes import quote
 
 from capgame.cli.app import run
 from capgame.cli.jobs import pool_of
@@ -43,7 +44,7 @@ def test_a_lost_worker_loses_no_result(tmp_path: Path) -> None:
     with Processes(1) as pool:
         asked = [pool.submit(task) for task in (partial(exec, once), partial(os._exit, 1), partial(int, "7"))]
         assert asked[0].result() is None
-        with pytest.raises(Lost, match="was killed"):
+        with pytest.raises(Lost, match=quote("pool.killed").pattern):
             asked[1].result()
         assert asked[2].result() == 7
 

@@ -12,6 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, is_not, quote, refusal
 from results import made
 
 from capgame.errors import BadInput, NotVerified, Undecided
@@ -61,7 +62,7 @@ def spelled(content: bytes, rules: int = RULES) -> str:
 def bad(text: str) -> str:
     with pytest.raises(BadInput) as caught:
         decode(text)
-    return str(caught.value)
+    return Heard(caught.value)
 
 
 # ── what was really played
@@ -87,7 +88,7 @@ def test_a_level_of_ones_own_travels_along(code: str) -> None:
 def test_a_level_too_large_to_travel_is_refused(blink: Result) -> None:
     """Its replay is a file, then."""
     noise = random.Random(1).randbytes(codes.BYTES_MAX).hex()
-    with pytest.raises(BadInput, match="share the replay as a file"):
+    with refusal("records.share-file"):
         encode(blink, replace(FIRST, shipped=False, source=f"# {noise}"))
 
 
@@ -157,15 +158,15 @@ def test_every_wrong_letter_and_every_swap_is_noticed(code: str) -> None:
     letters = code[len(PREFIX) :]
     for at, right in enumerate(letters):
         for wrong in ALPHABET.replace(right, "") + "U":
-            assert "checksum does not match" in bad(PREFIX + letters[:at] + wrong + letters[at + 1 :])
+            assert quote("records.whole") in bad(PREFIX + letters[:at] + wrong + letters[at + 1 :])
         swapped = letters[:at] + letters[at : at + 2][::-1] + letters[at + 2 :]
         if swapped != letters:
-            assert "checksum does not match" in bad(PREFIX + swapped)
+            assert quote("records.whole") in bad(PREFIX + swapped)
 
 
 def test_every_lost_end_is_noticed(code: str) -> None:
     for length in range(len(PREFIX), len(code)):
-        assert "is a letter wrong, or the end missing?" in bad(code[:length])
+        assert quote("records.checksum-advice") in bad(code[:length])
 
 
 @pytest.mark.parametrize("text", ["", " ", "cap", "first-cut", "recap1:00", "http://example.org/cap1/:"])
@@ -177,7 +178,7 @@ def test_no_code_at_all_is_said(text: str) -> None:
 def test_newer_rules_and_forms_cannot_be_judged(code: str) -> None:
     """Whatever their content looks like."""
     for text in (spelled(b"whatever", rules=RULES + 1), spelled(b"", rules=99), code.replace("cap1:", "cap2:")):
-        with pytest.raises(Undecided, match="a newer capgame wrote it"):
+        with pytest.raises(Undecided, match=quote("records.newer").pattern):
             decode(text)
 
 
@@ -187,12 +188,18 @@ def test_newer_rules_and_forms_cannot_be_judged(code: str) -> None:
 @pytest.mark.parametrize(
     ("change", "says"),
     [
-        ({"score": 1000}, "score: the replay claims 1000, the run has "),
-        ({"stars": 3}, "stars: the replay claims 3, the run has 0"),
-        ({"outcome": "won"}, "outcome: the replay claims won, the run has lost"),
-        ({"digest": "0123456789abcdef"}, "digest: the replay claims 0123456789abcdef, the run has "),
-        ({"seed": "MANGO"}, "digest: the replay claims "),
-        ({"moves": [MoveMade(15_000_000, "route eu n1", "done", "")]}, "digest: the replay claims "),
+        ({"score": 1000}, quote("records.claim-differs", key="score", claimed=1000).pattern),
+        ({"stars": 3}, quote("records.claim-differs", key="stars", claimed=3, found=0).pattern),
+        ({"outcome": "won"}, quote("records.claim-differs", key="outcome", claimed="won", found="lost").pattern),
+        (
+            {"digest": "0123456789abcdef"},
+            quote("records.claim-differs", key="digest", claimed="0123456789abcdef").pattern,
+        ),
+        ({"seed": "MANGO"}, quote("records.claim-differs", key="digest").pattern),
+        (
+            {"moves": [MoveMade(15_000_000, "route eu n1", "done", "")]},
+            quote("records.claim-differs", key="digest").pattern,
+        ),
     ],
 )
 def test_a_forged_code_is_refused_with_the_truth(lost: Result, change: dict[str, Any], says: str) -> None:
@@ -202,18 +209,18 @@ def test_a_forged_code_is_refused_with_the_truth(lost: Result, change: dict[str,
 
 
 def test_an_edition_that_is_not_here_cannot_be_judged(result: Result) -> None:
-    with pytest.raises(Unverified, match="of an edition of first-cut that is not here"):
+    with pytest.raises(Unverified, match=quote("records.other-edition", level="first-cut").pattern):
         verify(decode(encode(result, replace(FIRST, hash="0" * 16))))
 
 
 @pytest.mark.parametrize(
     ("change", "says"),
     [
-        ({"seed": "FULL"}, "code: seed: 'FULL' is not a seed"),
-        ({"moves": [MoveMade(5, "rout eu n1", "done", "")]}, "code: move: 'rout' is not a verb"),
-        ({"offer": "paxos"}, "strategy: 'paxos' is not offered by first-cut"),
-        ({"offer": "a\x1b[31m"}, "its checksum is right, but its content is no run"),
-        ({"moves": [MoveMade(99_000_000, "route eu n1", "done", "")]}, "within the shift"),
+        ({"seed": "FULL"}, ("code: seed: " + is_not("FULL", "values.seed-letter")).pattern),
+        ({"moves": [MoveMade(5, "rout eu n1", "done", "")]}, ("code: move: " + is_not("rout", "moves.a-verb")).pattern),
+        ({"offer": "paxos"}, ("strategy: " + is_not("paxos", "console.offered-by", id="first-cut")).pattern),
+        ({"offer": "a\x1b[31m"}, quote("records.of-a-run").pattern),
+        ({"moves": [MoveMade(99_000_000, "route eu n1", "done", "")]}, quote("console.within-shift").pattern),
     ],
 )
 def test_what_cannot_be_played_is_bad_input(blink: Result, change: dict[str, Any], says: str) -> None:
@@ -223,14 +230,16 @@ def test_what_cannot_be_played_is_bad_input(blink: Result, change: dict[str, Any
 
 def test_a_path_is_no_level(blink: Result) -> None:
     """A code does not choose which files are opened."""
-    assert "level: '../first-cut.yaml' is not the id" in bad(encode(blink, replace(FIRST, id="../first-cut.yaml")))
+    assert "level: " + is_not("../first-cut.yaml", "records.a-level-id") in bad(
+        encode(blink, replace(FIRST, id="../first-cut.yaml"))
+    )
 
 
 def test_a_bomb_is_not_opened() -> None:
     """A few letters that swell to a gigabyte."""
     packer = zlib.compressobj(9, zlib.DEFLATED, codes._RAW)
     bomb = b"".join(packer.compress(bytes(1_000_000)) for _ in range(50)) + packer.flush()
-    assert "its content is no run" in bad(spelled(b"\1" + bomb))
+    assert quote("records.of-a-run") in bad(spelled(b"\1" + bomb))
 
 
 # ── anything

@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 from results import made
 
 from capgame.cli.app import run
@@ -15,6 +16,7 @@ from capgame.playground.drafts import NAME, Drafts, Stage
 from capgame.records import road
 from capgame.records.progress import FILE, Progress, join
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 RELEASED = sorted((Path(__file__).parents[1] / "released").glob("*/save"))
 
@@ -31,7 +33,7 @@ def test_progress_moves_to_another_machine(tmp_path: Path, capsys: pytest.Captur
     here, there, file = tmp_path / "here", tmp_path / "there", str(tmp_path / "mine.json")
     Progress(here).record(ending("first-cut", 900, moves=2))
     assert run(["save", "export", file, "--saves", str(here)]) == 0
-    assert capsys.readouterr().out == f"1 run is in {file}\n"
+    assert capsys.readouterr().out == say("building.runs-in", count=1, place=file) + "\n"
     Progress(here).record(ending("two-rooms", 700))
     Progress(here).choose(theme="nord", night=3)
     Progress(there).record(ending("first-cut", 800, "pb-async"))
@@ -45,7 +47,10 @@ def test_progress_moves_to_another_machine(tmp_path: Path, capsys: pytest.Captur
         assert best is not None
         assert (best.score, best.offer, len(found.tries("first-cut"))) == (900, "raft", 2)
         assert found.best("first-cut", "pb-async").won == found.best("first-cut", "raft").won == 1
-    assert capsys.readouterr().out.splitlines() == [f"2 runs are in {file}", *[f"2 runs are in {there}"] * 2]
+    assert capsys.readouterr().out.splitlines() == [
+        say("building.runs-in", count=2, place=file),
+        *[say("building.runs-in", count=2, place=there)] * 2,
+    ]
 
 
 def test_an_export_takes_no_other_files_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -53,7 +58,7 @@ def test_an_export_takes_no_other_files_place(tmp_path: Path, capsys: pytest.Cap
     replay = tmp_path / "mine.capreplay"
     replay.write_text("capgame replay 1")
     assert run(["save", "export", str(replay), "--saves", str(tmp_path)]) == 2
-    assert "something else is already there" in capsys.readouterr().err
+    assert quote("cli.export-advice") in Heard(capsys.readouterr().err)
     assert replay.read_text() == "capgame replay 1"
 
 
@@ -129,10 +134,10 @@ def test_released_saves_join(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("content", "code", "says"),
     [
-        ("{}]", 2, "is not what capgame save export writes"),
-        ("[]", 2, "is not what capgame save export writes"),
-        ('{"capgame": 2, "levels": []}', 3, "a newer capgame wrote this"),
-        (None, 2, "is not a file that can be read"),
+        ("{}]", 2, quote("errors.is-not", expected=quote("building.an-export"))),
+        ("[]", 2, quote("errors.is-not", expected=quote("building.an-export"))),
+        ('{"capgame": 2, "levels": []}', 3, quote("building.newer")),
+        (None, 2, quote("errors.is-not", expected=quote("errors.a-readable-file"))),
     ],
 )
 def test_what_is_no_save_changes_nothing(
@@ -142,10 +147,10 @@ def test_what_is_no_save_changes_nothing(
     if content is not None:
         file.write_text(content)
     assert run(["save", "import", str(file), "--saves", str(saves)]) == code
-    assert says in capsys.readouterr().err
+    assert says in Heard(capsys.readouterr().err)
     assert not saves.exists()
     assert run(["save", "export", str(file), "--saves", str(saves)]) == 2
-    assert "nothing has been played yet" in capsys.readouterr().err
+    assert quote("building.nothing-played") in Heard(capsys.readouterr().err)
 
 
 def test_an_import_brings_deeds_and_puzzles_and_takes_no_star(tmp_path):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from command import capgame
 from players import FIRST_CUT, left_alone
+from quotes import quote, refusal
 
 from capgame.cli import play
 from capgame.errors import BadInput
@@ -42,13 +43,13 @@ def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
 @pytest.mark.parametrize(
     ("fragment", "said"),
     [
-        ("#level=../secret.yaml", "is not an id"),
-        ("#level=-", "is not an id"),
-        ("#level=two-rooms&seed=%1b[2J", "is not a seed"),
-        ("#levle=two-rooms", "did you mean level"),
-        ("#seed=KIWI", "one level or one puzzle"),
-        ("#level=a&puzzle=b", "one level or one puzzle"),
-        ("#" + "x" * 1_000_000, "is not a part"),
+        ("#level=../secret.yaml", quote("errors.is-not", expected=quote("site.link-id")).pattern),
+        ("#level=-", quote("errors.is-not", expected=quote("site.link-id")).pattern),
+        ("#level=two-rooms&seed=%1b[2J", quote("errors.is-not", expected=quote("reference.a-seed") + "…").pattern),
+        ("#levle=two-rooms", quote("errors.did-you-mean", names="level").pattern),
+        ("#seed=KIWI", quote("site.link-one").pattern),
+        ("#level=a&puzzle=b", quote("site.link-one").pattern),
+        ("#" + "x" * 1_000_000, quote("errors.is-not", expected=quote("site.link-part")).pattern),
     ],
     ids=lambda text: text[:30],
 )
@@ -82,5 +83,5 @@ def test_play_takes_a_link(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_the_address_that_is_set_is_one_of_a_page() -> None:
     assert (site_of({}), site_of({"CAPGAME_SITE": f"{SITE}#level=x"})) == ("", SITE)
     for address in ("example.org", f"{SITE};ls"):
-        with pytest.raises(BadInput, match="the address of a page"):
+        with refusal("site.address"):
             site_of({"CAPGAME_SITE": address})

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 from many import seeds
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, is_not, quote
 from results import made
 
 from capgame.cli.app import run
@@ -107,9 +108,9 @@ def test_a_text_that_claims_more_than_its_code_is_refused(blink: Result) -> None
     (true,) = recordings(text, "chat")
     assert verify(true.replay).result == blink
     for old, new, says in (
-        (f"{blink.score} of", "999 of", "score: the replay claims 999, the run has "),
-        ("stopped", "won", "outcome: the replay claims won, the run has pending"),
-        ("stopped", "stopped ★☆☆", "stars: the replay claims 1, the run has 3"),
+        (f"{blink.score} of", "999 of", quote("records.claim-differs", key="score", claimed=999).pattern),
+        ("stopped", "won", quote("records.claim-differs", key="outcome", claimed="won", found="pending").pattern),
+        ("stopped", "stopped ★☆☆", quote("records.claim-differs", key="stars", claimed=1, found=3).pattern),
         (
             "night KIWI",
             "night MANGO",
@@ -137,8 +138,10 @@ def test_all_codes_of_a_text_are_verified(
     said = capsys.readouterr()
     verified = [line.split(": verified")[0] for line in said.out.splitlines()]
     assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", "3 of 5 verified"]
-    assert f"{chat}:2: not verified\n  score: the replay claims 31, the run has" in said.err
-    assert f"{chat}:4: is not complete" in said.err
+    assert quote("records.not-verified", name=f"{chat}:2") + " " + quote(
+        "records.claim-differs", key="score", claimed=31
+    ) in Heard(said.err)
+    assert f"{chat}:4: " + quote("errors.is-not-at-all", expected=quote("records.whole")) in Heard(said.err)
 
 
 @pytest.mark.parametrize(
@@ -190,9 +193,11 @@ def test_files_are_called_by_what_tells_them_apart() -> None:
 def test_a_shell_without_quotes_is_understood(blink: Result, capsys: pytest.CaptureFixture[str]) -> None:
     code = encode(blink, FIRST)
     assert run(["replay", "look:", code[:30], code[30:], "★★★", "861", "night", "KIWI"]) == 0
-    assert capsys.readouterr().out.startswith("verified: first-cut, raft, night KIWI, pending")
+    assert Heard(capsys.readouterr().out).startswith(
+        quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how="pending…")
+    )
     assert run(["replay", "nowhere.txt", code]) == 2
-    assert "'nowhere.txt' is not a file that can be read" in capsys.readouterr().err
+    assert is_not("nowhere.txt", "errors.a-readable-file") in Heard(capsys.readouterr().err)
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 from results import made
 
 from capgame import files
@@ -186,7 +187,7 @@ def test_what_was_won_stays_known_where_it_cannot_be_saved(tmp_path: Path, monke
     newer.record(ending())
     newer.record(ending(level="two-rooms"))
     assert newer.played == 2
-    assert "newer capgame" in newer.warning
+    assert quote("records.saved-by-newer") in Heard(newer.warning)
 
 
 def test_what_the_player_has_set_is_kept(tmp_path: Path) -> None:

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from quotes import Heard, quote
 from results import made
 
 from capgame.game.result import Result
@@ -101,7 +102,7 @@ def test_a_disk_that_is_full_at_any_byte_loses_nothing(tmp_path: Path, stride: i
     for size in range(0, len(before), stride):
         with room_for(size):
             progress.record(ending())
-        assert "not saved" in progress.warning
+        assert quote("records.not-saved") in Heard(progress.warning)
         assert (tmp_path / FILE).read_bytes() == before
     assert [path.name for path in tmp_path.iterdir()] == [FILE]
     progress.catch_up()
@@ -156,6 +157,6 @@ def test_a_newer_save_that_is_not_understood_is_no_damage(tmp_path: Path) -> Non
     (tmp_path / FILE).write_text(newer)
     progress = Progress(tmp_path)
     progress.record(ending())
-    assert "newer capgame" in progress.warning
+    assert quote("records.saved-by-newer") in Heard(progress.warning)
     assert progress.won_any
     assert [path.read_text() for path in tmp_path.iterdir()] == [newer]

@@ -13,6 +13,7 @@ from capgame.levels.catalogue import find_edition
 from capgame.records import calendar as of
 from capgame.records.calendar import Kept, day_named, keep, kept, last_days, line, tonight
 from capgame.records.progress import Progress
+from capgame.words import say
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "tonight.txt"
 DAY = date(2026, 12, 20)
@@ -48,7 +49,9 @@ def test_the_best_of_a_date_stays_and_tries_are_counted(tmp_path):
         keep(progress, DAY, result)
     assert kept(Progress(tmp_path), DAY) == Kept(2, 750, 1, 2)
     assert kept(progress, DAY - timedelta(days=1)) is None
-    assert line(DAY, Kept(2, 750, 1, 2)) == "#capgame tonight --date 2026-12-20: ★★☆ 750 of 1000, 1 move, 2 tries"
+    assert line(DAY, Kept(2, 750, 1, 2)) == "#capgame tonight --date 2026-12-20: ★★☆ 750 of 1000, " + say(
+        "soak.moves", count=1
+    ) + ", " + say("records.tries", count=2)
 
 
 @pytest.mark.parametrize("text", ["2026-11-30", "9999-01-01", "20.12.2026", "soon", "2026-02-30", ""])

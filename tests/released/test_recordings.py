@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 
 from capgame.chair.attempt import resumed
 from capgame.chair.puzzle import attack, puzzle_of
@@ -80,9 +81,9 @@ def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.Capt
     assert run(["replay", str(path)]) == 3
     said = capsys.readouterr()
     assert said.out == ""
-    assert "of an edition of two-rooms that is not here" in said.err
-    assert "won with 868 of 1000 and 3 stars\n" in said.err
-    assert said.err.endswith("as it is today: capgame play two-rooms --seed MANGO\n")
+    assert quote("records.other-edition", level="two-rooms") in Heard(said.err)
+    assert quote("records.came", ended="won", score=868, stars=3) + " " in Heard(said.err)
+    assert Heard(said.err).endswith(quote("records.night-again", command="capgame play two-rooms --seed MANGO") + " ")
 
 
 def test_every_earlier_edition_is_found_by_its_hash() -> None:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 
 from capgame.cli.app import run
 
@@ -22,7 +23,7 @@ def test_what_older_rules_judged_is_written_as_todays_do(tmp_path: Path, capsys:
     old, out = tmp_path / "old.capreplay", tmp_path / "old.svg"
     old.write_text(re.sub("rules: .*", "rules: 4\nuntil: 1s", replay))
     assert run(["report", str(old), "--out", str(out)]) == 3
-    assert "judged by older rules" in capsys.readouterr().err
+    assert quote("records.older-rules") in Heard(capsys.readouterr().err)
     picture = out.read_text("utf-8")
     assert ">1000<" in picture
     assert ">861<" not in picture
@@ -49,7 +50,7 @@ def test_a_file_that_is_there_is_written_over_only_if_asked(
     old.write_text("my drawing")
     report = ["report", str(replay), "--out", str(new), "--out", str(old)]
     assert run(report) == 2
-    assert "--replace overwrites it" in capsys.readouterr().err
+    assert quote("cli.file-there") in Heard(capsys.readouterr().err)
     assert (old.read_text(), new.exists()) == ("my drawing", False)
     run([*report, "--replace"])
     assert old.read_text("utf-8") == new.read_text("utf-8") != "my drawing"
@@ -60,7 +61,7 @@ def test_a_code_may_be_longer_than_the_name_of_a_file(capsys: pytest.CaptureFixt
     code = (TESTS / "released/1dcd161/codes.txt").read_text("ascii").splitlines()[-1].split()[-1]
     assert len(code) > 255
     assert run(["report", code, "--format", "pdf"]) == 2
-    assert capsys.readouterr().err.startswith("--format: 'pdf' is not")
+    assert Heard(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))
 
 
 def test_a_recording_may_come_through_a_pipe(capsys: pytest.CaptureFixture[str]) -> None:
@@ -70,4 +71,4 @@ def test_a_recording_may_come_through_a_pipe(capsys: pytest.CaptureFixture[str])
         pipe.write((TESTS.parent / "saves/reference/first-cut.capreplay").read_bytes())
     assert run(["report", f"/dev/fd/{reads}", "--format", "pdf"]) == 2
     os.close(reads)
-    assert capsys.readouterr().err.startswith("--format: 'pdf' is not")
+    assert Heard(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))

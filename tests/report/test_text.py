@@ -6,6 +6,7 @@ import re
 from typing import Any
 
 import pytest
+from quotes import Heard, quote
 from results import made
 
 from capgame.game.headless import rerun
@@ -75,8 +76,11 @@ def test_says_how_it_ended(level: Level) -> None:
 
 def test_who_could_have_served_the_rest_is_counted(level: Level) -> None:
     """In words, and only those who could."""
-    page = postmortem(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level)
-    assert "Who could have: a majority 10 · a copy that asks no other" in page
+    page = Heard(postmortem(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
+    assert (
+        quote("pages.who-could", told=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
+        in page
+    )
 
 
 def test_shares_are_rounded_down(level: Level) -> None:
@@ -132,5 +136,5 @@ def test_a_loss_gives_nothing_away(level: Level) -> None:
 
 def test_the_fewest_wrong_answers_are_told_where_they_are_fewer() -> None:
     """The same number again would say nothing."""
-    assert fewest_line(169, 120).endswith("at least 120 answers must have been wrong.")
+    assert Heard(fewest_line(169, 120)).endswith(quote("pages.fewest", count=120))
     assert fewest_line(169, 169) == fewest_line(169, None) == ""

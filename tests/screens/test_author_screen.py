@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from players import Player
+from quotes import quote
 from textual import events
 
 from capgame.levels.catalogue import begin, find
@@ -44,15 +45,15 @@ def editor(player: Player) -> LevelText:
 def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Path) -> None:
     async def main() -> None:
         async with writing(tmp_path) as player:
-            await player.until(lambda: "valid level" in player.text)
+            await player.until(lambda: quote("editor.valid") in player.text)
             assert "cut n3 | n1 n2" in player.text.split("WHAT HAPPENS")[1]
             row = editor(player).document.lines.index("    cut: n3 | n1 n2")
             editor(player).go_to(row + 1, len("    cut: n3") + 1)
             await player.press("3")
-            await player.until(lambda: "1 mistake" in player.text)
-            assert "did you mean n3" in player.text
+            await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
+            assert quote("errors.did-you-mean", names="n3") in player.text
             await player.press("backspace")
-            await player.until(lambda: "valid level" in player.text)
+            await player.until(lambda: quote("editor.valid") in player.text)
             await player.press("ctrl+s")
             assert (tmp_path / "night.yaml").read_text() == begin("night")
 
@@ -62,7 +63,7 @@ def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Pat
 def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_text(tmp_path: Path) -> None:
     async def main() -> None:
         async with writing(tmp_path, begin("night").replace("6s..11s", "1s")) as player:
-            await player.until(lambda: "valid level" in player.text)
+            await player.until(lambda: quote("editor.valid") in player.text)
             editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
             await player.press("f5")
             await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -73,7 +74,7 @@ def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_text(tmp
             await player.frames(3)
             await player.press("escape")
             await player.until(lambda: isinstance(player.app.screen, AuthorScreen))
-            assert "take over" not in player.text
+            assert quote("editor.playing-to") not in player.text
             assert live.level.id not in {level.id for level in player.app._navigation._own.levels}
 
     asyncio.run(main())
@@ -87,10 +88,10 @@ def test_a_key_for_a_text_that_is_still_being_read_is_kept(tmp_path: Path) -> No
             desk = player.app.screen
             read = desk._reading.again
             desk._reading.again = lambda: None  # as if it took long
-            await player.until(lambda: "valid level" in player.text)
+            await player.until(lambda: quote("editor.valid") in player.text)
             for typed in ("enter", ""):
                 await player.press("enter", "f5", *filter(None, (typed,)))
-                assert "Still reading" in player.text or typed
+                assert quote("editor.wait") in player.text or typed
                 read()
                 await player.until(lambda: desk._reading.done)
                 await player.pilot.pause()
@@ -105,9 +106,9 @@ def test_text_that_was_never_saved_is_offered_next_time(tmp_path: Path) -> None:
         async with writing(tmp_path, "id: night\n") as player:
             await player.press("h", "i")
         async with writing(tmp_path) as player:
-            assert "unsaved draft" in player.text
+            assert quote("editor.old-draft") in player.text
             await player.press("x")  # whoever types has not read it, perhaps
-            await player.click("ctrl+t the other version")
+            await player.click(quote("editor.other-text"))
             await player.press("ctrl+s")
             assert "ctrl+t" not in player.text
         assert (tmp_path / "night.yaml").read_text() == "hiid: night\n"
@@ -121,7 +122,7 @@ def test_what_somebody_else_wrote_is_asked_about_before_it_is_replaced(tmp_path:
             await player.press("x")
             (tmp_path / "night.yaml").write_text("theirs\n")
             await player.press("ctrl+s")
-            assert "changed on disk" in player.text
+            assert quote("editor.theirs") in player.text
             assert (tmp_path / "night.yaml").read_text() == "theirs\n"
             await player.press("ctrl+s")
             assert (tmp_path / "night.yaml").read_text() == "xid: night\n"
@@ -163,14 +164,14 @@ def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
 
     async def main() -> None:
         async with writing(tmp_path) as player:
-            await player.until(lambda: "valid level" in player.text)
+            await player.until(lambda: quote("editor.valid") in player.text)
             await player.click("cut n3 | n1 n2 ╲")
             assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
             editor(player).go_to(26, len("duration: 60") + 1)
             await player.press("backspace", "backspace")
-            await player.until(lambda: "1 mistake" in player.text)
+            await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
             editor(player).go_to(1)
-            await player.click("write for example 250ms")
+            await player.click(quote("values.more-duration-examples"))
             assert editor(player).cursor_location[0] == 25
             await player.press("6", "0", "end", "enter")
             await player.click("plan:")

@@ -14,6 +14,7 @@ from unittest.mock import Mock
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 from players import AWAKE, playing
+from quotes import quote
 
 from capgame.game.conclusion import Ahead, Projection
 from capgame.game.headless import run_level
@@ -31,6 +32,7 @@ from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import Paint, ShiftRenderer
 from capgame.tui.terminal import FILE
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -110,7 +112,7 @@ def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
         assert seen.waiting  # what is shown knows nothing of the move
 
     asyncio.run(asyncio.wait_for(main(), 30))
-    assert heard == [(None, 0), (None, 0), ("truth budget gone", 0), (None, 0)]
+    assert heard == [(None, 0), (None, 0), (say("game.budget-gone", name="truth"), 0), (None, 0)]
 
 
 @pytest.mark.parametrize("frames", range(30, 36))
@@ -162,7 +164,7 @@ def test_a_bug_in_what_plays_runs_again_costs_words_and_is_reported(
         async with playing(tmp_path) as player:
             monkeypatch.setattr(player.app.postmortems._process, "submit", breaks)
             player.app.post_message(ShiftOver(run_level(find("first-cut")).result))
-            while "WHAT IT COST" not in player.text:
+            while quote("report.cost") not in player.text:
                 await player.pilot.pause()
             assert "[/lost]" in (tmp_path / FILE).read_text()
 

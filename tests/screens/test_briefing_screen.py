@@ -9,6 +9,7 @@ from typing import Any
 
 from many import few_levels
 from players import Player, left_alone, playing
+from quotes import quote
 
 from capgame.draw.canvas import Ink
 from capgame.game.score import Outcome
@@ -42,7 +43,12 @@ def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
         async with playing(tmp_path, won=True) as player:
             await player.press("enter")
             assert screen_of(player) is BriefingScreen
-            for words in ("CHOOSE A STRATEGY", "120 may go unanswered", "RESPONSE TIMES", "CLUSTER"):
+            for words in (
+                quote("screens.choose"),
+                quote("screens.may-fail", unanswered=120),
+                quote("screens.good-day"),
+                quote("screens.cluster"),
+            ):
                 assert words in player.text, words
             await player.press("escape")
             assert screen_of(player) is HomeScreen
@@ -59,7 +65,7 @@ def test_a_level_that_is_named_is_briefed_first(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path / "a", won=True, at_once=True, offer="pb-async", seed="MANGO") as player:
             assert "[pb-async]" in player.text
-            assert "night MANGO" in player.text
+            assert quote("screens.night", night="MANGO") in player.text
             await player.press("enter")
             setting = player.shift.setting
             assert (setting.offer.name, setting.seed) == ("pb-async", "MANGO")
@@ -99,7 +105,7 @@ def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
         async with playing(tmp_path, won=True) as player:
             await player.press("enter", "enter")
             await finish(player, outcome=Outcome.WON, stars=2)
-            assert "next level" in player.text
+            assert quote("keys.next-level") in player.text
             await player.press("p")
             assert "The First Cut" in player.text
             await player.press("enter")
@@ -123,7 +129,7 @@ def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
         async with playing(tmp_path) as player:
             await player.press("escape", "y", "down")
             assert "TWO ROOMS" in player.text
-            assert "to unlock it, win The First Cut" in player.text
+            assert quote("screens.locked") + " The First Cut" in player.text
             await player.press("enter")
             assert screen_of(player) is HomeScreen
             await player.press("up", "right")
@@ -158,15 +164,15 @@ def test_home_after_a_lost_first_shift_has_its_record_and_the_other_levels(tmp_p
     async def main() -> None:
         async with playing(tmp_path) as player:
             await player.press("escape", "y")
-            assert "nothing to read first" in player.text
+            assert quote("screens.nothing-to-read") in player.text
             await player.press("right")
             assert "ODD ONE OUT" in player.text
             await player.press("left", "enter")
             await finish(player)
             await player.press("escape")
             assert screen_of(player) is HomeScreen
-            assert "first shift" not in player.text
-            assert "played once" in player.text
+            assert quote("screens.take-first") not in player.text
+            assert quote("screens.played", count=1) in player.text
             await player.press("down")
             assert "TWO ROOMS" in player.text
 
@@ -182,7 +188,7 @@ def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
             assert "TWO ROOMS" in player.text
             await player.click("◉")
             assert screen_of(player) is BriefingScreen
-            assert "WHAT YOU PROMISED" in player.text
+            assert quote("screens.you-promised") in player.text
             await player.click(" plan ")
             await player.click("pb-sync")
             assert "[pb-sync]" in player.text
@@ -198,15 +204,15 @@ def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path, won=True, size=(80, 24)) as player:
             await player.press("enter")
-            assert "WHAT YOU PROMISED" in player.text
-            assert "RESPONSE TIMES" not in player.text
+            assert quote("screens.you-promised") in player.text
+            assert quote("screens.good-day") not in player.text
             await player.press("tab")
-            assert "RESPONSE TIMES" in player.text
-            assert "WHAT YOU PROMISED" not in player.text
+            assert quote("screens.good-day") in player.text
+            assert quote("screens.you-promised") not in player.text
             assert "esc home" in player.text
             await player.resize(120, 40)
-            assert "WHAT YOU PROMISED" in player.text
-            assert "RESPONSE TIMES" in player.text
+            assert quote("screens.you-promised") in player.text
+            assert quote("screens.good-day") in player.text
             await player.resize(30, 10)
             await player.resize(80, 24)
             await player.press("tab", "enter")
@@ -225,10 +231,10 @@ def test_paper_and_hints(tmp_path: Path) -> None:
             assert "election-timeout" in player.text
             await player.press("escape")
             assert screen_of(player) is BriefingScreen
-            assert "WHAT YOU PROMISED" in player.text
+            assert quote("screens.you-promised") in player.text
             for number in (1, 2, 3, 3):
                 await player.press("i")
-                assert f"HINT {number} OF 3" in player.text
+                assert quote("screens.hint-of", number=number, most=3) in player.text
 
     asyncio.run(main())
 
@@ -272,19 +278,19 @@ def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) -> None:
                 if shift.live.session.now > 7 * S:
                     break
             assert shift.live.running
-            for words in ("Watching Two Rooms", "left alone", "4×", "nothing is saved"):
+            for words in ("Watching Two Rooms", quote("game.left-alone"), "4×", quote("game.only-watching")):
                 assert words in player.text, words
             await player.press("r", "colon")
             await shift.orders.submit(parse_move("promote n2"))
             assert not shift.live.session.operator.records
             assert await player.until_it_stops() == shift.live.session.duration
-            assert "you can" not in player.text
+            assert quote("headline.lost-uptime") not in player.text
             for _ in range(50):
                 await player.frames(1)
                 await player.pilot.pause()
                 if screen_of(player) is PostmortemScreen:
                     break
-            assert "Postmortem" in player.text
+            assert quote("screens.postmortem") in player.text
             assert "best" not in player.text
             await player.press("p", "w", "escape")
             assert screen_of(player) is BriefingScreen

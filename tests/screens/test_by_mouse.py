@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 from players import playing
+from quotes import quote
 
 from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.palette import NIGHT
@@ -17,7 +18,7 @@ def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
     async def play():
         async with playing(tmp_path, size=(80, 24), won=True) as player:
             await player.click("b build")
-            await player.click("start it")
+            await player.click(quote("sandbox.start"))
             await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc home" in player.text)
             await player.click("esc home")
             await player.until(lambda: isinstance(player.app.screen, HomeScreen))

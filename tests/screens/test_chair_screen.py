@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from chair.clusters import ASKS, LEASE
 from players import Player, playing
+from quotes import quote
 from textual import events
 
 from capgame.errors import BadInput
@@ -40,9 +41,9 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
             await player.press("o")
-            await player.until(lambda: "Every" in player.text or "It holds." in player.text)
+            await player.until(lambda: quote("chair.told") in player.text or "It holds." in player.text)
             await player.press(*["down"] * place, "enter")
-            await player.until(lambda: "Nothing goes wrong by itself" in player.text)
+            await player.until(lambda: quote("chair.quiet") in player.text)
             await then(player)
 
     asyncio.run(play())
@@ -67,9 +68,9 @@ def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
 
     async def play(player: Player) -> None:
         await player.press("3", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: "STILL TRUE" in player.text and "took over at" in player.text)
+        await player.until(lambda: quote("chair.tag-true") in player.text and quote("chair.took-over") in player.text)
         await player.press("up", "tab", "tab")
-        await player.until(lambda: "is par" in player.text and "5 of 5 nights" in player.text)
+        await player.until(lambda: quote("chair.par") in player.text and "5 of 5 nights" in player.text)
         assert "≠" in player.text
         assert "By its own watch." in player.text
         assert won(player.app.progress) == {"small": 3}
@@ -111,14 +112,14 @@ def test_whoever_says_that_it_holds_is_right_or_loses_a_star(tmp_path: Path) -> 
         await player.press("H")
         await player.until(lambda: "SURE?" in player.text)
         await player.press("H")
-        await player.until(lambda: "Some script does break it" in player.text)
+        await player.until(lambda: quote("chair.it-breaks") in player.text)
         await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: "5 of 5 nights" in player.text)
+        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
         assert won(player.app.progress) == {"small": 2}
         await player.press("n")
-        await player.until(lambda: "Nothing goes wrong by itself" in player.text)
+        await player.until(lambda: quote("chair.quiet") in player.text)
         await player.press("H", "H")
-        await player.until(lambda: "Every mix of faults up to 3 ◆ was tried" in player.text)
+        await player.until(lambda: quote("chair.tried-up-to", price=3) in player.text)
         assert won(player.app.progress) == {"small": 2, "sound": 3}
 
     sit(tmp_path, play)
@@ -129,8 +130,10 @@ def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
         await player.press("w")  # there is nothing to try yet
         assert isinstance(player.app.screen, ChairScreen)
         await player.press("2", "w")
-        await player.until(lambda: "Quorum" in player.text and "Trying the rest" not in player.text)
-        assert all(name in player.text for name in ("Raft", "Chain", "CRDT", "holds", "all by itself"))
+        await player.until(lambda: "Quorum" in player.text and quote("chair.table-more") not in player.text)
+        assert all(
+            name in player.text for name in ("Raft", "Chain", "CRDT", quote("chair.survives"), quote("chair.by-itself"))
+        )
 
     sit(tmp_path, play, size=(80, 24))
 
@@ -187,9 +190,9 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
     async def play(player: Player) -> None:
         await player.press("y")  # nothing is broken yet
         await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: "5 of 5 nights" in player.text)
+        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
         await player.press("delete", "ctrl+r")  # the best script was kept
-        await player.until(lambda: "5 of 5 nights" in player.text)
+        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
         await player.press("y")
         await player.until(lambda: sent)
         assert sent[0].startswith("#capgame I broke Small for 5 ◆. Can you defend it?\ncapgame try cap1:")
@@ -203,10 +206,10 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
         assert player.shift.setting.seed == "OWL"
         await player.press("space")
         await player.frames(8, 250_000)
-        assert "PAGE" in player.text
+        assert quote("game.page") in player.text
         await player.burst(":tune reads log\r")
         await player.until_it_is_over()
-        await player.until(lambda: "both runs" in player.text)
+        await player.until(lambda: quote("keys.both-runs") in player.text)
         assert player.app.progress.best("small-attacked").won
 
     sit(tmp_path, play)
@@ -226,8 +229,8 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
         await player.press("2", "b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
         await player.press("f3")
-        await player.until(lambda: "Quorum" in player.text and "Trying the rest" not in player.text)
-        assert all(name in player.text for name in ("Raft", "CRDT", "holds", "breaks"))
+        await player.until(lambda: "Quorum" in player.text and quote("chair.table-more") not in player.text)
+        assert all(name in player.text for name in ("Raft", "CRDT", quote("chair.survives"), quote("chair.broke")))
 
     sit(tmp_path, play)
 

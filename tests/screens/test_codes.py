@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 from players import Player, playing
+from quotes import Heard, quote
 from textual import events
 
 from capgame.game.headless import run_level
@@ -79,7 +80,7 @@ def kept(sequence: str) -> str:
     """What a terminal keeps of an OSC 52."""
     assert sequence.startswith("\x1b]52;c;")
     assert sequence.endswith("\a")
-    return base64.b64decode(sequence[7:-1]).decode()
+    return Heard(base64.b64decode(sequence[7:-1]).decode())
 
 
 def line_on(text: str) -> str:
@@ -100,9 +101,13 @@ def test_y_shares_the_run_as_one_line(
         async with playing(tmp_path, size=(80, 24)) as player:
             await finish(player, result)
             await player.press("y")
-            await until(player, lambda: "Sent to the clipboard" in player.text)
+            await until(player, lambda: quote("game.sent") in player.text)
             line = kept(*sent())
-            assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000\n#uptime ")
+            assert line.startswith(
+                "#capgame first-cut"
+                + quote("screens.and-night", night="KIWI")
+                + f": won ★★★ {result.score} of 1000 #uptime "
+            )
             assert decode(line) == decode(line_on(player.text))
             assert verify(decode(line)).result == result
             assert "copied" not in player.text.lower()
@@ -112,7 +117,7 @@ def test_y_shares_the_run_as_one_line(
             monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
             written.clear()
             await player.press("y")
-            await until(player, lambda: "Sent to the clipboard" in player.text)
+            await until(player, lambda: quote("game.sent") in player.text)
             bare, wrapped = sent()
             assert wrapped == "\x1bPtmux;\x1b" + bare + "\x1b\\"
             await player.press("escape")
@@ -120,7 +125,7 @@ def test_y_shares_the_run_as_one_line(
             monkeypatch.setattr(clipboard, "OSC52_MOST", 10)
             written.clear()
             await player.press("y")
-            await until(player, lambda: "There is no clipboard" in player.text)
+            await until(player, lambda: quote("game.not-sent") in player.text)
             assert not sent()
             assert f"night {result.seed}" in line_on(player.text)
 
@@ -146,8 +151,8 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
     """A true one, one with a typo, one of other rules; and what is none at all."""
     cases = [
         (f"`{encode(result, FIRST)}`\n", "VERIFIED", "won ★★★ 861 of 1000"),
-        (encode(result, FIRST)[:-9], "NOT A RUN", "its checksum does not match"),
-        ("cap9:0000", "NOT JUDGED", "written in format 9"),
+        (encode(result, FIRST)[:-9], "NOT A RUN", quote("records.whole")),
+        ("cap9:0000", "NOT JUDGED", quote("records.newer-form", version=9)),
     ]
 
     monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer
@@ -159,7 +164,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
                 await paste(player, text)
                 await until(player, lambda: settled(player))
                 assert f" {tag} " in player.text
-                assert says in " ".join(player.text.split())
+                assert says in Heard(" ".join(player.text.split()))
             await player.press("escape")
             assert isinstance(player.app.screen, HomeScreen)
             said: list[str] = []
@@ -169,7 +174,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
             assert said[0].endswith("those begin with cap1:")
             await paste(player, "")
             await until(player, lambda: said[1:])
-            assert "no text on this machine's clipboard" in said[1]
+            assert quote("game.no-clipboard-text") in Heard(said[1])
 
     asyncio.run(main())
 
@@ -177,7 +182,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
 def test_a_code_that_takes_too_long_is_let_go(result: Result) -> None:
     """Whoever made it chose how long it takes."""
     view = asyncio.run(code_screen.judge(encode(result, FIRST), Platform(), 0.01))
-    assert "It didn't finish in 0.01 s" in view.sentences[0]
+    assert quote("game.too-slow", limit_s=0.01) in Heard(view.sentences[0])
 
 
 def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, result: Result) -> None:
@@ -225,7 +230,7 @@ def test_a_shift_waits_for_a_verdict_and_goes_on(
                     shift.orders.line.value = code
                     await player.press("enter")
                 await until(player, lambda: settled(player))
-                assert "VERIFIED" in player.text
+                assert quote("shared.tag-verified") in player.text
                 await player.press("escape")
                 assert player.app.screen is shift
             assert shift.orders.console.note == ""

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from players import playing
+from quotes import quote
 
 from capgame.game.console import check_move
 from capgame.game.session import Session
@@ -22,6 +23,7 @@ from capgame.telling.scene import view
 from capgame.tui.picking import Console
 from capgame.tui.shift_picture import picked
 from capgame.values.units import SECOND_US
+from capgame.words import say
 
 LEVEL = """
 capgame: 1
@@ -118,7 +120,7 @@ def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> Non
     assert press(console, session, ["w", "1"]) is None
     assert picked(console, console.picking).note == "the only primary   costs ◆◆◆   takes 8 s"
     assert console.follows is not None
-    assert console.follows.says == "n1 is the only primary: there would be none until one is promoted."
+    assert console.follows.says == say("preview.only-primary", node="n1")
     assert press(console, session, ["w", "2"]) is None
     assert picked(console, console.picking).note == "costs ◆◆◆   takes 8 s"
 
@@ -191,7 +193,7 @@ def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
                 await player.press(*keys)
                 assert shift.live.session.operator.records[-1].move.text == move, player.text
             await player.press("u", "1", "enter")
-            assert "This costs 3 attention" in player.text
+            assert quote("game.this-costs", cost=3) in player.text
             await player.press("escape", "escape", "escape")
             await player.press("2")
             assert shift.live.session.service.name == "carts"
@@ -210,7 +212,7 @@ def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
             assert player.shift.live.session.service.name == "seats"
             await player.press("p")
             assert player.shift.live.session.service.name == "prices"
-            assert player.shift.orders.console.targets["n1"].consequence == "already leads"
+            assert player.shift.orders.console.targets["n1"].consequence == say("preview.tag-leads")
             await player.press("escape", "3")
             await player.burst(":promote n1")
             await player.pilot.pause()

@@ -6,6 +6,7 @@ import asyncio
 from pathlib import Path
 
 from players import AWAKE, Player, left_alone, playing
+from quotes import quote
 
 from capgame.draw.canvas import Ink
 from capgame.game.result import Result
@@ -15,6 +16,7 @@ from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 S = 1_000_000
 
@@ -36,8 +38,8 @@ def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> N
         async with playing(tmp_path) as player:
             await player.frames(10)
             assert player.shift.live.session.now == 0
-            assert "YOU'RE ON CALL" in player.text
-            assert "space  starts the clock" in player.text
+            assert quote("game.on-call") in player.text
+            assert "space " + quote("game.coach-start") in player.text
             assert "r  when it hurts" in player.text
             assert "space resume " in player.text.splitlines()[-1]
             await player.press("space")
@@ -45,11 +47,11 @@ def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> N
             assert "space pause " in player.text.splitlines()[-1]
             await player.frames(1, 13_000_000)
             await player.press("r")
-            assert "not yet: you can act once" in player.text
+            assert quote("console.too-soon") in player.text
             await player.until_it_stops()
             await player.frames(5)
             assert "  page " in player.text.splitlines()[0]
-            assert "not yet" not in player.text  # it is time now
+            assert quote("console.too-soon") not in player.text  # it is time now
 
     asyncio.run(main())
 
@@ -84,11 +86,16 @@ def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
             stopped = await player.until_it_stops()
             assert 12 * S < stopped <= 14 * S
             await player.press("r")
-            assert "Send customers to another node. Whose customers?" in player.text
+            assert quote("moves.route") + ". " + quote("moves.whose-customers") in player.text
             await player.press("e")
-            assert "ROUTE EU  Send them to which node?" in player.text
+            assert "ROUTE EU " + quote("moves.route-to") in player.text
             assert "112 ms ✓" in player.text
-            assert "eu is served there: 112 ms per read instead of 84." in player.text
+            assert (
+                quote(
+                    "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84)
+                )
+                in player.text
+            )
             await player.press("1")
             await player.press("space")
             await player.until_it_is_over()
@@ -103,8 +110,13 @@ def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> N
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24), level=AWAKE) as player:
             await player.burst("re")
-            assert "ROUTE EU  Send them to which node?" in player.text
-            assert "eu is served there: 112 ms per read instead of 84." in player.text
+            assert "ROUTE EU " + quote("moves.route-to") in player.text
+            assert (
+                quote(
+                    "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84)
+                )
+                in player.text
+            )
 
     asyncio.run(main())
 
@@ -143,15 +155,15 @@ def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
 
     async def main() -> None:
         async with playing(tmp_path) as player:
-            await player.click("starts the clock")
+            await player.click(quote("game.coach-start"))
             assert player.shift.live.running
             await player.until_it_stops()
             await player.click("r  route ◆")
             await player.click("10/s customers")
-            assert "Send them to which node?" in player.text
+            assert quote("moves.route-to") in player.text
             await player.click("n1   leader")
             assert moves(player) == ["route eu n1"]
-            await player.click("resume")
+            await player.click(quote("keys.resume"))
             assert player.shift.live.running
 
     asyncio.run(main())
@@ -186,8 +198,8 @@ def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None:
         async with playing(tmp_path) as player:
             await player.press("colon", *"route", "space", *"eu", "space", *"n9", "enter")
             assert "n9" in player.text
-            assert "REFUSED" in player.text
-            assert "choose from n1, n2, n3, home" in player.text
+            assert quote("game.refused") in player.text
+            assert quote("errors.choices", names="n1, n2, n3, home", count=4) in player.text
             assert player.shift.orders.line.has_class("-open")
             await player.press("escape")
             assert not player.shift.orders.line.has_class("-open")
@@ -237,7 +249,7 @@ def test_leaving_before_anything_happened_leads_home(tmp_path: Path) -> None:
         async with playing(tmp_path) as player:
             await player.press("escape", "y")
             assert isinstance(player.app.screen, HomeScreen)
-            assert "take the first shift" in player.text
+            assert quote("screens.take-first") in player.text
             await player.press("enter")
             assert player.shift.live.session.now == 0
         assert Progress(tmp_path).played == 0
@@ -259,8 +271,8 @@ def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
             assert player.shift.setting.offer.name == "pb-async"
             await player.end_with(left_alone(strategy="pb-async"))
             await player.press("d")
-            assert "STALE READS" in player.text.upper()
-            await player.until(lambda: "left alone, this night" in player.text)
+            assert say("harm.stale-read.name", count=9).upper() in player.text.upper()
+            await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
             await player.press("1")
             assert player.shift.setting.offer.name == "raft"
 

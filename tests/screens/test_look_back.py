@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from players import Player, playing
+from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.game.setting import Setting, choose
@@ -90,21 +91,24 @@ def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
             assert isinstance(lost, PostmortemScreen)
             assert not lost._result.won
             await player.press("left", "end")
-            await player.until(lambda: "looking back" in player.text)
-            assert "play on from here" not in player.text
-            assert "CAN'T BE WON" not in player.text
-            assert "LOST FROM HERE" in player.text
+            await player.until(lambda: quote("game.looking-back") in player.text)
+            assert quote("keys.play-on-from-here") not in player.text
+            assert quote("headline.tag-lost") not in player.text
+            assert quote("game.lost-from-here") in player.text
             await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
-            await player.until(lambda: "EU IS REFUSED" in player.text)
+            await player.until(lambda: quote("headline.tag-refused", group="EU") in player.text)
             await player.press("r", "escape")
             await player.until(lambda: isinstance(player.app.screen, PastScreen))
             assert player.app.screen.moment.at == 4 * S  # no move was given there after all
             await player.press("r")
-            await player.until(lambda: "Whose customers?" in player.text)
+            await player.until(lambda: quote("moves.whose-customers") in player.text)
             await player.press("e", "1")
             await player.frames(2)
             await play_until(player, 6 * S)
-            assert "points ahead of the old run" in player.text
+            assert (
+                quote("screens.count-points") + " " + quote("screens.ahead-of", name=quote("console.old-run"))
+                in player.text
+            )
             await player.until_it_is_over()
             won = player.app.screen
             assert isinstance(won, PostmortemScreen)
@@ -142,7 +146,7 @@ def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
             await player.press("k")
             assert "only k" in player.text
             await player.press("k")
-            assert "only k" not in player.text
+            assert quote("game.only", shown="k7") not in player.text
             await player.press("escape")
             await player.click("0:00")
             await player.press("escape")

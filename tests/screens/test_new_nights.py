@@ -7,6 +7,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from players import Player, left_alone, playing
+from quotes import quote
 
 from capgame.levels.catalogue import find
 from capgame.records.progress import Progress
@@ -58,14 +59,14 @@ def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> 
 
     async def main() -> None:
         async with playing(tmp_path, won=True, at_once=True, seed="MANGO") as player:
-            assert "night MANGO" in player.text
+            assert quote("screens.night", night="MANGO") in player.text
             await player.press("w")
             assert night(player) == "MANGO"
             await player.press("escape", "enter")
             assert (night(player), player.shift.live.running) == ("MANGO", False)
             await player.end_with(left_alone(seed="MANGO"))
             await player.press("p")
-            for words in ("a new night", "night MANGO again"):
+            for words in (quote("screens.new-night"), "night MANGO again"):
                 assert words in player.text
             await player.press("s")
             assert (night(player), player.shift.live.running) == ("MANGO", True)  # as after its postmortem

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from players import Player, playing
+from quotes import quote
 from textual.screen import Screen
 
 from capgame.levels.catalogue import find
@@ -22,6 +23,7 @@ from capgame.tui.home_screen import HomeScreen
 from capgame.tui.playground.begin_screen import PlaygroundScreen, playground, smallest
 from capgame.tui.playground.sheet import SheetScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
+from capgame.words import say
 
 S = 1_000_000
 
@@ -77,7 +79,7 @@ def test_two_keys_in_a_row_open_one_form(tmp_path: Path) -> None:
                 await workshop.build(what)
             await player.pilot.pause()
             forms = [screen for screen in player.app.screen_stack if isinstance(screen, SheetScreen)]
-            assert [form.sheet.form.title for form in forms] == ["A FAULT"]
+            assert [form.sheet.form.title for form in forms] == [say("sandbox.fault")]
             assert "½×" in player.text
 
     asyncio.run(main())
@@ -182,7 +184,7 @@ def test_what_was_saved_is_named_whole_and_opened_by_a_key(
             await player.press("ctrl+s", *"Mine", "question_mark", "enter")  # a letter like others
             await player.pilot.pause()
             await player.frames(2, real_us=5 * S)
-            assert "SAVED" in player.text
+            assert quote("sandbox.saved") in player.text
             assert str(tmp_path / "mine.yaml") in "".join(player.text.split())
             await player.press(key)
             await player.pilot.pause()
@@ -202,9 +204,9 @@ def test_a_night_ends_with_its_postmortem_and_is_built_on(tmp_path: Path) -> Non
             await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
             await player.press("a", "enter")  # there is no level to be tried again
             await player.pilot.pause()
-            assert "THE NIGHT IS OVER" in player.text
+            assert quote("sandbox.over") in player.text
             await player.press("left")
-            await player.until(lambda: "looking back" in player.text)
+            await player.until(lambda: quote("game.looking-back") in player.text)
             await player.press("enter")
             await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
             assert 8 * S <= player.app.screen.live.session.now < 10 * S

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from players import left_alone, playing
+from quotes import Heard, quote
 
 from capgame.game.result import Result
 from capgame.tui.home_screen import HomeScreen
@@ -23,18 +24,25 @@ def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behind(tmp_
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24)) as player:
             await player.end_with(lost)
-            await player.until(lambda: "WHAT TO TRY" in player.text)
-            said = " ".join(player.text.split())
-            assert "At 0:12 n3 was cut off from n1 and n2." in said
-            assert "NOT SERVED" not in said
+            await player.until(lambda: quote("report.to-try") in player.text)
+            said = Heard(" ".join(player.text.split()))
+            assert (
+                quote(
+                    "summary.fault",
+                    at="0:12",
+                    fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
+                )
+                in said
+            )
+            assert quote("report.not-served") not in said
             await player.press("d")
-            assert "NOT SERVED" in player.text
+            assert quote("report.not-served") in player.text
             await player.press("escape")
-            assert "WHAT TO TRY" in player.text
+            assert quote("report.to-try") in player.text
             for number in range(1, 4):
                 assert "h hint" in player.text
                 await player.press("h")
-                assert f"HINT {number} OF 3" in player.text
+                assert quote("screens.hint-of", number=number, most=3) in player.text
             assert "h hint" not in player.text
             await player.press("escape")
             assert isinstance(player.app.screen, HomeScreen)
@@ -67,9 +75,9 @@ def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24), won=True, at_once=True) as player:
             await player.end_with(result, left=True)
-            await player.until(lambda: "WHAT IT COST" in player.text)
+            await player.until(lambda: quote("report.cost") in player.text)
             assert "You left at 0:06." in player.text
-            assert "This is your score if everything had healed at that moment." in " ".join(player.text.split())
+            assert quote("report.you-left") in Heard(" ".join(player.text.split()))
             first = player.text
             await player.press("d")
             for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):

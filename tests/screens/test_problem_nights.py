@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from players import playing
+from quotes import Heard, quote
 from results import made
 
 from capgame.game.headless import run_level
@@ -26,6 +27,7 @@ from capgame.telling.shared_code import judged
 from capgame.tui.campaign import Campaign
 from capgame.tui.frames import READ_US
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 S = 1_000_000
 TEXT = (Path(__file__).parent.parent / "levels" / "two-causes.yaml").read_text(encoding="utf-8")
@@ -49,16 +51,16 @@ def test_after_act_one_a_target_says_what_was_heard_of_it_and_not_what_would_fol
     assert fact(replace(LEVEL, act=1), "promote n2", seed=CUT).text == "two primaries"
     veiled = fact(LEVEL, "promote n2", seed=CUT)
     assert "primar" not in veiled.text + veiled.says
-    assert "n1 last answered a customer" in fact(LEVEL, "route south n1").says
+    assert quote("evidence.answered", node="n1") in Heard(fact(LEVEL, "route south n1").says)
 
 
 def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_about_to_be():
-    assert "for good" not in fact(LAGGING, "promote n2").says
+    assert quote("evidence.costs-part") not in Heard(fact(LAGGING, "promote n2").says)
     asked = fact(LAGGING, "promote n2", whole=True)
     assert asked.harmful
-    assert asked.says == "This would lose up to 16 acknowledged updates for good: 3 times the truth you have left."
+    assert asked.says == say("evidence.costs-times", count=16, times=3)
     cheap = load_text(LAGGING.source.replace("diverged-write: 4", "lost-write: 0.5"))
-    assert "% of the truth you have left" in fact(cheap, "promote n2", whole=True).says
+    assert quote("evidence.costs-part") in Heard(fact(cheap, "promote n2", whole=True).says)
     assert not fact(LEVEL, "promote n2", whole=True).harmful
 
 
@@ -75,7 +77,7 @@ def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
             await player.frames(1, READ_US)
             await player.press("enter")
             assert [record.move.text for record in records] == ["promote n2"]
-            assert "The clock is stopped" in player.text
+            assert quote("evidence.accepted-standing") in player.text
 
     asyncio.run(play())
 
@@ -132,7 +134,9 @@ def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are
     assert (progress.hollow(name), progress.best_in_one_go(name), progress.best_went_back(name)) == (0, None, False)
 
 
-@pytest.mark.parametrize(("went_back", "said"), [(True, "after going back"), (False, "in one go"), (None, None)])
+@pytest.mark.parametrize(
+    ("went_back", "said"), [(True, quote("verdict.went-back")), (False, "in one go"), (None, None)]
+)
 def test_a_shared_code_says_how_it_was_played(went_back, said):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result
     text = in_a_chat(result, LEVEL, went_back=went_back)
@@ -140,7 +144,7 @@ def test_a_shared_code_says_how_it_was_played(went_back, said):
     assert ("✧" in text) == bool(went_back)
     assert verify(recording.replay).result.stars == 3
     how = dict(judged(text).facts).get("played")
-    assert how is None if said is None else how.startswith(said)
+    assert how is None if said is None else Heard(how).startswith(said)
 
 
 def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_path):
@@ -148,11 +152,13 @@ def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_pat
         async with playing(tmp_path, won=True) as player:
             assert "next: Two Rooms" in player.text
             await player.press("enter")
-            await player.until(lambda: "CHOOSE A STRATEGY · par 1 move" in player.text)
+            await player.until(
+                lambda: quote("screens.choose", par=" · " + quote("verdict.par", count=1)) in player.text
+            )
             marked = [row for row in player.text.splitlines() if "no known win" in row]
             assert ["pb-async" in row for row in marked] == [True]
             await player.press("escape", "down")
-            await player.until(lambda: "play this next: it introduces promote" in player.text)
+            await player.until(lambda: quote("verdict.next-brings", things="promote…") in player.text)
 
     asyncio.run(play())
 

@@ -16,6 +16,7 @@ import players
 import pytest
 from chair.clusters import LEASE
 from players import Player, left_alone, playing
+from quotes import Heard, quote
 from textual import events
 from textual.binding import Binding
 from textual.geometry import Size
@@ -148,7 +149,7 @@ class Hands:
                 await self.settle()  # whatever was pressed once too often
                 await self.player.until(lambda: not self.app.message_queue_size)  # Textual's harness closes regardless
                 return
-            asked = "yes, leave" in self.player.text
+            asked = quote("game.yes-leave") in Heard(self.player.text)
             self.app.simulate_key(self.app.options.keyboard.pressed("y") if asked else "escape")
         raise AssertionError(f"no way home from\n{self.player.text}")
 

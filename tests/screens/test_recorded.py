@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from players import left_alone
+from quotes import Heard, quote
 
 from capgame.checkers.explain import Reel
 from capgame.checkers.models import MODELS
@@ -125,11 +126,11 @@ def test_a_recorded_run_opens_at_its_beginning(tmp_path: Path) -> None:
     ("words", "said"),
     [
         ("check a.edn b.edn --look", "b.edn"),
-        ("check - --look", "standard input"),
+        ("check - --look", quote("cli.look-stdin")),
         ("check a.edn --look --json", "--json"),
         ("replay saves/reference/first-cut.capreplay --look --json", "--json"),
     ],
 )
 def test_one_thing_is_looked_at_and_by_somebody(words: str, said: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(words.split()) == 2
-    assert said in capsys.readouterr().err
+    assert said in Heard(capsys.readouterr().err)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from players import left_alone, playing
+from quotes import quote
 
 from capgame.draw.canvas import Ink
 from capgame.tui.home_screen import HomeScreen
@@ -29,13 +30,21 @@ def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
             await player.until_it_stops()
             text = player.text
             assert len(text.splitlines()) == 24
-            for words in ("PAGE", "UPTIME", "TRUTH", "⌂ 10", "ATTENTION", "✕ CUT", "┃"):
+            for words in (
+                quote("game.page"),
+                quote("common.uptime"),
+                quote("common.truth"),
+                "⌂ 10",
+                quote("screens.attention-head"),
+                quote("screens.wall-cut"),
+                "┃",
+            ):
                 assert words in text, words
             assert "PAGER" not in text
             await player.press("g")
-            assert "PAGER" in player.text
+            assert quote("screens.pager") in player.text
             await player.press("escape", "tab", "i")
-            assert "hears" in player.text
+            assert quote("screens.hears") in player.text
             await player.press("escape")
             assert "hears" not in player.text
 
@@ -55,8 +64,8 @@ def test_the_screen_follows_the_terminal(tmp_path: Path) -> None:
                 if width < 80 or height < 24:
                     await player.until(lambda width=width: width < 20 or "capgame needs 80x24" in player.text)
                 else:
-                    assert "ATTENTION" in player.text
-                    assert ("PAGER" in player.text) == (width >= 100)
+                    assert quote("screens.attention-head") in player.text
+                    assert (quote("screens.pager") in player.text) == (width >= 100)
             assert player.shift.live.session.now > 1_000_000
 
     asyncio.run(main())

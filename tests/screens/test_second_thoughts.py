@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from players import Player, playing
+from quotes import quote
 
 from capgame.errors import SimulationError
 from capgame.game.console import Answer
@@ -16,6 +17,7 @@ from capgame.moves.move import Move
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.picking import Doing
 from capgame.tui.postmortem_screen import PostmortemScreen
+from capgame.words import say
 
 S = 1_000_000
 
@@ -44,12 +46,12 @@ def test_backspace_takes_back_the_move_and_says_so(tmp_path: Path) -> None:
             assert moves(player) == ["route eu n1"]
             await player.press("backspace")
             assert moves(player) == []
-            assert "back to 0:14, before route eu n1" in player.text
-            assert "hears" in player.text  # the inspected node
+            assert quote("game.back-before", at="0:14", undone="route eu n1") in player.text
+            assert quote("screens.hears") in player.text  # the inspected node
             assert player.shift.live.session.now == 14 * S
             await player.press("r", "e", "2", "space")
             await player.frames(20)
-            assert "route eu n2. Takes effect now." in [line.text for line in player.shift.view.log]
+            assert say("console.move-done", text="route eu n2") in [line.text for line in player.shift.view.log]
             await player.press("backspace")
             assert moves(player) == []
             assert not player.shift.live.running
@@ -100,7 +102,7 @@ def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> No
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24)) as player:
             await player.press("h")
-            assert "hints come once a budget is gone" in player.text
+            assert quote("game.hints-later") in player.text
             shift, stops = player.shift, []
             while shift.live.session.now < shift.live.session.duration:
                 if shift.live.stop is not None and shift.live.stop.kind == "loss":
@@ -109,9 +111,9 @@ def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> No
                     footer = player.text.splitlines()[-1]
                     assert all(key in footer for key in ("backspace back", "ctrl+r again", "h hint"))
                     await player.press("h")
-                    assert "HINT 1 OF" in player.text
+                    assert quote("screens.hint-of", number=1) in player.text
                     await player.press("h")
-                    assert "HINT 2 OF" in player.text
+                    assert quote("screens.hint-of", number=2) in player.text
                     await player.press("escape")
                     assert "HINT" not in player.text
                 shift.attempt.go(True)

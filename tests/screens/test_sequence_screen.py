@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from players import left_alone, playing
+from quotes import Heard, quote
 
 from capgame.tui.postmortem_screen import PostmortemScreen, SequenceScreen
 
@@ -18,20 +19,27 @@ def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Path) ->
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24)) as player:
             await player.end_with(left_alone(strategy="pb-async"))
-            await player.until(lambda: "WHAT IT COST" in player.text)
+            await player.until(lambda: quote("report.cost") in player.text)
             await player.press("v")
             screen = player.app.screen
             assert isinstance(screen, SequenceScreen)
             await player.until(lambda: screen.ready)
             await player.pilot.pause()
-            assert player.text.splitlines()[0].startswith(" Show me  The First Cut  stale reads: one of ")
+            assert Heard(player.text.splitlines()[0]).startswith(
+                " "
+                + quote("report.show-me")
+                + " The First Cut "
+                + quote("harm.stale-read.name", count=178)
+                + ": "
+                + quote("report.one-of")
+            )
             said = " ".join(player.text.split())
             wrong = "eu2 read k2=v91 from n3, although v102 had been acknowledged by n1"
             assert said.index(wrong) > said.index("wrote k2=v102")
             await player.press("right")
             await player.pilot.pause()
-            assert "stale reads" not in player.text.splitlines()[0]
-            assert "n3 was cut off from n1 and n2." in player.text
+            assert quote("harm.stale-read.name", count=178) not in Heard(player.text.splitlines()[0])
+            assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
             await player.press("escape", "d")
             assert isinstance(player.app.screen, PostmortemScreen)
             marked = next(line for line in player.text.splitlines() if "▸" in line)

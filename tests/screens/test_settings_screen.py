@@ -3,6 +3,7 @@
 import asyncio
 
 from players import playing
+from quotes import quote
 from rich.style import Style
 from textual import events
 from textual.command import CommandList
@@ -20,11 +21,11 @@ def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
             assert isinstance(player.app.screen, SettingsScreen)
             await player.click("route")
             await player.press("enter", "z")
-            assert "z is taken: freeze" in player.text
+            assert quote("settings.key-taken", own="z", does="freeze") in player.text
             await player.press("enter", "J", "escape")
             assert " J  route" in player.text
             await player.press("J")
-            assert "you can act once" in player.text
+            assert quote("console.too-soon") in player.text
             player.shift.orders.say("")
             await player.press("r")
             assert not player.shift.orders.console.note
@@ -39,8 +40,8 @@ def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
     async def play():
         async with playing(tmp_path, won=True) as player:
             before = player.app.appearance
-            await player.until(lambda: "settings" in player.text)
-            await player.click("settings")
+            await player.until(lambda: quote("keys.settings") in player.text)
+            await player.click(quote("keys.settings"))
             await player.press("right")
             assert player.app.theme == "cap-day"
             assert player.app.appearance.palette != before.palette
@@ -70,11 +71,11 @@ def test_a_click_on_a_command_that_is_gone_does_nothing(tmp_path):
     async def play():
         async with playing(tmp_path, won=True) as player:
             await player.press("ctrl+p")
-            await player.until(lambda: "Change the colours" in player.text)
+            await player.until(lambda: quote("game.theme-help") in player.text)
             commands, gone = player.app.screen.query_one(CommandList), Style(meta={"option": 99})
             commands.post_message(events.Click(commands, 5, 2, 0, 0, 1, False, False, False, 5, 9, gone))
             await player.pilot.pause(0)
-            await player.click("Change the colours")
+            await player.click(quote("game.theme-help"))
             await player.until(lambda: isinstance(player.app.screen, SettingsScreen))
 
     asyncio.run(play())

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 from players import left_alone, playing
+from quotes import quote
 
 from capgame.levels.catalogue import find
 from capgame.moments.race import course_of
@@ -40,7 +41,7 @@ def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, mo
             assert isinstance(player.app.screen, BriefingScreen)
             assert "y share" in player.text
             await player.press("y")
-            await player.until(lambda: "Sent to the clipboard" in player.text)
+            await player.until(lambda: quote("game.sent") in player.text)
             assert decode(sent.pop()).claims["digest"] == result.digest
             await player.press("escape")
 
@@ -49,7 +50,7 @@ def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, mo
             save.choose(**{COURSES: {LEVEL.id: kept | {"moves": [[16_000_000, "route eu n1"]]}}})
             sent.clear()
             await player.press("y")
-            await player.until(lambda: "the level or the rules" in player.text)
+            await player.until(lambda: quote("game.rules-changed") in player.text)
             assert f"not {result.score}" in player.text
             assert not sent
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Quote, is_not, quote, refusal
 from world import watched
 
-from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
@@ -16,6 +16,7 @@ from capgame.levels.load import load_bytes, load_text
 from capgame.sim.monitor import console_seat
 from capgame.sim.stepped import run
 from capgame.telling.briefing_view import briefing_view
+from capgame.words import say
 
 LEVELS = [
     load_bytes(path.read_bytes(), str(path))
@@ -62,21 +63,21 @@ def test_the_monitor_presets_failover_and_an_offer_may_preset_it_otherwise() -> 
 @pytest.mark.parametrize(
     ("text", "was", "now", "complaint"),
     [
-        (ROBOT, "n4: 900ms", "n9: 900ms", "'n9' is not a node of this level"),
-        (ROBOT, "n4: 900ms", "n4: 900", "'900' is not"),
-        (ROBOT, "quorum: 2", "quorum: 4", "'4' is not a quorum of 3 sites at most"),
-        (ROBOT, "west, cloud]", "west, west]", "'west' is not named once"),
-        (ROBOT, "west, cloud]", "west, halves]", "'halves' is not a region, a node, or a free name"),
-        (ROBOT, "cut: east | west cloud", "cut: east | west clowd", "did you mean cloud?"),
-        (ROBOT, "auto: on", "atuo: on", "'atuo' is not a key of cluster.monitor"),
-        (ROBOT, "auto: on", "auto: on, at: moon", "'moon' is not one of the monitor's sites"),
-        (SHOOTS, "witness: [w]", "witness: [v]", "'v' is not a node of this level"),
-        (SHOOTS, "  pb-timeout:", "  raft: {}\n  pb-timeout:", "raft has no use for a witness"),
+        (ROBOT, "n4: 900ms", "n9: 900ms", is_not("n9", "loader.a-node-here")),
+        (ROBOT, "n4: 900ms", "n4: 900", quote("errors.is-not", value="'900'")),
+        (ROBOT, "quorum: 2", "quorum: 4", is_not("4", "loader.a-quorum", count=3)),
+        (ROBOT, "west, cloud]", "west, west]", is_not("west", "loader.named-once")),
+        (ROBOT, "west, cloud]", "west, halves]", is_not("halves", "loader.a-site")),
+        (ROBOT, "cut: east | west cloud", "cut: east | west clowd", quote("errors.did-you-mean", names="cloud")),
+        (ROBOT, "auto: on", "atuo: on", is_not("atuo", "loader.a-key-of", home="cluster.monitor")),
+        (ROBOT, "auto: on", "auto: on, at: moon", is_not("moon", "loader.a-monitor-site")),
+        (SHOOTS, "witness: [w]", "witness: [v]", is_not("v", "loader.a-node-here")),
+        (SHOOTS, "  pb-timeout:", "  raft: {}\n  pb-timeout:", quote("loader.no-witness", strategy="raft")),
     ],
 )
-def test_a_mistake_is_told(text: str, was: str, now: str, complaint: str) -> None:
+def test_a_mistake_is_told(text: str, was: str, now: str, complaint: Quote) -> None:
     assert was in text
-    with pytest.raises(BadInput, match=complaint.replace("?", r"\?")):
+    with refusal(complaint):
         load_text(text.replace(was, now, 1))
 
 
@@ -113,7 +114,7 @@ def test_what_a_witness_would_answer_is_no_choice() -> None:
     text = SHOOTS.replace("allow: [fence,", "allow: [fence, freeze, reads,")
     moves = ("2s freeze w", "3s reads w stale", "4s fence w")
     run = run_level(load_text(text), strategy="pb-semi", moves=moves, until_us=6_000_000)
-    assert [move.why for move in run.result.moves] == ["w is a witness, and serves no requests"] * 3
+    assert [move.why for move in run.result.moves] == [say("console.witness-serves", name="w")] * 3
     assert run.session.operator.attention.have == 6
 
 

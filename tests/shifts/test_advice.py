@@ -15,6 +15,7 @@ from capgame.strategies.primary_backup.knobs import RESYNC_SLOTS
 from capgame.telling.advice import Reruns, advice
 from capgame.telling.causes import impacts
 from capgame.telling.summary import RootCause, _next, _without_each, right_moves
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -26,7 +27,7 @@ def test_customers_who_were_sent_away_are_no_riddle() -> None:
     """And nobody who lets one copy catch up at a time is told to try another number."""
     level = replace(STAMPEDE, faults=(), pages=(), duration_us=8 * S, moves=replace(STAMPEDE.moves, from_page=False))
     run = run_level(level, moves=["1s tune resync-slots 1", "2s shed dc 80"])
-    worst, said = impacts(run)[0], "You shed most of these yourself. When could you have stopped?"
+    worst, said = impacts(run)[0], say("advice.shed")
     assert advice(run, worst) == said
     little, much = (RootCause(move=run.result.moves[0], without=run, much=much) for much in (False, True))
     assert _next(level, run, little, worst, 0) == said  # what would hardly have mattered is no advice
@@ -40,7 +41,7 @@ def test_a_disk_that_was_wiped_is_told_with_the_crash() -> None:
     """Who only went down comes back with all it knew."""
     level = replace(STAMPEDE, duration_us=20 * S)
     (began,) = {befell(active) for active in run_level(level, until_us=20 * S).judged.nemesis.begun}
-    assert began == "n2, n3, n4 and n5 went down and lost all data"
+    assert began == say("faults.wipe-befell", target="n2, n3, n4 and n5")
 
 
 def test_a_move_that_winners_make_too_is_not_what_went_wrong() -> None:

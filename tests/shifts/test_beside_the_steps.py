@@ -6,6 +6,8 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
+from quotes import Heard, quote
+
 from capgame.game.headless import Run, run_level
 from capgame.game.refusals import Fate, fate
 from capgame.levels.catalogue import find
@@ -13,6 +15,7 @@ from capgame.levels.load import load_file
 from capgame.nemesis.words import Fault
 from capgame.telling.causes import _said_of
 from capgame.telling.story import Context, sequences
+from capgame.words import say
 
 S = 1_000_000
 CUT = Fault(1 * S, "cut", "n3 | n1 n2", 5 * S)
@@ -33,15 +36,17 @@ def test_of_many_faults_the_latest_are_told() -> None:
 def test_what_came_after_a_request_was_refused_did_nothing_to_it() -> None:
     """Also where it went on until later: what is told is this one."""
     story = next(story for story in sequences(LEVEL, played().result).unserved if story)
-    assert [step.sentence for step in story.steps if step.kind == "fault"] == ["n3 was cut off from n1 and n2."]
+    assert [step.sentence for step in story.steps if step.kind == "fault"] == [
+        say("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "."
+    ]
 
 
 def test_requests_are_called_refused_where_nearly_all_were() -> None:
     missed = {kind: [op for op in played().service.judge.offered if fate(op) is kind] for kind in Fate}
     refused, others = missed[Fate.REFUSED], missed[Fate.UNANSWERED]
     plural = played().service.workload.plural
-    assert _said_of("eu", [*refused[:9], *others[:1]], plural).endswith("were refused")
-    assert _said_of("eu", [*refused[:5], *others[:5]], plural).endswith("were not served in time")
+    assert Heard(_said_of("eu", [*refused[:9], *others[:1]], plural)).endswith(quote("causes.refused"))
+    assert Heard(_said_of("eu", [*refused[:5], *others[:5]], plural)).endswith(quote("causes.unserved"))
 
 
 def test_a_worker_who_slept_is_known_by_the_name_that_his_job_is_judged_by() -> None:

@@ -9,6 +9,7 @@ from capgame.errors import BadInput
 from capgame.game.claims import Claims
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -44,15 +45,17 @@ def test_true_claims_hold() -> None:
 def test_false_claims_say_what_came() -> None:
     """Expected and got, in the order of the claims."""
     assert judged("20s leader is n2", "outcome is won", "20s served(eu, 2s) > 1%") == [
-        "expected 20s leader is n2, got n1",
-        "expected outcome is won, got pending",
-        "expected 20s served(eu, 2s) > 1%, got 0%",
+        say("loader.expected-got", expected="20s leader is n2", got="n1"),
+        say("loader.expected-got", expected="outcome is won", got="pending"),
+        say("loader.expected-got", expected="20s served(eu, 2s) > 1%", got="0%"),
     ]
 
 
 def test_an_instant_that_never_came_is_no_proof() -> None:
     """A run that was stopped before it does not hold the claim."""
-    assert judged("30s leader is n1") == ["expected 30s leader is n1, got a run that ended before then"]
+    assert judged("30s leader is n1") == [
+        say("loader.expected-got", expected="30s leader is n1", got=say("loader.ended-before"))
+    ]
 
 
 def test_looking_changes_nothing() -> None:

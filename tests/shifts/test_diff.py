@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 from results import made
 
 from capgame.cli.app import run
@@ -18,6 +19,7 @@ from capgame.records.capreplay import write
 from capgame.records.code import encode
 from capgame.report.diff_text import _did
 from capgame.telling.comparison import diff
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -46,8 +48,8 @@ def test_runs_of_two_nights_say_so(capsys: pytest.CaptureFixture[str]) -> None:
     made = [run_level(FIRST, seed=seed, moves=moves, until_us=5_000_000) for seed in ("KIWI", "MANGO")]
     assert run(["diff", *(encode(each.result, FIRST) for each in made)]) == 0
     said = capsys.readouterr().out.splitlines()
-    assert said[0] == "Two nights, KIWI and MANGO: their faults and requests are not the same."
-    assert said[1:4] == ["Their moves:", "  A: 3s route eu n1", "  B: 3s route eu n1"]
+    assert said[0] == say("pages.diff-night", one="KIWI", other="MANGO")
+    assert said[1:4] == [say("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
 
 
 def test_a_move_that_comes_later_is_told_as_well() -> None:
@@ -79,4 +81,4 @@ def test_what_came_of_it_is_counted_from_there() -> None:
 def test_one_run_each_is_compared(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "chat.txt").write_text("cap1:00 cap1:00")
     assert run(["diff", str(tmp_path / "chat.txt"), "cap1:00"]) == 2
-    assert "it holds 2: capgame rank shows them all" in capsys.readouterr().err
+    assert quote("cli.holds-many", count=2) in Heard(capsys.readouterr().err)

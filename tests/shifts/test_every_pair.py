@@ -6,6 +6,7 @@ from itertools import product
 
 import pytest
 from many import some
+from quotes import Heard, quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -105,8 +106,9 @@ def test_a_strategy_answers_whatever_it_keeps_and_a_truthful_no_is_served(strate
 def test_a_pair_that_makes_no_sense_is_refused_where_it_stands(strategy: str, workload: str) -> None:
     with pytest.raises(BadInput) as refused:
         level_of(strategy, workload)
-    complaint = str(refused.value)
+    complaint = Heard(refused.value)
     assert complaint.startswith(
-        f"level:{11 + (workload == 'lock')}:14: strategies.{strategy}: '{strategy}' is not for a {workload} workload: "
+        f"level:{11 + (workload == 'lock')}:14: strategies.{strategy}: "
+        + quote("errors.is-not", value=f"'{strategy}'", expected=quote("loader.for-workload", kind=workload))
     )
     assert complaint.endswith(" — offer another strategy")

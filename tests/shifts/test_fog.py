@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
+from quotes import refusal
 from world import watched
 
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
-from capgame.errors import BadInput
 from capgame.game.session import LATE_US, LOOK_US, Session
 from capgame.game.setting import choose
 from capgame.levels.load import load_text
@@ -84,5 +83,5 @@ def test_fog_changes_nothing_of_a_run() -> None:
 def test_fog_needs_eyes() -> None:
     """A level in fog has a monitor."""
     blind = "\n".join(line for line in FOGGED.splitlines() if not line.startswith("  monitor:"))
-    with pytest.raises(BadInput, match="without a monitor to look through"):
+    with refusal("loader.no-monitor"):
         load_text(blind)

@@ -6,6 +6,7 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
+from quotes import Heard, quote
 from world import edition, level, watched
 
 from capgame.game.session import Session
@@ -13,6 +14,7 @@ from capgame.levels.level import Level
 from capgame.levels.load import load_text
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
+from capgame.words import say
 
 S = 1_000_000
 GRAY = str(Path(__file__).parent.parent / "levels" / "brown-night.yaml")  # n3 is 20 times slower from 5 s on
@@ -66,7 +68,7 @@ def heads(name: str | Level, offer: str, *instants: float, moves: tuple[str, ...
 def said(headline: Headline) -> str:
     """Tag and sentence, without the numbers of the moment."""
     sentence = re.sub(r"[0-9]+ of [0-9]+ (requests|answers) a second( is| are)?", "N", headline.sentence)
-    return f"{headline.tag}: {sentence}"
+    return Heard(f"{headline.tag}: {sentence}")
 
 
 def dear() -> Level:
@@ -81,21 +83,32 @@ def dear() -> Level:
 def test_a_room_that_is_cut_off_from_the_writer_is_told_so() -> None:
     """Two copies have no majority to miss: n2 cannot reach n1, and nothing that may be done would help."""
     (refused,) = heads("two-rooms", "pb-async", 20)
-    assert said(refused) == "SOUTH IS UNANSWERED: n2 cannot reach n1, the primary: N."
+    assert (
+        said(refused)
+        == say("headline.tag-unanswered", group="SOUTH")
+        + ": "
+        + say("trouble.leader-out-of-reach", node="n2", leader="n1", role="primary")
+        + ": N."
+    )
 
 
 def test_what_takes_most_of_its_budget_is_told_first() -> None:
     """A stale price costs a tenth of a request here, and 20 requests elsewhere."""
     (refused,), (wrong,) = heads("two-rooms", "pb-async", 20), heads(dear(), "pb-async", 20)
-    assert refused.tag == "SOUTH IS UNANSWERED"
+    assert refused.tag == say("headline.tag-unanswered", group="SOUTH")
     assert said(wrong) == "SOUTH READS THE PAST: N wrong: n2 cannot hear n1, the primary."
 
 
 def test_a_crash_is_told_from_a_cut_and_who_could_take_over_is_named() -> None:
     """The operator is offered the node that runs, not the one that is down."""
     out, refused = heads("two-rooms", "pb-async", 46, 50)
-    assert said(out) == "N1 IS OUT: n1 is out. Everybody is served."
-    assert said(refused) == "NORTH IS UNANSWERED: n1 is not answering: N."
+    assert said(out) == say("headline.tag-out", node="N1") + ": " + say(
+        "headline.out", nodes="n1", count=1
+    ) + " " + say("headline.all-served")
+    assert (
+        said(refused)
+        == say("headline.tag-unanswered", group="NORTH") + ": " + say("trouble.silent", node="n1") + ": N."
+    )
 
 
 def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
@@ -133,15 +146,19 @@ def test_a_long_split_stays_the_headline_until_it_is_over() -> None:
 
 def test_a_group_served_elsewhere_says_where_and_what_became_of_its_home() -> None:
     (served,) = heads("two-rooms", "pb-async", 55, moves=("45.5s promote n2", "46s route north n2"))
-    assert said(served) == "NORTH IS SERVED: by n2 in south: 40 ms per read instead of 2. n1 is still down."
+    assert said(served) == say("headline.tag-served", group="NORTH") + ": " + say(
+        "headline.served-by", node="n2", region="south"
+    ) + ": " + say("plan.detour", time="40 ms", operation="read", usual=2) + ". " + say(
+        "headline.still-down", nodes="n1", count=1
+    )
     assert served.mood == "you"
 
 
 def test_a_one_way_cut_is_told_in_words_and_the_first_who_wait_are_unanswered() -> None:
     """At 15.9 s nobody has been told no, and two thirds of the last two seconds are overdue."""
     fresh, waiting = heads(AUTHORS, "pb-async", 15.05, 15.9)
-    assert said(fresh) == "CUT: n1 hears no other machine. Customers haven't noticed yet."
-    assert waiting.tag == "MID IS UNANSWERED"
+    assert said(fresh) == "CUT: " + say("faults.hears-nobody", target="n1", count=1) + ". " + say("headline.unfelt")
+    assert waiting.tag == say("headline.tag-unanswered", group="MID")
 
 
 def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain() -> None:
@@ -161,9 +178,9 @@ def test_all_is_well_only_when_the_last_seconds_were() -> None:
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
     """Zone a hears n1 refuse while it is alone, and nothing once it is down; many a no comes after its deadline."""
     alone, down = heads("odd-one-out", "raft", 30, 41.75)
-    assert (alone.tag, down.tag) == ("A IS REFUSED", "A IS UNANSWERED")
+    assert (alone.tag, down.tag) == (say("headline.tag-refused", group="A"), say("headline.tag-unanswered", group="A"))
     tags = [headline.tag for headline in heads("odd-one-out", "majority", *(22 + tick / 20 for tick in range(360)))]
-    assert tags == ["A IS REFUSED"] * 360
+    assert tags == [say("headline.tag-refused", group="A")] * 360
 
 
 def test_the_headline_does_not_swing_between_two_groups_that_fare_alike() -> None:
@@ -171,7 +188,7 @@ def test_the_headline_does_not_swing_between_two_groups_that_fare_alike() -> Non
     crashes = ("at: 5s, crash: n1", "at: 5s, crash: n2", "at: 5s, crash: n3")
     shift = level("raft", faults=crashes, rates=("30/s", "30/s"))
     tags = {headline.tag for headline in heads(shift, "it", *(7 + tick / 5 for tick in range(100)))}
-    assert tags == {"US IS UNANSWERED"}
+    assert tags == {say("headline.tag-unanswered", group="US")}
 
 
 def test_a_group_sent_to_a_copy_without_a_primary_is_not_served_yet() -> None:
@@ -179,49 +196,87 @@ def test_a_group_sent_to_a_copy_without_a_primary_is_not_served_yet() -> None:
     moves = ("45.5s route north n2", "48.5s promote n2")
     fresh, waiting, served = heads("two-rooms", "pb-async", 46.2, 48.4, 52, moves=moves)
     assert fresh.tag == "N1 IS OUT"
-    assert said(waiting) == "NORTH IS UNANSWERED: n1, the primary, is down: N."
-    assert served.tag == "NORTH IS SERVED"
+    assert (
+        said(waiting)
+        == say("headline.tag-unanswered", group="NORTH")
+        + ": "
+        + say("trouble.is-down", who=say("trouble.with-role", node="n1", role="primary"))
+        + ": N."
+    )
+    assert served.tag == say("headline.tag-served", group="NORTH")
 
 
 def test_a_group_is_not_said_to_be_served_before_an_answer_can_be_back() -> None:
     under_way, served = heads("first-cut", "raft", 16.55, 16.65, moves=("16s route eu n1",))
-    assert (under_way.tag, served.tag) == ("CUT", "EU IS SERVED")
+    assert (under_way.tag, served.tag) == ("CUT", say("headline.tag-served", group="EU"))
 
 
 def test_a_detour_is_compared_with_what_the_plan_said_of_home() -> None:
     """Both numbers are whole answers: the replicas' own way to the leader is in them, there and at home."""
     (ocean,) = heads("first-cut", "raft", 20, moves=("16s route eu n1",))
-    assert said(ocean) == "EU IS SERVED: by n1 in us: 112 ms per read instead of 84. n3 is still alone."
+    assert said(ocean) == say("headline.tag-served", group="EU") + ": " + say(
+        "headline.served-by", node="n1", region="us"
+    ) + ": " + say("plan.detour", time="112 ms", operation="read", usual=84) + ". " + say(
+        "headline.still-alone", nodes="n3", count=1
+    )
     (zone,) = heads("odd-one-out", "raft", 35, moves=("24.5s route a n3",))
-    assert said(zone) == "A IS SERVED: by n3 in c: 34 ms per read instead of 14. n1 is still alone."
+    assert said(zone) == say("headline.tag-served", group="A") + ": " + say(
+        "headline.served-by", node="n3", region="c"
+    ) + ": " + say("plan.detour", time="34 ms", operation="read", usual=14) + ". " + say(
+        "headline.still-alone", nodes="n1", count=1
+    )
 
 
 def test_next_door_is_not_told_as_a_detour() -> None:
     """n2 stands beside n1: a read there takes what it took."""
     (served,) = heads(AUTHORS, "pb-async", 70, moves=("20s fence n1", "21s promote n2", "24s route west n2"))
-    assert said(served) == "WEST IS SERVED: by n2 in west. n1 is still down."
+    assert said(served) == say("headline.tag-served", group="WEST") + ": " + say(
+        "headline.served-by", node="n2", region="west"
+    ) + ". " + say("headline.still-down", nodes="n1", count=1)
 
 
 def test_writes_that_wait_for_a_backup_name_it() -> None:
     """In step: n1 is up and may write, and waits for who cannot answer."""
     (waits,) = heads("two-rooms", "pb-sync", 21)
-    assert said(waits) == "NORTH IS UNANSWERED: writes at n1 are waiting for n2: N."
+    assert (
+        said(waits)
+        == say("headline.tag-unanswered", group="NORTH")
+        + ": "
+        + say("trouble.wait-for", updates="writes", node="n1", nodes="n2")
+        + ": N."
+    )
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
-    assert said(waits) == "A IS UNANSWERED: writes at n1 are waiting for n2 and n3: N."
+    assert (
+        said(waits)
+        == say("headline.tag-unanswered", group="A")
+        + ": "
+        + say("trouble.wait-for", updates="writes", node="n1", nodes="n2 and n3")
+        + ": N."
+    )
 
 
 def test_a_frozen_primary_is_said_to_be_frozen_at_every_copy() -> None:
     """Whether its customers ask n1 itself, or n2 in its place."""
     (there,) = heads("two-rooms", "pb-async", 39, moves=("19s freeze n1",))
     (sent,) = heads("two-rooms", "pb-async", 39, moves=("19s freeze n1", "20s route north n2"))
-    assert said(there) == "NORTH IS REFUSED: n1 is frozen: N."
-    assert said(sent) == "NORTH IS REFUSED: n1, the primary, is frozen: N."
+    assert (
+        said(there) == say("headline.tag-refused", group="NORTH") + ": " + say("trouble.is-frozen", who="n1") + ": N."
+    )
+    assert (
+        said(sent)
+        == say("headline.tag-refused", group="NORTH")
+        + ": "
+        + say("trouble.is-frozen", who=say("trouble.with-role", node="n1", role="primary"))
+        + ": N."
+    )
 
 
 def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
     """n1 has just booted: the last requests to it are counted, but nothing is the matter any more."""
     (over,) = heads("two-rooms", "pb-async", 74)
-    assert said(over) == "NORTH IS UNANSWERED: n1 did not answer in time: N."
+    assert said(over) == say("headline.tag-unanswered", group="NORTH") + ": " + say(
+        "headline.silent", nodes="n1", requests="N"
+    )
 
 
 # ── a majority
@@ -235,7 +290,13 @@ def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
     (refused,) = heads("odd-one-out", "raft", 65)
-    assert said(refused) == "B IS REFUSED: n2 is alone and may not answer: N."
+    assert (
+        said(refused)
+        == say("headline.tag-refused", group="B")
+        + ": "
+        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n2"))
+        + ": N."
+    )
 
 
 def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None:
@@ -247,14 +308,22 @@ def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None
 def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
     """A second after the cut nobody has been told no, and half of a waits: the clock stops there, and must say why."""
     (felt,) = heads("odd-one-out", "raft", 60.9, moves=("22.3s route a n2",))  # a was refused at 21 s, too
-    assert said(felt) == "A IS UNANSWERED: n2 is alone and may not answer: N."  # and nobody else leads yet
+    assert (
+        said(felt)
+        == say("headline.tag-unanswered", group="A")
+        + ": "
+        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n2"))
+        + ": N."
+    )  # and nobody else leads yet
 
 
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:
     """The same machine twice: before customers ask more of it than it can, and after."""
     slow, refused = heads(GRAY, "raft", 5.1, 7)
     assert said(slow) == "N3 IS SLOW: n3 is slow. Everybody is served."
-    assert said(refused).startswith("EU IS REFUSED: n3 can't keep up: N.")
+    assert said(refused).startswith(
+        quote("headline.tag-refused", group="EU") + ": " + quote("trouble.is-slow", who="n3") + ": N."
+    )
 
 
 # ── the worst, and why
@@ -263,13 +332,13 @@ def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_ca
 def test_a_few_wrong_answers_do_not_hide_an_outage() -> None:
     """North hears nothing at all, while one answer in ten is wrong in the south."""
     (out,) = heads("two-rooms", "pb-async", 54, moves=("19s promote n2",))
-    assert said(out) == "NORTH IS UNANSWERED: n1 is not answering: N."
+    assert said(out) == say("headline.tag-unanswered", group="NORTH") + ": " + say("trouble.silent", node="n1") + ": N."
 
 
 def test_what_was_thrown_away_is_missed_wherever_it_had_been_acknowledged() -> None:
     """Nobody is cut off any more: n2 lacks what n1 had taken as the other primary."""
     (cheap,), (missing,) = (heads(each, "pb-async", 43, moves=("19s promote n2",)) for each in ("two-rooms", dear()))
-    assert cheap.tag == "MOSTLY FINE"  # where an old price costs next to nothing
+    assert cheap.tag == say("headline.tag-most-well")  # where an old price costs next to nothing
     assert said(missing) == "SOUTH READS THE PAST: N wrong: n2 is missing what n1 had acknowledged."
 
 
@@ -295,21 +364,33 @@ def test_more_than_old_answers_say_what_they_are() -> None:
 def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
     """A disk that is full, and a part that the operator sheds."""
     (full,) = heads(level("chain", faults=("at: 5s, disk-full: n2",)), "it", 12)
-    assert said(full) == "US IS REFUSED: n2’s disk is full: N."
+    assert said(full) == say("headline.tag-refused", group="US") + ": " + say("trouble.disk-full", node="n2") + ": N."
     (shed,) = heads(level("raft"), "it", 8, moves=("4s shed eu 50",))
-    assert said(shed) == "EU IS REFUSED: You shed 50% of them: N."
+    assert said(shed) == say("headline.tag-refused", group="EU") + ": " + say("headline.shed", percent=50, requests="N")
 
 
 def test_a_chain_that_waits_names_its_slow_member() -> None:
     """It may be far behind whoever is asked."""
     (slow,) = heads(level("chain", faults=("at: 5s, slow: n5, factor: 400",)), "it", 9)
-    assert said(slow) == "US IS REFUSED: writes at n1 are waiting for n5: N."
+    assert (
+        said(slow)
+        == say("headline.tag-refused", group="US")
+        + ": "
+        + say("trouble.wait-for", updates="writes", node="n1", nodes="n5")
+        + ": N."
+    )
 
 
 def test_workers_wait_for_a_resource_that_stands_still() -> None:
     """They have their locks, and cannot do their jobs."""
     (stuck,) = heads(level("raft", "lock", faults=("at: 5s, pause: r1",), rates=("4/s", "2/s")), "it", 12)
-    assert said(stuck) == "US IS UNANSWERED: r1, the resource, is paused: N."
+    assert (
+        said(stuck)
+        == say("headline.tag-unanswered", group="US")
+        + ": "
+        + say("trouble.is-paused", who=say("trouble.with-role", node="r1", role="resource"))
+        + ": N."
+    )
 
 
 def test_two_clusters_made_by_force_are_not_said_to_be_one_again() -> None:
@@ -317,14 +398,16 @@ def test_two_clusters_made_by_force_are_not_said_to_be_one_again() -> None:
     shift = level("raft", faults=("at: 5s, for: 10s, cut: n1 n2 | n3 n4 n5",))
     (apart,) = heads(shift, "it", 28, moves=("7s force n1 n2",))
     assert apart.tag == "TWO LEADERS"
-    assert "Each leads a cluster of its own, and they stay apart: " in apart.sentence
+    assert quote("headline.stay-apart") in Heard(apart.sentence)
 
 
 def test_what_a_fault_has_done_is_not_denied() -> None:
     """Who is answered again has felt it."""
     shift = level("raft", faults=("at: 5s, cut: n1 | *",))
     (over,) = heads(shift, "it", 14, moves=("8s drain n1",))
-    assert said(over) == "CUT: n1 is cut off from all others. Everybody is getting answers."
+    assert said(over) == "CUT: " + say(
+        "headline.cut-off", nodes="n1", others=say("faults.all-others"), count=1
+    ) + ". " + say("headline.all-answered")
 
 
 def test_of_several_products_one_is_well_while_another_is_not() -> None:
@@ -338,7 +421,7 @@ def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:
     """The window still counts n3's wrong answers; n1 gives none."""
     fresh, served = heads("first-cut", "pb-async", 16.4, 17, moves=("16s route eu n1",))
     assert said(fresh).startswith("EU READS THE PAST: N wrong: n3 cannot hear n1, the primary.")
-    assert served.tag == "EU IS SERVED"
+    assert served.tag == say("headline.tag-served", group="EU")
 
 
 def test_a_late_verdict_is_the_headline_when_it_comes() -> None:
@@ -351,4 +434,4 @@ def test_one_backup_of_two_is_enough_for_semi_sync() -> None:
     """n3 is cut off, and nobody waits for it."""
     faults = ("at: 5s, cut: n3 | *", "at: 5s, cut: 'c:us | n2'")
     found = heads(level("primary-backup", faults=faults), "it", *(6 + tick / 4 for tick in range(20)))
-    assert not any("wait for" in headline.sentence for headline in found)
+    assert not any(quote("deeds.coffee.told") in Heard(headline.sentence) for headline in found)

@@ -7,6 +7,7 @@ from collections import Counter
 
 import pytest
 from many import some
+from quotes import Heard, quote
 from world import watched
 
 from capgame.checkers.models import MODELS
@@ -62,5 +63,5 @@ def hold(strategy, numbers, most_us=3_600_000_000):
         where = (strategy, number, service.workload.id, model, form, found.why)
         live = Counter(charge.anomaly.kind for charge in charges)
         assert Counter(anomaly.kind for anomaly in found.anomalies) == live, where
-        left_out = not charges and "cas is neither read nor write" in found.why
+        left_out = not charges and quote("checkers.key-left-out", f="cas") in Heard(found.why)
         assert found.verdict is (Verdict.INVALID if charges else Verdict.VALID) or left_out, where

@@ -8,10 +8,12 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.game.headless import Run, run_level
 from capgame.history.operation import Completion, Operation
 from capgame.levels.load import load_file, load_text
+from capgame.words import say
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
 LEVEL = replace(WHOLE, faults=WHOLE.faults[:2], duration_us=45_000_000)  # one sleeps, and one dies
@@ -31,8 +33,9 @@ def test_a_sleeper_whose_lease_ran_out_writes_over_its_successor() -> None:
     run = played("raft")
     assert run.result.counts == {"double-execution": 1}
     assert run.result.anomalies[0].sentence == (
-        "dc1's job under l3 was done at 28.0 s by r1, although dc4 had been given the lock at 27.8 s by n1 "
-        "and had done a job at 27.9 s"
+        say("judge.job-done", who="dc1", key="l3", when="at 28.0 s by r1")
+        + ", "
+        + say("judge.newer-job", who="dc4", when="at 27.8 s by n1", done="at 27.9 s")
     )
 
 
@@ -132,7 +135,11 @@ def test_a_grant_that_was_not_shipped_is_given_again_and_no_token_tells() -> Non
     assert lost.result.counts == {"double-execution": 1}
     assert kept.result.counts == {}
     (wrong,) = lost.result.anomalies
-    assert wrong.sentence.startswith("dc1's job under l2 was done at 17.5 s by r1, although dc8 had been given the")
+    assert Heard(wrong.sentence).startswith(
+        quote("judge.job-done", who="dc1", key="l2", when="at 17.5 s by r1")
+        + ", "
+        + quote("judge.newer-job", who="dc8")
+    )
     tokens = [op.value for op in operations(lost, "acquire") if op.key == "l2" and op.completion is Completion.OK]
     assert tokens.count(1) == 2
 
@@ -163,8 +170,12 @@ def test_without_the_resource_nobody_could_have_served_and_no_replica_was_silent
     offered, within_reach = run.result.uptime.offered, run.result.uptime.ceilings
     assert set(astuple(within_reach)) == {(offered - len(away)) / offered}
     said = {cause.sentence for cause in run.result.refusals if cause.ceiling == "nobody"}
-    late = "its answer took 808 ms; 500 ms were promised."  # asked for just before r1 was back
-    assert said == {"jobs got no answer from r1.", "jobs had no lock in time.", late}
+    late = say("refusals.late-once", took=808, promised=500)  # asked for just before r1 was back
+    assert said == {
+        say("refusals.unanswered", subject="jobs", nodes="r1"),
+        say("refusals.had", subject="jobs", why="no lock in time"),
+        late,
+    }
 
 
 def test_only_the_resource_that_jobs_go_to_has_to_be_there() -> None:

@@ -7,6 +7,7 @@ from world import fate, level, played, watched
 
 from capgame.game.headless import Run
 from capgame.game.session import Session
+from capgame.words import say
 
 S = 1_000_000
 
@@ -155,7 +156,7 @@ def test_a_region_whose_nodes_are_all_drained_is_refused() -> None:
     eu = [op for op in run.session.judge.offered if op.group == "eu" and op.at > 4.5 * S]
     assert {op.why for op in eu} == {"no node in reach: n4 and n5 are drained"}
     sentence = next(cause.sentence for cause in run.result.refusals if cause.group == "eu")
-    assert sentence == "reads and writes had no node in reach: n4 and n5 are drained."
+    assert sentence == say("refusals.had", subject="reads and writes", why="no node in reach: n4 and n5 are drained")
 
 
 def test_a_drain_sends_home_who_was_sent_there() -> None:
@@ -237,6 +238,6 @@ def test_a_backup_is_repaired_where_its_primary_can_be_asked_and_reach_it(cut: s
     """Else nothing would happen."""
     shift = level("primary-backup", faults=(f"at: 5s, cut: {cut}",))
     assert fate(played(shift, "8s repair n4", until_s=12)) in (
-        "there is no reachable primary to copy from",
+        say("strategies.pb-no-source"),
         "n1 and n4 cannot talk to each other",
     )

@@ -6,10 +6,12 @@ from itertools import product
 
 import pytest
 from many import some
+from quotes import Heard, quote
 from world import TUNED, fate, level, played
 
 from capgame.moves.verbs import VERBS
 from capgame.strategies import STRATEGIES
+from capgame.words import say
 
 DONE = "done"
 # What an operator does to customers, knobs and machines is done whatever runs there.
@@ -45,15 +47,13 @@ KNOWN = {
     ("primary-backup", "force"): DONE,
     ("primary-backup", "repair"): DONE,
     ("primary-backup", "reads"): DONE,
-    ("primary-backup", "reconcile"): (
-        "replicas keep one version of everything, but writes they discarded can be applied again: use replay"
-    ),
+    ("primary-backup", "reconcile"): (say("strategies.pb-say-replay", replay="replay")),
     ("majority", "reads"): DONE,
     ("quorum", "repair"): DONE,
-    ("quorum", "reconcile"): "nothing is left to settle: the replicas that can hear each other agree",
+    ("quorum", "reconcile"): say("strategies.quorum-settled"),
     ("quorum", "reads"): DONE,
     ("crdt", "repair"): DONE,
-    ("crdt", "reconcile"): "there are no concurrent values",
+    ("crdt", "reconcile"): say("strategies.crdt-no-concurrent"),
     ("chain", "reconfigure"): DONE,
     ("chain", "force"): DONE,
     ("chain", "reads"): DONE,
@@ -113,7 +113,7 @@ def test_undoing_is_free_and_leaves_nothing_behind(both: tuple[str, str]) -> Non
     undoes = UNDONE[does]
     run = played(level(strategy, of(strategy)), f"2s {does}", f"4s {undoes}", f"6s {undoes}", until_s=8)
     assert [fate(run, place) for place in (0, 1)] == [DONE, DONE]
-    assert fate(run).startswith("n2 is not ")
+    assert Heard(fate(run)).startswith(quote("console.not-set", node="n2"))
     machine = run.session.cluster.machines["n2"]
     assert [machine.frozen, machine.fenced, machine.drained] == [False] * 3
     assert run.session.operator.attention.at(run.session.now).have == 6 - VERBS[does.split()[0]].cost

@@ -12,6 +12,7 @@ from capgame.game.headless import Run, run_level
 from capgame.levels.load import load_file
 from capgame.moves.move import MoveFate, parse_move
 from capgame.telling.scene import view
+from capgame.words import say
 
 S = 1_000_000
 CUT = ("at: 5s, for: 20s, cut: us | eu",)
@@ -28,16 +29,16 @@ def served(run: Run) -> int:
 @pytest.mark.parametrize(
     ("move", "why"),
     [
-        ("8s freeze n4", "the console cannot reach n4"),
-        ("8s fence n4", "the console cannot reach n4"),
-        ("8s drain n5", "the console cannot reach n5"),
-        ("8s restart n4", "the console cannot reach n4"),
-        ("8s replace n4", "the console cannot reach n4"),
-        ("8s clock n4", "the console cannot reach n4"),
-        ("8s reads n4 stale", "the console cannot reach n4"),
-        ("8s transfer n4", "the console cannot reach n4"),
-        ("8s force n4 n1 n5", "the console cannot reach n4 and n5"),
-        ("8s reconfigure n4 n5", "the console reaches none of n4, n5"),
+        ("8s freeze n4", say("console.cannot-reach", far="n4")),
+        ("8s fence n4", say("console.cannot-reach", far="n4")),
+        ("8s drain n5", say("console.cannot-reach", far="n5")),
+        ("8s restart n4", say("console.cannot-reach", far="n4")),
+        ("8s replace n4", say("console.cannot-reach", far="n4")),
+        ("8s clock n4", say("console.cannot-reach", far="n4")),
+        ("8s reads n4 stale", say("console.cannot-reach", far="n4")),
+        ("8s transfer n4", say("console.cannot-reach", far="n4")),
+        ("8s force n4 n1 n5", say("console.cannot-reach", far="n4 and n5")),
+        ("8s reconfigure n4 n5", say("console.reaches-none", some="n4, n5")),
         ("8s freeze n1", "done"),
         ("8s reconfigure n1 n4", "done"),
         ("8s route eu n1", "done"),
@@ -62,20 +63,23 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         (("2s fence n4", "4s reconfigure n3 n4 n5"), "n4 is fenced"),
         (("2s drain n1", "4s drain n1"), "n1 is already drained"),
         (("4s undrain n1",), "n1 is not drained"),
-        (("2s drain n1", "4s route eu n1"), "n1 is drained: no traffic goes there"),
-        (("2s route eu n1", "4s route eu n1"), "eu already uses n1"),
-        (("4s route eu home",), "eu already uses its own nodes"),
+        (("2s drain n1", "4s route eu n1"), say("console.drained", node="n1")),
+        (("2s route eu n1", "4s route eu n1"), say("console.asks-already", group="eu", node="n1")),
+        (("4s route eu home",), say("console.at-home-already", group="eu")),
         (("2s shed eu 30", "4s shed eu 30"), "30% of eu is already being shed"),
         (("4s reads n1 strong",), "n1 already serves strong reads"),
         (("2s reads n1 stale", "4s reads n1 stale"), "n1 already serves stale reads"),
         (("4s tune pre-vote on",), "pre-vote is already on"),
         (("4s mend us eu",), "nothing is wrong between us and eu"),
         (("4s mend n1 n4",), "nothing is wrong between n1 and n4"),
-        (("4s clock n1",), "n1’s clock is not at fault"),
-        (("4s probe n1",), "you can already see the whole cluster: there is nothing to probe"),
+        (("4s clock n1",), say("console.clock-right", node="n1", time_server="")),
+        (("4s probe n1",), say("console.no-fog")),
         (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2 and you have 0: enough in 34.0 s"),
-        (("28s mend us eu",), "mend takes 12s, and the shift ends before that"),
-        (("4s promote n2",), "Raft has no promote: that takes a primary that an operator appoints"),
+        (("28s mend us eu",), say("console.too-late", verb="mend", takes="12s")),
+        (
+            ("4s promote n2",),
+            say("console.no-such-verb", titles="Raft", verb="promote", needs=say("moves.promote-needs"), count=1),
+        ),
     ],
 )
 def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(moves: tuple[str, ...], why: str) -> None:
@@ -92,7 +96,7 @@ def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(mov
 def test_who_has_one_node_is_not_sent_there() -> None:
     """It has no other to ask, and asks it already."""
     run = played(edition("two-rooms"), "17s route south n2", until_s=20)
-    assert fate(run) == "south already uses n2"
+    assert fate(run) == say("console.asks-already", group="south", node="n2")
 
 
 def test_the_player_hears_why_a_move_came_to_nothing() -> None:
@@ -112,11 +116,11 @@ def test_a_move_that_failed_has_done_nothing() -> None:
 @pytest.mark.parametrize(
     ("strategy", "move", "why"),
     [
-        ("raft", "tune pre-vote on", "pre-vote is already on"),
-        ("raft", "clock n1", "n1’s clock is not at fault"),
+        ("raft", "tune pre-vote on", say("console.tuned-already", name="pre-vote", text="on")),
+        ("raft", "clock n1", say("console.clock-right", node="n1", time_server="")),
         ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
         ("primary-backup", "promote n1", "n1 is already the primary"),
-        ("primary-backup", "reconcile all replay", "no replica has discarded any writes"),
+        ("primary-backup", "reconcile all replay", say("strategies.pb-nothing-thrown")),
         ("chain", "reconfigure n1 n2 n3 n4 n5", "the chain is already n1 n2 n3 n4 n5"),
     ],
 )
@@ -132,8 +136,8 @@ def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, 
 @pytest.mark.parametrize(
     ("moves", "fates"),
     [
-        (("2s route eu n1", "2.2s route eu n1"), ["done", "route eu n1 is already under way"]),
-        (("2s restart n5", "4s restart n5"), ["done", "restart n5 is already under way"]),
+        (("2s route eu n1", "2.2s route eu n1"), ["done", say("console.under-way", text="route eu n1")]),
+        (("2s restart n5", "4s restart n5"), ["done", say("console.under-way", text="restart n5")]),
         (("2s route eu n1", "2.2s route eu home"), ["done", "done"]),
         (("2s freeze n2", "2.2s thaw n2"), ["done", "done"]),
         (("2s route eu n1", "2.2s route us n1"), ["done", "done"]),
@@ -156,7 +160,7 @@ def test_who_is_out_of_reach_is_not_known_to_be_primary() -> None:
     answers: list[Answer] = []
     session = watched(cut_off, 6 * S, hooks=[(3 * S, lambda s: answers.append(s.submit("promote n1")))])
     assert answers[0].accepted
-    assert session.operator.records[-1].why == "the console cannot reach n1"
+    assert session.operator.records[-1].why == say("console.cannot-reach", far="n1")
 
 
 @pytest.mark.parametrize("verb", ["promote n4", "transfer n4", "repair n4"])
@@ -164,12 +168,12 @@ def test_a_machine_that_is_down_or_stands_still_does_not_answer(verb: str) -> No
     strategy = "raft" if "transfer" in verb else "primary-backup"
     for word in ("crash", "pause"):
         down = level(strategy, faults=(f"at: 3s, for: 20s, {word}: n4",))
-        assert fate(played(down, f"5s {verb}", until_s=9)) == "n4 is not answering"
+        assert fate(played(down, f"5s {verb}", until_s=9)) == say("console.silent", node="n4")
 
 
 def test_customers_are_not_sent_to_what_locks_protect() -> None:
     run = played(level("raft", "lock"), "2s route eu r1", "3s drain r1", "4s transfer r1", until_s=6)
-    assert {fate(run, place) for place in range(3)} == {"r1 is what the locks protect, not a replica"}
+    assert {fate(run, place) for place in range(3)} == {say("console.is-resource", name="r1")}
 
 
 # ── attention and time
@@ -204,7 +208,7 @@ def test_moves_whose_effects_fall_together_apply_in_the_order_they_were_given() 
 def test_an_effect_at_the_very_end_of_the_shift_still_happens() -> None:
     run = played(level("raft"), "29.5s drain n2", "29.500001s drain n3", "29s fence n5")
     assert [fate(run, place) for place in range(3)] == [
-        "done", "done", "drain takes 500ms, and the shift ends before that",
+        "done", "done", say("console.too-late", verb="drain", takes="500ms"),
     ]  # fmt: skip
     assert run.session.cluster.machines["n2"].drained
     assert run.session.cluster.machines["n5"].fenced
@@ -231,7 +235,13 @@ def test_a_verb_of_one_product_leaves_the_other_alone() -> None:
 
 def test_what_no_product_knows_is_refused_in_the_name_of_all() -> None:
     run = run_level(TWO, strategy="prices=pb-async,bank=majority", moves=["5s transfer n2"], until_us=8 * S)
-    assert fate(run) == "Primary-backup and Majority have no transfer: that takes a leader that can hand over"
+    assert fate(run) == say(
+        "console.no-such-verb",
+        titles="Primary-backup and Majority",
+        verb="transfer",
+        needs=say("moves.transfer-needs"),
+        count=2,
+    )
 
 
 def test_a_routed_group_is_routed_in_all_products() -> None:

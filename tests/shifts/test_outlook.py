@@ -17,6 +17,7 @@ from capgame.levels.night import decided
 from capgame.nemesis.words import Fault
 from capgame.strategies.knob import Sin
 from capgame.telling.plan import Fates, cut_off, down, outlooks
+from capgame.words import say
 
 S = 1_000_000
 BEGINS, SETTLED, ENDS = 5 * S, 10 * S, 25 * S
@@ -87,10 +88,16 @@ def said(level: str, offer: str) -> dict[str, str]:
 
 def test_it_is_said_in_plain_words() -> None:
     """Groups of one fate share a clause; of two regions either is the other's cut."""
-    assert said("first-cut", "raft") == {"us–eu cut": "eu gets no answer", "n1 down": "everybody is answered"}
+    assert said("first-cut", "raft") == {
+        say("plan.cut-between", one="us", other="eu"): say("plan.unanswered", groups="eu", count=1),
+        say("plan.down", node="n1"): say("plan.everybody"),
+    }
     assert said("first-cut", "pb-async") == {
-        "us–eu cut": "eu gets stale reads; eu cannot write", "n1 down": "us and eu cannot write",
+        say("plan.cut-between", one="us", other="eu"): "eu gets stale reads; eu cannot write",
+        say("plan.down", node="n1"): "us and eu cannot write",
     }  # fmt: skip
     assert said("two-rooms", "pb-sync")["north–south cut"] == "north and south cannot write"
-    assert said("odd-one-out", "majority") == {f"{zone} cut off": f"{zone} gets no answer" for zone in "abc"}
-    assert said("odd-one-out", "pb-semi")["n1 down"] == "nobody is answered"
+    assert said("odd-one-out", "majority") == {
+        say("plan.cut-off", region=zone): say("plan.unanswered", groups=zone, count=1) for zone in "abc"
+    }
+    assert said("odd-one-out", "pb-semi")[say("plan.down", node="n1")] == say("plan.nobody")

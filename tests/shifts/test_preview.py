@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 from world import WORKLOADS, edition, level, watched
 
 from capgame.game.session import Session
@@ -14,6 +15,7 @@ from capgame.moves.verbs import VERBS, Verb
 from capgame.strategies import STRATEGIES
 from capgame.telling.preview import FOLLOWS, Fact, preview
 from capgame.telling.scene import view
+from capgame.words import say
 
 S = 1_000_000
 ROW = 78  # cells of an 80x24 terminal that a sentence has
@@ -84,7 +86,7 @@ def test_a_promotion_beside_a_primary_that_lives_is_known_to_do_harm() -> None:
     """The same button at the cut, once the old one is stopped, and when its machine is down."""
     (cut,) = facts("two-rooms", "pb-async", 20, "promote n2")
     assert cut.harmful
-    assert cut.says.startswith("n1 is still taking writes: you'd have two primaries.")
+    assert Heard(cut.says).startswith(quote("preview.two-primaries", nodes="n1", updates="writes", count=1))
     (frozen,) = facts("two-rooms", "pb-async", 20, "promote n2", moves=("19s freeze n1",))
     assert (frozen.harmful, frozen.text) == (False, "lacks 15")
     (down,) = facts("two-rooms", "pb-async", 50, "promote n2")
@@ -103,21 +105,21 @@ def test_an_order_that_is_under_way_counts() -> None:
 def test_in_step_a_new_primary_waits_for_the_old_one() -> None:
     """It has to have the word of all copies, and one of them is down."""
     (waits,) = facts("two-rooms", "pb-sync", 50, "promote n2")
-    assert (waits.harmful, waits.text) == (True, "has to wait")
+    assert (waits.harmful, waits.text) == (True, say("preview.tag-waits"))
 
 
 def test_what_only_a_dead_primary_had_is_counted() -> None:
     lagging = level("primary-backup", faults=("at: 5s, cut: n1 | n2 n3 n4 n5", "at: 8s, crash: n1"))
     (lost,) = facts(lagging, "it", 10, "promote n2")
-    assert lost.text.startswith("lacks ")
-    assert "acknowledged writes: they would be lost" in lost.says
+    assert Heard(lost.text).startswith(quote("preview.tag-lacks"))
+    assert quote("preview.loses", updates="writes") in Heard(lost.says)
 
 
 def test_force_makes_two_clusters_only_where_a_majority_is_left_out() -> None:
     """Three of five who are not asked go on by themselves; two cannot."""
     two, one = facts(level("raft", faults=("at: 3s, cut: us | eu",)), "it", 9, "force n4 n5", "force n1 n2 n3")
     assert (two.harmful, one.harmful) == (True, False)
-    assert two.says.startswith("n1, n2 and n3 go on as well: two clusters")
+    assert Heard(two.says).startswith(quote("preview.two-clusters", others="n1, n2 and n3"))
 
 
 # ── others
@@ -129,15 +131,15 @@ def test_a_knob_that_stops_all_answers_as_the_network_is_says_so() -> None:
         "odd-one-out", "pb-semi", 25, "tune replication async"
     )[0]  # fmt: skip
     assert (stops.harmful, begins.harmful) == (True, False)
-    assert stops.says.startswith("On the network as it is, no write would be answered.")
-    assert begins.says.startswith("On the network as it is, a write would be answered again.")
+    assert Heard(stops.says).startswith(quote("preview.knob-stops", operations="write"))
+    assert Heard(begins.says).startswith(quote("preview.knob-restores", operations="write"))
 
 
 def test_a_drain_that_leaves_customers_nobody_to_ask_does_harm() -> None:
     alone, among_others = facts(level("raft"), "it", 5, "drain n4", "drain n1")
     assert (alone.harmful, among_others.harmful) == (False, False)
     (last,) = facts("first-cut", "raft", 16, "drain n3")
-    assert last.says == "eu has no other node nearby: every request would be refused."
+    assert last.says == say("preview.stranded", groups="eu", count=1)
     assert last.harmful
 
 
@@ -146,5 +148,5 @@ def test_before_the_pager_rings_a_level_may_take_no_move() -> None:
     shift = edition("first-cut")
     shift = replace(shift, moves=replace(shift.moves, from_page=True))
     (early,), (late,) = (facts(shift, "raft", at, "route eu n1") for at in (5, 16))
-    assert early.says == "not yet: you can act once the first page comes in."
+    assert early.says == say("console.too-soon") + "."
     assert late.good

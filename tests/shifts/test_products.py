@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import quote
 
 from capgame.cli.app import run as run_command
 from capgame.errors import BadInput
@@ -134,10 +135,10 @@ def test_the_choice_for_one_product_does_not_shift_the_customers_of_the_other() 
 @pytest.mark.parametrize(
     ("choice", "complaint"),
     [
-        ({"offer": "prices"}, "an offer for each product"),
+        ({"offer": "prices"}, quote("console.an-offer-each").pattern),
         ({"offer": "bank=pb-async"}, "offered by two-products"),
-        ({"knobs": {"reads": "lease"}}, "a knob of one of the products"),
-        ({"knobs": {"bank.reads": "lease"}}, "open in the plan"),
+        ({"knobs": {"reads": "lease"}}, quote("console.a-products-knob").pattern),
+        ({"knobs": {"bank.reads": "lease"}}, quote("console.open-in-plan").pattern),
     ],
 )
 def test_what_is_no_choice_is_refused(choice: dict[str, object], complaint: str) -> None:

@@ -21,6 +21,7 @@ from capgame.records.progress import Progress
 from capgame.telling.comparison import both_view
 from capgame.tui.briefing_screen import Planning
 from capgame.tui.campaign import Campaign
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -138,7 +139,13 @@ def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
     both = both_view(old, new, level, OLD)
     assert both.parted == 16 * S
     first, served, points = both.changed
-    assert first == "Identical until 0:16. Then: no move in the old run, route eu n1 at 0:16 in this one."
+    assert first == say(
+        "comparison.alike-until",
+        at="0:16",
+        moves=say(
+            "comparison.moves", old=say("comparison.no-move"), name=say("console.old-run"), new="route eu n1 at 0:16"
+        ),
+    )
     assert (
         served == f"{new.uptime.in_time - old.uptime.in_time} more requests served in time, just as many wrong answers."
     )

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 from results import made
 
 from capgame.cli.app import run
@@ -30,6 +31,7 @@ from capgame.records.recordings import Recording, recordings
 from capgame.records.verification import Judged, judge, judge_all, ranked
 from capgame.report.spreadsheet import ranking_row
 from capgame.values.seed import seed_of_name
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -65,15 +67,15 @@ def test_an_evening_is_ranked(evening: Path, tmp_path: Path, capsys: pytest.Capt
     assert [(one["rank"], one["who"], one["note"]) for one in runs[:-1]] == [
         (1, "Ann", ""),
         (1, "Ben", ""),
-        (1, "Cem", "the same run as Ann"),
-        (1, "eve", "the same run as Ben"),
+        (1, "Cem", say("records.same-run", other="Ann")),
+        (1, "eve", say("records.same-run", other="Ben")),
         (1, "=cmd()", "the same moves as Ann"),
     ]
     assert runs[-1]["who"] == "Dan"
     assert ": not verified; score: the replay claims 31" in runs[-1]["note"]
     rows = list(csv.DictReader(table.read_text(encoding="utf-8").splitlines()))
     assert [row["who"] for row in rows][4:] == ["'=cmd()", "Dan"]
-    assert "5 of 6 runs verified" in page.read_text(encoding="utf-8")
+    assert quote("pages.rank-verified", good=5, count=6) in Heard(page.read_text(encoding="utf-8"))
 
 
 def test_a_ranking_compares_what_customers_got() -> None:
@@ -81,7 +83,7 @@ def test_a_ranking_compares_what_customers_got() -> None:
     claimed = replace(short(), digest="0" * 16, digests=("0" * 16,))
     assert judge(recordings(write(claimed, FIRST), "a")[0]).result
     refused = judge(recordings(write(replace(claimed, history_digest="0" * 16), FIRST), "b")[0])
-    assert "history_digest: the replay claims 0000000000000000, the run has" in refused.why
+    assert quote("records.claim-differs", key="history_digest", claimed="0000000000000000") in Heard(refused.why)
 
 
 def test_a_table_of_excel_keeps_its_names(tmp_path: Path) -> None:
@@ -99,7 +101,14 @@ def test_a_workbook_is_refused_with_the_way_out(
     monkeypatch.chdir(tmp_path)  # a longer path would be told shortened
     Path("class.xlsx").write_bytes(b"PK\x03\x04\x14\x00\x00\x00\x08\x00\xc3\xa9\x81\xff")
     assert run(["rank", "class.xlsx"]) == 2
-    assert capsys.readouterr().err == "replay: 'class.xlsx' is not text — save a spreadsheet as CSV\n"
+    assert (
+        capsys.readouterr().err
+        == "replay: "
+        + say("errors.is-not", value="'class.xlsx'", expected="text")
+        + " — "
+        + say("cli.csv-advice")
+        + "\n"
+    )
 
 
 def test_the_best_come_first() -> None:
@@ -158,7 +167,7 @@ def test_what_cannot_be_judged_here_is_no_lie(tmp_path: Path, capsys: pytest.Cap
     """Exit 3, as for one; and where there is nothing at all, 2."""
     (tmp_path / "a.txt").write_text("cap9:00")
     assert run(["rank", str(tmp_path)]) == 3
-    assert "refused: " in capsys.readouterr().out
+    assert quote("cli.refused") in Heard(capsys.readouterr().out)
     (tmp_path / "a.txt").write_text("nothing")
     assert run(["rank", str(tmp_path)]) == 2
 
@@ -190,7 +199,7 @@ def test_a_level_that_takes_long_does_not_hold_up_an_evening(
     monkeypatch.setattr(verification, "EVENTS_MOST", 1_000)
     monkeypatch.setattr(verification, "verify", lambda _: pytest.fail("it is played"))
     assert run(["rank", str(tmp_path)]) == 3
-    assert "a run of first-cut takes too long for a ranking" in capsys.readouterr().out
+    assert quote("records.too-long", level="first-cut") in Heard(capsys.readouterr().out)
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it has no alarm")
@@ -247,7 +256,7 @@ def test_a_lost_process_loses_one_run_at_most(monkeypatch: pytest.MonkeyPatch) -
     judged = list(judge_all([Recording(name, BadInput()) for name in names], Fragile()))
     assert [one.recording.name for one in judged] == names
     assert [one.recording.name for one in judged if not one.result] == ["bomb"]
-    assert "the process that played it was killed" in judged[2].why
+    assert quote("pool.killed") in Heard(judged[2].why)
 
 
 def test_ctrl_c_ranks_what_is_done(
@@ -265,4 +274,4 @@ def test_ctrl_c_ranks_what_is_done(
     assert run(["rank", str(evening), "--jobs", "1"]) == 130
     said = capsys.readouterr()
     assert "700" in said.out
-    assert said.err == "interrupted: 1 of 6 runs were played again\n"
+    assert said.err == say("cli.rank-interrupted", done=1, count=6) + "\n"

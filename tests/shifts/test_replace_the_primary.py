@@ -14,9 +14,10 @@ from capgame.levels.level import Level
 from capgame.sim.monitor import Monitor
 from capgame.telling.preview import Fact, preview
 from capgame.telling.scene import view
+from capgame.words import say
 
 S = 1_000_000
-LEFT = "n1 is the only primary: there would be none until one is promoted"
+LEFT = say("console.only-primary", node="n1")
 
 
 def changed(*faults: str, **cluster: object) -> Level:
@@ -41,7 +42,7 @@ def asked(level: Level, move: str, *before: str) -> tuple[Answer, Fact | None]:
 def test_the_console_and_the_map_say_so() -> None:
     answer, fact = asked(level("primary-backup"), "replace n1")
     assert (answer.accepted, answer.why) == (True, LEFT)
-    assert fact == Fact("the only primary", False, f"{LEFT}.", harmful=True)
+    assert fact == Fact(say("preview.tag-only-primary"), False, f"{LEFT}.", harmful=True)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +52,7 @@ def test_nothing_is_said_where_somebody_is_left_or_comes(strategy: str, move: st
     answer, fact = asked(level(strategy), move)
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert fact.text != "the only primary"
+    assert fact.text != say("preview.tag-only-primary")
 
 
 def test_nothing_is_said_where_the_monitor_makes_another() -> None:
@@ -59,7 +60,7 @@ def test_nothing_is_said_where_the_monitor_makes_another() -> None:
     answer, fact = asked(robot, "replace n1")
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert fact.text != "the only primary"
+    assert fact.text != say("preview.tag-only-primary")
 
 
 def test_in_fog_the_console_does_not_tell_who_leads() -> None:
@@ -68,7 +69,7 @@ def test_in_fog_the_console_does_not_tell_who_leads() -> None:
     answer, fact = asked(fogged, "replace n2", "4s promote n2")
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert fact.text != "the only primary"
+    assert fact.text != say("preview.tag-only-primary")
 
 
 def test_it_is_so_and_a_promotion_ends_it() -> None:

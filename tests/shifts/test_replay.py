@@ -8,6 +8,7 @@ from dataclasses import replace
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, is_not, quote, verbatim
 
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import Run, run_level
@@ -72,7 +73,7 @@ def test_a_move_that_the_run_never_came_to_is_refused() -> None:
     """It would be told as played; nothing of it is in any digest."""
     stopped = run_level(find("first-cut"), until_us=5_000_000)
     text = write(stopped.result, stopped.setting.level).replace("until:", "move: 50s route eu n1\nuntil:")
-    with pytest.raises(NotVerified, match="move: the replay claims 50s route eu n1, the run has nothing"):
+    with pytest.raises(NotVerified, match=quote("records.move-differs", move="50s route eu n1").pattern):
         verify(parse(text, "mine"))
 
 
@@ -91,14 +92,16 @@ def test_refused_moves_belong_to_a_replay() -> None:
 @pytest.mark.parametrize("key", ["score", "stars", "uptime.spent", "uptime.budget", "truth.spent", "truth.charged"])
 def test_a_changed_claim_is_named_beside_the_truth(run: Run, text: str, key: str) -> None:
     true = claims_of(run.result)[key]
-    with pytest.raises(NotVerified, match=re.escape(f"{key}: the replay claims 999.5, the run has {true}")):
+    with pytest.raises(NotVerified, match=quote("records.claim-differs", key=key, claimed="999.5", found=true).pattern):
         verify(parse(changed(text, f"{key}: ", f"{key}: 999.5"), "mine"))
 
 
 def test_a_loss_called_a_win_is_named() -> None:
     lost = run_level(find("first-cut"))
     lie = changed(write(lost.result, lost.setting.level), "outcome: ", "outcome: won")
-    with pytest.raises(NotVerified, match="outcome: the replay claims won, the run has lost"):
+    with pytest.raises(
+        NotVerified, match=quote("records.claim-differs", key="outcome", claimed="won", found="lost").pattern
+    ):
         verify(parse(lie, "mine"))
 
 
@@ -107,13 +110,16 @@ def test_a_count_left_out_is_named() -> None:
     liar = run_level(find("first-cut"), strategy="pb-async")
     stale = liar.result.counts["stale-read"]
     text = re.sub(r"counts\..*\n", "", write(liar.result, liar.setting.level))
-    with pytest.raises(NotVerified, match=f"counts.stale-read: the replay claims nothing, the run has {stale}"):
+    with pytest.raises(
+        NotVerified,
+        match=quote("records.claim-differs", key="counts.stale-read", claimed="nothing", found=stale).pattern,
+    ):
         verify(parse(text, "mine"))
 
 
 def test_a_changed_move_names_the_second_where_the_runs_part(text: str) -> None:
     """One microsecond, within the 17th second."""
-    with pytest.raises(NotVerified, match="second 17 is the first that differs"):
+    with pytest.raises(NotVerified, match=quote("records.second-differs", second=17).pattern):
         verify(parse(changed(text, "move: 16s", "move: 16.000001s route eu n1"), "mine"))
 
 
@@ -122,7 +128,7 @@ def test_a_move_left_out_or_added_is_noticed(text: str) -> None:
         text.replace("move: 16s route eu n1\n", ""),
         text.replace("move: 16s", "move: 15s route eu n2\nmove: 16s"),
     ):
-        with pytest.raises(NotVerified, match="is the first that differs"):
+        with pytest.raises(NotVerified, match=quote("records.second-differs").pattern):
             verify(parse(other, "mine"))
 
 
@@ -130,13 +136,13 @@ def test_moves_of_one_instant_in_another_order_are_noticed(text: str) -> None:
     lines = text.split("\n")
     at = lines.index(f"move: {MOVES[1]}")
     lines[at], lines[at + 1] = lines[at + 1], lines[at]
-    with pytest.raises(NotVerified, match="second 31 is the first that differs"):
+    with pytest.raises(NotVerified, match=quote("records.second-differs", second=31).pattern):
         verify(parse("\n".join(lines), "mine"))
 
 
 @pytest.mark.parametrize("second", [1, 33, 60])
 def test_a_changed_digest_names_its_second(text: str, second: int) -> None:
-    with pytest.raises(NotVerified, match=f"second {second} is the first that differs: the replay claims {'0' * 16}"):
+    with pytest.raises(NotVerified, match=quote("records.second-differs", second=second, one="0" * 16).pattern):
         verify(parse(changed(text, f"second: {second} ", f"second: {second} {'0' * 16}"), "mine"))
 
 
@@ -148,19 +154,21 @@ def test_a_changed_sum_is_named(text: str, key: str) -> None:
 
 def test_missing_seconds_are_counted(text: str) -> None:
     cut = re.sub(r"second: (5[1-9]|6.) .*\n", "", text)
-    with pytest.raises(NotVerified, match="seconds: the replay claims 50, the run has 6"):
+    with pytest.raises(NotVerified, match=quote("records.seconds-differ", claimed=50, found=62).pattern):
         verify(parse(cut, "mine"))
 
 
 @pytest.mark.parametrize(("key", "by"), [("seed", "MANGO"), ("offer", "pb-async")])
 def test_another_seed_or_offer_is_another_run(text: str, key: str, by: str) -> None:
-    with pytest.raises(NotVerified, match="second 1 is the first that differs"):
+    with pytest.raises(NotVerified, match=quote("records.second-differs", second=1).pattern):
         verify(parse(changed(text, f"{key}: ", f"{key}: {by}"), "mine"))
 
 
 def test_an_edition_of_a_level_that_is_not_here_cannot_be_judged(text: str) -> None:
     """Levels change; who played another edition has forged nothing."""
-    with pytest.raises(Unverified, match=rf"of an edition of first-cut that is not here \({'0' * 16}\)"):
+    with pytest.raises(
+        Unverified, match=quote("records.other-edition", level="first-cut", level_hash="0" * 16).pattern
+    ):
         verify(parse(changed(text, "level_hash: ", f"level_hash: {'0' * 16}"), "mine"))
 
 
@@ -184,7 +192,7 @@ def test_a_level_changed_on_its_way_is_refused() -> None:
     """An easier deadline has another hash, and prose has not."""
     played = own()
     text = write(played.result, played.setting.level)
-    with pytest.raises(NotVerified, match="is not the one that was played"):
+    with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse(text.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
     assert verify(parse(text.replace("|title: The First Cut", "|title: Der erste Schnitt"), "mine"))
 
@@ -192,7 +200,7 @@ def test_a_level_changed_on_its_way_is_refused() -> None:
 def test_a_level_under_anothers_name_is_refused() -> None:
     played = own()
     text = write(played.result, played.setting.level).replace("level: first-cut", "level: harbour")
-    with pytest.raises(NotVerified, match="claims level harbour, but brings level first-cut"):
+    with pytest.raises(NotVerified, match=quote("records.brings-other", level="harbour", id="first-cut").pattern):
         verify(parse(text, "mine"))
 
 
@@ -210,12 +218,12 @@ def test_a_broken_level_is_bad_input() -> None:
 def test_newer_rules_cannot_be_judged(text: str, rules: int) -> None:
     """Exit 3, whatever else stands in it."""
     other = changed(text, "rules: ", f"rules: {rules}") + "weather: fine\n"
-    with pytest.raises(Undecided, match="a newer capgame wrote it"):
+    with pytest.raises(Undecided, match=quote("records.newer").pattern):
         parse(other, "mine")
 
 
 def test_a_newer_form_cannot_be_judged() -> None:
-    with pytest.raises(Undecided, match="a newer capgame wrote it"):
+    with pytest.raises(Undecided, match=quote("records.newer").pattern):
         parse("capgame replay 2\nanything", "mine")
 
 
@@ -224,12 +232,14 @@ def test_what_older_rules_judged_is_played_again(run: Run, text: str) -> None:
     its way is one under any rules."""
     older = changed(text, "rules: ", f"rules: {RULES - 1}")
     assert verify(parse(older, "mine")).result == run.result
-    with pytest.raises(Unverified, match=r"judged by older rules .* 31 of 1000"):
+    with pytest.raises(
+        Unverified, match=(quote("records.older-rules") + "…" + quote("records.came", score=31)).pattern
+    ):
         verify(parse(changed(older, "score: ", "score: 31"), "mine"))
-    with pytest.raises(Unverified, match=r"and 2.5 stars"):
+    with pytest.raises(Unverified, match=quote("records.came", stars="2.5").pattern):
         verify(parse(changed(older, "stars: ", "stars: 2.5"), "mine"))
     own_level = changed(write(own().result, own().setting.level), "rules: ", f"rules: {RULES - 1}")
-    with pytest.raises(NotVerified, match="is not the one that was played"):
+    with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse(own_level.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
 
 
@@ -240,7 +250,7 @@ def bad(text: str) -> str:
     """What is said about a text that is refused."""
     with pytest.raises(BadInput) as refused:
         parse(text, "mine")
-    said = str(refused.value)
+    said = Heard(refused.value)
     assert re.fullmatch(r"[\n\x20-\x7e—…]*", said), "nothing of a replay is printed raw"
     assert len(said) < 4_000
     return said
@@ -260,7 +270,9 @@ def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:
     end = text.index("second: 1 ")
     for length in range(0, end, 7):
         bad(text[:length])
-    assert "is not complete without `digest:`" in bad(text[: text.index("digest: ", text.index("history_digest") + 9)])
+    assert quote("errors.is-not-at-all", expected=quote("records.whole-without", key="digest")) in bad(
+        text[: text.index("digest: ", text.index("history_digest") + 9)]
+    )
 
 
 def test_ten_megabytes_are_refused_unread() -> None:
@@ -280,23 +292,44 @@ def test_strange_characters_are_named_with_their_line(text: str, character: str)
 @pytest.mark.parametrize(
     ("old", "new", "says"),
     [
-        ("score: ", "scroe: ", "mine:12: key: 'scroe' is not a key of a replay — did you mean score"),
-        ("seed: KIWI", "seed: FULL", "mine:6: seed: 'FULL' is not a seed: U is not allowed in one"),
-        ("seed: KIWI", "seed: KIWI\nseed: MANGO", "mine:7: key: 'seed' is not given once"),
-        ("move: 16s", "move: 16", "mine:7: move: time: '16' is not a time of the shift with its unit"),
-        ("move: 16s", "move:", "mine:7: move: 'route eu n1' is not a move with its time"),
-        ("route eu", "rout eu", "mine:7: move: 'rout' is not a verb — did you mean route"),
-        ("move: 16s", "knob: reads\nmove: 16s", "mine:7: knob: 'reads' is not NAME=VALUE"),
-        ("move: 16s", "until: -3s\nmove: 16s", "mine:7: until: '-3s' is not"),
-        ("score: ", "score: 1e", "is not a number"),
-        ("score: ", "score: -", "is not a number"),
-        ("outcome: won", "outcome: glory", "mine:10: outcome: 'glory' is not won, lost or pending"),
-        ("level: first-cut", "level: ../../secret.yaml", "mine:3: level: '../../secret.yaml' is not the id of a level"),
-        ("level: first-cut", "level: -", "mine:3: level: '-' is not the id of a level"),
-        ("second: 2 ", "second: 3 ", "is not second 2 and its digest"),
-        ("second: 2 ", "second: 2 x", "is not second 2 and its digest"),
-        (f"rules: {RULES}", "rules: one", "mine:2: rules: 'one' is not the version of the rules"),
-        ("score: ", "a line without\nscore: ", "mine:12: line: 'a line without' is not `key: value`"),
+        (
+            "score: ",
+            "scroe: ",
+            "mine:12: key: " + is_not("scroe", "records.a-key") + " — " + quote("errors.did-you-mean", names="score"),
+        ),
+        ("seed: KIWI", "seed: FULL", "mine:6: seed: " + is_not("FULL", "values.seed-letter", strange="U")),
+        ("seed: KIWI", "seed: KIWI\nseed: MANGO", "mine:7: key: " + is_not("seed", "cli.given-once")),
+        (
+            "move: 16s",
+            "move: 16",
+            "mine:7: " + quote("moves.time-of", thing="move") + ": " + is_not("16", "values.instant"),
+        ),
+        ("move: 16s", "move:", "mine:7: move: " + is_not("route eu n1", "moves.with-time")),
+        (
+            "route eu",
+            "rout eu",
+            "mine:7: move: " + is_not("rout", "moves.a-verb") + " — " + quote("errors.did-you-mean", names="route"),
+        ),
+        ("move: 16s", "knob: reads\nmove: 16s", "mine:7: knob: " + is_not("reads", "records.a-knob")),
+        ("move: 16s", "until: -3s\nmove: 16s", "mine:7: until: " + quote("errors.is-not", value="'-3s'")),
+        ("score: ", "score: 1e", quote("errors.is-not", expected=quote("records.a-number"))),
+        ("score: ", "score: -", quote("errors.is-not", expected=quote("records.a-number"))),
+        ("outcome: won", "outcome: glory", "mine:10: outcome: " + is_not("glory", "records.an-ending")),
+        (
+            "level: first-cut",
+            "level: ../../secret.yaml",
+            "mine:3: level: " + is_not("../../secret.yaml", "records.a-level-id"),
+        ),
+        ("level: first-cut", "level: -", "mine:3: level: " + is_not("-", "records.a-level-id")),
+        ("second: 2 ", "second: 3 ", quote("errors.is-not", expected=quote("records.a-second", count=2))),
+        ("second: 2 ", "second: 2 x", quote("errors.is-not", expected=quote("records.a-second", count=2))),
+        (f"rules: {RULES}", "rules: one", "mine:2: rules: " + is_not("one", "records.a-rules-version")),
+        (
+            "score: ",
+            "a line without\nscore: ",
+            "mine:12: line: "
+            + quote("errors.is-not", value="'" + quote("reference.a-line") + " without'", expected="`key: value`"),
+        ),
     ],
 )
 def test_bad_lines_are_refused_with_their_number(text: str, old: str, new: str, says: str) -> None:
@@ -322,13 +355,13 @@ def test_everything_wrong_comes_out_at_once(text: str) -> None:
         ({"level": "no-such-level"}, "level: 'no-such-level'"),
         ({"knobs": {"reads": "local"}}, "knob: 'reads'"),
         ({"moves": ("16s route mars n1",)}, "move: 'mars'"),
-        ({"moves": ("999s route eu n1",)}, "within the shift"),
+        ({"moves": ("999s route eu n1",)}, quote("console.within-shift")),
     ],
 )
 def test_what_the_level_does_not_have_is_bad_input(text: str, change: dict[str, object], thing: str) -> None:
     """Nothing is simulated for it."""
     replayed: Replay = replace(parse(text, "mine"), **change)
-    with pytest.raises(BadInput, match=re.escape(thing)):
+    with pytest.raises(BadInput, match=verbatim(thing).pattern):
         verify(replayed)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from world import watched
 
 from capgame.draw.side import end_of, find_fork
@@ -15,6 +16,7 @@ from capgame.sim.stepped import step
 from capgame.telling.preview import Fact, preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
+from capgame.words import say
 
 S = 1_000_000
 LEVEL = find("first-cut")
@@ -31,21 +33,27 @@ def seen(*instants: int, strategy: str = "raft", moves: tuple[str, ...] = ()) ->
 def test_calm_is_said_to_be_calm() -> None:
     (calm,) = seen(5 * S)
     assert calm.headline.mood == "calm"
-    assert calm.headline.sentence == "n1 is leader. 30 requests a second, all served."
+    assert calm.headline.sentence == say("headline.leads", node="n1", role="leader") + " " + say(
+        "headline.served", rate=30.0
+    )
     assert calm.score == 1000
 
 
 def test_a_refused_region_is_the_headline_with_numbers() -> None:
     (refused,) = seen(16 * S)
-    assert refused.headline.tag == "EU IS REFUSED"
-    assert refused.headline.sentence.startswith("n3 is alone and may not answer: ")
+    assert refused.headline.tag == say("headline.tag-refused", group="EU")
+    assert Heard(refused.headline.sentence).startswith(
+        quote("trouble.may-not-answer", alone=quote("trouble.alone", node="n3")) + ": "
+    )
     assert refused.headline.suggestions == ()
 
 
 def test_a_group_that_is_served_elsewhere_is_said_to_be_served() -> None:
     (served,) = seen(20 * S, moves=("15s route eu n1",))
-    assert served.headline.tag == "EU IS SERVED"
-    assert served.headline.sentence == "by n1 in us: 112 ms per read instead of 84. n3 is still alone."
+    assert served.headline.tag == say("headline.tag-served", group="EU")
+    assert served.headline.sentence == say("headline.served-by", node="n1", region="us") + ": " + say(
+        "plan.detour", time="112 ms", operation="read", usual=84
+    ) + ". " + say("headline.still-alone", nodes="n3", count=1)
     eu = next(group for group in served.groups if group.name == "eu")
     assert (eu.asks, eu.routed, eu.not_answered) == ("n1", True, 0)
 
@@ -159,10 +167,18 @@ def test_facts_about_targets_are_of_the_present() -> None:
 
     watched(LEVEL, 16 * S, hooks=[(16 * S, look)])
     assert facts == {
-        "n1": Fact("112 ms ✓", True, "eu is served there: 112 ms per read instead of 84."),
-        "n2": Fact("114 ms ✓", True, "eu is served there: 114 ms per read instead of 84."),
+        "n1": Fact(
+            "112 ms ✓",
+            True,
+            say("preview.served", group="eu", pace=say("plan.detour", time="112 ms", operation="read", usual=84)),
+        ),
+        "n2": Fact(
+            "114 ms ✓",
+            True,
+            say("preview.served", group="eu", pace=say("plan.detour", time="114 ms", operation="read", usual=84)),
+        ),
         "n3": Fact("refused ╱", False, "eu already uses n3.", moot=True),
-        "home": Fact("own region", False, "eu already uses its own nodes.", moot=True),
+        "home": Fact(say("preview.tag-home"), False, "eu already uses its own nodes.", moot=True),
     }
 
 

@@ -7,12 +7,14 @@ from decimal import Decimal
 from functools import cache
 
 import pytest
+from quotes import Heard, quote
 from world import level, played
 
 from capgame.game.headless import Run, frontier, in_process, left_alone, run_level
 from capgame.game.score import score
 from capgame.levels.catalogue import find
 from capgame.levels.load import load_text
+from capgame.words import say
 
 S = 1_000_000
 FIRST_CUT = find("first-cut")
@@ -150,7 +152,9 @@ def test_a_refused_move_costs_nothing_and_does_nothing() -> None:
     run = play("14s route us n2", "15s route us n1", "16s route us n2", "17s route us n3")
     refused = run.result.moves[3]
     assert (refused.result, refused.at_us) == ("refused", 17 * S)
-    assert refused.why == "route costs 1 and you have 0: enough in 17.0 s"
+    assert refused.why == say(
+        "console.too-dear", verb="route", cost=1, have=0, wait=say("console.enough-in", when="17.0 s")
+    )
     assert run.result.digest == alone.result.digest
     assert run.session.operator.attention == alone.session.operator.attention
 
@@ -159,16 +163,16 @@ def test_what_is_no_move_is_refused_with_the_reason() -> None:
     """As it is typed into the game; nothing is remembered of it."""
     session = play(until_us=5 * S).session
     for text, why in (
-        ("rout eu n1", "did you mean route"),
+        ("rout eu n1", quote("errors.did-you-mean", names="route")),
         ("route mars n1", "a GROUP that route takes here"),
-        ("route eu", "takes 2, and 1 is given"),
+        ("route eu", quote("moves.whole-move", least=2, count=1)),
         ("promote n1", "allowed: route"),
         ("16s route eu n1", "a move for now, without a time — write route eu n1"),
-        ("\x1b[2J", "is not a verb"),
+        ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ):
         answer = session.submit(text)
         assert not answer.accepted
-        assert why in answer.why
+        assert why in Heard(answer.why)
         assert "\x1b" not in answer.why
     assert session.operator.records == []
 
@@ -180,25 +184,25 @@ def test_attention_returns_when_a_move_is_refused_at_its_effect() -> None:
     run = run_level(CONSOLE, moves=["13s fence n3"], until_us=14_100_000)
     assert run.session.operator.attention.have == 3
     (move,) = run.result.moves
-    assert (move.result, move.why) == ("refused", "the console cannot reach n3")
+    assert (move.result, move.why) == ("refused", say("console.cannot-reach", far="n3"))
 
 
 def test_a_strategy_refuses_the_verbs_that_mean_nothing_to_it() -> None:
     for strategy, move, verb in (("raft", "5s promote n2", "promote"), ("pb-async", "5s transfer n2", "transfer")):
         run = run_level(CONSOLE, strategy=strategy, moves=[move], until_us=10 * S)
-        assert f"has no {verb}" in run.result.moves[0].why
+        assert quote("console.no-such-verb", verb=verb, count=1) in Heard(run.result.moves[0].why)
         assert run.session.operator.attention.have == 3
 
 
 def test_nothing_is_accepted_after_the_shift() -> None:
-    assert play().session.submit("route eu n1").why == "the shift is over"
+    assert play().session.submit("route eu n1").why == say("game.shift-over")
 
 
 def test_a_move_that_would_end_after_the_shift_is_refused() -> None:
     """It takes half a second, and there are three tenths left."""
     run = run_level(find("first-cut"), moves=["59.7s route eu n1"])
     move = run.result.moves[0]
-    assert (move.result, move.why) == ("refused", "route takes 500ms, and the shift ends before that")
+    assert (move.result, move.why) == ("refused", say("console.too-late", verb="route", takes="500ms"))
 
 
 def test_a_move_whose_time_is_not_up_is_pending_when_a_run_is_stopped() -> None:
@@ -209,10 +213,14 @@ def test_a_move_whose_time_is_not_up_is_pending_when_a_run_is_stopped() -> None:
 def test_a_page_names_whom_a_script_meant() -> None:
     """Its `leader` was n3 when the cut began."""
     run = played(level("raft", faults=("at: 5s, for: 5s, cut: leader | *",)), until_s=8)
-    assert "The network is cut: n3 | all others." in [line.text for line in run.session.log.lines]
+    assert say("faults.cut-say", target="n3 | " + say("faults.all-others")) in [
+        line.text for line in run.session.log.lines
+    ]
 
 
 def test_the_pager_tells_what_came_of_an_order_that_took_long() -> None:
     """The console has been told that it takes effect; a leader that gives up later says so."""
     run = played(level("raft", faults=("at: 5s, cut: n1 | *",)), "6s transfer n1", until_s=12)
-    assert "n3 gave up handing over to n1: it did not take over." in [line.text for line in run.session.log.lines]
+    assert "n3 " + say("strategies.raft-gave-up-transfer", to="n1") + "." in [
+        line.text for line in run.session.log.lines
+    ]

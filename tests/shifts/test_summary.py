@@ -8,6 +8,7 @@ from functools import cache
 import pytest
 from many import some
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade
@@ -16,6 +17,7 @@ from capgame.levels.catalogue import find
 from capgame.levels.load import load_text
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import RootCause, _prevented, summary
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -30,8 +32,9 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
     lines = told("two-rooms", "19s promote n2")
     alone = run_level(find("two-rooms")).result.score
     assert lines.happened == (
-        "Your “promote n2” at 0:19 led to this. n2 took over at 0:21, and n1 went on taking writes. When they "
-        "reconnected, only n2’s were kept."
+        say("summary.move-led", move="“promote n2” at 0:19")
+        + " "
+        + say("summary.split-brain", rival="n2", at="0:21", by="n1", what="writes")
     )
     assert "acknowledged writes are gone" in lines.cost
     assert lines.next.startswith(f"Without it you'd have scored {alone} points, which leaves this to solve: ")
@@ -46,30 +49,27 @@ def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
     lines = told("first-cut", "16s route us n3", strategy="pb-async")
     assert "Your" not in lines.happened
-    assert lines.next.startswith("Try another strategy")
+    assert Heard(lines.next).startswith(quote("advice.another-wins"))
 
 
 def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     """And what to look for, but neither the node to ask nor the move."""
     lines = told("first-cut")
     assert lines.happened == ("At 0:12 n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader.")
-    assert lines.next == (
-        "Who could eu’s customers have asked instead? A node they could reach was answering others the whole time."
-    )
+    assert lines.next == say("advice.others-answered", group="eu")
 
 
 def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
     lines = told("the-last-seat")
-    assert lines.next.startswith("Whose share was too small? n2 had none left for them, and n3 still had ")
+    assert Heard(lines.next).startswith(quote("advice.ran-out", short="n2", rich="n3"))
 
 
 def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
     """Whoever chose it is told so, and finds the other one alone; whoever plays one that can win is not sent away."""
     assert told("first-cut", strategy="pb-async").next == (
-        "Try another strategy: one of them can win this night. pb-async is only here to watch: "
-        "nobody has found a way to win with it."
+        say("advice.another-wins") + " " + say("advice.cannot-win", offer="pb-async")
     )
-    assert "another strategy" not in told("odd-one-out", strategy="majority").next
+    assert quote("advice.another-wins") not in Heard(told("odd-one-out", strategy="majority").next)
 
 
 def test_no_strategy_is_recommended_for_a_night_that_it_was_not_seen_to_win() -> None:
@@ -77,41 +77,42 @@ def test_no_strategy_is_recommended_for_a_night_that_it_was_not_seen_to_win() ->
     level = find("first-cut")
     hopeless = replace(level, faults=(replace(level.faults[0], at=0, for_us=None, target="n1 | n2 | n3", chance=None),))
     alone = run_level(hopeless, strategy="pb-async")
-    assert summary(hopeless, alone).next == "pb-async is only here to watch: nobody has found a way to win with it."
+    assert summary(hopeless, alone).next == say("advice.cannot-win", offer="pb-async")
 
 
 def test_a_preset_of_the_strategy_is_nothing_to_try() -> None:
     """Nobody can turn it: after three seconds too it is the strategy that is to be another."""
     run = run_level(find("first-cut"), strategy="pb-async", until_us=3_000_000)
-    assert summary(find("first-cut"), run).next.startswith("Try another strategy")
+    assert Heard(summary(find("first-cut"), run).next).startswith(quote("advice.another-wins"))
 
 
 def test_moves_that_win_with_another_strategy_are_right() -> None:
     moves = ("45.5s promote n2", "46s route north n2")
-    assert told("two-rooms", *moves, strategy="pb-sync").next == (
-        "Try another strategy: with one of them the same moves win this night."
-    )
+    assert told("two-rooms", *moves, strategy="pb-sync").next == say("advice.same-moves-win")
 
 
 def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
     """Of two faults the second: without it there is hardly any impact, and the first came nearer to its start."""
-    assert told("two-rooms").happened.startswith("At 0:46 n1 went down. north’s requests got no answer")
+    assert Heard(told("two-rooms").happened).startswith(
+        quote("summary.fault", at="0:46", fault=quote("faults.crash-befell", target="n1"))
+        + " "
+        + quote("refusals.unanswered", subject="north’s requests")
+    )
 
 
 def test_the_right_move_that_came_late_is_said_to_be_right() -> None:
-    assert told("first-cut", "36s route eu n1").next == (
-        "Your moves were right, but late: made within 8 s of their pages, they would have won."
-    )
+    assert told("first-cut", "36s route eu n1").next == say("summary.too-late")
 
 
 def test_a_win_says_which_moves_it_needed() -> None:
     """Each of them: without either of two the night is lost."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2")
     assert lines.happened == (
-        "You kept both promises. Your “promote n2” at 0:45 and “route north n2” at 0:46 saved the night: you "
-        "needed both."
+        say("summary.kept")
+        + " "
+        + say("summary.saved-by-two", moves="“promote n2” at 0:45 and “route north n2” at 0:46")
     )
-    assert lines.next == "You matched the best known run for this night."
+    assert lines.next == say("verdict.even-with-the-best")
     assert lines.prevented.startswith("Without “route north n2”: ")
     assert "north’s requests got no answer" in lines.prevented
 
@@ -120,8 +121,8 @@ def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
     """Nobody felt anything in it."""
     calm = run_level(replace(find("two-rooms"), faults=(), duration_us=5_000_000))
     lost = replace(calm, result=replace(calm.result, outcome=Outcome.LOST, contracts={"no-split-brain": "broken"}))
-    told = _prevented(RootCause(move=MoveMade(0, "fence n1", "done", ""), without=lost))
-    assert told.startswith("Without “fence n1”: Both budgets held, but this level allows no split brain at all.")
+    told = Heard(_prevented(RootCause(move=MoveMade(0, "fence n1", "done", ""), without=lost)))
+    assert told.startswith(quote("summary.without-move", move="fence n1", story=quote("causes.broke.no-split-brain")))
 
 
 def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
@@ -154,8 +155,8 @@ score: {uptime: 50%, weights: {add: 2}}
 def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     """In the words of the workload, with what an operation counts where that is not one."""
     carts = load_text(CARTS)
-    cost = summary(carts, run_level(carts), 0).cost
-    assert "things that were taken out of carts are back in them" in cost
+    cost = Heard(summary(carts, run_level(carts), 0).cost)
+    assert quote("workloads.resurrected-item") in cost
     assert "Each of the adds counts as 2." in cost
 
 
@@ -177,4 +178,8 @@ def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
         assert line.endswith(".")
         assert len(line) < 4 * 72, line
         assert "  " not in line
-    assert lines.happened.startswith("You kept") or "?" in lines.next or lines.next.startswith(("Try ", "Without"))
+    assert (
+        Heard(lines.happened).startswith(quote("summary.kept"))
+        or "?" in lines.next
+        or Heard(lines.next).startswith(("Try ", quote("summary.but-for-it")))
+    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 
 from capgame.game.headless import run_level
 from capgame.game.result import Result
@@ -12,6 +13,7 @@ from capgame.telling.advice import play_again
 from capgame.telling.diagram import SequencesView, Step, Watch, instants
 from capgame.telling.story import sequences
 from capgame.telling.summary import summary
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -30,11 +32,11 @@ def test_a_diverged_write_is_told_from_the_promotion_to_its_end(told: SequencesV
     """The cut, the promotion, the write and its lost message, who was told the past, and when the last copy gave up."""
     story = told.wrong["diverged-write"]
     assert [step.kind for step in story.steps] == ["fault", "move", "ok", "wrong", "lost"]
-    assert story.steps[0].sentence == "north was cut off from south."
-    assert story.steps[1].sentence == "Your “promote n2” takes effect: n2 takes over."
-    assert story.steps[2].sentence.endswith("acknowledged by n1. Its message to n2 was lost.")
+    assert story.steps[0].sentence == say("faults.cut-off-from", side="north", other="south", count=1) + "."
+    assert story.steps[1].sentence == say("story.ordered-takeover", move="promote n2", node="n2")
+    assert Heard(story.steps[2].sentence).endswith("acknowledged by n1. " + quote("story.message-was-lost", nodes="n2"))
     assert "although" in story.steps[3].sentence
-    assert story.steps[4].sentence == "n1 discards it, and no replica has it any more."
+    assert story.steps[4].sentence == say("story.give-up", nodes="n1", count=1)
     assert story.steps[4].at_us - story.steps[0].at_us > 14_000_000  # it spans the cut, and not the write's 3 ms
     had = {line.name: line.has for line in story.lines if line.node}
     assert had == {"n1": (False, False, True, True, False), "n2": (False,) * 5}
@@ -47,7 +49,7 @@ def test_what_was_not_served_is_told_until_it_was_again(told: SequencesView) -> 
     assert [step.sentence for step in story.steps] == [
         "n1 went down.",
         "north3 asks n1: r f89.",
-        "After 1.0 s its customer gives up: nobody has answered.",
+        say("story.gives-up", took="1.0 s"),
         "From now on north’s reads are served again, by n1.",
     ]
 
@@ -71,7 +73,7 @@ def test_a_stale_read_is_one_that_the_blamed_cut_explains(night: str) -> None:
     level = find("first-cut")
     run = run_level(level, strategy="pb-async", seed=night)
     lines = summary(level, run)
-    assert "n3 was cut off from n1 and n2" in lines.happened
+    assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) in Heard(lines.happened)
     story = sequences(level, run.result, lines.since).wrong["stale-read"]
     assert [step.kind for step in story.steps] == ["fault", "ok", "wrong"]
     assert story.steps[0].at_us == lines.since
@@ -86,7 +88,7 @@ def test_who_answers_with_the_past_is_never_said_to_have_the_present() -> None:
     story = sequences(level, run.result).wrong["stale-read"]
     write, read = story.steps
     assert "n3" not in write.sentence
-    assert "from n3" in read.sentence
+    assert quote("judge.from", node="n3") in Heard(read.sentence)
     assert not any(any(line.has) for line in story.lines if line.name == "n3")
     assert all(hop.target != "n3" for hop in story.hops)
     assert len(set(instants(story.steps))) == 2

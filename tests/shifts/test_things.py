@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 from world import WORKLOADS as LINES
 from world import level
 
@@ -63,12 +64,12 @@ def test_a_lock_whose_holder_sleeps_says_for_how_long_it_waits() -> None:
     assert not any(text.endswith(" more") for text in late)
 
 
-@pytest.mark.parametrize(("fault", "found"), [("disk-full: n1", "its disk is full"), ("crash: n1", "is down")])
+@pytest.mark.parametrize(("fault", "found"), [("disk-full: n1", quote("console.is-full")), ("crash: n1", "is down")])
 def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
     foggy = shift.source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}")
     lines = [line.text for line in view(at(load_text(foggy), 4, "probe n1")).log]
-    assert any("Seen from elsewhere, n1 " in line and found in line for line in lines)
+    assert any("Seen from elsewhere, n1 " in line and found in Heard(line) for line in lines)
 
 
 def test_a_line_shows_its_links_and_places() -> None:

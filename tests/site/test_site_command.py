@@ -12,8 +12,9 @@ from pathlib import Path
 import pytest
 from command import capgame
 from packaging.requirements import Requirement
+from quotes import quote, refusal
 
-from capgame.errors import BadInput, CapgameError
+from capgame.errors import CapgameError
 from capgame.levels.catalogue import begin
 from capgame.site import _folder, _runtime
 
@@ -23,12 +24,12 @@ ROOT = Path(__file__).parents[2]
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (["taken"], "its index.html was not written by capgame"),
-        (["two-rooms.yaml"], "is not a folder"),
+        (["taken"], quote("site.free", name="index.html")),
+        (["two-rooms.yaml"], quote("errors.is-not", expected=quote("site.folder"))),
         (["new", "--level", "gone.yaml"], "no such file"),
-        (["new", "--level", "two-rooms.yaml"], "another level of the site has it"),
-        (["new", "--title", "a\nb"], "one line of 1 to 100 characters"),
-        (["new"], "needs Node.js"),
+        (["new", "--level", "two-rooms.yaml"], quote("site.own-id")),
+        (["new", "--title", "a\nb"], quote("site.title", most=100)),
+        (["new"], quote("site.needs-node")),
     ],
 )
 def test_bad_input_is_refused_before_anything_is_written(words, said, tmp_path: Path, monkeypatch) -> None:
@@ -71,10 +72,10 @@ def test_a_file_of_the_runtime_is_opened_only_with_its_hash(tmp_path: Path, monk
     monkeypatch.setenv("PATH", "")
     assert _runtime.packages_in(tmp_path, print)["@some/thing"].licences == {"LICENSE": b""}
     file.write_bytes(file.read_bytes() + b"\0")
-    with pytest.raises(BadInput, match="SHA-256 differs"):
+    with refusal("site.pinned"):
         _runtime.packages_in(tmp_path, print)
     file.unlink()
-    with pytest.raises(CapgameError, match="npm is not on the PATH"):
+    with pytest.raises(CapgameError, match=quote("site.needs-node", name="npm").pattern):
         _runtime.packages_in(tmp_path, print)
 
 

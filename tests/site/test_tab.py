@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from players import FIRST_CUT, PATIENT_S, a_win, left_alone
+from quotes import Heard, quote
 from textual.app import App
 
 from capgame.errors import BadInput
@@ -50,7 +51,7 @@ class Page:
             await asyncio.sleep(0.01)
 
     async def shows(self, words: str) -> None:
-        await self.until(lambda: words in self.painted)
+        await self.until(lambda: words in Heard(self.painted))
         self.painted = ""
 
 
@@ -82,7 +83,7 @@ def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -
         await page.shows("Two Rooms")
         await copies(page, night)
         page.tab.hear("follow", puzzle)
-        await page.shows("CLAIM")
+        await page.shows(quote("chair.claim"))
         await copies(page, puzzle)
 
     visit(play, night)
@@ -90,9 +91,9 @@ def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -
 
 def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> None:
     async def play(page: Page) -> None:
-        await page.shows("This link leads nowhere")
+        await page.shows(quote("site.link-refused"))
         page.tab.hear("typed", "?")
-        await page.shows("THE TWO PROMISES")
+        await page.shows(quote("help.promises"))
 
     visit(play, "#level=two-room")
 
@@ -122,7 +123,7 @@ def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path)
     exported = capgame("save", "export", "-", "--saves", str(tmp_path / "there")).stdout
 
     async def play(page: Page) -> None:
-        await page.shows("ON CALL")
+        await page.shows(quote("game.on-call"))
         page.tab.hear("open", "mine.json", exported.encode("utf-16"))
         await page.shows("1 run is in this browser")
         page.tab.hear("open", "package.json", b'{"name": "left-pad"}')

@@ -10,6 +10,7 @@ from unittest import mock
 
 import pytest
 from command import Said, capgame
+from quotes import Heard, is_not, quote
 
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
@@ -21,6 +22,7 @@ from capgame.soak.hunt import Plan, Tally, document, hunt, seed_of, shrink
 from capgame.soak.trial import CaseOutcome, carry_out, recovery_of
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
+from capgame.words import say
 
 PLANTED, AMNESIAC = (str(Path(__file__).parent / name) for name in ("planted.py", "amnesiac.py"))
 
@@ -79,7 +81,7 @@ def test_a_hunt_says_how_much_of_it_stood_under_a_claim() -> None:
         tally.add("crdt", case, outcome)
     said = document(tally, (), (), ())
     assert (said["virtual_s"], said["claimed_s"]) == (11, 8)
-    assert "11 virtual seconds (8 under a claim)" in next(told(tally, (), ()))
+    assert quote("soak.tally", lasted=11, claimed=8) in Heard(next(told(tally, (), ())))
 
 
 def test_a_short_hunt_says_what_is_left_for_a_longer_one() -> None:
@@ -87,8 +89,8 @@ def test_a_short_hunt_says_what_is_left_for_a_longer_one() -> None:
     tally = hunted(runs=2)
     lines = list(told(tally, (), ()))
     assert lines[0].startswith("raft, majority: 2 runs")
-    assert f"not played yet: {', '.join(list(STRATEGIES)[2:])}; a longer hunt gets to all of them" in lines
-    assert "rare states for a longer hunt to reach (no failures):" in lines
+    assert say("soak.not-played", waiting=", ".join(list(STRATEGIES)[2:])) in lines
+    assert say("soak.rare") in lines
 
 
 def test_a_case_follows_from_its_seed_and_differs_with_it() -> None:
@@ -161,7 +163,7 @@ def test_what_is_printed_reruns_it(tmp_path: Path) -> None:
         "--load", PLANTED, "--seed", "TWO", "--runs", "1", "--shrink", "1", "--out", str(tmp_path / "new"), "--json"
     )
     assert told.returncode == 1, told.stderr
-    assert "runs the code" in told.stderr
+    assert quote("cli.load-runs") in told.stderr
     said = json.loads(told.stdout)
     case = said["cases"][0]
     assert case["file"] in told.stderr  # said when it was found: a long hunt may not live to its end
@@ -186,11 +188,11 @@ def test_one_document_and_nothing_else() -> None:
 @pytest.mark.parametrize(
     ("words", "complaint"),
     [
-        (("--runs", "none"), "--runs: 'none' is not a whole number"),
-        (("--runs", "1", "--seconds", "1"), "leave one of the two out"),
-        (("--strategy", "rafd"), "did you mean raft?"),
-        (("--load", "nothing.py"), "--load: 'nothing.py' is not a Python file"),
-        (("--case", "x.yaml", "--runs", "2"), "a case already contains all that"),
+        (("--runs", "none"), "--runs: " + is_not("none", "errors.a-number-between")),
+        (("--runs", "1", "--seconds", "1"), quote("cli.leave-one-out")),
+        (("--strategy", "rafd"), quote("errors.did-you-mean", names="raft")),
+        (("--load", "nothing.py"), "--load: " + is_not("nothing.py", "strategies.python-file")),
+        (("--case", "x.yaml", "--runs", "2"), quote("cli.case-advice")),
     ],
 )
 def test_what_cannot_be_meant_is_refused(words: tuple[str, ...], complaint: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
@@ -116,7 +117,9 @@ def test_an_answer_now_and_then_is_not_enough() -> None:
     served = [asked(number, Completion.OK) for number in range(18)]
     unlucky = [asked(number, Completion.INFO) for number in (18, 19, 20)]
     assert not stuck(setting, recovery, [*served, *unlucky[:2]])
-    assert "21 updates to n1, n2 from 15.0 s on and got 18 answered" in stuck(setting, recovery, [*served, *unlucky])
+    assert quote("soak.starved-updates", count=21, core="n1, n2", since="15.0 s", answered=18) in Heard(
+        stuck(setting, recovery, [*served, *unlucky])
+    )
 
 
 def test_nothing_is_demanded_of_who_says_that_it_needs_more() -> None:

@@ -12,6 +12,7 @@ from capgame.strategies.chain import chain as forecast
 from capgame.strategies.chain.configuration import Configuration, shorten
 from capgame.strategies.knob import Sin
 from capgame.values.sequential import Counter
+from capgame.words import say
 
 FOUR = {f"n{number}": "dc" for number in range(1, 5)}
 FIVE = {f"n{number}": "dc" for number in range(1, 6)}
@@ -381,10 +382,10 @@ def test_whoever_the_operator_left_out_stays_out() -> None:
 @pytest.mark.parametrize(
     ("names", "why"),
     [
-        ("n1 n2 n3", "the chain is already n1 n2 n3"),
-        ("n1 n4 n2", "n4 is not in the chain: it joins at the tail, so name it last"),
-        ("n4", "none of these is in the chain: the data is on n1 n2 n3"),
-        ("n1 n5", "n5 does not answer"),
+        ("n1 n2 n3", say("strategies.chain-already", args="n1 n2 n3")),
+        ("n1 n4 n2", say("strategies.chain-stranger", stranger="n4")),
+        ("n4", say("strategies.chain-none-of-these", chain="n1 n2 n3")),
+        ("n1 n5", say("strategies.no-answer", name="n5")),
     ],
 )
 def test_refusals_say_why(names: str, why: str) -> None:

@@ -6,12 +6,14 @@ from typing import Any
 
 import pytest
 from harness import MS, Asked, Lab, S
+from quotes import Heard, quote
 
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.gossip.gossiper import BATCH
 from capgame.strategies.gossip.log import Delta, Gossip, Pull, Whole
 from capgame.values.crdt import PNCounter
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Tickets
+from capgame.words import say
 
 NODES = ("n1", "n2", "n3")
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}
@@ -254,15 +256,15 @@ def test_a_multi_value_register_keeps_both_until_somebody_chooses() -> None:
     lab.advance(1 * S)
     lab.heal("n3", "n1 n2")
     lab.advance(2 * S)
-    assert [node.view().notes for node in lab.cluster.nodes] == [("1 key with concurrent values",)] * 3
+    assert [node.view().notes for node in lab.cluster.nodes] == [(say("strategies.crdt-split", count=1),)] * 3
     assert lab.cluster.reached["concurrent-values-kept"] > 0
-    assert "merge by themselves" in str(lab.operate("reconcile", "all", "merge"))
-    assert lab.operate("reconcile", "k9", "lww") == "there are no concurrent values"
+    assert quote("strategies.crdt-merges") in Heard(lab.operate("reconcile", "all", "merge"))
+    assert lab.operate("reconcile", "k9", "lww") == say("strategies.crdt-no-concurrent")
     assert lab.operate("reconcile", "all", "lww") is None
     lab.advance(2 * S)
     assert [node.view().notes for node in lab.cluster.nodes] == [()] * 3
     assert shown(lab) == [2] * 3
-    assert lab.operate("reconcile", "all", "lww") == "there are no concurrent values"
+    assert lab.operate("reconcile", "all", "lww") == say("strategies.crdt-no-concurrent")
 
 
 def test_reconcile_finds_what_only_one_replica_holds() -> None:
@@ -434,7 +436,7 @@ def test_repair_saves_it() -> None:
     assert lab.operate("repair", "n3") is None
     lab.advance(500 * MS)
     lab.crash("n3", "wipe")
-    assert lab.operate("repair", "n3") == "n3 does not answer"
+    assert lab.operate("repair", "n3") == say("strategies.no-answer", name="n3")
     lab.boot("n3")
     lab.advance(25 * S)
     assert shown(lab, "view") == [(1,)] * 3

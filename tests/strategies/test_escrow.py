@@ -9,6 +9,7 @@ from harness import MS, Asked, Lab, S
 
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.values.sequential import Bank, Cart, Counter, Register, Tickets
+from capgame.words import say
 
 NODES = ("n1", "n2", "n3")
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}
@@ -142,10 +143,10 @@ def test_shares_do_not_move_over_a_cut_nor_from_the_dead() -> None:
     lab = box_office(12)
     reserve(lab, "n1", 1)
     lab.cut("n3", "n1 n2")
-    assert lab.operate("rebalance", "n3", "n1", "3") == "n3 and n1 cannot talk to each other"
+    assert lab.operate("rebalance", "n3", "n1", "3") == say("strategies.no-contact", source="n3", to="n1")
     lab.crash("n3")
-    assert lab.operate("rebalance", "n3", "n1", "3") == "n3 does not answer"
-    assert lab.operate("repair", "n3") == "n3 does not answer"
+    assert lab.operate("rebalance", "n3", "n1", "3") == say("strategies.no-answer", name="n3")
+    assert lab.operate("repair", "n3") == say("strategies.no-answer", name="n3")
 
 
 def test_what_is_on_its_way_belongs_to_nobody() -> None:
@@ -328,7 +329,7 @@ def test_who_has_no_room_to_write_it_down_gives_nothing_and_gets_it_later() -> N
     lab.cluster.machines["n3"].fill(True)
     assert sold(reserve(lab, "n1", *range(1, 8))) == 6  # its own and those of n2
     assert held(lab) == [0, 0, 3]
-    assert lab.operate("rebalance", "n3", "n1", "1") == "n3’s disk is full: it cannot record what it gives away"
+    assert lab.operate("rebalance", "n3", "n1", "1") == say("strategies.escrow-disk-full", name="n3")
     lab.cluster.machines["n3"].fill(False)
     assert sold(reserve(lab, "n1", *range(11, 15))) == 3
     lab.advance(2 * S)

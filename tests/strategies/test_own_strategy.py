@@ -11,6 +11,7 @@ from capgame.sim.requests import Ok, Read, Refused, Reply, Write
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import Snapshot, Strategy
 from capgame.values.log import Entry, Log
+from capgame.words import say
 
 
 class Copied(NamedTuple):
@@ -75,7 +76,7 @@ class SingleWriter(Strategy):
 
     @on(Write)
     def write(self, client: str, write: Write) -> Reply:
-        return Refused("ask the first")
+        return Refused("ask " + say("reference.the-first"))
 
     def view(self) -> Snapshot:
         return Snapshot(role="copy", leads=False, epoch=0, newest=self.ledger.entries.last)
@@ -92,5 +93,5 @@ def test_a_strategy_of_a_users_own_runs() -> None:
     lab.advance(200 * MS)
     assert first.reply == Ok(7, "n1")
     assert [read.reply for read in reads] == [Ok(7, "n1"), Ok(7, "n2"), Ok(7, "n3")]
-    assert refused.reply == Refused("ask the first")
+    assert refused.reply == Refused("ask " + say("reference.the-first"))
     assert lab.node("n1").said == 0  # replies are no messages of its own

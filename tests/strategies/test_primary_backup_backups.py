@@ -11,6 +11,7 @@ from capgame.sim.capacity import Capacity
 from capgame.sim.requests import Ok, Unsure
 from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.values.sequential import Bank, Cart, Register, Sequential, Tickets
+from capgame.words import say
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 PAIR = {"n1": "dc", "n2": "dc", "w": "dc"}
@@ -151,10 +152,10 @@ def test_semi_sync_may_give_up_its_backups_after_a_second() -> None:
     assert asked.reply is None
     lab.advance(400 * MS)
     assert asked.reply == Ok(7, "n1")
-    assert "acknowledges alone, without its backups" in lab.node("n1").view().notes
+    assert say("strategies.pb-alone") in lab.node("n1").view().notes
     lab.heal("n1", "n2 n3")
     lab.advance(1 * S)
-    assert "acknowledges alone, without its backups" not in lab.node("n1").view().notes
+    assert say("strategies.pb-alone") not in lab.node("n1").view().notes
     lab.cut("n1", "n2 n3")
     asked = lab.write("n1", 8)
     lab.advance(500 * MS)
@@ -253,7 +254,7 @@ def test_force_takes_the_most_caught_up_of_those_that_are_left() -> None:
     lab = Lab("primary-backup", nodes=DC, replication="sync", lag_us={"n2": 1 * S})
     sale(lab, 1)
     lab.crash("n1")
-    assert lab.operate("force", "n1") == "none of n1 is reachable and allowed to serve"
+    assert lab.operate("force", "n1") == say("strategies.pb-none-serves", targets="n1")
     assert lab.operate("force", "n2", "n3") is None
     lab.advance(1 * S)
     asked = lab.write("n3", 99)
@@ -309,7 +310,7 @@ def test_what_one_side_did_is_done_again_on_the_other() -> None:
     lab.advance(1 * S)
     assert lab.settled() == {"n1": 122, "n2": 122, "n3": 122}
     assert lab.settled("k1") == {"n1": 111, "n2": 111, "n3": 111}
-    assert lab.operate("reconcile", "all", "replay") == "no replica has discarded any writes"
+    assert lab.operate("reconcile", "all", "replay") == say("strategies.pb-nothing-thrown")
 
 
 def test_a_write_is_not_done_again_over_a_later_one() -> None:

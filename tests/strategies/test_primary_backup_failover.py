@@ -6,6 +6,7 @@ from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies.strategy import Snapshot
+from capgame.words import say
 
 
 def lab(**knobs: str) -> Lab:
@@ -44,7 +45,7 @@ def test_promoting_behind_a_fence_does_not_split() -> None:
     assert new.reply == Ok(8, "n2")
     shown: Snapshot = cluster.node("n1").view()
     assert not shown.leads
-    assert "epoch 1 is revoked: it acknowledges and ships nothing" in shown.notes
+    assert say("strategies.pb-revoked", epoch=1) in shown.notes
 
 
 def test_a_fence_catches_writes_that_wait() -> None:
@@ -147,7 +148,7 @@ def test_who_may_be_promoted() -> None:
     cluster.pause("n2")
     assert cluster.operate("promote", "n2") == "n2 is paused"
     cluster.resume("n2")
-    assert cluster.operate("promote", "n1") == "n1 is already the primary"
+    assert cluster.operate("promote", "n1") == say("strategies.pb-already", target="n1")
     cluster.cut("n1", "n2 n3")
     assert cluster.operate("promote", "n2") is None
     assert cluster.operate("promote", "n1") is None

@@ -8,6 +8,7 @@ from lone_directory import LoneDirectory
 from capgame.sim.monitor import Monitor
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.primary_backup import PrimaryBackup
+from capgame.words import say
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 
@@ -40,7 +41,7 @@ def test_without_the_directory_the_primary_stops_when_its_lease_is_over() -> Non
     assert answer(lab, "n1", 7) == Ok(7, "n1")
     lab.advance(3 * S)
     assert answer(lab, "n1", 8) == Refused("the lease of n1 is over")
-    assert "its lease has expired: it answers nothing" in lab.node("n1").view().notes
+    assert say("strategies.pb-lease-over") in lab.node("n1").view().notes
     directory.up = True
     lab.advance(1_500 * MS)
     assert answer(lab, "n1", 9) == Ok(9, "n1")

@@ -9,6 +9,7 @@ from capgame.sim.live import LiveTimeline
 from capgame.sim.monitor import Monitor, console_seat
 from capgame.sim.requests import Ok, Refused
 from capgame.sim.stepped import SteppedTimeline
+from capgame.words import say
 
 COASTS = {"n1": "east", "n2": "east", "n3": "east", "n4": "west", "n5": "west"}
 SITES = Monitor(sites=("east", "west", "cloud"), quorum=2)
@@ -300,6 +301,6 @@ def test_a_witness_serves_nothing() -> None:
     lab = Lab("primary-backup", nodes={"n1": "dc", "n2": "dc", "w": "dc"}, witnesses=("w",))
     asked, told = lab.read("w"), lab.write("w", 7)
     lab.advance(1 * S)
-    assert asked.reply == told.reply == Refused("w is a witness and holds no data")
+    assert asked.reply == told.reply == Refused(say("strategies.pb-witness", target="w"))
     assert lab.cluster.machines["w"].disk.log("log").slice(0, 10) == ()
-    assert lab.operate("promote", "w") == "w is a witness and holds no data"
+    assert lab.operate("promote", "w") == say("strategies.pb-witness", target="w")

@@ -6,6 +6,7 @@ from statistics import median
 
 import pytest
 from harness import MS, Lab, S
+from quotes import Heard, quote
 
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies.knob import Sin
@@ -13,6 +14,7 @@ from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.knobs import why_not
 from capgame.strategies.quorum.messages import Swap
 from capgame.values.sequential import CAS, Bank, Cart, Counter, Feed, Lock, Register, Sequential, Tickets
+from capgame.words import say
 
 HALL = {"n1": "left", "n2": "left", "n3": "left", "n4": "right", "n5": "right"}
 LEFT, RIGHT = "n1 n2 n3", "n4 n5"
@@ -387,9 +389,9 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
 @pytest.mark.parametrize(
     ("conflict", "way", "key", "why"),
     [
-        ("siblings", "merge", "all", "two values of a register cannot be merged: use lww"),
-        ("lww", "replay", "all", "quorum keeps values, not operations, so there is nothing to replay; use lww"),
-        ("lww", "lww", "all", "nothing is left to settle: the replicas that can hear each other agree"),
+        ("siblings", "merge", "all", say("strategies.quorum-no-union", name="register")),
+        ("lww", "replay", "all", say("strategies.quorum-no-replay", ways="lww")),
+        ("lww", "lww", "all", say("strategies.quorum-settled")),
         ("lww", "lww", "k9", "no replica of k9 is reachable"),
     ],
 )
@@ -404,7 +406,7 @@ def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> No
     cluster.write("n1", 7)
     cluster.write("n3", 8)
     cluster.advance(1 * S)
-    assert str(cluster.operate("reconcile", "all", "lww")).startswith("nothing is left to settle")
+    assert Heard(cluster.operate("reconcile", "all", "lww")).startswith(quote("strategies.quorum-settled"))
     cluster.heal("n3", "n1 n2")
     cluster.advance(1 * S)
     assert cluster.operate("reconcile", "all", "lww") is None

@@ -11,6 +11,7 @@ from capgame.sim.requests import Ok
 from capgame.strategies.raft import Append, Leader, Vote, Voted
 from capgame.values.log import Entry
 from capgame.values.quorum import Membership, held_by_majority
+from capgame.words import say
 
 NAMES = ("n1", "n2", "n3", "n4", "n5")
 
@@ -104,9 +105,9 @@ def test_newcomers_catch_up_before_they_vote() -> None:
     assert lab.operate("reconfigure", "n1", "n2", "n3", "n4") is None
     lab.advance(2 * S)
     assert voters(lab)["n1"] == "n1+n2+n3"
-    assert lab.operate("reconfigure", "n1", "n2") == "the voters are changing already"
+    assert lab.operate("reconfigure", "n1", "n2") == say("strategies.raft-changing")
     lab.advance(9 * S)
-    assert lab.node("n1").view().notes[-1] == "gave up changing the voters: n4 did not catch up"
+    assert lab.node("n1").view().notes[-1] == say("strategies.raft-gave-up-change", late="n4")
     lab.heal("n4", "n1 n2 n3 n5")
     assert lab.operate("reconfigure", "n1", "n2", "n3", "n4") is None
     lab.advance(1 * S)
@@ -259,12 +260,12 @@ def test_votes_are_granted_without_asking_who_votes() -> None:
 def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
     """Nothing of it has any effect."""
     lab = five()
-    assert lab.operate("reconfigure", *NAMES) == "the voters are already n1 n2 n3 n4 n5"
+    assert lab.operate("reconfigure", *NAMES) == say("strategies.raft-voters-already", voters="n1 n2 n3 n4 n5")
     lab.operate("reconfigure", "n1", "n2", "n3")
-    assert lab.operate("transfer", "n2") == "the voters are changing already"
+    assert lab.operate("transfer", "n2") == say("strategies.raft-changing")
     lab.advance(1 * S)
     lab.crash("n5")
-    assert lab.operate("reconfigure", "n1", "n2", "n5") == "n5 is not responding: it could not catch up"
+    assert lab.operate("reconfigure", "n1", "n2", "n5") == say("strategies.raft-cannot-catch-up", name="n5")
     assert lab.operate("transfer", "n4") == "n4 has no vote"
     assert lab.operate("transfer", "n1") == "n1 leads already"
     for name in ("n1", "n2"):
@@ -282,4 +283,4 @@ def test_a_leader_that_has_committed_nothing_yet_changes_no_voters() -> None:
     new.server.lead()
     lab.advance(1 * MS)
     assert isinstance(new.role, Leader)
-    assert lab.operate("reconfigure", "n1", "n2") == "n2 has just begun to lead: it does not know yet what is committed"
+    assert lab.operate("reconfigure", "n1", "n2") == say("strategies.raft-just-begun", name="n2")

@@ -7,6 +7,7 @@ from raft_lab import FIVE, leaders, led
 
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import Append, Appended, Blank, TimeoutNow, Vote
+from capgame.words import say
 
 
 def five(**knobs: str) -> Lab:
@@ -210,7 +211,7 @@ def test_who_was_not_listed_comes_back_empty_handed_only() -> None:
     lab.write("n4", 7)
     lab.boot("n3")
     lab.advance(1 * S)
-    assert lab.operate("reconfigure", "n3", "n4", "n5") == "n3 holds another cluster’s data: replace it first"
+    assert lab.operate("reconfigure", "n3", "n4", "n5") == say("strategies.raft-other-cluster", name="n3")
     wipe(lab, "n3")
     assert lab.operate("reconfigure", "n3", "n4", "n5") is None
     lab.advance(3 * S)
@@ -241,7 +242,7 @@ def test_nobody_is_forced_who_does_not_answer() -> None:
     """And nothing has happened then."""
     lab = five()
     lab.crash("n5")
-    assert lab.operate("force", "n4", "n5") == "n5 does not answer"
+    assert lab.operate("force", "n4", "n5") == say("strategies.no-answer", name="n5")
     assert lab.node("n4").log.membership.voters == ("n1", "n2", "n3", "n4", "n5")
 
 

@@ -17,6 +17,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import about, briefing_view
 from capgame.telling.plan import paper_page
+from capgame.words import say
 
 FIRST, ROOMS, ODD = find("first-cut"), find("two-rooms"), find("odd-one-out")
 MS = 1_000
@@ -40,10 +41,25 @@ def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
 @pytest.mark.parametrize(
     ("prices", "contracts", "spares", "never"),
     [
-        ({}, (), ("18 wrong answers",), ()),
-        ({"lost-write": "8", "stale-read": "3"}, (), ("2 lost writes", "6 stale reads"), ()),
-        ({"lost-write": "8", "stale-read": "0.1"}, ("no-lost-writes",), ("180 stale reads",), ("lost writes",)),
-        ({"leak": "20", "stale-read": "0.01"}, (), ("as many stale reads as there are requests",), ("leaks",)),
+        ({}, (), ("18 " + say("harm.wrong-answer.name", count=18),), ()),
+        (
+            {"lost-write": "8", "stale-read": "3"},
+            (),
+            ("2 " + say("harm.lost-write.name", count=2), "6 " + say("harm.stale-read.name", count=6)),
+            (),
+        ),
+        (
+            {"lost-write": "8", "stale-read": "0.1"},
+            ("no-lost-writes",),
+            ("180 " + say("harm.stale-read.name", count=180),),
+            (say("briefing.never.no-lost-writes"),),
+        ),
+        (
+            {"leak": "20", "stale-read": "0.01"},
+            (),
+            (say("briefing.any-number", kind=say("harm.stale-read.name", count=1800)),),
+            ("leaks",),
+        ),
         ({"leak": "20"}, (), (), ("leaks",)),
     ],
 )
@@ -101,8 +117,12 @@ def test_the_contract_is_the_levels() -> None:
     first, odd = briefing_view(FIRST).contract, briefing_view(ODD).contract
     assert first.deadlines == (("answer", 400 * MS),)
     assert odd.deadlines == (("read", 80 * MS), ("write", 120 * MS))
-    assert (first.requests, first.unanswered, first.spares) == (1800, 120, ("2 lost writes", "9 stale reads"))
-    assert odd.never == ("lost writes",)
+    assert (first.requests, first.unanswered, first.spares) == (
+        1800,
+        120,
+        ("2 " + say("harm.lost-write.name", count=2), "9 " + say("harm.stale-read.name", count=9)),
+    )
+    assert odd.never == (say("harm.lost-write.name", count=2),)
 
 
 def test_a_card_fails_as_its_own_values_do() -> None:
@@ -112,9 +132,7 @@ def test_a_card_fails_as_its_own_values_do() -> None:
     assert [risk.sin for risk in cards["pb-sync"].fails] == [Sin.UNANSWERED, Sin.WRONG]
     assert cards["pb-sync"].values == "primary n1, replication sync, reads nearest"
     raft = briefing_view(FIRST).card
-    assert [(risk.sin, risk.text) for risk in raft.fails] == [
-        (Sin.UNANSWERED, "the side without a majority answers nothing")
-    ]
+    assert [(risk.sin, risk.text) for risk in raft.fails] == [(Sin.UNANSWERED, say("strategies.raft-fails"))]
 
 
 def test_what_is_locked_is_hidden_unless_it_is_asked_for() -> None:
@@ -127,15 +145,22 @@ def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
     """Against the cheapest of its values, for whoever pays most."""
     level = opened(ODD, "reads", "replication")
     (index,) = briefing_view(level).knobs
-    assert (index.name, index.value, index.costs) == ("reads", "index", "+12 ms per read")
+    assert (index.name, index.value, index.costs) == (
+        "reads",
+        "index",
+        "+" + say("plan.time-each", time="12 ms", operation="read"),
+    )
     assert index.steps == ("log", "index", "lease", "local")
     (local,) = briefing_view(level, knobs={"reads": "local"}).knobs
     assert local.costs == ""
     assert local.risk is not None
     assert local.risk.sin is Sin.WRONG
     replication, reads = (knob for knob in reversed(briefing_view(level, offer="pb-semi").knobs))
-    assert (replication.value, replication.costs) == ("semi-sync", "+13 ms per write")
-    assert (reads.value, reads.costs) == ("primary", "+14 ms per read")
+    assert (replication.value, replication.costs) == (
+        "semi-sync",
+        "+" + say("plan.time-each", time="13 ms", operation="write"),
+    )
+    assert (reads.value, reads.costs) == ("primary", "+" + say("plan.time-each", time="14 ms", operation="read"))
 
 
 def test_a_turned_knob_changes_card_and_good_day() -> None:

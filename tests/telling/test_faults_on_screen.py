@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 from world import level
 
 from capgame.draw.canvas import Ink
@@ -13,16 +14,30 @@ from capgame.game.session import Session
 from capgame.telling.scene import view
 
 SHOWN = {
-    "cut: us | eu": ("✕ CUT", "EU IS UNANSWERED  n4 is in a minority and may not answer"),
-    "cut: 'c:eu | n4 n5'": ("cut off ✕", "EU IS UNANSWERED  eu cannot reach n4"),
+    "cut: us | eu": (
+        quote("screens.wall-cut"),
+        quote("headline.tag-unanswered", group="EU")
+        + " "
+        + quote("trouble.may-not-answer", alone=quote("trouble.in-a-minority", node="n4")),
+    ),
+    "cut: 'c:eu | n4 n5'": (
+        "cut off ✕",
+        quote("headline.tag-unanswered", group="EU") + " " + quote("trouble.out-of-reach", group="eu", node="n4"),
+    ),
     "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK  The link us <-> eu is bad."),
     "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK  The link n2 <-> n4 is bad."),
-    "crash: n2": ("✕ n2", "US IS UNANSWERED  n2 is not answering"),
-    "pause: n2": ("‖ n2", "US IS UNANSWERED  n2 is not answering"),
-    "slow: n2, factor: 3": ("≈ n2", "N2 IS SLOW  n2 is slow."),
+    "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
+    "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
+    "slow: n2, factor: 3": (
+        "≈ n2",
+        quote("headline.tag-slow", node="N2") + " " + quote("faults.slow-say", target="n2", count=1),
+    ),
     "clock: n2, jump: 5s": ("n2    clock", "CLOCK  n2's clock is wrong."),
-    "disk-full: n2": ("n2     disk", "US IS REFUSED  n2’s disk is full"),
-    "lose-sync: n2": ("n2     disk", "LOSE SYNC  n2's disk is dropping writes it claims to have saved."),
+    "disk-full: n2": (
+        "n2     disk",
+        quote("headline.tag-refused", group="US") + " " + quote("trouble.disk-full", node="n2"),
+    ),
+    "lose-sync: n2": ("n2     disk", "LOSE SYNC " + quote("faults.lose-sync-say", target="n2", count=1)),
     "load: n2, rate: 1/s": ("n2", "LOAD  n2 has other work to do."),
 }
 
@@ -37,5 +52,5 @@ def test_a_fault_is_on_the_map_and_in_the_headline(fault: str) -> None:
     shift = level("raft", faults=(f"at: 5s, {fault}",), rates=("10/s", "4/s"))
     run_level(shift, strategy="it", hooks=[(5_700_000, look)], until_us=5_700_000)
     on_map, said = SHOWN[fault]
-    assert on_map in screens[0], screens[0]
-    assert said in screens[0], screens[0]
+    assert on_map in Heard(screens[0]), screens[0]
+    assert said in Heard(screens[0]), screens[0]

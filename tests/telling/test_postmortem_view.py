@@ -11,6 +11,7 @@ from results import made
 
 from capgame.game.result import Result
 from capgame.telling.causes import ending, plural, shared, unanswered, wrong_answers
+from capgame.words import say
 
 
 def half(points: int, spent: float, budget: float, **more: Any) -> dict[str, Any]:
@@ -48,10 +49,11 @@ def test_wrong_answers_are_told_by_kind() -> None:
         result("lost", half(900, 1, 9), half(100, 34, 18), anomalies=[stale(1_000_000), stale(4_000_000), lost])
     )  # fmt: skip
     assert [(cause.count, cause.what, cause.points, cause.word) for cause in causes] == [
-        (1, "lost write", 794, "by n1"), (2, "stale reads", 106, "by n3"),
+        (1, say("harm.lost-write.name", count=1), 794, "by n1"),
+        (2, say("harm.stale-read.name", count=2), 106, "by n3"),
     ]  # fmt: skip
     assert (causes[1].first_us, causes[1].last_us) == (1_000_000, 4_000_000)
-    assert causes[1].sentence == "The first: at 1000000."
+    assert causes[1].sentence == say("causes.the-first", sentence="at 1000000.")
 
 
 def test_who_gave_wrong_answers_is_counted_when_there_are_many() -> None:
@@ -73,7 +75,8 @@ def test_refusals_keep_their_order_and_class() -> None:
     refusals = [refused(250), refused(8, "us")]
     causes = unanswered(result("lost", half(241, 258, 125), half(1000, 0, 18), refusals=refusals))
     assert [(c.mark, c.what, c.count, c.word, c.points) for c in causes] == [
-        ("–", "refused, eu", 250, "a majority", 735), ("–", "refused, us", 8, "a majority", 24),
+        ("–", "refused, eu", 250, say("causes.could-majority"), 735),
+        ("–", "refused, us", 8, say("causes.could-majority"), 24),
     ]  # fmt: skip
 
 
@@ -96,59 +99,61 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
     [
         (
             result("lost", half(241, 258, 98.5), half(1000, 0, 17.9), refusals=[refused(258)]),
-            "Lost on uptime.",
+            say("causes.lost-uptime"),
             (
-                "258 of 1,793 were not served in time; the budget was 98.5. All of them were eu’s. No answer was "
-                "wrong."
+                say("causes.missed", missing=258, offered=1793, budget="98.5") + " "
+                + say("causes.all-theirs", group="eu") + " " + say("causes.none-wrong")
             ),
         ),
         (
             result("lost", half(241, 258, 125.5), half(900, 2, 18), refusals=[refused(200), refused(58, "us")]),
-            "Lost on uptime.",
-            "258 of 1,793 were not served in time; the budget was 125.5. 200 of them were eu’s.",
+            say("causes.lost-uptime"),
+            say("causes.missed", missing=258, offered=1793, budget="125.5") + " "
+            + say("causes.some-theirs", count=200, group="eu"),
         ),
         (
             result("lost", half(900, 1, 9), half(0, 46, 17.9), anomalies=[stale(1)] * 23, counts={"stale-read": 23}),
-            "Lost on truth.",
-            "23 answers were wrong and cost 46 of a truth budget of 17.9. All were stale reads.",
+            say("causes.lost-truth"),
+            say("causes.one-kind", cost=say("causes.cost", count=23, spent=46, budget="17.9"),
+                kind=say("harm.stale-read.name", count=23), count=23),
         ),
         (
             result("lost", half(1, 258, 100), half(0, 20, 18), anomalies=[stale(1)], counts={"stale-read": 1}),
-            "Lost on both.",
+            say("causes.lost-both"),
             (
-                "258 of 1,793 were not served in time; the budget was 100. 1 answer was wrong and costs 20 of a "
-                "truth budget of 18."
+                say("causes.missed", missing=258, offered=1793, budget=100) + " "
+                + say("causes.cost", count=1, spent=20, budget=18) + "."
             ),
         ),
         (
             result("lost", half(900, 1, 9), half(900, 1, 9), contracts={"no-lost-writes": "broken"}),
-            "Lost on a contract.",
-            "Both budgets held, but this level allows no lost writes at all.",
+            say("causes.lost-contract"),
+            say("causes.broke.no-lost-writes"),
         ),
         (
             result("lost", half(900, 1, 9), half(900, 1, 9), contracts={"a": "kept", "money-conserved": "broken"}),
-            "Lost on a contract.",
-            "Both budgets held, but you promised that no money would go missing.",
+            say("causes.lost-contract"),
+            say("causes.broke.money-conserved"),
         ),
         (
             result("won", half(756, 40, 100), half(1000, 0, 18)),
-            "Both promises kept.",
-            "The weaker half counts most toward the score, and that was uptime.",
+            say("causes.kept"),
+            say("causes.uptime-weaker"),
         ),
         (
             result("won", half(756, 40, 100), half(750, 1, 18)),
-            "Both promises kept.",
-            "Both halves count about equally toward the score.",
+            say("causes.kept"),
+            say("causes.halves-alike"),
         ),
         (
             result("won", half(1000, 0, 100), half(1000, 0, 18)),
-            "Both promises kept.",
-            "Next to nothing was lost on either side.",
+            say("causes.kept"),
+            say("causes.nothing-lost"),
         ),
         (
             result("pending", half(1000, 0, 100), half(1000, 0, 18), virtual_s=12.25),
             "Stopped at 12.2 s.",
-            "The shift was not over: this is how it stood.",
+            say("causes.not-over"),
         ),
     ],
     ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "won", "alike", "whole", "pending"],
@@ -160,4 +165,7 @@ def test_an_ending_is_one_plain_sentence(document: Result, lead: str, sentence: 
 
 def test_kinds_are_words() -> None:
     """As a sentence has them."""
-    assert [plural("stale-read", 2), plural("new-old-inversion", 1)] == ["stale reads", "new-old inversion"]
+    assert [plural("stale-read", 2), plural("new-old-inversion", 1)] == [
+        say("harm.stale-read.name", count=2),
+        "new-old inversion",
+    ]

@@ -13,6 +13,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.levels.catalogue import find
 from capgame.levels.open_file import DRAFTS, OpenFile
@@ -22,6 +23,7 @@ from capgame.tui import author_screen, level_text
 from capgame.tui.author_screen import PIECE_US, Linting, Preview, Reading, edit_elsewhere
 from capgame.tui.clipboard import Ended
 from capgame.tui.level_text import Saving
+from capgame.words import say
 
 
 class Over(Exception):
@@ -53,7 +55,7 @@ def test_whoever_types_on_and_on_has_a_draft(tmp_path: Path, monkeypatch: pytest
     with pytest.raises(Over):
         asyncio.run(author.watch())
     assert len(kept) > 3
-    assert said == ["Can't keep a draft (no space left on device): save before you leave."]
+    assert said == [say("editor.no-draft", why="no space left on device")]
 
 
 def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None:
@@ -75,7 +77,7 @@ def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None
             reading.again()
             for _ in range(20):
                 await asyncio.sleep(0)
-            assert "was killed" in reading.trouble
+            assert quote("pool.killed") in Heard(reading.trouble)
         working.cancel()
 
     asyncio.run(main())

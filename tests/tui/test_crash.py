@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from players import playing
+from quotes import Heard, quote
 
 from capgame.tui import terminal
 from capgame.tui.settings import Options
@@ -28,7 +29,7 @@ def test_the_report_goes_where_there_is_room(tmp_path: Path, monkeypatch: pytest
     for folder, kept in (("saves", "saves"), ("file", "temporary")):
         ended = terminal.crashed(broken(), tmp_path / folder, "capgame run first-cut")
         report = tmp_path / kept / terminal.FILE
-        assert str(ended).endswith(f"the report is {report}")
+        assert Heard(ended).endswith(quote("game.crashed", place=report))
         assert "\n" not in str(ended)
         assert "capgame run first-cut" in report.read_text()
         assert "in broken" in report.read_text()

@@ -8,6 +8,7 @@ from capgame.levels.catalogue import find
 from capgame.sim.stepped import step
 from capgame.tui.headlines import LiveView
 from capgame.tui.projector import KeeperProcess, Projector
+from capgame.words import say
 
 S = 1_000_000
 
@@ -20,4 +21,4 @@ def test_a_budget_that_was_charged_away_is_gone_without_an_answer() -> None:
         step(session.advance(at))
         seen.renew(session, everything=True)
         found.append(seen.gone(session))
-    assert found == [None, "uptime budget gone"]
+    assert found == [None, say("game.budget-gone", name="uptime")]

@@ -19,6 +19,7 @@ import pytest
 from many import few_levels
 from once import replayed_once  # noqa: F401 - a fixture
 from players import playing
+from quotes import Heard, quote
 
 from capgame.draw.ending import DIGITS
 from capgame.draw.look import Look
@@ -173,7 +174,7 @@ def test_the_bar_is_true_to_scale(case: Case) -> None:
 
 def test_what_was_within_reach_is_the_document_s(case: Case) -> None:
     """As far as it is more than what was served: the rest would only puzzle."""
-    head = next(line for line in case.screen(120, 40).splitlines() if "WHO COULD HAVE SERVED THE REST" in line)
+    head = next(line for line in case.screen(120, 40).splitlines() if quote("report.served") in Heard(line))
     served = case.document["uptime"]["in_time"] / case.document["uptime"]["offered"]
     for word, key in REACH.items():
         shown, reached = re.search(rf"{word} ([\d.]+)%", head), case.document["uptime"]["ceilings"][key]
@@ -246,7 +247,9 @@ def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
     assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
     assert sum(counts) == uptime["offered"] == number(found(r"COUNTED ─+ ([\d,]+) requests", text)[1])
     assert f"uptime  {amount(uptime['spent'])} unserved, {amount(uptime['budget'])} allowed" in text
-    assert f"truth   {amount(truth['spent'])} spent on wrong answers, {amount(truth['budget'])} allowed" in text
+    assert f"truth {amount(truth['spent'])} " + quote(
+        "report.spent-on-wrong"
+    ) + f" {amount(truth['budget'])} allowed" in Heard(text)
 
 
 # ── the same in the game

@@ -17,6 +17,7 @@ from capgame.moves.move import parse_move
 from capgame.tui.attempt import Attempt
 from capgame.tui.bridge import Bridge
 from capgame.tui.settings import Options
+from capgame.words import say
 
 S = 1_000_000
 MOVES = {
@@ -99,9 +100,9 @@ def test_each_press_goes_back_one_stop() -> None:
     assert said == [
         "back to 0:43, before promote n2",
         "back to 0:17, before freeze n1 and 1 more",
-        "back to 0:00; you made no move after that",
-        "nothing to take back: the shift begins here",
-        "nothing to take back: the shift begins here",
+        say("game.back-to", at="0:00"),
+        say("game.nothing-to-take-back"),
+        say("game.nothing-to-take-back"),
     ]
 
 

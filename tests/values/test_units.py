@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from quotes import Heard, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.values import units
@@ -33,13 +34,13 @@ def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
 @pytest.mark.parametrize(
     ("text", "advice"),
     [
-        ("1:30", "write 1m30s"),
-        ("0:24.6", "write 24.6s"),
-        ("1:00:05", "write 1h5s"),
-        ("90", "write 90s or 90ms"),
-        ("2 min", "write 2m"),
-        ("400 msecs", "write 400ms"),
-        ("6S", "write 6s"),
+        ("1:30", quote("moves.write-usage", usage="1m30s")),
+        ("0:24.6", quote("moves.write-usage", usage="24.6s")),
+        ("1:00:05", quote("moves.write-usage", usage="1h5s")),
+        ("90", quote("moves.write-usage", usage="90s or 90ms")),
+        ("2 min", quote("moves.write-usage", usage="2m")),
+        ("400 msecs", quote("moves.write-usage", usage="400ms")),
+        ("6S", quote("moves.write-usage", usage="6s")),
         ("soon", "write for example"),
         ("", "write for example"),
         ("30s1m", "write for example"),
@@ -54,11 +55,11 @@ def test_a_length_without_its_unit_is_refused_with_the_right_spelling(text: str,
     (problem,) = refused.value.problems
     assert problem.thing == "deadline"
     assert problem.value == text
-    assert problem.advice.startswith(advice)
+    assert Heard(problem.advice).startswith(advice)
 
 
 def test_less_than_a_microsecond_is_refused_not_rounded() -> None:
-    with pytest.raises(BadInput, match="whole number of microseconds"):
+    with refusal("values.microseconds"):
         units.parse_duration("0.0000001s")
 
 
@@ -86,7 +87,14 @@ def test_a_share_is_parts_per_million(text: str, ppm: int) -> None:
     assert units.parse_share(text) == ppm
 
 
-@pytest.mark.parametrize(("text", "advice"), [("70", "write 70%"), ("0.7", "write 70%"), ("101%", "part of a whole")])
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        ("70", quote("moves.write-usage", usage="70%").pattern),
+        ("0.7", quote("moves.write-usage", usage="70%").pattern),
+        ("101%", quote("values.share-advice").pattern),
+    ],
+)
 def test_a_share_without_its_sign_or_beyond_the_whole_is_refused(text: str, advice: str) -> None:
     with pytest.raises(BadInput, match=advice):
         units.parse_share(text)

@@ -7,8 +7,8 @@ from multiprocessing import Pipe
 from threading import Thread
 
 import pytest
+from quotes import refusal
 
-from capgame.errors import BadInput
 from capgame.pool.pool import Lost
 from capgame.values.seed import canonical
 from capgame.web.visitor import ForkedWorker, work
@@ -21,7 +21,7 @@ def test_a_worker_answers_until_it_is_gone() -> None:
     working.start()
     worker = ForkedWorker(ours)
     assert worker.submit(partial(canonical, "kiwi")).result() == "K1W1"
-    with pytest.raises(BadInput, match="a seed"):
+    with refusal("values.seed-letter"):
         worker.submit(partial(canonical, "?")).result()
     ours.close()
     with pytest.raises(Lost):

@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+from quotes import Heard, quote
+
 from capgame.cli.app import run
 from capgame.records.progress import Progress
 from capgame.web.players import Players, results, table
@@ -18,4 +20,6 @@ def test_the_results_have_each_players_week(tmp_path: Path) -> None:
 
 def test_a_week_that_is_none_is_refused_before_anybody_comes(tmp_path: Path, capsys) -> None:
     assert run(["serve", "--week", "2020-01-01", "--saves", str(tmp_path)]) == 2
-    assert "--week: '2020-01-01' is not a date from" in capsys.readouterr().err
+    assert "--week: " + quote("errors.is-not", value="'2020-01-01'", expected="a date from…") in Heard(
+        capsys.readouterr().err
+    )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from quotes import Heard, quote
+
 from capgame.checkers.durability import Ending
 from capgame.checkers.sentence import no_context
 from capgame.checkers.verdict import Kind
@@ -35,7 +37,7 @@ def test_what_no_one_order_explains_is_charged_at_the_end() -> None:
     assert live == [None] * 4
     (wrong,) = workload.finish(Ending(operations, FINALS))
     assert (wrong.kind, wrong.operations) == (Kind.STALE_READ, (4,))
-    assert "no one order" in wrong.sentence
+    assert quote("judge.unordered") in Heard(wrong.sentence)
 
 
 def test_what_was_charged_in_the_run_is_not_charged_again() -> None:

@@ -6,6 +6,7 @@ from scripted_transactions import history
 from capgame.checkers.models import MODELS
 from capgame.checkers.transactions.isolation import LEVELS
 from capgame.checkers.verdict import Budget
+from capgame.words import say
 
 
 def judged(*texts, lists=True):
@@ -17,7 +18,7 @@ def test_transactions_that_read_nothing_written_test_nothing(texts: tuple[str, .
     for lists in (True, False):
         found = judged(*(text if lists else text.replace("a", "w") for text in texts), lists=lists)
         assert (found.verdict.value, found.facts["levels_tested"]) == ("unknown", [])
-        assert found.why == "nothing was tested: no transaction read a key that another wrote to"
+        assert found.why == say("txn.untested")
         assert found.lines == ("not tested: strict-serializable",)
 
 
@@ -25,12 +26,12 @@ def test_transactions_that_read_nothing_written_test_nothing(texts: tuple[str, .
 def test_what_may_be_strictly_serializable_was_tested_at_every_level(texts: tuple[str, ...]) -> None:
     found = judged(*texts)
     assert (found.verdict.value, found.facts["levels_tested"]) == ("valid", list(LEVELS))
-    assert found.lines == ("nothing speaks against: strict-serializable",)
+    assert found.lines == (say("txn.nothing-against") + ": strict-serializable",)
 
 
 def test_registers_do_not_show_which_of_two_writes_came_first() -> None:
     found = judged("wx1 ry1", "rx1 wy1", lists=False)
     untested = set(LEVELS) - set(found.facts["levels_tested"])
     assert untested == {"read-uncommitted", "strong-session-read-uncommitted", "strong-read-uncommitted"}
-    assert found.lines[-1] == "not tested: strong-read-uncommitted"
-    assert judged("ax1 ry1", "rx1 ay1").lines[-1] == "not ruled out: strong-read-uncommitted"
+    assert found.lines[-1] == say("txn.not-tested", unknown="strong-read-uncommitted")
+    assert judged("ax1 ry1", "rx1 ay1").lines[-1] == say("txn.not-ruled-out") + ": strong-read-uncommitted"

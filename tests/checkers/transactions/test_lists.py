@@ -7,6 +7,7 @@ from scripted_transactions import history
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
+from capgame.words import say
 
 TOGETHER = {
     # a cycle of writes: x says 1 before 2, y the other way round
@@ -68,8 +69,8 @@ def test_charged_is_what_breaks_the_level_that_was_asked_for() -> None:
 @pytest.mark.parametrize(
     ("texts", "why"),
     [
-        (("ax1", "ax1", "rx1"), "left out: 1 key to which one value was written twice"),
-        (("!ax1", "?rx"), "no transaction was answered with ok, so nothing speaks for it or against it"),
+        (("ax1", "ax1", "rx1"), say("txn.keys-left-out", count=1)),
+        (("!ax1", "?rx"), say("txn.none-ok")),
     ],
 )
 def test_what_nothing_can_be_concluded_from_is_unknown(texts: tuple[str, ...], why: str) -> None:
