@@ -79,7 +79,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
     stale = [value for report in reports for name, value in report.user_properties if name == STALE]
     if not stale:
         return
-    from capgame.levels.rewrite import Figure, write_figures
+    from capgame.levels.open_file import Figure, write_figures
 
     terminalreporter.section("figures of capgame plays")
     for path in dict.fromkeys(path for path, *_ in stale):
@@ -206,7 +206,7 @@ class PlayItem(pytest.Item):
 def _when(failed: Failed, tried: Tryout) -> str:
     """At which instant of the run it was false."""
     from capgame.levels.expect import Expectation
-    from capgame.levels.night import rings
+    from capgame.levels.level import rings
     from capgame.values.units import show_seconds
 
     at = Expectation.parse(failed.expected, rings(tried.run.setting.level)).at

@@ -2,8 +2,8 @@
 
 from functools import cache
 
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 
 PAGE = "欧洲来电话了。美国那边毫无察觉。"
 TEXT = f"""

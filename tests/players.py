@@ -26,8 +26,8 @@ from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.pool.pool import Pool, Processes
 from capgame.records.progress import Progress
+from capgame.tui.clock import HandClock
 from capgame.tui.events import ShiftOver
-from capgame.tui.frames import HandClock
 from capgame.tui.game import CapgameApp
 from capgame.tui.home_screen import HomeScreen, OpeningScreen
 from capgame.tui.postmortem_screen import PostmortemScreen

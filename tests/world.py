@@ -9,9 +9,8 @@ from capgame.game.headless import Hook, Run, run_level, script_of
 from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find, find_edition
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.moves.verbs import VERBS
 from capgame.sim.stepped import run
 

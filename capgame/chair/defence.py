@@ -20,11 +20,10 @@ from capgame.checkers.verdict import Kind
 from capgame.errors import BadInput
 from capgame.game.result import Result, WrongAnswer
 from capgame.game.setting import topology
-from capgame.levels.catalogue import find, find_edition
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.chair_key import price_of
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
-from capgame.levels.rewrite import Line, flow, rewritten
+from capgame.levels.open_file import Line, flow, rewritten
 from capgame.levels.value_types import read_slug
 from capgame.levels.workload_key import CONTRACTS
 from capgame.levels.yaml_reader import read_yaml

@@ -16,11 +16,11 @@ from capgame.chair.claim import Claim, Violation, claim_against, claim_of_model,
 from capgame.errors import BadInput, Problem, nearest
 from capgame.game.session import Session
 from capgame.game.setting import choose, find_offer, part_of, topology, workload_of
+from capgame.levels.catalogue import load_text
 from capgame.levels.chair_key import Word, Words
 from capgame.levels.level import Level, Offer
-from capgame.levels.load import load_text
+from capgame.levels.open_file import Line, rewritten
 from capgame.levels.products import PRODUCTS
-from capgame.levels.rewrite import Line, rewritten
 from capgame.levels.yaml_reader import read_yaml
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault

@@ -16,16 +16,14 @@ from capgame.chair.puzzle import ANY, Puzzle, as_level, attack, puzzle_of
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
-from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
-from capgame.cli.output import print_json, write_text
-from capgame.cli.progress_bar import Told, Waiting
-from capgame.cli.run_options import LOAD, knobs, level_of, loaded
+from capgame.cli.output import Told, Waiting, print_json, write_text
+from capgame.cli.run_options import DASK, LOAD, as_far_as_it_comes, knobs, level_of, loaded, pool_of
 from capgame.errors import BadInput, Problem, Undecided, nearest
 from capgame.game.setting import topology
 from capgame.levels.catalogue import id_for
 from capgame.levels.chair_key import BREAKS, PRICE_MAX, Chair, price_of
 from capgame.levels.level import Level
-from capgame.levels.rewrite import Line, flow
+from capgame.levels.open_file import Line, flow
 from capgame.levels.workload_key import CONTRACTS
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault

@@ -29,9 +29,8 @@ from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.check_report import Checked, document, junit, lines, page, worst
 from capgame.cli.check_report import document_of_many as all_of
-from capgame.cli.output import complain, print_json, print_table, write_text
+from capgame.cli.output import Waiting, complain, print_json, print_table, write_text
 from capgame.cli.play import on_terminal
-from capgame.cli.progress_bar import Waiting
 from capgame.errors import BadInput, Problem, nearest, plain
 from capgame.history.formats.edn import Reader
 from capgame.history.formats.source import Source, unpacked

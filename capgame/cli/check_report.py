@@ -19,12 +19,25 @@ from capgame.checkers.search import NEVER
 from capgame.checkers.stats import Stats, total, warnings
 from capgame.checkers.verdict import Anomaly, Result, Verdict
 from capgame.checkers.witness import Witness
-from capgame.draw.canvas import Ink, to_ascii
+from capgame.draw.canvas import Canvas, Ink, Rect, to_ascii
 from capgame.draw.cells import drawn, pad, width_of
+from capgame.draw.history import draw_slice, slice_rows
+from capgame.draw.palette import PLAIN
 from capgame.errors import BadInput, plain, shorten
 from capgame.history.operation import Literal, Operation, Recorded
-from capgame.report.history_text import slice_lines
 from capgame.words import later, listed, say
+
+# ── A slice of a history as lines of text, for a terminal or a file.
+
+
+def slice_lines(view: Slice, width: int, ink: Ink = Ink.LINE) -> list[str]:
+    """One line a process, the axis, and what happened."""
+    canvas = Canvas(width, slice_rows(view), PLAIN, ink)
+    draw_slice(canvas, Rect(0, 0, width, canvas.height), view)
+    return canvas.text().split("\n")
+
+
+# ── check report
 
 ANOMALIES_MAX = 10
 PARTS_MAX = 10

@@ -1,10 +1,10 @@
-"""`capgame edit`: the author's screen. It opens a file of the author's own, never a shipped one."""
+"""Levels of one's own: `capgame edit`, `new`, `schema` and `playground`. A shipped one is never written to."""
 
 from __future__ import annotations
 
 import argparse
 import shlex
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -13,12 +13,15 @@ from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import print_json
 from capgame.cli.play import ink_named, on_terminal
+from capgame.cli.run_options import LOAD, loaded, offering
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.catalogue import SUFFIX, begin, find, id_for, is_shipped, shipped_ids
-from capgame.levels.editor_schema import editor_schema
+from capgame.levels.guide import editor_schema
 from capgame.levels.level import Level
 from capgame.levels.open_file import DRAFTS, OpenFile
+from capgame.playground import cluster_form
 from capgame.records.progress import saves_folder
+from capgame.strategies import STRATEGIES
 from capgame.words import ENGLISH, later, say, speaking
 
 ARGUMENTS = (
@@ -38,7 +41,7 @@ def act(options: argparse.Namespace) -> int:
     text = "" if path.exists() else begin(id_for(path), like.source if like else "")
 
     def load() -> Callable[[], int]:
-        from capgame.tui.workbench import edit
+        from capgame.tui.open_game import edit
 
         return partial(edit, OpenFile(path, drafts, text), saves=options.saves, ink=ink, follows=options.follow)
 
@@ -135,3 +138,42 @@ def schema_act(_: argparse.Namespace) -> int:
 
 
 SCHEMA_COMMAND = Command(SCHEMA_ARGUMENTS, SCHEMA_EXAMPLES, schema_act)
+
+
+# ── `capgame playground`: a cluster of your own, to break and mend; what was built is saved as a level.
+
+PLAYGROUND_ARGUMENTS = (
+    Argument("LEVEL", later("usage.playground-level"), optional=True),
+    Argument("--strategy", later("usage.playground-strategy"), "S"),
+    LOAD,
+    arguments.SAVES,
+    arguments.INK,
+)
+PLAYGROUND_EXAMPLES = ("capgame playground", "capgame playground --strategy quorum")
+
+
+def playground_act(options: argparse.Namespace) -> int:
+    ink, text = ink_named(options.ink), _text(options.level, options.strategy, loaded(options))
+
+    def load() -> Callable[[], int]:
+        from capgame.tui.open_game import build
+
+        return partial(build, text, saves=options.saves, ink=ink)
+
+    return on_terminal(load)
+
+
+def _text(level: str | None, strategy: str | None, own: Sequence[str]) -> str:
+    """What it begins with; nothing: with the form. `own` are strategies that were loaded."""
+    if level is None and own:
+        strategy = strategy or own[0]
+    if strategy is None:
+        return offering(find(level), own).source if level else ""
+    if level is not None:
+        raise BadInput(Problem("--strategy", strategy, say("cli.with-level"), say("cli.playground-advice")))
+    if strategy not in STRATEGIES:
+        raise BadInput(Problem("--strategy", strategy, say("cli.a-strategy"), nearest(strategy, STRATEGIES)))
+    return cluster_form.begin({"strategy": strategy})
+
+
+PLAYGROUND_COMMAND = Command(PLAYGROUND_ARGUMENTS, PLAYGROUND_EXAMPLES, playground_act)

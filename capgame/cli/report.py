@@ -10,19 +10,15 @@ from capgame.checkers.sentence import listed
 from capgame.cli import check
 from capgame.cli.arguments import Argument, Command, parse
 from capgame.cli.check_report import worst
-from capgame.cli.output import complain, write_text
-from capgame.cli.progress_bar import Waiting
+from capgame.cli.output import Waiting, complain, write_text
 from capgame.cli.replay import STDIN, is_file, one, verified
 from capgame.errors import BadInput, Problem, Undecided, nearest, plain
 from capgame.files import decoded
 from capgame.records.capreplay import BYTES_MAX, is_replay
 from capgame.records.code import is_code
 from capgame.records.verification import Unverified, level_of
-from capgame.report.card import card
-from capgame.report.cast import cast, size_of
+from capgame.report.exports import card, cast, history_page, markdown, size_of
 from capgame.report.film import Camera, Shot, shift_page
-from capgame.report.history_page import history_page
-from capgame.report.markdown import markdown
 from capgame.words import later, say
 
 FORMS: Mapping[str, Callable[[Shot], str]] = {"html": shift_page, "svg": card, "md": markdown, "cast": cast}

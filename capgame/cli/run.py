@@ -10,17 +10,15 @@ from pathlib import Path
 
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
-from capgame.cli.output import complain, print_json, remark, write_text
-from capgame.cli.progress_bar import Runs, Waiting
+from capgame.cli.output import Runs, Waiting, complain, print_json, remark, write_text
 from capgame.cli.run_options import LOAD, Wanted, wanted
 from capgame.errors import BadInput, Problem
-from capgame.game.claims import Claims
-from capgame.game.headless import Run, rerun_of
+from capgame.game.headless import Claims, Run, rerun_of
 from capgame.game.result import as_json
 from capgame.game.service import Service
 from capgame.history.operation import About
 from capgame.history.write import edn_lines, json_lines
-from capgame.levels.night import night, rings
+from capgame.levels.level import night, rings
 from capgame.records import capreplay
 from capgame.report.text import page
 from capgame.values.units import parse_instant

@@ -7,22 +7,27 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
+from capgame.cli import arguments
 from capgame.cli.arguments import Argument
 from capgame.cli.output import complain, read_text
 from capgame.errors import BadInput, Problem, nearest
 from capgame.game.headless import Choices
 from capgame.levels.catalogue import STDIN, find
-from capgame.levels.level import Level, Play
-from capgame.levels.night import night, play_on, rings
+from capgame.levels.level import Level, Play, night, play_on, rings
 from capgame.moves.move import parse_script, parse_timed
 from capgame.values.seed import seed_of_name
 from capgame.values.units import on_night
 from capgame.words import later, say
+
+if TYPE_CHECKING:
+    from capgame.pool.pool import Pool
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +86,8 @@ def offering(level: Level, own: Sequence[str]) -> Level:
     if not own or level.products or any(offer.strategy in own for offer in level.offers):
         return level
     from capgame.chair.puzzle import tree_at
-    from capgame.levels.load import load_text
-    from capgame.levels.rewrite import rewritten
+    from capgame.levels.catalogue import load_text
+    from capgame.levels.open_file import rewritten
 
     name, offers = f"my-{level.id}", {**{strategy: {} for strategy in own}, **tree_at(level, "strategies")}
     return load_text(rewritten(level.source, {"id": name, "strategies": offers}), f"{name}.yaml")
@@ -126,3 +131,42 @@ def _moves(given: Sequence[str], file: str | None, calls: Sequence[int]) -> tupl
     scripted = parse_script(read_text(file, "--moves"), file, calls) if file else ()
     moves = [*scripted, *(parse_timed(on_night(text, calls, "--move"), "--move") for text in given)]
     return tuple(move.line for move in sorted(moves, key=lambda move: move.at or 0))
+
+
+# ── Who plays the runs of a command: `--jobs N` processes of this machine, or a cluster by `--dask ADDRESS`.
+
+DASK = Argument("--dask", later("usage.dask"), "ADDRESS")
+
+
+def pool_of(
+    options: argparse.Namespace, *, usual: int | None = None, most: int | None = None, apart: bool = False
+) -> Pool:
+    """`usual` is how many processes there are if nobody says (one a core), `most` how many have anything to do. Where
+    one is enough it is this one, unless the runs have to be `apart`."""
+    from capgame.pool.pool import Processes, ThisProcess
+
+    if options.dask is not None:
+        if options.jobs is not None:
+            raise BadInput(Problem("--jobs", options.jobs, say("cli.with", other="--dask"), say("cli.dask-advice")))
+        from capgame.pool.dask_cluster import DaskCluster
+
+        return DaskCluster(options.dask)
+    jobs = usual if usual is not None and options.jobs is None else arguments.jobs(options.jobs)
+    if most is not None:
+        jobs = min(jobs, most)
+    if jobs <= 1 and not apart:
+        return ThisProcess()
+    return Processes(jobs, copies=True)
+
+
+@contextmanager
+def as_far_as_it_comes() -> Iterator[None]:
+    """Ctrl-C ends the runs, and so does a cluster that is gone: the command can still tell of those that are done."""
+    from capgame.pool.pool import Gone
+
+    try:
+        yield
+    except KeyboardInterrupt:
+        pass
+    except Gone as gone:
+        complain(str(gone))

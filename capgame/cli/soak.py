@@ -10,10 +10,8 @@ from pathlib import Path
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
-from capgame.cli.jobs import DASK, pool_of
-from capgame.cli.output import complain, print_json, write_text
-from capgame.cli.progress_bar import Told, Waiting
-from capgame.cli.run_options import LOAD, loaded
+from capgame.cli.output import Told, Waiting, complain, print_json, write_text
+from capgame.cli.run_options import DASK, LOAD, loaded, pool_of
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.catalogue import find
 from capgame.soak import shrink as shrinking

@@ -1,8 +1,9 @@
-"""`capgame sweep`: levels on many nights, with every offer and a range of knobs, as a table."""
+"""`capgame sweep`: levels on many nights, offers and knobs, as a table. `capgame frontier`: every offer left alone."""
 
 from __future__ import annotations
 
 import argparse
+import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -10,16 +11,17 @@ from pathlib import Path
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
-from capgame.cli.jobs import DASK, as_far_as_it_comes, pool_of
-from capgame.cli.output import complain, heads, print_json, print_table, write_text
-from capgame.cli.progress_bar import Bar
-from capgame.cli.run_options import LOAD, knobs, loaded, offering
+from capgame.cli.output import Bar, Runs, Waiting, complain, heads, print_json, print_table, write_text
+from capgame.cli.run_options import DASK, LOAD, as_far_as_it_comes, knobs, level_of, loaded, offering, pool_of
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.grid import Point, Swept, points, sweep
+from capgame.game.headless import LeftAlone, frontier
+from capgame.game.result import as_json
 from capgame.game.setting import find_offer
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.pool.pool import Pool
+from capgame.report.frontier_chart import frontier_svg, frontier_text
 from capgame.report.spreadsheet import Together, columns, csv_line, sweep_row, together
 from capgame.report.text import percent
 from capgame.values.seed import SAYABLE
@@ -156,3 +158,40 @@ def _seeds(text: str | None) -> int:
 
 
 SWEEP_COMMAND = Command(ARGUMENTS, EXAMPLES, act)
+
+
+# ── `capgame frontier`: every offered strategy left alone on one seed, uptime against truth.
+
+SVG = arguments.Argument("--svg", later("usage.frontier-svg"), "FILE")
+FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS)
+FRONTIER_EXAMPLES = ("capgame frontier first-cut --svg frontier.svg", "capgame frontier first-cut --seed MANGO --json")
+COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
+
+
+def frontier_act(options: argparse.Namespace) -> int:
+    level = level_of(options)
+    runs = Runs(len(level.offers))
+    with Waiting(level.id, runs.share):
+        found = frontier(level, seed=options.seed or "", begun=runs.begin)
+    if options.svg is not None:
+        write_text(options.svg, "--svg", [frontier_svg(level, found)])
+    if options.json:
+        print_json(as_json(found))
+    else:
+        print_table(heads(*COLUMNS), map(_frontier_row, found.offers))
+        if sys.stdout.isatty():  # programs read the table alone
+            print(f"\n{frontier_text(level, found, ascii_only='utf' not in sys.stdout.encoding.lower())}")
+    return 0
+
+
+def _frontier_row(one: LeftAlone) -> tuple[str, ...]:
+    return (
+        one.offer,
+        say(f"records.ended-{one.outcome}"),
+        str(one.score),
+        percent(one.uptime.value),
+        percent(one.truth.value),
+    )
+
+
+FRONTIER_COMMAND = Command(FRONTIER_ARGUMENTS, FRONTIER_EXAMPLES, frontier_act)

@@ -15,10 +15,9 @@ from capgame import week as weeks
 from capgame.cli import arguments
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
-from capgame.cli.jobs import as_far_as_it_comes, pool_of
-from capgame.cli.output import WIDTH, complain, heads, print_json, print_table, read_text, write_text
+from capgame.cli.output import WIDTH, Bar, complain, heads, print_json, print_table, read_text, write_text
 from capgame.cli.play import ink_named, on_terminal
-from capgame.cli.progress_bar import Bar
+from capgame.cli.run_options import as_far_as_it_comes, pool_of
 from capgame.draw.cells import hang
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, plain
 from capgame.pool.pool import in_order

@@ -11,12 +11,11 @@ from dataclasses import dataclass
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, pad, width_of, wrap
 from capgame.draw.contract import draw_cluster, draw_contract, draw_good_day, draw_load, good_day_rows, names_width
-from capgame.draw.ending import star_spans
 from capgame.draw.look import Look
+from capgame.draw.score_page import star_spans
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_spans, too_small
 from capgame.strategies.knob import Risk, Sin
-from capgame.telling.briefing_view import BriefingView
-from capgame.telling.plan import OfferCard, Outlook, PaperView, PlanKnob
+from capgame.telling.briefing_view import BriefingView, OfferCard, Outlook, PaperView, PlanKnob
 from capgame.words import later, phrase, say
 
 STORY, PLAN = 0, 1  # the pages of a small canvas

@@ -19,9 +19,9 @@ from collections.abc import Iterator, Sequence
 
 from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, width_of, wrap
-from capgame.draw.ending import star_spans
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
+from capgame.draw.score_page import star_spans
 from capgame.draw.shift import TALL
 from capgame.telling.chair_view import STEP_US, ChairView, Lane, Outcome, PuzzleView, Survivor, TrackView
 from capgame.values.units import SECOND_US, clock

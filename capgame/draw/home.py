@@ -12,9 +12,9 @@ from typing import TypeVar
 
 from capgame.draw.canvas import ENTER, Canvas, Ink, Rect, Span, measure
 from capgame.draw.cells import clip, pad, width_of, wrap
-from capgame.draw.ending import star_spans
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
+from capgame.draw.score_page import star_spans
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_spans, too_small
 from capgame.levels.acts import act_of
 from capgame.playground.drafts import OwnLevel

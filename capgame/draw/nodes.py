@@ -23,9 +23,8 @@ from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, clip_middle, hang, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.palette import Palette
-from capgame.draw.sequence import draw_sequence, sequence_rows
+from capgame.draw.sequence import STEPS_US, draw_sequence, draw_space_time, sequence_rows
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
-from capgame.draw.space_time import STEPS_US, draw_space_time
 from capgame.moments import causal_past
 from capgame.nodes import Finding, Line, Moment, Op, Playback, Report, Trail, seconds
 from capgame.telling import diagram

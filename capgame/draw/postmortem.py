@@ -11,21 +11,23 @@ from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, pad, width_of, wrap
-from capgame.draw.ending import (
+from capgame.draw.frontier import draw_frontier
+from capgame.draw.look import Look
+from capgame.draw.regions import mix_cells
+from capgame.draw.score_page import (
     BIG_ROWS,
     SMALL_ROWS,
     draw_ending_large,
     draw_ending_small,
+    draw_offer_row,
+    draw_takeaway,
     draw_title,
+    takeaway_rows,
+    thought_rows,
 )
-from capgame.draw.frontier import draw_frontier
-from capgame.draw.look import Look
-from capgame.draw.regions import mix_cells
-from capgame.draw.score_page import draw_offer_row, draw_takeaway, takeaway_rows, thought_rows
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
-from capgame.game.ceilings import Ceiling
-from capgame.game.refusals import Fate
+from capgame.game.refusals import Ceiling, Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, HalfView, PostmortemView
 from capgame.values.units import seconds, show_share

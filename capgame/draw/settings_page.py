@@ -10,8 +10,8 @@ from capgame.draw.cells import clip, pad
 from capgame.draw.look import Look
 from capgame.draw.map import draw_map
 from capgame.draw.page import draw_page
+from capgame.draw.panels import health_bar
 from capgame.draw.shift import WIDE
-from capgame.draw.top import health_bar
 from capgame.telling.shift_view import (
     AttentionView,
     BudgetView,

@@ -16,9 +16,8 @@ from capgame.draw.cells import clip, last_cells, unwrap, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.map import draw_map, map_places
 from capgame.draw.palette import NIGHT, Palette
-from capgame.draw.side import draw_drawer, draw_side
+from capgame.draw.panels import draw_drawer, draw_side, draw_top
 from capgame.draw.time_axis import draw_timeline
-from capgame.draw.top import draw_top
 from capgame.moves.attention import FREE
 from capgame.nemesis.words import FAULTS
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView

@@ -13,8 +13,8 @@ from capgame import week as weeks
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, width_of, wrap
 from capgame.draw.look import Look
+from capgame.draw.panels import draw_top, health_bar
 from capgame.draw.time_axis import draw_timeline
-from capgame.draw.top import draw_top, health_bar
 from capgame.telling.shift_view import ShiftView
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
 from capgame.words import phrase, say

@@ -8,11 +8,9 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from capgame.checkers.verdict import Kind
-from capgame.game.ceilings import Asked, Ceilings, Segment, ceilings
 from capgame.game.console import Record
-from capgame.game.judge import Charge, Judge
-from capgame.game.meters import Second
-from capgame.game.refusals import causes
+from capgame.game.judge import Charge, Judge, Second
+from capgame.game.refusals import Asked, Ceilings, Segment, causes, ceilings
 from capgame.game.result import (
     FORMAT,
     RULES,

@@ -18,7 +18,7 @@ from capgame.checkers.sentence import listed
 from capgame.errors import BadInput
 from capgame.game.service import Service
 from capgame.game.setting import Setting, geography, workload_of
-from capgame.levels.night import opens
+from capgame.levels.level import opens
 from capgame.moves.attention import Attention
 from capgame.moves.legal import Board, check
 from capgame.moves.move import Move, MoveFate
@@ -164,8 +164,6 @@ def _amounts(most: int) -> tuple[str, ...]:
     round_ones = [digit * 10**zeros for zeros in range(7) for digit in (1, 2, 5)]
     return tuple(str(number) for number in round_ones if number <= most)[-4:]
 
-
-# ── operator
 
 # ── What moves do, once they have taken their time: each is carried out, or says why it comes to nothing.
 #

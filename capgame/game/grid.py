@@ -14,8 +14,8 @@ from capgame.errors import BadInput, Problem, SimulationError, nearest
 from capgame.game.headless import run_level, script_of
 from capgame.game.result import Result, brief
 from capgame.game.setting import choose
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.pool.pool import Lost, Pool, in_order
 from capgame.strategies.knob import FEW, Count, Knob
 from capgame.strategies.user_strategies import load_once

@@ -76,7 +76,7 @@ class Half:
 
 @dataclass(frozen=True, slots=True)
 class CeilingShares:
-    """How much each way to serve could have served; a majority of two nodes has none (`ceilings.py`)."""
+    """How much each way to serve could have served; a majority of two nodes has none (`refusals.py`)."""
 
     majority: float | None
     one_history: float

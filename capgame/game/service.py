@@ -10,8 +10,7 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
-from capgame.game.judge import Judge, Log
-from capgame.game.meters import Meters
+from capgame.game.judge import Judge, Log, Meters
 from capgame.game.score import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
 from capgame.sim.clients import Arrival, Clients, Counters

@@ -19,7 +19,7 @@ from capgame.game.judge import Judge, Log
 from capgame.game.score import Tally
 from capgame.game.service import Service
 from capgame.game.setting import Setting
-from capgame.levels.night import PageCall, pages
+from capgame.levels.level import PageCall, pages
 from capgame.moves.legal import Board
 from capgame.moves.move import parse_now
 from capgame.nemesis.cuts import HOLDER, Pair

@@ -6,8 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, Problem, nearest
-from capgame.levels.level import Level, Offer, Product
-from capgame.levels.night import night
+from capgame.levels.level import Level, Offer, Product, night
 from capgame.nemesis.cuts import Topology
 from capgame.sim.capacity import Capacity, service_of
 from capgame.sim.clients import Habits

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from capgame.levels.causes_key import moves_for
+from capgame.levels.faults_key import moves_for
 from capgame.levels.level import Level
 from capgame.moves.verbs import VERBS
 from capgame.strategies import STRATEGIES

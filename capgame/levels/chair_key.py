@@ -18,9 +18,8 @@ from typing import TYPE_CHECKING, Annotated
 from capgame.errors import BadInput, Problem
 from capgame.levels.diagnostics import Notes
 from capgame.levels.faults_key import fault_of, read_fault
-from capgame.levels.key import ConvertedFrom, Key, ValueType
+from capgame.levels.key import ConvertedFrom, Key, ValueType, fault, open_fault
 from capgame.levels.names import Mapping, Names, Node, scalar
-from capgame.levels.shapes import fault, open_fault
 from capgame.levels.value_types import Line, Prose, choose, count, named, names_in, one_of
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
 from capgame.nemesis.cuts import HOLDER, Topology, asks, parse_cut, parse_link, parse_machines, resolve

@@ -12,12 +12,11 @@ from itertools import combinations
 
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.acts import REFERENCE
-from capgame.levels.causes_key import moves_for
 from capgame.levels.cluster_key import INSIDE
 from capgame.levels.diagnostics import Notes, located, node_at
-from capgame.levels.level import Level, Play
+from capgame.levels.faults_key import moves_for
+from capgame.levels.level import Level, Play, as_if, night, play_on, rings
 from capgame.levels.names import Mapping, Mark, Names, Node, Scalar, Sequence
-from capgame.levels.night import as_if, night, play_on, rings
 from capgame.levels.workload_key import FIRST_PAGE, WorkloadSpec, read_spec
 from capgame.nemesis.cuts import NAME, RESERVED
 from capgame.nemesis.words import Span, When, parse_when

@@ -9,9 +9,8 @@ from typing import TYPE_CHECKING, Annotated, Self
 
 from capgame.errors import BadInput, Problem
 from capgame.levels.diagnostics import Notes, refuse
-from capgame.levels.key import Checked, ConvertedFrom, Key, ValueType
+from capgame.levels.key import PACE, RATE, WORDS, Checked, ConvertedFrom, Key, ValueType, steps
 from capgame.levels.names import Mapping, Names, Node
-from capgame.levels.shapes import PACE, RATE, WORDS, steps
 from capgame.levels.value_types import (
     DISTINCT,
     LENGTH,

@@ -4,18 +4,21 @@ What is read is plain frozen data in integers, with every name resolved and ever
 lengths are virtual microseconds, shares are ppm, rates are operations per 1,000 seconds (`milli`).
 """
 
-from dataclasses import dataclass, field
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 from capgame.errors import BadInput, Problem, nearest
-from capgame.levels.causes_key import RootCause, guarded, listed, read_cause, read_if
 from capgame.levels.chair_key import Chair, check_chair
 from capgame.levels.cluster_key import Cluster, RateStep, Region
 from capgame.levels.diagnostics import Notes
 from capgame.levels.expect import FUNCTIONS, Expectation
-from capgame.levels.faults_key import read_fault
-from capgame.levels.key import ConvertedFrom, Key, Spread, ValueType
+from capgame.levels.faults_key import RootCause, causes_listed, guarded, moves_for, read_cause, read_fault, read_if
+from capgame.levels.key import TEXT, ConvertedFrom, Key, Spread, ValueType
+from capgame.levels.key import fault as fault_shape
 from capgame.levels.names import Mapping, Names, Node
 from capgame.levels.rules import (
     DEADLINE,
@@ -23,13 +26,17 @@ from capgame.levels.rules import (
     Debrief,
     Lesson,
     MoveRules,
+    Offer,
     Page,
     Plan,
     ScoreRules,
+    check_knobs,
+    offer_shape,
+    preset_shape,
+    read_offers,
     spread_deadline,
+    texts,
 )
-from capgame.levels.shapes import TEXT, fault
-from capgame.levels.strategies_key import Offer, check_knobs, offer_shape, preset_shape, read_offers, texts
 from capgame.levels.value_types import (
     DURATION_MAX_US,
     Line,
@@ -48,14 +55,158 @@ from capgame.levels.workload_key import WorkloadSpec, read_workload, workload_sh
 from capgame.moves.legal import Board, check
 from capgame.moves.move import Move, parse_timed
 from capgame.moves.verbs import Argument
-from capgame.nemesis.words import Fault
+from capgame.nemesis.script import draw_faults, draw_time, undrawn
+from capgame.nemesis.sentences import sentence
+from capgame.nemesis.words import FAULTS, Fault
+from capgame.sim.streams import Streams, below
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
+from capgame.values.seed import canonical
 from capgame.values.units import SECOND_US, on_night, show_duration
 from capgame.words import later, say
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
+
+
+# ── A night of a level: the level with everything decided that its script leaves to the seed.
+#
+# A level that was read is as on its own night, and any of its nights leads to any other.
+
+
+def night(level: Level, seed: str = "") -> Level:
+    """The level on the night of a seed; empty: on its own. Raises BadInput for a seed that is none."""
+    streams = Streams(canonical(seed or level.seed))
+    if not is_open(level):
+        return level
+    level = _whole(level)
+    faults = draw_faults(level.faults, streams)
+    pages = tuple(
+        page if page.when is None else replace(page, at=draw_time(page.when, faults, streams, f"night/page {place}"))
+        for place, page in enumerate(level.pages, 1)
+    )
+    drawn = replace(level, faults=faults, pages=pages)
+    return _with_cause(drawn, cause_on(level, seed)) if level.causes else drawn
+
+
+def is_open(level: Level) -> bool:
+    """Whether its nights differ in more than what customers ask."""
+    drawn = (*level.causes, *(fault.chance for fault in level.faults), *(page.when for page in level.pages))
+    return any(each is not None for each in drawn)
+
+
+def as_written(level: Level) -> Level:
+    """The level as its file has it, whatever night it is: what is open is at its first value."""
+    level = _whole(level)
+    return replace(level, faults=tuple(map(undrawn, level.faults)), pages=tuple(map(_unrung, level.pages)))
+
+
+def _unrung(page: Page) -> Page:
+    return page if page.when is None else replace(page, at=page.when.span.low)
+
+
+def decided(level: Level) -> Level:
+    """The level as it is on this night, whatever the seed: what is then taken out of it stays out."""
+    faults = tuple(replace(fault, chance=None, causes=()) for fault in level.faults)
+    pages = tuple(replace(page, when=None, causes=()) for page in level.pages)
+    return replace(level, faults=faults, pages=pages, causes=(), written=None)
+
+
+# ── Causes: which one a night has, and what that leaves of the level (`faults_key.py`).
+
+NIGHTS = tuple(f"{letter}{digit}" for letter in "ABCDEFGHJKMNPQRSTVWXYZ" for digit in range(10))
+
+
+def cause_on(level: Level, seed: str = "") -> RootCause:
+    """Of a level that has causes."""
+    name = canonical(seed or level.seed)
+    if name == canonical(level.seed):
+        return level.causes[0]
+    return level.causes[below(Streams(name).draw("night/cause"), len(level.causes))]
+
+
+def nights_with(level: Level, cause: str) -> Iterator[str]:
+    """Seeds that draw this cause, the same ones every time; not the level's own."""
+    return (seed for seed in NIGHTS if seed != canonical(level.seed) and cause_on(level, seed).name == cause)
+
+
+def as_if(level: Level, cause: str) -> Level:
+    """The level of which every night has this cause."""
+    return night(replace(level, causes=tuple(one for one in level.causes if one.name == cause)))
+
+
+def play_on(level: Level, play: Play, seed: str = "") -> Play:
+    """A play on a night, with the moves that it makes there; empty: on its own, which its `cause` may choose."""
+    if not level.causes:
+        return replace(play, seed=seed or play.seed)
+    elsewhere = play.cause and not play.seed and play.cause != level.causes[0].name
+    seed = seed or (next(nights_with(level, play.cause)) if elsewhere else play.seed)
+    written = play.written or play.moves
+    return replace(play, seed=seed, moves=moves_for(written, cause_on(level, seed).name), written=written)
+
+
+def _whole(level: Level) -> Level:
+    """With what all its causes have."""
+    if level.written is None:
+        return level
+    faults, pages, regions = level.written.faults, level.written.pages, level.written.regions
+    return replace(level, faults=faults, pages=pages, cluster=replace(level.cluster, regions=regions))
+
+
+def _with_cause(level: Level, cause: RootCause) -> Level:
+    rates = dict(cause.clients)
+    regions = tuple(replace(one, clients=rates.get(one.name, one.clients)) for one in level.cluster.regions)
+    return replace(
+        level,
+        cause=cause.name,
+        written=Written(level.faults, level.pages, level.cluster.regions),
+        faults=tuple(fault for fault in level.faults if cause.name in (fault.causes or (cause.name,))),
+        pages=tuple(page for page in level.pages if cause.name in (page.causes or (cause.name,))),
+        cluster=replace(level.cluster, regions=regions),
+    )
+
+
+# ── Pages: when the player is called, and with which words.
+#
+# A fault pages 2 s after it begins, or so long after as its `page` says; a warned one at its warning, and not again;
+# what falls on one instant pages once; a level may add pages of its own. Which there are on a night is known from the
+# level. Where the author says something at an instant, nothing is added to it: one call is one story.
+
+NOTICE_US = 2_000_000
+
+
+@dataclass(frozen=True, slots=True)
+class PageCall:
+    """The pager rings at an instant; `says` are the lines it reads."""
+
+    at: int
+    says: tuple[str, ...]
+
+
+def pages(level: Level) -> tuple[PageCall, ...]:
+    told: dict[int, list[str]] = {}  # in the author's words
+    known: dict[int, list[str]] = {}  # in ours
+    for page in level.pages:
+        told.setdefault(page.at, []).append(page.say)
+    for fault in level.faults:
+        if fault.warn_us is not None:
+            known.setdefault(fault.at - fault.warn_us, []).append(FAULTS[fault.word].symptom)
+        elif fault.say or not fault.unseen_us:  # our own sentence would name it
+            at = fault.at + (fault.page_us or NOTICE_US)
+            (told if fault.say else known).setdefault(at, []).append(sentence(fault))
+    calls = sorted({**known, **told}.items())
+    return tuple(PageCall(at, tuple(says)) for at, says in calls if at < level.duration_us)
+
+
+def rings(level: Level) -> tuple[int, ...]:
+    """The instants of a night's pages: what `page 1 + 4s` counts from."""
+    return tuple(page.at for page in pages(level))
+
+
+def opens(level: Level) -> int:
+    """From when on the console takes moves: in a level that says so, nobody is at it before the first page."""
+    calls = pages(level) if level.moves.from_page else ()
+    return calls[0].at if calls else 0
 
 
 # ── Plays: runs of the level with a claim about how they end. Their moves, knobs and claims have languages of their
@@ -77,7 +228,7 @@ def read_offer_name(text: str, names: Names) -> str:
     return first if first and text not in names.offers else choose(text, names.offers, say("loader.an-offer-here"))
 
 
-def read_knobs(node: Node, info: "ValidationInfo") -> tuple[tuple[str, str], ...]:
+def read_knobs(node: Node, info: ValidationInfo) -> tuple[tuple[str, str], ...]:
     """The knobs that a play sets: in range first, then allowed by the plan."""
     names, notes = names_in(info), Notes()
     if not isinstance(node, Mapping):
@@ -95,7 +246,7 @@ def read_knobs(node: Node, info: "ValidationInfo") -> tuple[tuple[str, str], ...
     return texts(dict(node))
 
 
-def read_move(node: Node, info: "ValidationInfo") -> str:
+def read_move(node: Node, info: ValidationInfo) -> str:
     """A move with its time, as written. What it comes to on a night is for `checks.py`."""
     names, notes = names_in(info), Notes()
     notes.attempt(node, partial(_check_move, names=names, strategy=_strategy(info, names)))
@@ -142,7 +293,7 @@ def _check_time(at: int, text: str, names: Names) -> None:
         raise BadInput(Problem("", text, within, say("loader.earlier-time")))
 
 
-def _strategy(info: "ValidationInfo", names: Names) -> str | None:
+def _strategy(info: ValidationInfo, names: Names) -> str | None:
     """The strategy of the play that is being read, if it can be told."""
     offer = (info.data or {}).get("strategy")
     if offer == "":
@@ -231,7 +382,7 @@ class Written:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
-    """One shift, ready to be played. What its script leaves to the night is as on one night (`night.py`).
+    """One shift, ready to be played. What its script leaves to the night is as on one night (`night`).
 
     Of several products `workload`, `deadline_us` and `score` are the first one's: ask `products` before them.
     """
@@ -300,11 +451,11 @@ class Level:
     ]
     causes: Annotated[
         tuple[RootCause, ...],
-        ConvertedFrom(dict[str, RootCause], listed),
+        ConvertedFrom(dict[str, RootCause], causes_listed),
         Key("causes", later("reference.what-may-be-behind"), takes="`{cut: ..., dead: ...}`"),
     ] = ()
     faults: Annotated[
-        tuple[Annotated[Fault, ValueType(read_fault, fault)], ...],
+        tuple[Annotated[Fault, ValueType(read_fault, fault_shape)], ...],
         Key(
             "faults",
             later("reference.the-script-at-for"),

@@ -13,15 +13,12 @@ from pathlib import Path
 from typing import Annotated
 
 from capgame.errors import BadInput, Problem
-from capgame.levels.catalogue import SUFFIX, find
+from capgame.levels.catalogue import SUFFIX, find, read_file
 from capgame.levels.checks import check_after_pages
-from capgame.levels.key import Key, ValueType
-from capgame.levels.level import Level, Play
-from capgame.levels.load import read_file
+from capgame.levels.key import TEXT, Key, ValueType
+from capgame.levels.level import Level, Play, play_on
 from capgame.levels.names import Mapping, Scalar, names_of, place
-from capgame.levels.night import play_on
 from capgame.levels.products import named_twice, placed, read_checked
-from capgame.levels.shapes import TEXT
 from capgame.levels.yaml_reader import read_yaml
 from capgame.words import later, say
 

@@ -12,9 +12,8 @@ from capgame.files import decoded
 from capgame.levels.checks import check_after_pages
 from capgame.levels.diagnostics import located
 from capgame.levels.key import default_of, keys_of
-from capgame.levels.level import Level
+from capgame.levels.level import Level, as_if, as_written, night, play_on
 from capgame.levels.names import Mapping
-from capgame.levels.night import as_if, as_written, night, play_on
 from capgame.levels.products import PRODUCTS, read_level, read_products
 from capgame.levels.yaml_reader import read_yaml, refuse_hard_blanks
 from capgame.nemesis.words import Fault

@@ -1,7 +1,7 @@
 """The types of a level's values: each reads the text of the file, and refuses it in words.
 
 `parsed(read)` makes a pydantic type of a function from text; `named(read)` of one that also needs the level's names.
-What editors may know of the value is its shape (`shapes.py`).
+What editors may know of the value is its shape (`key.py`).
 """
 
 from __future__ import annotations
@@ -13,9 +13,22 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.diagnostics import Notes, refuse
-from capgame.levels.key import Checked, Shaped, ValueType
+from capgame.levels.key import (
+    PROMISE,
+    SHARE,
+    SWITCH,
+    TEXT,
+    WORDS,
+    Checked,
+    Shape,
+    Shaped,
+    ValueType,
+    among,
+    matching,
+    time,
+    whole,
+)
 from capgame.levels.names import Names, Node
-from capgame.levels.shapes import PROMISE, SHARE, SWITCH, TEXT, WORDS, Shape, among, matching, time, whole
 from capgame.values.seed import canonical
 from capgame.values.units import MINUTE_US, WHOLE_PPM, parse_duration, parse_share, show_duration, show_share
 from capgame.words import later, say

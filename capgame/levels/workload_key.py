@@ -18,9 +18,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from capgame.checkers.verdict import Kind
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.diagnostics import Notes
-from capgame.levels.key import Row
+from capgame.levels.key import LENGTH, RATE, SHARE, SWITCH, Row, Shape, among, either, keyed, matching, whole
 from capgame.levels.names import Mapping, Node
-from capgame.levels.shapes import LENGTH, RATE, SHARE, SWITCH, Shape, among, either, keyed, matching, whole
 from capgame.levels.value_types import choose, code, read_switch
 from capgame.values.units import WHOLE_PPM, parse_duration, parse_rate, parse_share, show_share, whole_number
 from capgame.words import ENGLISH, later, say, speaking

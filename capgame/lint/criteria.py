@@ -16,8 +16,7 @@ from capgame.errors import BadInput, advised
 from capgame.game.console import check_move
 from capgame.game.setting import Setting, choose
 from capgame.levels.acts import REFERENCE
-from capgame.levels.level import Level, Play
-from capgame.levels.night import as_if, cause_on, night, pages, rings
+from capgame.levels.level import Level, Play, as_if, cause_on, night, pages, rings
 from capgame.lint.tries import (
     LATE_US,
     PLAN,
@@ -123,8 +122,6 @@ def evenness(level: Level, outcomes: Outcomes) -> Nights | None:
     won = sum(outcome.won for outcome in found)
     return Nights(len(found), won, scores[0], scores[len(scores) // 2], scores[-1], blind_wins(level, outcomes))
 
-
-# ── rules
 
 # ── Whether a stuck player can type what hints say: what stands in backticks, begins with a verb and goes on.
 

@@ -8,8 +8,7 @@ from typing import Any
 
 from capgame.errors import BadInput, CapgameError, Problem, Undecided
 from capgame.files import decoded, replace
-from capgame.levels.catalogue import SUFFIX
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import SUFFIX, load_file
 from capgame.levels.value_types import read_slug
 from capgame.playground.drafts import ARCHIVED, Drafts, own_levels, remember
 from capgame.records.progress import FILE, Progress, document_in, is_newer, read_bytes, text_of

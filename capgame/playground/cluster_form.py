@@ -15,12 +15,12 @@ from itertools import combinations
 from typing import Any, cast
 
 from capgame.errors import BadInput, Problem
-from capgame.levels.causes_key import IF
+from capgame.levels.catalogue import load_text
 from capgame.levels.checks import object_of
 from capgame.levels.diagnostics import Notes
+from capgame.levels.faults_key import IF
 from capgame.levels.level import Level, Page, Play
-from capgame.levels.load import load_text
-from capgame.levels.rewrite import Line, block, rewritten
+from capgame.levels.open_file import Line, block, rewritten
 from capgame.levels.workload_key import read_spec
 from capgame.levels.yaml_reader import read_yaml
 from capgame.nemesis.words import Fault

@@ -21,8 +21,8 @@ from capgame import files
 from capgame.errors import BadInput
 from capgame.game.console import check_move
 from capgame.game.setting import Setting, choose
+from capgame.levels.catalogue import load_file, load_text
 from capgame.levels.level import Level, MoveRules
-from capgame.levels.load import load_file, load_text
 from capgame.moments.copies import Moves
 from capgame.moments.past import Past
 from capgame.moves.attention import FREE

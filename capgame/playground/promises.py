@@ -14,10 +14,9 @@ from typing import Any, NamedTuple
 
 from capgame.game.headless import run_level
 from capgame.levels.acts import REFERENCE
-from capgame.levels.level import Level
-from capgame.levels.load import load_text
-from capgame.levels.night import NOTICE_US, rings
-from capgame.levels.rewrite import Line, rewritten
+from capgame.levels.catalogue import load_text
+from capgame.levels.level import NOTICE_US, Level, rings
+from capgame.levels.open_file import Line, rewritten
 from capgame.levels.value_types import SLUG_MAX
 from capgame.levels.yaml_reader import read_yaml
 from capgame.lint.tries import SOON_US, Trial, elsewhere, late, left_alone, reference, trial_of

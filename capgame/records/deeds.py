@@ -14,8 +14,7 @@ from functools import cached_property
 
 from capgame.game.result import Result
 from capgame.levels.acts import par
-from capgame.levels.level import Level
-from capgame.levels.night import rings
+from capgame.levels.level import Level, rings
 from capgame.records.progress import ALL_STARS, Try
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin

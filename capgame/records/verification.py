@@ -28,9 +28,8 @@ from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, plain
 from capgame.game.headless import Hook, ignore, run_level
 from capgame.game.result import RULES, MoveMade, Result
 from capgame.game.score import Outcome
-from capgame.levels.catalogue import find_edition, is_earlier
+from capgame.levels.catalogue import find_edition, is_earlier, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.pool.pool import Lost, Pool, in_order
 from capgame.records.capreplay import Replay, claims_of
 from capgame.records.chat import ENDINGS

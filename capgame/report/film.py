@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from capgame.checkers.verdict import Kind
-from capgame.draw.side import find_fork, holders
+from capgame.draw.panels import find_fork, holders
 from capgame.errors import BadInput, plain
 from capgame.game.headless import Hook, Run, rerun_of
 from capgame.game.judge import CONTRACTS, Charge

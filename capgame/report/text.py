@@ -12,10 +12,9 @@ from collections.abc import Iterable
 from capgame.checkers.verdict import Budget
 from capgame.draw.cells import fold, hang, pad
 from capgame.errors import plain
-from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Run, rerun_of
 from capgame.game.judge import Judge
-from capgame.game.refusals import Cause
+from capgame.game.refusals import Cause, Ceiling
 from capgame.game.result import Half, MoveMade, Result, WrongAnswer
 from capgame.game.score import Outcome
 from capgame.history.operation import Recorded

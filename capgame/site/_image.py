@@ -23,16 +23,15 @@ from pathlib import Path
 
 import capgame
 from capgame import garbage, words
-from capgame.levels.catalogue import EARLIER, every, puzzles, shipped_folder
+from capgame.levels.catalogue import EARLIER, every, keep, load_file, puzzles, shipped_folder
 from capgame.levels.level import Level
-from capgame.levels.load import keep, load_file
 
 TOP, OUT = Path("/game"), Path("/out")
 FOLDERS = (TOP / "levels",)  # of the site's own levels
 # What no page has any use for.
 NEVER = (
     *(f"capgame.{name}" for name in ("__main__", "cli", "nodes", "pytest_plugin", "report", "soak", "web")),
-    *(f"capgame.tui.{name}" for name in ("author_screen", "level_text", "nodes_screen", "recorded", "workbench")),
+    *(f"capgame.tui.{name}" for name in ("author_screen", "level_text", "nodes_screen", "recorded")),
     "capgame.draw.nodes", "capgame.pool.dask_cluster", "capgame.sim.live", "capgame.tui.guest", "capgame.tui.open_game",
     "pygments.lexers",
 )  # fmt: skip

@@ -10,7 +10,7 @@ from typing import Any
 
 from capgame.game.setting import choose
 from capgame.levels.level import Cluster, Level, Region
-from capgame.levels.rewrite import Line, block
+from capgame.levels.open_file import Line, block
 from capgame.nemesis.sentences import spell as spell_fault
 from capgame.soak.hunt import Found, Tally
 from capgame.soak.trial import PLAY, claim_of

@@ -15,18 +15,16 @@ from typing import NamedTuple
 
 from capgame.checkers.durability import usurper
 from capgame.errors import BadInput
-from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Choices, Hook, Run
 from capgame.game.judge import LOSSES, Judge
-from capgame.game.refusals import Fate, fate, lateness
+from capgame.game.refusals import Ceiling, Fate, fate, lateness
 from capgame.game.result import Result
 from capgame.game.service import Service
 from capgame.history.operation import Completion, Operation
 from capgame.levels.acts import REFERENCE
-from capgame.levels.causes_key import moves_for
 from capgame.levels.expect import Expectation, Failed
-from capgame.levels.level import Level, Play
-from capgame.levels.night import cause_on, decided, night, play_on
+from capgame.levels.faults_key import moves_for
+from capgame.levels.level import Level, Play, cause_on, decided, night, play_on
 from capgame.moves.move import parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED

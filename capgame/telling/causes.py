@@ -18,10 +18,9 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Run
 from capgame.game.judge import CONTRACTS, Charge, Judge
-from capgame.game.refusals import Cause, Fate, fate
+from capgame.game.refusals import Cause, Ceiling, Fate, fate
 from capgame.game.result import Result, WrongAnswer, worst_of
 from capgame.game.score import Budget, Outcome, amount, amounts
 from capgame.game.service import Service

@@ -24,8 +24,8 @@ from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.history.operation import OK
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.nemesis.cuts import HOLDER
 from capgame.nemesis.sentences import plainly, spell_option
 from capgame.nemesis.words import Fault

@@ -18,7 +18,7 @@ from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
-from capgame.telling.plan import detour, show_ms, too_late
+from capgame.telling.briefing_view import detour, show_ms, too_late
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,

@@ -13,13 +13,11 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import NamedTuple
 
-from capgame.game.ceilings import Ceiling
 from capgame.game.headless import Frontier
-from capgame.game.refusals import Fate
+from capgame.game.refusals import Ceiling, Fate
 from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.game.score import Outcome
-from capgame.levels.level import Level
-from capgame.levels.night import cause_on, is_open, night
+from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_answers

@@ -17,7 +17,7 @@ from capgame.moves.move import Move
 from capgame.moves.verbs import HOME, MANNERS, VERBS, Argument
 from capgame.sim.cluster import endpoint
 from capgame.strategies.knob import Sin
-from capgame.telling.plan import detour, there_us, too_late
+from capgame.telling.briefing_view import detour, there_us, too_late
 from capgame.telling.shift_view import NodeView
 from capgame.telling.things import spare
 from capgame.telling.trouble import RUNS, Present

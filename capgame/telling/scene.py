@@ -19,7 +19,7 @@ from capgame.game.score import Budget, Tally, counted_in
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import there_is
-from capgame.levels.strategies_key import DIRECTORY
+from capgame.levels.rules import DIRECTORY
 from capgame.moves.verbs import Verb
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import label

@@ -24,8 +24,8 @@ from capgame.game.judge import LOSSES, Judge
 from capgame.game.refusals import Cause, Fate, fate
 from capgame.game.result import Result, worst_of
 from capgame.history.operation import Operation
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS

@@ -24,9 +24,8 @@ from capgame.game.result import MoveMade, Result
 from capgame.game.score import Outcome, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.levels.level import Level
-from capgame.levels.load import load_text
-from capgame.levels.night import night, rings
+from capgame.levels.catalogue import load_text
+from capgame.levels.level import Level, night, rings
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
@@ -41,7 +40,7 @@ from capgame.telling.advice import (
     winning_moves,
 )
 from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts
-from capgame.telling.other_nights import short_of_the_best
+from capgame.telling.comparison import short_of_the_best
 from capgame.telling.postmortem_view import Summary, worth
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say

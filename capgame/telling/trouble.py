@@ -13,8 +13,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.judge import Charge
-from capgame.game.meters import GROUP_SPAN_US
+from capgame.game.judge import GROUP_SPAN_US, Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.nemesis.script import Active

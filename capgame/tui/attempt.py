@@ -23,9 +23,8 @@ from capgame.moments.copies import Moves
 from capgame.moments.past import Moment, Past, moves_of
 from capgame.moves.move import Move
 from capgame.sim.stepped import step
-from capgame.tui.bridge import Bridge, LiveRun
+from capgame.tui.clock import Bridge, LiveRun, Stops
 from capgame.tui.settings import Options
-from capgame.tui.stops import Stops
 from capgame.values.units import clock
 from capgame.words import say
 

@@ -27,7 +27,7 @@ from textual.widgets import TextArea
 from textual.worker import Worker
 
 from capgame.draw.author import ROWS as FOOT_ROWS
-from capgame.draw.author import Foot, Title, draw_author, draw_foot, draw_title
+from capgame.draw.author import Alone, AuthorView, Foot, LintView, Title, alone_view, draw_author, draw_foot, draw_title
 from capgame.draw.canvas import Meta
 from capgame.draw.look import Look
 from capgame.errors import plain
@@ -43,18 +43,17 @@ from capgame.moments.past import Past
 from capgame.moments.race import Race
 from capgame.playground.drafts import remember
 from capgame.pool.pool import CAN_FORK, Lost, Pool, Processes
-from capgame.telling.author_view import Alone, AuthorView, LintView, alone_view
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Rewind, approach
+from capgame.tui.background import KeeperGone, KeeperProcess
 from capgame.tui.clipboard import run_python
+from capgame.tui.clock import Stops
 from capgame.tui.events import Edit, GoOn
 from capgame.tui.game_screen import Game, GameScreen
 from capgame.tui.level_text import Completion, LevelText, Saving
 from capgame.tui.painting import Painting
 from capgame.tui.past_screen import Played, TakeOver
-from capgame.tui.projector import KeeperGone, KeeperProcess
 from capgame.tui.settings import Keys
-from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock
 from capgame.words import later, say, spoken
 

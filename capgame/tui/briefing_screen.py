@@ -140,7 +140,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
     def action_build(self) -> None:
         """From the page about a strategy: its smallest cluster, to be broken and mended."""
         if self._reading:
-            from capgame.tui.playground.begin_screen import smallest
+            from capgame.tui.playground_screen import smallest
 
             strategy = find_offer(self._campaign.level, self._campaign.offer).strategy
             self.app.switch_screen(smallest(self.game, strategy))

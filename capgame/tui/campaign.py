@@ -213,7 +213,7 @@ class Campaign:
 
     def judge(self, result: Result) -> tuple[Deed, ...]:
         """What the run that was just recorded has done for the first time; that is kept."""
-        from capgame.levels.night import night
+        from capgame.levels.level import night
         from capgame.records.deeds import Evidence, done
 
         level, best = self.level, self.progress.best(self.level.id)

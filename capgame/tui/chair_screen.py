@@ -33,10 +33,10 @@ from capgame.telling.chair_view import (
     played,
     road_view,
 )
+from capgame.tui.background import PostmortemWorker
 from capgame.tui.events import GoHome
 from capgame.tui.game_screen import PageScreen, Size, help_screen
 from capgame.tui.painting import hit_of
-from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHOW_KEY, Keys
 from capgame.tui.survivors_screen import survivors_screen
 from capgame.values.units import SECOND_US
@@ -274,7 +274,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
     def action_live(self) -> None:
         """In the playground, where one sits through it and may mend what one breaks."""
         from capgame.playground.drafts import Stage
-        from capgame.tui.playground.begin_screen import playground
+        from capgame.tui.playground_screen import playground
 
         stage = Stage(as_level(self.attempt.puzzle, self.attempt.script))
         self.app.switch_screen(playground(self.game, stage))

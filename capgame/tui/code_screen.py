@@ -25,12 +25,12 @@ from capgame.telling.shared_code import CodeState, CodeView, claimed, judged, sh
 from capgame.tui.attempt import Rewind
 from capgame.tui.campaign import Campaign
 from capgame.tui.clipboard import send
+from capgame.tui.clock import Stops
 from capgame.tui.events import GoOn, TryOut
 from capgame.tui.game_screen import GameScreen, LongPageScreen
 from capgame.tui.past_screen import Played
 from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
-from capgame.tui.stops import Stops
 from capgame.words import later, say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names

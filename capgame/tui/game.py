@@ -32,19 +32,17 @@ from capgame.levels.catalogue import every
 from capgame.levels.level import Level
 from capgame.moves.legal import every as legal_every
 from capgame.records.progress import Progress
-from capgame.tui.bridge import Bridge, report_of
+from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.campaign import Campaign
+from capgame.tui.clock import Bridge, FrameClock, report_of
 from capgame.tui.events import Brief, CodePasted, Edit, Follow, GoOn, Play, PlayTonight, ShiftOver, TryOut
-from capgame.tui.frames import FrameClock
 from capgame.tui.game_screen import Game, GameScreen
 from capgame.tui.navigation import Navigation
+from capgame.tui.painting import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
 from capgame.tui.platform import Platform
-from capgame.tui.postmortem_worker import PostmortemWorker
-from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, crashed
-from capgame.tui.theme import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
 from capgame.words import ENGLISH, joined, later, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys

@@ -15,20 +15,16 @@ from textual.binding import Binding
 from textual.screen import Screen
 
 from capgame.draw.canvas import Canvas, Meta
-from capgame.draw.help import help_page
 from capgame.draw.look import Look
-from capgame.draw.page import draw_long_page, draw_question, rows_above
+from capgame.draw.page import draw_long_page, draw_question, help_page, rows_above
 from capgame.draw.shift import keys_of
 from capgame.records.progress import Progress
-from capgame.tui.bridge import Bridge
+from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.campaign import Campaign
-from capgame.tui.frames import FrameClock
-from capgame.tui.painting import Painting, hit_of
+from capgame.tui.clock import Bridge, FrameClock
+from capgame.tui.painting import Appearance, Painting, hit_of
 from capgame.tui.platform import Platform
-from capgame.tui.postmortem_worker import PostmortemWorker
-from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import BACK_KEY, Keys, Options, named
-from capgame.tui.theme import Appearance
 from capgame.words import later, say
 
 

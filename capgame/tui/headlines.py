@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container
 from dataclasses import replace
 
-from capgame.draw.side import HOLD_NOTHING
+from capgame.draw.panels import HOLD_NOTHING
 from capgame.game.session import Session
 from capgame.moments.race import Race
 from capgame.moves.move import Move
@@ -16,9 +16,9 @@ from capgame.moves.verbs import HOME, VERBS, Argument
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import view
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion
-from capgame.tui.bridge import LiveRun
+from capgame.tui.background import Projector
+from capgame.tui.clock import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
-from capgame.tui.projector import Projector
 from capgame.words import joined, later, say
 
 BACK, AGAIN, HINT = (

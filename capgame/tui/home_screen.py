@@ -95,7 +95,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
             self.post_message(Brief(self._campaign.level.id))  # named: keys that come after this one may mark another
 
     def action_build(self) -> None:
-        from capgame.tui.playground.begin_screen import begin_screen
+        from capgame.tui.playground_screen import begin_screen
 
         self.app.switch_screen(begin_screen(self.game))
 
@@ -105,7 +105,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self.app.switch_screen(RoadScreen())
 
     def action_own(self) -> None:
-        from capgame.tui.playground.begin_screen import OwnScreen
+        from capgame.tui.playground_screen import OwnScreen
 
         self.app.switch_screen(OwnScreen(self.game.progress))
 

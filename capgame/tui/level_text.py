@@ -25,7 +25,7 @@ from capgame.errors import BadInput, plain
 from capgame.levels.guide import Help, Mistake, help_at, instant_at, place_of
 from capgame.levels.level import Level
 from capgame.levels.open_file import STAND_INS, Manuscript, OpenFile
-from capgame.tui.theme import Appearance
+from capgame.tui.painting import Appearance
 from capgame.words import joined, later, say
 
 INDENT = 2

@@ -24,9 +24,9 @@ from capgame.levels.catalogue import find, puzzles
 from capgame.levels.level import Level
 from capgame.moments.race import Opponent
 from capgame.tui.attempt import Start
+from capgame.tui.background import PostmortemWorker
 from capgame.tui.campaign import FIRST, Campaign
 from capgame.tui.events import Brief, CodePasted, Edit, GoOn, Play, PlayTonight, ShiftOver, TryOut
-from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.words import later, say
 
@@ -323,7 +323,7 @@ class Navigation:
     async def edit(self, message: Edit) -> None:
         before, self.desk = self.desk, message.desk
         if message.desk is None:
-            from capgame.tui.playground.begin_screen import OwnScreen
+            from capgame.tui.playground_screen import OwnScreen
 
             self.campaign = self._own
             await self._go(OwnScreen(self._progress))

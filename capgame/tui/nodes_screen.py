@@ -19,7 +19,7 @@ from textual.binding import Binding
 from capgame import nodes
 from capgame.draw.canvas import Canvas, Ink, Meta
 from capgame.draw.nodes import PAGES, Scene, draw_help, draw_nodes
-from capgame.draw.space_time import STEPS_US
+from capgame.draw.sequence import STEPS_US
 from capgame.levels.catalogue import find
 from capgame.nodes import Playback, Recording, Report
 from capgame.records.progress import Progress, saves_folder

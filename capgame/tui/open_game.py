@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from textual.screen import Screen
 
@@ -23,6 +24,9 @@ from capgame.tui.game_screen import Game
 from capgame.tui.platform import Platform, site_of
 from capgame.tui.settings import options_of, set_outside
 from capgame.tui.terminal import crashed, end_soon, heard
+
+if TYPE_CHECKING:
+    from capgame.levels.open_file import OpenFile
 
 WARM_AFTER_S = 5.0  # the first screen is there, and no shift is over yet
 
@@ -88,3 +92,34 @@ async def _until_it_ends(app: CapgameApp) -> None:
     with heard(loop, lambda code: app.exit(code, code)):
         await app.run_async()
     warming.cancel()
+
+
+# ── The way into the author's screen.
+
+
+def edit(file: OpenFile, *, saves: str | None = None, ink: str = "", follows: bool = False) -> int:
+    """Open a file on this terminal; the exit code is the answer."""
+    from capgame.tui.author_screen import AuthorScreen
+
+    options = options_of(ink=Ink(ink) if ink else None)
+    progress = Progress(saves_folder(saves))
+    return run(CapgameApp(find(FIRST), progress, options=options, desk=AuthorScreen(file, follows=follows)))
+
+
+# ── The way into the playground from outside the game.
+
+
+def build(text: str, *, saves: str | None = None, ink: str = "") -> int:
+    """Begin with a level's text; empty: ask for a cluster. The exit code is the answer."""
+    from capgame.playground.cluster_form import of_one_night
+    from capgame.playground.drafts import Stage
+    from capgame.tui.playground_screen import begin_screen, playground
+
+    options, progress = options_of(ink=Ink(ink) if ink else None), Progress(saves_folder(saves))
+    stage = Stage(of_one_night(text)) if text else None
+    return run(
+        CapgameApp(
+            find(FIRST), progress, options=options,
+            first=lambda game: begin_screen(game) if stage is None else playground(game, stage),
+        )
+    )  # fmt: skip

@@ -24,8 +24,8 @@ from capgame.telling.preview import Fact
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Attempt
 from capgame.tui.clipboard import paste
+from capgame.tui.clock import READ_US
 from capgame.tui.events import CodePasted
-from capgame.tui.frames import READ_US
 from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing

@@ -20,14 +20,13 @@ from capgame.draw.sequence import draw_sequence_page
 from capgame.levels.level import Level
 from capgame.moments.past import Moment
 from capgame.moments.race import Race
-from capgame.telling.comparison import BothView
+from capgame.telling.comparison import BothView, WithCause, with_each_cause
 from capgame.telling.diagram import SequencesView, SequenceView
-from capgame.telling.other_nights import WithCause, with_each_cause
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view, told_alone
+from capgame.tui.background import PostmortemWorker
 from capgame.tui.events import Brief, GoHome, GoOn, Play
 from capgame.tui.game_screen import LongPageScreen, PageScreen, Size
 from capgame.tui.past_screen import Played
-from capgame.tui.postmortem_worker import PostmortemWorker
 from capgame.tui.settings import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, Keys
 from capgame.words import later, say
 
@@ -283,7 +282,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
 
 # ── What is known of a run that is over. Other runs of the same night tell more of it, and a worker process plays them
-# (`postmortem_worker.py`).
+# (`background.py`).
 
 
 class Findings:

@@ -16,8 +16,8 @@ import capgame.tui
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.settings_page import SettingRow, draw_settings
 from capgame.tui.game_screen import GameScreen, PageScreen, Size
+from capgame.tui.painting import DAY, NIGHT
 from capgame.tui.settings import BACK_KEY, CLOCK, HELP_KEY, LOOK, Keys, Setting, Settings, cap, movable
-from capgame.tui.theme import DAY, NIGHT
 from capgame.words import catalogue, later, listed, say, spoken
 
 SETTINGS = "settings"  # the screen's name
@@ -192,7 +192,7 @@ def key_uses() -> dict[str, str]:
 
 @cache
 def _key_uses(_language: str) -> dict[str, str]:
-    for module in pkgutil.walk_packages(capgame.tui.__path__, "capgame.tui."):
+    for module in pkgutil.iter_modules(capgame.tui.__path__, "capgame.tui."):
         if module.name.endswith("screen"):
             import_module(module.name)
     from capgame.tui.shift_screen import ShiftScreen

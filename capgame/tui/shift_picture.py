@@ -13,6 +13,7 @@ from capgame.draw.canvas import Canvas, Rect
 from capgame.draw.cells import pad
 from capgame.draw.look import CommandLine, Look, Motion, Planned
 from capgame.draw.map import StillMap
+from capgame.draw.panels import draw_drawer, draw_side, draw_top
 from capgame.draw.shift import (
     TALL,
     WIDE,
@@ -26,18 +27,14 @@ from capgame.draw.shift import (
     shift_parts,
     too_small,
 )
-from capgame.draw.side import draw_drawer, draw_side
 from capgame.draw.time_axis import draw_timeline
-from capgame.draw.top import draw_top
 from capgame.telling.shift_view import Headline, ShiftView, Suggestion
-from capgame.tui.bridge import LiveRun
+from capgame.tui.clock import LiveRun, Stop
 from capgame.tui.headlines import LiveView, gone, headline, lost
 from capgame.tui.orders import Orders
-from capgame.tui.painting import Painting, straight
+from capgame.tui.painting import Appearance, Painting, straight
 from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.settings import HELP_KEY, Keys
-from capgame.tui.stops import Stop
-from capgame.tui.theme import Appearance
 from capgame.words import joined, later, say, without_last_sentence
 
 PARTS = ("top", "map", "side", "headline", "timeline", "breaks", "moves", "command", "keys", "small")

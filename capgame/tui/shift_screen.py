@@ -31,18 +31,16 @@ from capgame.moves.verbs import VERBS
 from capgame.records.progress import Progress
 from capgame.telling.shift_view import Headline, ShiftView, Suggestion
 from capgame.tui.attempt import Attempt, Start, standing
-from capgame.tui.bridge import LiveRun
+from capgame.tui.clock import LiveRun, spend_rest, told
 from capgame.tui.events import Brief, GoHome, Play, ShiftOver
-from capgame.tui.frames import spend_rest, told
 from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView, gone
 from capgame.tui.orders import Orders
-from capgame.tui.painting import hit_of
+from capgame.tui.painting import Appearance, hit_of
 from capgame.tui.past_screen import Played
 from capgame.tui.picking import Doing
 from capgame.tui.settings import Options
 from capgame.tui.shift_picture import INSPECT, TYPED_LEAST, ScreenState, ShiftPicture
-from capgame.tui.theme import Appearance
 from capgame.values.units import SECOND_US
 from capgame.words import later, prose, say
 

@@ -16,14 +16,13 @@ from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import standing, unprojected
 from capgame.telling.shift_view import Headline, ShiftView
 from capgame.tui.attempt import Attempt
-from capgame.tui.bridge import Bridge
+from capgame.tui.background import Projector
+from capgame.tui.clock import Bridge, Stops
 from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
-from capgame.tui.projector import Projector
 from capgame.tui.settings import HELP_KEY, Keys, Options
 from capgame.tui.shift_picture import ScreenState, ShiftPicture
 from capgame.tui.shift_screen import Playback, is_probed
-from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US
 from capgame.week import Week, day_name
 from capgame.words import later, say

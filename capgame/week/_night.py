@@ -17,7 +17,7 @@ from capgame.game.console import TOO_SOON, Operator, offered
 from capgame.game.score import Tally
 from capgame.game.session import Ledger, Session
 from capgame.game.setting import choose
-from capgame.levels.night import PageCall
+from capgame.levels.level import PageCall
 from capgame.moves.attention import Attention
 from capgame.moves.move import parse_now
 from capgame.nemesis.words import Fault

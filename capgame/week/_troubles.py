@@ -15,8 +15,8 @@ from functools import cache
 from typing import NamedTuple, TypeVar
 
 from capgame.game.setting import topology
+from capgame.levels.catalogue import load_bytes
 from capgame.levels.level import Level, RateStep
-from capgame.levels.load import load_bytes
 from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.words import Fault
 from capgame.sim.streams import Draw, Streams, below

@@ -19,8 +19,7 @@ from capgame.game.conclusion import project
 from capgame.game.headless import script_of
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import every
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import every, load_file
 from capgame.moments.keeper import keeper_of
 from capgame.sim.stepped import step
 

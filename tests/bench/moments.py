@@ -18,15 +18,14 @@ from yardstick import beside, best
 
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import every
+from capgame.levels.catalogue import every, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.moments.keeper import Copies, picture
 from capgame.moments.past import Moment
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Rewind
+from capgame.tui.clock import Stops
 from capgame.tui.settings import Options
-from capgame.tui.stops import Stops
 
 # Promised: a moment's p95, all memory, and when one can go on.
 MOST = {"moment_ms": 150, "megabytes": 100, "go_on_at_once_s": 0.5}

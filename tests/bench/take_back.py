@@ -23,7 +23,8 @@ from capgame.levels.catalogue import every
 from capgame.levels.level import Level
 from capgame.moves.legal import every as every_move
 from capgame.tui import attempt as rewind
-from capgame.tui import bridge, shift_screen
+from capgame.tui import clock as bridge
+from capgame.tui import shift_screen
 
 LOOKS_S, PRESS_S, NEAR_THE_END_US = 1.0, 0.15, 3_000_000
 

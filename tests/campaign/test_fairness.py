@@ -6,7 +6,7 @@ from many import level_names, some
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
-from capgame.levels.night import rings
+from capgame.levels.level import rings
 from capgame.lint.tries import SOON_US
 from capgame.sim.stepped import run
 from capgame.telling.advice import cannot_win

@@ -13,8 +13,7 @@ from many import level_names, some
 from capgame.game.headless import rerun_play
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level, Play
-from capgame.lint.branches import carry_out
-from capgame.lint.tries import Trial, claims_of, trial_of
+from capgame.lint.tries import Trial, carry_out, claims_of, trial_of
 
 LEVELS = Path(__file__).parent.parent / "levels"
 # By authors who had only `levels/README.md`, with what no shipped level has: one-way cuts, a bridge, a witness, lag.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.chair.puzzle import Puzzle, Script, puzzle_of
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 
 HEAD = """\
 capgame: 1

@@ -11,8 +11,7 @@ from quotes import Heard, is_not, quote
 from capgame.chair.puzzle import ANY, as_level, attack, puzzle_of
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text
 
 WATCH, CUT = "{at: 3s, clock: n1, drift: -80%}", "{at: 4s, cut: n1 | *}"
 

@@ -14,8 +14,7 @@ from capgame.chair.puzzle import attack, puzzle_of
 from capgame.cli.app import run
 from capgame.errors import BadInput, NotVerified
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find, puzzles
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text, puzzles
 from capgame.records.code import decode, encode
 from capgame.records.verification import Unverified, verify
 

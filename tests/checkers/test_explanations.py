@@ -13,8 +13,8 @@ from capgame.checkers.explain import explain
 from capgame.checkers.models import MODELS
 from capgame.checkers.picture import describe
 from capgame.checkers.verdict import Budget, Kind
+from capgame.cli.check_report import slice_lines
 from capgame.draw.canvas import Ink
-from capgame.report.history_text import slice_lines
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "explained"
 

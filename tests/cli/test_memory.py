@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 import pytest
 from quotes import Heard, quote
 
-from capgame.cli import check, registries
+from capgame.cli import check, reference
 from capgame.cli.app import run
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"
@@ -98,7 +98,7 @@ def test_no_command_crashes_with_the_exit_code_of_an_answer(error, code: int, mo
     def act(_: object) -> int:
         raise error
 
-    monkeypatch.setattr(registries, "LEVELS_COMMAND", replace(registries.LEVELS_COMMAND, act=act))
+    monkeypatch.setattr(reference, "LEVELS_COMMAND", replace(reference.LEVELS_COMMAND, act=act))
     assert run(["levels"]) == code
     said = capsys.readouterr().err
     assert ("Traceback" in said) == (code == 70)

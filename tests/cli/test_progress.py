@@ -8,8 +8,8 @@ from unittest import mock
 
 import pytest
 
-from capgame.cli import progress_bar
-from capgame.cli.progress_bar import Bar, Waiting
+from capgame.cli import output
+from capgame.cli.output import Bar, Waiting
 
 
 class Stream(io.StringIO):
@@ -24,8 +24,8 @@ class Stream(io.StringIO):
 @pytest.fixture
 def stderr_is(monkeypatch):
     """What puts a stream in the place of standard error; pytest has its own there until the test itself begins."""
-    monkeypatch.setattr(progress_bar, "PATIENCE_S", 0)
-    monkeypatch.setattr(progress_bar, "EVERY_S", 0)
+    monkeypatch.setattr(output, "PATIENCE_S", 0)
+    monkeypatch.setattr(output, "EVERY_S", 0)
     monkeypatch.setenv("TERM", "xterm")
 
     def put(terminal):
@@ -79,7 +79,7 @@ def test_a_bar_never_goes_back(stderr_is, monkeypatch):
     """More runs may turn out to be needed than were foreseen, and what was known already tells of none."""
     stderr_is(terminal=True)
     shown = mock.MagicMock()
-    monkeypatch.setattr(progress_bar, "_of_many", lambda *_: shown)
+    monkeypatch.setattr(output, "_of_many", lambda *_: shown)
     with Bar("levels", 3) as bar:
         bar.done("remembered")
         bar.tell("first-cut", 9, 10)

@@ -59,7 +59,7 @@ def test_the_host_that_was_named_is_ours_and_so_is_a_level_in_a_file(
         async with TestClient(TestServer(server.app())) as client:
             assert (await client.get("/", headers={"Host": f"{host}:{port}"})).status == 200
 
-    monkeypatch.setattr("capgame.cli.serve.every", lambda _: ())
+    monkeypatch.setattr("capgame.cli.hosting.every", lambda _: ())
     monkeypatch.setattr("capgame.web.server.serve", serve)
     assert run(["serve", "--host", "class.example", "--level", str(mine), "--saves", str(tmp_path)]) == 0
     said, keys = capsys.readouterr().out, Players(tmp_path / "class").keys

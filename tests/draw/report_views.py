@@ -10,10 +10,9 @@ from typing import Any
 from results import made
 
 from capgame.draw.canvas import Canvas, Ink
-from capgame.draw.help import help_page
 from capgame.draw.home import draw_home
 from capgame.draw.look import Look
-from capgame.draw.page import draw_long_page
+from capgame.draw.page import draw_long_page, help_page
 from capgame.draw.postmortem import draw_postmortem
 from capgame.game.headless import Frontier, left_alone
 from capgame.game.result import Result

@@ -7,9 +7,9 @@ import capgame
 from capgame.draw.canvas import BRAILLE, TWINS, Ink
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_keys
-from capgame.tui.playground.begin_screen import WAYS
+from capgame.tui.painting import caps_in
+from capgame.tui.playground_screen import WAYS
 from capgame.tui.settings import HOME_KEY
-from capgame.tui.theme import caps_in
 
 
 def strings(path):

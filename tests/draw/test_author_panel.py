@@ -9,12 +9,11 @@ import pytest
 from golden import hold
 from shift_views import first_cut, look
 
-from capgame.draw.author import draw_author
+from capgame.draw.author import Alone, AuthorView, LintView, draw_author
 from capgame.draw.canvas import Ink
 from capgame.levels.catalogue import find
 from capgame.levels.guide import Mistake
 from capgame.lint.tries import Finding
-from capgame.telling.author_view import Alone, AuthorView, LintView
 from capgame.telling.postmortem_view import CeilingPart
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw" / "author.txt"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.draw.look import Look
-from capgame.draw.side import draw_copies
+from capgame.draw.panels import draw_copies
 from capgame.telling.shift_view import NodeView
 from capgame.words import say
 

@@ -10,7 +10,7 @@ from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
 from capgame.game.session import Session
 from capgame.game.setting import choose, workload_of
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.sim.stepped import step
 from capgame.strategies import STRATEGIES
 from capgame.telling.scene import view

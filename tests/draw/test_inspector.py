@@ -5,7 +5,7 @@ from __future__ import annotations
 from shift_views import fork, look
 
 from capgame.draw.canvas import Rect
-from capgame.draw.side import draw_inspector
+from capgame.draw.panels import draw_inspector
 
 
 def test_a_log_stands_above_that_of_the_leader_whose_history_counts() -> None:

@@ -10,8 +10,8 @@ from capgame.draw.canvas import Canvas
 from capgame.draw.cells import clip_middle
 from capgame.draw.look import Look
 from capgame.draw.palette import NIGHT
+from capgame.draw.panels import draw_top
 from capgame.draw.shift import draw_keys
-from capgame.draw.top import draw_top
 
 
 def test_a_long_name_keeps_the_end_by_which_it_differs():

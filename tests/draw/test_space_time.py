@@ -7,7 +7,7 @@ from contextlib import closing
 
 from capgame.draw.canvas import Ink, Rect
 from capgame.draw.look import Look
-from capgame.draw.space_time import draw_space_time
+from capgame.draw.sequence import draw_space_time
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.causal_past import SpaceTime, space_time

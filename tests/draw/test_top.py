@@ -10,7 +10,7 @@ import pytest
 from shift_views import first_cut, look, two_products
 
 from capgame.draw.canvas import Canvas
-from capgame.draw.top import draw_top
+from capgame.draw.panels import draw_top
 from capgame.moments.race import OLD, Rival, Sample
 from capgame.telling.shift_view import BudgetView, ShiftView
 

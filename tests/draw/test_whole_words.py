@@ -12,7 +12,7 @@ from capgame.draw.canvas import Canvas, Ink, Rect
 from capgame.draw.look import Look
 from capgame.draw.palette import NIGHT
 from capgame.draw.postmortem import draw_postmortem
-from capgame.draw.space_time import draw_space_time
+from capgame.draw.sequence import draw_space_time
 from capgame.draw.time_axis import draw_course
 from capgame.levels.catalogue import find
 from capgame.moments.causal_past import SpaceTime

@@ -9,7 +9,7 @@ import pytest
 from many import seeds
 from timelines import MS, S, Shift, random_shift
 
-from capgame.game.ceilings import Asked, Ceiling, Ceilings, Reach, Segment, ceilings
+from capgame.game.refusals import Asked, Ceiling, Ceilings, Reach, Segment, ceilings
 
 N3 = ("n1", "n2", "n3")
 FAR = {("us", "us"): 1 * MS, ("eu", "eu"): 1 * MS, ("us", "eu"): 40 * MS, ("eu", "us"): 40 * MS}

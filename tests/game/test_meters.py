@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.game.meters import Burn, Meters, Second
+from capgame.game.judge import Burn, Meters, Second
 from capgame.game.refusals import Fate, fate
 from capgame.game.score import Tally, amounts
 from capgame.history.operation import Completion, Operation

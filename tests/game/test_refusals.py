@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.game.ceilings import Ceiling
-from capgame.game.refusals import Cause, causes
+from capgame.game.refusals import Cause, Ceiling, causes
 from capgame.history.operation import Completion, Operation
 from capgame.words import say
 from capgame.workloads import WORKLOADS

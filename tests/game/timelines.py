@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from random import Random
 
-from capgame.game.ceilings import Asked, Segment
+from capgame.game.refusals import Asked, Segment
 
 MS = 1_000
 S = 1_000_000

@@ -21,8 +21,7 @@ from capgame.draw.cells import drawn
 from capgame.errors import CapgameError, plain
 from capgame.game.headless import run_level
 from capgame.history.read import read as read_history
-from capgame.levels.catalogue import find, shipped_folder
-from capgame.levels.load import load_bytes
+from capgame.levels.catalogue import find, load_bytes, shipped_folder
 from capgame.records.code import read as read_replay
 from capgame.records.progress import FILE, Progress
 from capgame.records.recordings import recordings

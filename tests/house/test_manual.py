@@ -13,8 +13,8 @@ from command import capgame
 from golden import hold
 from quotes import quote
 
-from capgame.cli.manual import manual_page, narrow, topics
-from capgame.levels.editor_schema import rows
+from capgame.cli.reference import manual_page, narrow, topics
+from capgame.levels.guide import rows
 from capgame.words import speak
 
 ROOT = Path(__file__).parents[2]

@@ -7,8 +7,7 @@ from pathlib import Path
 import pytest
 
 from capgame.errors import BadInput
-from capgame.levels.catalogue import every, find
-from capgame.levels.load import load_bytes, load_text
+from capgame.levels.catalogue import every, find, load_bytes, load_text
 
 FIRST = find("first-cut")
 

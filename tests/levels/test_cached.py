@@ -6,7 +6,7 @@ import pickle
 import pytest
 
 from capgame import sealed
-from capgame.levels import load
+from capgame.levels import catalogue as load
 from capgame.levels.catalogue import find
 
 

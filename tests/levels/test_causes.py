@@ -10,8 +10,8 @@ from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
-from capgame.levels.load import load_file, load_text
-from capgame.levels.night import NIGHTS, as_if, night, nights_with, pages, play_on
+from capgame.levels.catalogue import load_file, load_text
+from capgame.levels.level import NIGHTS, as_if, night, nights_with, pages, play_on
 from capgame.lint.linter import Remembered, lint
 from capgame.playground.cluster_form import of_one_night
 from capgame.pool.pool import ThisProcess

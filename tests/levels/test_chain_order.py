@@ -10,7 +10,7 @@ from quotes import quote
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.setting import choose, geography
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 

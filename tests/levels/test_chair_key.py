@@ -7,9 +7,9 @@ from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.setting import topology
+from capgame.levels.catalogue import load_text
 from capgame.levels.chair_key import fills, price_of
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 
 TEXT = """\
 capgame: 1

@@ -11,7 +11,7 @@ from ruamel.yaml import YAML
 
 from capgame.cli.app import run
 from capgame.levels.catalogue import begin
-from capgame.levels.editor_schema import editor_schema, table
+from capgame.levels.guide import editor_schema, table
 
 LEVELS = Path(__file__).parents[2] / "levels"
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")

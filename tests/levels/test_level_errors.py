@@ -11,7 +11,7 @@ import pytest
 from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
-from capgame.levels.load import load_bytes, load_text
+from capgame.levels.catalogue import load_bytes, load_text
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 GOLDEN = Path(__file__).parent.parent / "golden" / "level-errors.txt"

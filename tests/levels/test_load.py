@@ -12,9 +12,9 @@ from quotes import is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.levels import catalogue
+from capgame.levels.catalogue import load_file, load_text
 from capgame.levels.expect import Expectation
 from capgame.levels.level import Level, RateStep
-from capgame.levels.load import load_file, load_text
 from capgame.words import say
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")

@@ -6,8 +6,7 @@ import re
 
 from quotes import refusal
 
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text
 
 
 def test_locks_without_a_resource_are_refused() -> None:

@@ -10,9 +10,8 @@ from quotes import Heard, is_not, quote, refusal
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
-from capgame.levels.catalogue import begin
-from capgame.levels.load import load_text
-from capgame.levels.night import as_written, is_open, night, opens, rings
+from capgame.levels.catalogue import begin, load_text
+from capgame.levels.level import as_written, is_open, night, opens, rings
 from capgame.levels.playtest import load_playtest
 from capgame.levels.reading import hash_of
 from capgame.lint.tries import try_play

@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.levels.catalogue import find
-from capgame.levels.level import Page
-from capgame.levels.night import pages
+from capgame.levels.level import Page, pages
 
 FIRST_CUT = find("first-cut")
 

@@ -9,7 +9,7 @@ from quotes import quote
 
 from capgame.errors import BadInput
 from capgame.game.setting import geography
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.values.quorum import Ring
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from capgame.cli.app import run
+from capgame.levels.catalogue import load_text
 from capgame.levels.expect import Expectation
-from capgame.levels.load import load_text
 from capgame.levels.playtest import load_playtest
 from capgame.lint.criteria import RULES
 from capgame.lint.linter import fast

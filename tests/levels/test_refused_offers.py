@@ -9,8 +9,8 @@ from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.setting import choose
+from capgame.levels.catalogue import load_text
 from capgame.levels.checks import object_of
-from capgame.levels.load import load_text
 from capgame.strategies import STRATEGIES
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")

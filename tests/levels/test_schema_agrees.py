@@ -18,8 +18,8 @@ from jsonschema import Draft7Validator, ValidationError
 from ruamel.yaml import YAML
 
 from capgame.errors import BadInput
-from capgame.levels.editor_schema import editor_schema, rows
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
+from capgame.levels.guide import editor_schema, rows
 from capgame.levels.workload_key import COMMON, HOT
 from capgame.workloads import WORKLOADS
 

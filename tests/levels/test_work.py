@@ -5,7 +5,7 @@ from quotes import Heard, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.levels.reading import events_of, operations_of
 from capgame.words import say
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
-from capgame.levels.load import load_file
-from capgame.lint import branches
+from capgame.levels.catalogue import load_file
+from capgame.lint import tries as branches
 from capgame.lint.tries import Trial, trial
 
 LEVEL = load_file(Path(__file__).parent / "small.yaml")

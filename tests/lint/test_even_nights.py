@@ -8,10 +8,9 @@ from quotes import Heard, quote
 from results import made
 
 from capgame.levels.catalogue import find
-from capgame.lint.branches import Found
 from capgame.lint.criteria import evenness, robust
 from capgame.lint.linter import Lint, Remembered
-from capgame.lint.tries import Trial, TrialOutcome, elsewhere, reference, trial_of
+from capgame.lint.tries import Found, Trial, TrialOutcome, elsewhere, reference, trial_of
 from capgame.pool.pool import ThisProcess
 
 LEVEL = find("first-cut")

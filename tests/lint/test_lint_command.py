@@ -15,8 +15,7 @@ import pytest
 from quotes import Heard, quote
 
 from capgame.cli.app import run
-from capgame.levels.catalogue import begin, find
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import begin, find, load_file
 from capgame.words import say
 
 ROOT = Path(__file__).parents[2]

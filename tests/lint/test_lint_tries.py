@@ -12,10 +12,8 @@ from quotes import is_not, quote
 from results import made
 
 from capgame.errors import BadInput, Undecided
-from capgame.levels.catalogue import find
-from capgame.levels.level import Lesson, Level, Page, Play
-from capgame.levels.load import load_text
-from capgame.levels.night import night, rings
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.level import Lesson, Level, Page, Play, night, rings
 from capgame.lint.criteria import RULES
 from capgame.lint.linter import Remembered, lint
 from capgame.lint.tries import (

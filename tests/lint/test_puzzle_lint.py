@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
-from capgame.levels.rewrite import Line, rewritten
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.open_file import Line, rewritten
 from capgame.levels.yaml_reader import read_yaml
-from capgame.lint.linter import Remembered, lint
-from capgame.lint.puzzles import Audit, skeleton_keys
+from capgame.lint.linter import Audit, Remembered, lint, skeleton_keys
 from capgame.pool.pool import ThisProcess
 
 SOUND = find("one-answer")

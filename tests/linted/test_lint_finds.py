@@ -10,7 +10,7 @@ import pytest
 from many import some
 from quotes import Heard, quote
 
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.lint.linter import Remembered, Report, lint
 from capgame.pool.pool import Processes
 from capgame.words import say

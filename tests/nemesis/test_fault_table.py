@@ -11,9 +11,9 @@ import pytest
 from capgame.cli.app import run
 from capgame.draw.canvas import TWINS
 from capgame.draw.time_axis import MARKS
-from capgame.levels.editor_schema import editor_schema
-from capgame.levels.load import load_text
-from capgame.levels.night import NOTICE_US, pages
+from capgame.levels.catalogue import load_text
+from capgame.levels.guide import editor_schema
+from capgame.levels.level import NOTICE_US, pages
 from capgame.nemesis.cuts import Topology
 from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.sentences import label, sentence

@@ -15,7 +15,7 @@ from capgame.draw.look import Look
 from capgame.draw.nodes import PAGES, Scene, draw_nodes
 from capgame.levels.catalogue import find
 from capgame.records.progress import Progress
-from capgame.tui.frames import HandClock
+from capgame.tui.clock import HandClock
 from capgame.tui.game import CapgameApp
 from capgame.tui.nodes_screen import NodesScreen
 from capgame.tui.settings import Options

@@ -11,9 +11,8 @@ from quotes import Heard, quote, refusal
 
 from capgame.game.conclusion import conclude
 from capgame.game.session import Session
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
-from capgame.levels.night import rings
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.level import rings
 from capgame.levels.value_types import read_slug
 from capgame.moves.move import parse_now
 from capgame.playground.cluster_form import (
@@ -34,9 +33,8 @@ from capgame.playground.promises import finished, name_of, proven, told
 from capgame.sim.stepped import step
 from capgame.strategies import STRATEGIES
 from capgame.tui.platform import Platform
-from capgame.tui.playground.forms import FaultForm, SetupForm, said_of
-from capgame.tui.playground.sheet import Sheet
-from capgame.tui.playground.workshop import SaveForm, Saving, taken_out
+from capgame.tui.playground_forms import FaultForm, SetupForm, Sheet, said_of
+from capgame.tui.workshop import SaveForm, Saving, taken_out
 from capgame.values.units import SECOND_US
 
 CUT = {"at": "3s", "for": "2s", "cut": "leader | *"}

@@ -12,7 +12,7 @@ import pytest
 from quotes import quote
 
 from capgame.cli.app import run
-from capgame.cli.jobs import pool_of
+from capgame.cli.run_options import pool_of
 from capgame.pool.pool import Lost, Pool, Processes, ThisProcess, in_order
 
 ONCE = """

@@ -7,7 +7,7 @@ from functools import cache
 from world import TEXT, WORKLOADS
 
 from capgame.game.headless import run_level
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.report.film import Camera, Shot
 from capgame.telling.postmortem_view import Summary
 

@@ -17,10 +17,9 @@ import capgame
 from capgame.draw.canvas import Canvas
 from capgame.draw.palette import NIGHT
 from capgame.game.headless import run_level
-from capgame.report.card import card
-from capgame.report.cast import cast
+from capgame.report.exports import card, cast
 from capgame.report.film import Camera, Shot
-from capgame.report.svg import svg
+from capgame.report.frontier_chart import svg
 from capgame.report.text import postmortem
 from capgame.telling.postmortem_view import Summary
 

@@ -17,15 +17,12 @@ from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, OneSecond
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import find, load_file
 from capgame.moves.move import MoveFate
 from capgame.records.capreplay import write
 from capgame.records.code import decode
-from capgame.report.card import _served, card
-from capgame.report.cast import cast
+from capgame.report.exports import _served, card, cast, markdown, text
 from capgame.report.film import Camera, Shot, shift_page
-from capgame.report.markdown import markdown, text
 from capgame.report.text import page
 
 pytestmark = pytest.mark.usefixtures("replayed_once")

@@ -18,8 +18,7 @@ from capgame.draw.palette import CAP_NIGHT, NIGHT
 from capgame.draw.shift import draw_shift
 from capgame.game.headless import frontier, run_level
 from capgame.levels.catalogue import find
-from capgame.report.frontier_text import frontier_svg
-from capgame.report.svg import svg
+from capgame.report.frontier_chart import frontier_svg, svg
 from capgame.telling.scene import view
 
 pytestmark = pytest.mark.usefixtures("replayed_once")

@@ -9,7 +9,7 @@ from results import made
 from capgame.errors import BadInput
 from capgame.records.recordings import Recording
 from capgame.records.verification import Judged, ranked
-from capgame.report.ranking_page import page
+from capgame.report.html import ranking_page as page
 
 
 def judged(name: str, score: int) -> Judged:

@@ -16,7 +16,7 @@ from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.pool.pool import ThisProcess
 from capgame.records.progress import Progress
 from capgame.tui.author_screen import AuthorScreen
-from capgame.tui.frames import HandClock
+from capgame.tui.clock import HandClock
 from capgame.tui.game import CapgameApp
 from capgame.tui.level_text import LevelText
 from capgame.tui.shift_screen import ShiftScreen

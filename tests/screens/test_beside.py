@@ -25,10 +25,9 @@ from capgame.levels.catalogue import find
 from capgame.moments.keeper import Question
 from capgame.pool.pool import ThisProcess
 from capgame.sim.stepped import step
+from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.events import ShiftOver
 from capgame.tui.headlines import LiveView
-from capgame.tui.postmortem_worker import PostmortemWorker
-from capgame.tui.projector import KeeperProcess, Projector
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import Paint, ShiftRenderer
 from capgame.tui.terminal import FILE

@@ -10,8 +10,8 @@ from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.palette import NIGHT
 from capgame.draw.shift import draw_keys
 from capgame.tui.home_screen import HomeScreen, keys_at
-from capgame.tui.playground.begin_screen import PlaygroundScreen
-from capgame.tui.theme import caps_in
+from capgame.tui.painting import caps_in
+from capgame.tui.playground_screen import PlaygroundScreen
 
 
 def test_clicks_lead_into_the_playground_home_and_out(tmp_path):

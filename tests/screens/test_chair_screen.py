@@ -15,9 +15,8 @@ from textual import events
 
 from capgame.errors import BadInput
 from capgame.game.setting import topology
-from capgame.levels.catalogue import puzzles
+from capgame.levels.catalogue import load_text, puzzles
 from capgame.levels.chair_key import fills
-from capgame.levels.load import load_text
 from capgame.records.progress import Progress
 from capgame.records.road import keep, won
 from capgame.telling.chair_view import road_view
@@ -27,7 +26,7 @@ from capgame.tui.chair_screen import ChairScreen, RoadScreen
 from capgame.tui.events import CodePasted, TryOut
 from capgame.tui.game import CapgameApp
 from capgame.tui.home_screen import HomeScreen
-from capgame.tui.playground.begin_screen import PlaygroundScreen
+from capgame.tui.playground_screen import PlaygroundScreen
 from capgame.tui.postmortem_screen import SequenceScreen
 from capgame.tui.shift_screen import ShiftScreen
 

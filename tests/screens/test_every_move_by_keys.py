@@ -14,7 +14,7 @@ from quotes import quote
 from capgame.game.console import check_move
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.moves.move import Move, parse_move
 from capgame.moves.verbs import VERBS
 from capgame.sim.stepped import step

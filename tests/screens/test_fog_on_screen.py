@@ -7,7 +7,7 @@ from pathlib import Path
 
 from players import Player, playing
 
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.moves.verbs import VERBS
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")

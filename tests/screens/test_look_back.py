@@ -13,8 +13,7 @@ from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.game.setting import Setting, choose
-from capgame.levels.catalogue import begin, find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import begin, find, load_text
 from capgame.moments.keeper import FromTheStart, Question
 from capgame.moments.past import Past
 from capgame.moments.race import Race
@@ -22,14 +21,14 @@ from capgame.moves.verbs import VERBS
 from capgame.records.code import decode, encode
 from capgame.tui import code_screen
 from capgame.tui.attempt import Rewind
+from capgame.tui.background import KeeperProcess, Pictures
+from capgame.tui.clock import Stops
 from capgame.tui.events import GoOn, Play
 from capgame.tui.past_screen import PastScreen, Played, TakeOver
 from capgame.tui.picking import Doing
 from capgame.tui.postmortem_screen import PostmortemScreen
-from capgame.tui.projector import KeeperProcess, Pictures
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.tui.stops import Stops
 
 S = 1_000_000
 # The First Cut in a sixth of its time: every picture of these tests is a run played again.

@@ -10,7 +10,7 @@ import pytest
 from players import playing
 
 from capgame.tui.game import CapgameApp
-from capgame.tui.playground.begin_screen import smallest
+from capgame.tui.playground_screen import smallest
 
 
 def test_a_screen_is_painted_when_it_is_first_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -15,7 +15,7 @@ from capgame.records.progress import Progress
 from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
-from capgame.tui.playground.begin_screen import OwnScreen, PlaygroundScreen
+from capgame.tui.playground_screen import OwnScreen, PlaygroundScreen
 
 
 def written(folder: Path) -> Path:

@@ -11,8 +11,7 @@ from players import Player, playing
 from quotes import quote
 from textual.screen import Screen
 
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import find, load_file
 from capgame.playground.cluster_form import added, without
 from capgame.playground.cluster_form import begin as begin_text
 from capgame.playground.drafts import Stage
@@ -20,8 +19,8 @@ from capgame.tui.attempt import Rewind
 from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
-from capgame.tui.playground.begin_screen import PlaygroundScreen, playground, smallest
-from capgame.tui.playground.sheet import SheetScreen
+from capgame.tui.playground_forms import SheetScreen
+from capgame.tui.playground_screen import PlaygroundScreen, playground, smallest
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.words import say
 

@@ -13,9 +13,8 @@ from quotes import Heard, quote
 from results import made
 
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
-from capgame.levels.night import nights_with
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.level import nights_with
 from capgame.records.chat import told as in_a_chat
 from capgame.records.progress import Progress, join
 from capgame.records.recordings import recordings
@@ -25,7 +24,7 @@ from capgame.telling.evidence import told
 from capgame.telling.scene import view
 from capgame.telling.shared_code import judged
 from capgame.tui.campaign import Campaign
-from capgame.tui.frames import READ_US
+from capgame.tui.clock import READ_US
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.words import say
 

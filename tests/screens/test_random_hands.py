@@ -24,9 +24,8 @@ from textual.keys import key_to_character
 
 from capgame.chair.puzzle import attack
 from capgame.draw.canvas import Ink
-from capgame.levels.catalogue import begin, find
+from capgame.levels.catalogue import begin, find, load_text
 from capgame.levels.guide import proof
-from capgame.levels.load import load_text
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.pool.pool import Processes, ThisProcess
 from capgame.records.code import encode

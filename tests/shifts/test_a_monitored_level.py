@@ -11,8 +11,8 @@ from world import watched
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
+from capgame.levels.catalogue import load_bytes, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_bytes, load_text
 from capgame.sim.monitor import console_seat
 from capgame.sim.stepped import run
 from capgame.telling.briefing_view import briefing_view

@@ -10,8 +10,7 @@ from quotes import Heard, quote
 
 from capgame.game.headless import Run, run_level
 from capgame.game.refusals import Fate, fate
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import find, load_file
 from capgame.nemesis.words import Fault
 from capgame.telling.causes import _said_of
 from capgame.telling.story import Context, sequences

@@ -6,8 +6,7 @@ import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 
 from capgame.errors import BadInput
-from capgame.game.claims import Claims
-from capgame.game.headless import run_level
+from capgame.game.headless import Claims, run_level
 from capgame.levels.catalogue import find
 from capgame.words import say
 

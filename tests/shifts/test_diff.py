@@ -12,12 +12,12 @@ from quotes import Heard, quote
 from results import made
 
 from capgame.cli.app import run
+from capgame.cli.replay import _did
 from capgame.game.headless import run_level
 from capgame.game.result import Result
 from capgame.levels.catalogue import find
 from capgame.records.capreplay import write
 from capgame.records.code import encode
-from capgame.report.diff_text import _did
 from capgame.telling.comparison import diff
 from capgame.words import say
 

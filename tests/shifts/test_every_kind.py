@@ -8,7 +8,7 @@ import pytest
 
 from capgame.checkers.verdict import Kind
 from capgame.game.headless import run_level
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 
 PAGE = """
 capgame: 1

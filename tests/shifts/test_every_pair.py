@@ -11,8 +11,8 @@ from quotes import Heard, quote
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.history.operation import Completion
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.strategies import STRATEGIES
 from capgame.workloads import WORKLOADS
 

@@ -11,7 +11,7 @@ from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
 from capgame.game.session import LATE_US, LOOK_US, Session
 from capgame.game.setting import choose
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.telling.shift_view import NodeView, ShiftView

@@ -8,13 +8,12 @@ from pathlib import Path
 import pytest
 
 from capgame.errors import BadInput
-from capgame.game.claims import Claims
 from capgame.game.conclusion import conclude
-from capgame.game.headless import run_level
+from capgame.game.headless import Claims, run_level
 from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.load import load_bytes, load_text
+from capgame.levels.catalogue import load_bytes, load_text
 from capgame.nemesis.words import FAULTS
 from capgame.sim.stepped import run
 from capgame.telling.scene import view

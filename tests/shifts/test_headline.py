@@ -10,8 +10,8 @@ from quotes import Heard, quote
 from world import edition, level, watched
 
 from capgame.game.session import Session
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.words import say

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import Run, run_level
-from capgame.levels.load import load_file, load_text
+from capgame.levels.catalogue import load_file, load_text
 
 LEVELS = Path(__file__).parent.parent / "levels"
 LEVEL = load_file(LEVELS / "leased-bank.yaml")

@@ -12,7 +12,7 @@ from quotes import Heard, quote
 
 from capgame.game.headless import Run, run_level
 from capgame.history.operation import Completion, Operation
-from capgame.levels.load import load_file, load_text
+from capgame.levels.catalogue import load_file, load_text
 from capgame.words import say
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")

@@ -12,11 +12,10 @@ from capgame.game.headless import Run, run_level
 from capgame.game.setting import choose
 from capgame.history.operation import Completion
 from capgame.levels.catalogue import find
-from capgame.levels.level import Level, ScoreRules
-from capgame.levels.night import decided
+from capgame.levels.level import Level, ScoreRules, decided
 from capgame.nemesis.words import Fault
 from capgame.strategies.knob import Sin
-from capgame.telling.plan import Fates, cut_off, down, outlooks
+from capgame.telling.briefing_view import Fates, cut_off, down, outlooks
 from capgame.words import say
 
 S = 1_000_000

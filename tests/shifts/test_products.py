@@ -13,10 +13,9 @@ from quotes import quote
 
 from capgame.cli.app import run as run_command
 from capgame.errors import BadInput
-from capgame.game.claims import Claims
-from capgame.game.headless import Run, run_level
+from capgame.game.headless import Claims, Run, run_level
 from capgame.game.setting import choose
-from capgame.levels.load import load_file, load_text
+from capgame.levels.catalogue import load_file, load_text
 from capgame.records.capreplay import write
 from capgame.records.code import encode, read
 from capgame.records.verification import verify

@@ -20,8 +20,7 @@ from capgame.cli.replay import named
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.result import Result
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.pool.pool import Lost, ThisProcess
 from capgame.records import verification
 from capgame.records.capreplay import write

@@ -13,8 +13,7 @@ from quotes import Heard, is_not, quote, verbatim
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import Run, run_level
 from capgame.game.result import RULES
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.records import capreplay
 from capgame.records.capreplay import BYTES_MAX, Replay, claims_of, parse, write
 from capgame.records.verification import Unverified, verify

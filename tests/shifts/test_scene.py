@@ -6,7 +6,7 @@ import pytest
 from quotes import Heard, quote
 from world import watched
 
-from capgame.draw.side import end_of, find_fork
+from capgame.draw.panels import end_of, find_fork
 from capgame.errors import plain
 from capgame.game.headless import run_level
 from capgame.game.session import Session

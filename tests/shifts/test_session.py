@@ -12,8 +12,7 @@ from world import level, played
 
 from capgame.game.headless import Run, frontier, in_process, left_alone, run_level
 from capgame.game.score import score
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.words import say
 
 S = 1_000_000

@@ -11,8 +11,8 @@ from world import level
 
 from capgame.game.session import Session
 from capgame.game.setting import choose
+from capgame.levels.catalogue import load_file, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_file, load_text
 from capgame.sim.stepped import step
 from capgame.telling.preview import preview
 from capgame.telling.scene import view

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from capgame.game.headless import Run, run_level
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 
 LEVEL = """
 capgame: 1

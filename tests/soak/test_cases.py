@@ -8,7 +8,7 @@ import pytest
 
 from capgame.chair.claim import BREAKS
 from capgame.game.setting import choose, workload_of
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.levels.reading import hash_of
 from capgame.moves.verbs import VERBS
 from capgame.nemesis.words import FAULTS

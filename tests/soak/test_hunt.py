@@ -14,7 +14,7 @@ from quotes import Heard, is_not, quote
 
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import load_file
 from capgame.pool.pool import Processes
 from capgame.soak.dice import draw_case
 from capgame.soak.findings import file_of, spell, told, written

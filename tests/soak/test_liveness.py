@@ -9,8 +9,8 @@ from quotes import Heard, quote
 
 from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.moves.move import parse_timed
 from capgame.nemesis.words import Fault
 from capgame.soak.trial import STUCK, Recovery, carry_out, recovery_of, stuck, with_moves

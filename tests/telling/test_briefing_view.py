@@ -15,8 +15,7 @@ from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin
-from capgame.telling.briefing_view import about, briefing_view
-from capgame.telling.plan import paper_page
+from capgame.telling.briefing_view import about, briefing_view, paper_page
 from capgame.words import say
 
 FIRST, ROOMS, ODD = find("first-cut"), find("two-rooms"), find("odd-one-out")

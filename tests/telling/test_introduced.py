@@ -6,8 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from capgame.levels.acts import Novelty, NoveltyKind, introduced
-from capgame.levels.catalogue import find
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import find, load_file
 from capgame.moves.verbs import VERBS
 from capgame.telling.briefing_view import NEW_MOST, briefing_view
 

@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 
 from capgame.game.headless import run_level
-from capgame.levels.load import load_bytes
-from capgame.levels.night import pages
+from capgame.levels.catalogue import load_bytes
+from capgame.levels.level import pages
 from capgame.telling.scene import view
+from capgame.tui.clock import Stops
 from capgame.tui.settings import options_of
-from capgame.tui.stops import Stops
 from capgame.words import say
 
 S = 1_000_000

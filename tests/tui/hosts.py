@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 
 from textual.app import App
 
-from capgame.tui.bridge import Bridge
+from capgame.tui.clock import Bridge
 
 
 class Host(App[None]):

@@ -19,9 +19,8 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
-from capgame.tui.bridge import Bridge, LiveRun
+from capgame.tui.clock import Bridge, LiveRun, Stops
 from capgame.tui.settings import Options
-from capgame.tui.stops import Stops
 
 FIRST_CUT = replace(find("first-cut"), duration_us=30_000_000)
 MOVES = ("route eu n1", "route eu home", "route us n2", "route eu n3", "route us home", "route eu n2")

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from capgame.tui import frames
-from capgame.tui.frames import FrameClock
+from capgame.tui import clock as frames
+from capgame.tui.clock import FrameClock
 
 
 def test_a_late_frame_does_not_put_off_the_next(monkeypatch: pytest.MonkeyPatch) -> None:

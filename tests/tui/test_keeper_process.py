@@ -13,7 +13,7 @@ from capgame.game.conclusion import project
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.keeper import Question
-from capgame.tui.projector import KeeperGone, KeeperProcess
+from capgame.tui.background import KeeperGone, KeeperProcess
 
 
 def test_an_interrupt_is_the_games_to_answer() -> None:

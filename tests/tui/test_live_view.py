@@ -6,8 +6,8 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.sim.stepped import step
+from capgame.tui.background import KeeperProcess, Projector
 from capgame.tui.headlines import LiveView
-from capgame.tui.projector import KeeperProcess, Projector
 from capgame.words import say
 
 S = 1_000_000

@@ -4,7 +4,7 @@ from rich.segment import Segment
 from rich.style import Style
 from textual.color import Color
 
-from capgame.tui.theme import IN_ONE_INK
+from capgame.tui.painting import IN_ONE_INK
 
 PAPER, INK, BLUE = "#f6f4ef", "#171c23", "#a5b1c8"
 

@@ -11,7 +11,7 @@ from capgame.levels.catalogue import find
 from capgame.sim.stepped import step
 from capgame.tui.briefing_screen import Planning
 from capgame.tui.campaign import Campaign
-from capgame.tui.frames import STEP_US, step_on
+from capgame.tui.clock import STEP_US, step_on
 
 
 def test_a_step_ends_where_a_message_is_half_way() -> None:

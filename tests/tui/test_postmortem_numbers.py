@@ -21,9 +21,9 @@ from once import replayed_once  # noqa: F401 - a fixture
 from players import playing
 from quotes import Heard, quote
 
-from capgame.draw.ending import DIGITS
 from capgame.draw.look import Look
 from capgame.draw.postmortem import draw_postmortem
+from capgame.draw.score_page import DIGITS
 from capgame.game.headless import run_level
 from capgame.game.result import Result, as_json
 from capgame.levels.catalogue import find

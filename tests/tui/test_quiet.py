@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find_edition
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import find_edition, load_text
 from capgame.sim.stepped import step
 from capgame.tui.shift_screen import is_quiet
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from types import SimpleNamespace
 
-from capgame.tui.frames import spend_rest
+from capgame.tui.clock import spend_rest
 
 FOREVER = float("inf")
 

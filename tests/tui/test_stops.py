@@ -5,10 +5,10 @@ from __future__ import annotations
 from types import SimpleNamespace
 from typing import Any
 
-from capgame.levels.night import PageCall
+from capgame.levels.level import PageCall
 from capgame.moves.attention import Attention
+from capgame.tui.clock import Stops
 from capgame.tui.settings import Options
-from capgame.tui.stops import Stops
 
 S = 1_000_000
 

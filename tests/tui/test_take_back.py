@@ -15,7 +15,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moves.move import parse_move
 from capgame.tui.attempt import Attempt
-from capgame.tui.bridge import Bridge
+from capgame.tui.clock import Bridge
 from capgame.tui.settings import Options
 from capgame.words import say
 

@@ -12,8 +12,8 @@ from harness import GOLDEN
 import capgame.game.service
 from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run, run_level
+from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_text
 from capgame.sim.node import on
 from capgame.sim.requests import Ok, Reply, Write
 from capgame.strategies.strategy import Resource

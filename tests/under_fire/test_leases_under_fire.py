@@ -13,7 +13,7 @@ import pytest
 from fire import FIVE, SECOND, Ground, Outcome, climate, played_out, storm
 
 from capgame.game.setting import choose
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text
 from capgame.strategies.primary_backup import PrimaryBackup
 
 GROUND = Ground(regions=FIVE, duration_us=40 * SECOND)

@@ -11,8 +11,7 @@ from command import capgame
 
 from capgame.cli.app import COMMANDS, run
 from capgame.draw.cells import width_of
-from capgame.levels.catalogue import shipped_folder
-from capgame.levels.load import load_text
+from capgame.levels.catalogue import load_text, shipped_folder
 
 HAN = re.compile("[\u4e00-\u9fff]")
 STALE = """{:process 0, :type :invoke, :f :write, :value 1}

@@ -13,7 +13,7 @@ import pytest
 
 from capgame import words
 from capgame.cli import translations
-from capgame.cli.language import chosen
+from capgame.cli.app import language_chosen
 from capgame.errors import BadInput
 from capgame.pool.pool import Processes
 from capgame.records.progress import Progress
@@ -72,29 +72,29 @@ def test_flag_then_variable_then_setting_then_locale(tmp_path: Path, monkeypatch
     line = ["levels", "--saves", str(tmp_path)]
     for name, value in (("LC_ALL", "zh_CN.UTF-8"), ("LANGUAGE", ""), ("CAPGAME_LANG", "")):
         monkeypatch.setenv(name, value)
-    assert chosen(line) == (ZH, line)
+    assert language_chosen(line) == (ZH, line)
     Progress(tmp_path).choose(settings={"language": "en"})
-    assert chosen(line) == ("en", line)
+    assert language_chosen(line) == ("en", line)
     monkeypatch.setenv("CAPGAME_LANG", "zh")
-    assert chosen(line) == (ZH, line)
-    assert chosen(["--lang=en", *line]) == chosen([*line, "--lang", "en"]) == ("en", line)
+    assert language_chosen(line) == (ZH, line)
+    assert language_chosen(["--lang=en", *line]) == language_chosen([*line, "--lang", "en"]) == ("en", line)
 
 
 @pytest.mark.parametrize(
     "line", ["run first-cut --json", "--ink ascii", "--ink=ascii", "rank a --csv b", "completion bash"]
 )
 def test_scripts_and_the_ascii_ink_get_english(line: str) -> None:
-    assert chosen([*line.split(), "--lang", "zh"]) == ("en", line.split())
+    assert language_chosen([*line.split(), "--lang", "zh"]) == ("en", line.split())
 
 
 def test_what_is_meant_for_another_program_stays() -> None:
-    assert chosen(["test", "--", "--lang", "go"]) == ("en", ["test", "--", "--lang", "go"])
+    assert language_chosen(["test", "--", "--lang", "go"]) == ("en", ["test", "--", "--lang", "go"])
 
 
 @pytest.mark.parametrize("line", [["--lang", "klingon"], ["--lang"], ["--lang="]])
 def test_a_language_that_there_is_not_is_refused(line: list[str]) -> None:
     with pytest.raises(BadInput, match="name one: en or zh_CN"):
-        chosen(line)
+        language_chosen(line)
 
 
 @pytest.mark.parametrize("save", ["{", "[]", '{"player": {"settings": {"language": ["zh_CN"]}}}'])
@@ -102,7 +102,7 @@ def test_a_strange_save_names_no_language(save: str, tmp_path: Path, monkeypatch
     monkeypatch.setenv("CAPGAME_LANG", "")
     monkeypatch.setenv("LC_ALL", "C")
     (tmp_path / "progress.json").write_text(save)
-    assert chosen(["--saves", str(tmp_path)])[0] == "en"
+    assert language_chosen(["--saves", str(tmp_path)])[0] == "en"
 
 
 def test_a_worker_speaks_the_language_of_whoever_asks() -> None:

@@ -23,7 +23,7 @@ DONE = (
     "cli/check_report.py",
     "cli/output.py",
     "report/text.py",
-    "report/markdown.py",
+    "report/exports.py",
     "records/verification.py",
     "telling/*.py",
     "game/refusals.py",

@@ -1,28 +1,37 @@
-"""`capgame serve`: the game in browsers, for a class or a team."""
+"""The game on other machines: `capgame serve` for a class or a team, `site` as static files, and `save`."""
 
 from __future__ import annotations
 
 import argparse
 import asyncio
+import shlex
 import socket
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from platformdirs import user_cache_path
+
 from capgame.cli import arguments
 from capgame.cli.arguments import Argument, Command
+from capgame.cli.output import complain, read_text, write_text
 from capgame.cli.run_options import folders
 from capgame.draw.cells import pad
-from capgame.errors import BadInput, CapgameError, Problem
+from capgame.errors import BadInput, CapgameError, Problem, nearest, plain
 from capgame.game.setting import choose
 from capgame.levels.catalogue import STDIN, every, find
-from capgame.records.progress import saves_folder
+from capgame.levels.level import Level
+from capgame.playground.archive import archive_of, take_in, told
+from capgame.records.links import Link
+from capgame.records.progress import BYTES_MAX, Progress, document_in, saves_folder
+from capgame.site import write_site
 from capgame.values.units import whole_number
 from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.web.players import Evening, Keys
+
 
 HERE, PORT = "127.0.0.1", 8000
 EVERYWHERE, LOOPBACK = {"0.0.0.0", "::"}, {HERE, "localhost", "::1"}
@@ -33,7 +42,7 @@ USUAL = {"http": ":80", "https": ":443"}  # ports that browsers leave out
 ONLY_HERE = later("cli.serve-only-here")
 BY_NAME = later("cli.serve-by-name")
 EXTRA = later("cli.serve-extra")
-ARGUMENTS = (
+SERVE_ARGUMENTS = (
     Argument("--host", later("usage.serve-host", here=HERE), "ADDRESS"),
     Argument("--port", later("usage.serve-port", port=PORT), "N"),
     Argument("--url", later("usage.serve-url"), "URL"),
@@ -46,11 +55,11 @@ ARGUMENTS = (
     arguments.SAVES,
     arguments.LEVELS,
 )
-EXAMPLES = ("capgame serve", "capgame serve --host 0.0.0.0 --level first-cut --seed-per")
-ABOUT = (later("usage.serve-about"),)
+SERVE_EXAMPLES = ("capgame serve", "capgame serve --host 0.0.0.0 --level first-cut --seed-per")
+SERVE_ABOUT = (later("usage.serve-about"),)
 
 
-def act(options: argparse.Namespace) -> int:
+def act_serve(options: argparse.Namespace) -> int:
     """Until Ctrl-C."""
     try:
         from capgame.web.players import Players
@@ -137,4 +146,114 @@ def _links(keys: Keys, url: str, hint: str) -> str:
     return "\n".join(pad(what, 17) + link for what, link in rows) + say("cli.serve-end", hint=hint)
 
 
-SERVE_COMMAND = Command(ARGUMENTS, EXAMPLES, act, ABOUT)
+SERVE_COMMAND = Command(SERVE_ARGUMENTS, SERVE_EXAMPLES, act_serve, SERVE_ABOUT)
+
+
+# ── `capgame site`: the whole game as a folder of static files, for any web server.
+
+TITLE, TITLE_MOST = "capgame", 100
+LOCAL = "http://127.0.0.1:8000/"
+ARGUMENTS = (
+    Argument("DIR", later("usage.site-folder")),
+    Argument("--level", later("usage.site-level"), "FILE", many=True),
+    Argument("--title", later("usage.site-title", title=TITLE), "TEXT"),
+    Argument("--runtime", later("usage.site-runtime"), "DIR"),
+)
+EXAMPLES = ("capgame site public", 'capgame site public --level my-level.yaml --title "CS 425"')
+ABOUT = (later("usage.site-about"),)
+
+
+def act_site(options: argparse.Namespace) -> int:
+    folder, title, levels = Path(options.dir).expanduser(), _title(options.title), _levels(options.level)
+    runtime = Path(options.runtime or user_cache_path("capgame", appauthor=False) / "runtime").expanduser()
+    try:
+        size = write_site(folder, title, levels, runtime, complain)
+    except OSError as error:
+        raise CapgameError(plain(f"{error.filename or folder}: {error.strerror or error}")) from None
+    links = [Link(puzzle=level.id) if level.chair else Link(level=level.id) for level in levels]
+    print(plain(say("site.written", folder=folder, megabytes=size / 1e6)))
+    print(plain(f"  python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(folder))}"))
+    for link in (Link(), *links):
+        print(f"  {link.at(LOCAL)}")
+    return 0
+
+
+def _title(text: str | None) -> str:
+    title = (text or TITLE).strip()
+    if not title or len(title) > TITLE_MOST or plain(title) != title or "\n" in title:
+        raise BadInput(Problem("--title", title, say("site.title", most=TITLE_MOST), say("site.title-advice")))
+    return title
+
+
+def _levels(names: list[str]) -> list[Level]:
+    """A link names a level by its id, so no two may have the same."""
+    found: dict[str, Level] = {}
+    for name in names:
+        level = find(name)
+        if level.shipped:
+            continue  # it is there anyway
+        if found.setdefault(level.id, level).hash != level.hash or _is_shipped(level.id):
+            raise BadInput(Problem("id", level.id, say("site.own-id"), say("site.own-id-advice"), name))
+    return list(found.values())
+
+
+def _is_shipped(level: str) -> bool:
+    try:
+        return find(level).shipped
+    except BadInput:
+        return False
+
+
+SITE_COMMAND = Command(ARGUMENTS, EXAMPLES, act_site, ABOUT)
+
+
+# ── `capgame save`: progress and playgrounds as one file, to take them to another machine.
+
+WAYS = ("export", "import")
+STDOUT = "-"
+SAVE_ARGUMENTS = (
+    Argument("export|import", later("usage.save-way")),
+    Argument("FILE", later("usage.save-file")),
+    arguments.SAVES,
+)
+SAVE_EXAMPLES = ("capgame save export mine.json", "capgame save import mine.json")
+
+
+def act(options: argparse.Namespace) -> int:
+    way = options.export_or_import
+    if way not in WAYS:
+        raise BadInput(Problem("save", way, say("cli.export-or-import"), nearest(way, WAYS)))
+    progress = Progress(saves_folder(options.saves))
+    if progress.warning:
+        complain(progress.warning)
+    if way == "export":
+        _export(progress, options.file)
+    else:
+        take_in(progress, read_text(options.file, "save", BYTES_MAX), options.file)
+        print(told(progress, progress.folder))
+    return 0
+
+
+def _export(progress: Progress, file: str) -> None:
+    text = archive_of(progress)
+    if file == STDOUT:
+        print(text, end="")
+    else:
+        if not _is_free(Path(file)):
+            advice = say("cli.export-advice")
+            raise BadInput(Problem("save", file, say("cli.an-export-file"), advice))
+        write_text(file, "save", [text])
+        print(told(progress, file))
+
+
+def _is_free(path: Path) -> bool:
+    """Whether nothing is lost if an export is written there: what is no save may be somebody's only copy."""
+    try:
+        if not path.is_file() or not path.stat().st_size:
+            return True
+        return path.stat().st_size <= BYTES_MAX and document_in(path.read_bytes()) is not None
+    except OSError:
+        return True  # who writes it says why it cannot be
+
+
+SAVE_COMMAND = Command(SAVE_ARGUMENTS, SAVE_EXAMPLES, act)

@@ -1,18 +1,51 @@
-"""A canvas as a self-contained SVG: no font is fetched, no script runs, and every cell stands where it stood.
-
-Blocks, hatches, braille dots and box-drawing are drawn as shapes, because fonts disagree about them; other text is
-set cell by cell in whatever monospaced font the reader has.
-"""
+"""The frontier of a level, drawn and as text: every offer left alone on one seed, uptime against truth, in points."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from xml.sax.saxutils import escape
+from html import escape
 
-from capgame.draw.canvas import Canvas, Run
+from capgame.draw.canvas import Canvas, Ink, Rect, Run
 from capgame.draw.cells import cells
+from capgame.draw.frontier import draw_frontier
+from capgame.draw.palette import CAP_NIGHT, NIGHT
+from capgame.game.headless import Frontier
+from capgame.levels.level import Level
+from capgame.report.text import percent
+from capgame.telling.postmortem_view import FrontierPoint, PointKind
+from capgame.words import prose, say
 
-WIDTH, HEIGHT = 10, 20  # of a cell
+FRONTIER_WIDTH, HEIGHT = 72, 24
+IN_TEXT = 18  # rows, so that a table has room above
+
+
+def frontier_svg(level: Level, found: Frontier) -> str:
+    return svg(_drawn(level, found, HEIGHT, Ink.FULL), CAP_NIGHT["foreground"], CAP_NIGHT["background"])
+
+
+def frontier_text(level: Level, found: Frontier, *, ascii_only: bool = False) -> str:
+    return _drawn(level, found, IN_TEXT, Ink.ASCII if ascii_only else Ink.LINE).text()
+
+
+def _drawn(level: Level, found: Frontier, height: int, ink: Ink) -> Canvas:
+    canvas = Canvas(FRONTIER_WIDTH, height, NIGHT, ink)
+    canvas.rule(1, 0, FRONTIER_WIDTH - 2, prose(level.title).upper(), say("pages.left-alone", seed=found.seed))
+    points = [
+        FrontierPoint(offer.offer, offer.uptime.points, offer.truth.points, PointKind.ALONE) for offer in found.offers
+    ]
+    promised = tuple(percent(ppm / 1_000_000) for ppm in (level.score.uptime_ppm, level.score.truth_ppm))
+    draw_frontier(
+        canvas, Rect(1, 2, FRONTIER_WIDTH - 2, height - 3), points, level.score.stars, (promised[0], promised[1])
+    )
+    return canvas
+
+
+# ── A canvas as a self-contained SVG: no font is fetched, no script runs, and every cell stands where it stood.
+#
+# Blocks, hatches, braille dots and box-drawing are drawn as shapes, because fonts disagree about them; other text is
+# set cell by cell in whatever monospaced font the reader has.
+
+WIDTH, SVG_HEIGHT = 10, 20  # of a cell
 FONT = "DejaVu Sans Mono, Menlo, Consolas, Noto Sans Mono CJK SC, PingFang SC, Microsoft YaHei, monospace"
 SIZE = 16
 BASELINE = 15
@@ -41,7 +74,7 @@ DOTS = ((0x01, 0, 0), (0x02, 0, 1), (0x04, 0, 2), (0x40, 0, 3), (0x08, 1, 0), (0
 
 def svg(canvas: Canvas, foreground: str, background: str) -> str:
     """The whole canvas; the two colours are for cells that have none."""
-    width, height = canvas.width * WIDTH, canvas.height * HEIGHT
+    width, height = canvas.width * WIDTH, canvas.height * SVG_HEIGHT
     head = (
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}" '
         f'font-family="{FONT}" font-size="{SIZE}" xml:space="preserve">'
@@ -59,9 +92,9 @@ def _run(run: Run, x: int, y: int, foreground: str, background: str) -> Iterator
     fg, bg = run.fg or foreground, run.bg or background
     if run.reverse:
         fg, bg = bg, fg
-    left, top = x * WIDTH, y * HEIGHT
+    left, top = x * WIDTH, y * SVG_HEIGHT
     if bg != background:
-        yield f'<rect x="{left}" y="{top}" width="{run.width * WIDTH}" height="{HEIGHT}" fill="{bg}"/>'
+        yield f'<rect x="{left}" y="{top}" width="{run.width * WIDTH}" height="{SVG_HEIGHT}" fill="{bg}"/>'
     words: list[tuple[int, str]] = []
     for column, letter in enumerate(cells(run.text)):
         at = left + column * WIDTH
@@ -80,7 +113,7 @@ def _text(words: list[tuple[int, str]], top: int, fg: str, run: Run) -> Iterator
         places = " ".join(str(x) for x, _ in words)
         style = ' font-weight="bold"' if run.bold else ""
         style += ' text-decoration="underline"' if run.underline else ""
-        letters = escape("".join(glyph for _, glyph in words))
+        letters = escape("".join(glyph for _, glyph in words), quote=False)
         yield f'<text x="{places}" y="{top + BASELINE}" fill="{fg}"{style}>{letters}</text>'
 
 
@@ -88,7 +121,7 @@ def _shape(glyph: str, x: int, y: int, fg: str) -> str:
     if glyph in BLOCKS:
         return _block(BLOCKS[glyph], x, y, fg)
     if glyph in SHADES:
-        return f'<rect x="{x}" y="{y}" width="{WIDTH}" height="{HEIGHT}" fill="{fg}" opacity="{SHADES[glyph]}"/>'
+        return f'<rect x="{x}" y="{y}" width="{WIDTH}" height="{SVG_HEIGHT}" fill="{fg}" opacity="{SHADES[glyph]}"/>'
     if glyph in "▚▞":
         corners = ((0, 0), (4, 4)) if glyph == "▚" else ((4, 0), (0, 4))
         return "".join(_block((a, b, a + 4, b + 4), x, y, fg) for a, b in corners)
@@ -104,7 +137,7 @@ def _shape(glyph: str, x: int, y: int, fg: str) -> str:
 
 def _block(eighths: tuple[int, int, int, int], x: int, y: int, fg: str) -> str:
     left, top, right, bottom = eighths
-    across, down = WIDTH / 8, HEIGHT / 8
+    across, down = WIDTH / 8, SVG_HEIGHT / 8
     return (
         f'<rect x="{x + left * across:g}" y="{y + top * down:g}" width="{(right - left) * across:g}" '
         f'height="{(bottom - top) * down:g}" fill="{fg}" shape-rendering="crispEdges"/>'
@@ -112,7 +145,7 @@ def _block(eighths: tuple[int, int, int, int], x: int, y: int, fg: str) -> str:
 
 
 def _diagonal(way: str, x: int, y: int, fg: str) -> str:
-    from_y, to_y = (y + HEIGHT, y) if way == "/" else (y, y + HEIGHT)
+    from_y, to_y = (y + SVG_HEIGHT, y) if way == "/" else (y, y + SVG_HEIGHT)
     return f'<path d="M{x} {from_y}L{x + WIDTH} {to_y}" stroke="{fg}" stroke-width="1.5"/>'
 
 

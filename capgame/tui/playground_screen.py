@@ -13,22 +13,21 @@ from textual.screen import Screen
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.home import draw_own
 from capgame.errors import BadInput
-from capgame.levels.load import load_file
+from capgame.levels.catalogue import load_file
 from capgame.nemesis.words import FAULTS
 from capgame.playground.cluster_form import begin, form_of, of_one_night, why
 from capgame.playground.drafts import Drafts, OwnLevel, Stage, forget, own_levels, sees_from
 from capgame.records.progress import Progress
 from capgame.telling.shift_view import Headline
 from capgame.tui.attempt import Rewind, Start, approach
+from capgame.tui.clock import Stops
 from capgame.tui.events import GoHome, ShiftOver
 from capgame.tui.game_screen import Game, PageScreen, Size
 from capgame.tui.picking import Doing
-from capgame.tui.playground.forms import SetupForm, as_it_stood
-from capgame.tui.playground.sheet import Row, Sheet, SheetScreen
-from capgame.tui.playground.workshop import Workshop, edit_file, play_file
+from capgame.tui.playground_forms import Row, SetupForm, Sheet, SheetScreen, as_it_stood
 from capgame.tui.settings import HELP_KEY, HOME_KEY, Keys
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.tui.stops import Stops
+from capgame.tui.workshop import Workshop, edit_file, play_file
 from capgame.values.units import SECOND_US, TENTH_US, clock
 from capgame.words import later, prose, say
 

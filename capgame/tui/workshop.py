@@ -17,9 +17,8 @@ from capgame.draw.look import Look, Planned
 from capgame.draw.shift import draw_shift
 from capgame.errors import BadInput, CapgameError
 from capgame.game.result import Result
-from capgame.levels.catalogue import SUFFIX
+from capgame.levels.catalogue import SUFFIX, load_file, load_text
 from capgame.levels.level import Level
-from capgame.levels.load import load_file, load_text
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.levels.value_types import read_slug
 from capgame.moments.past import Past
@@ -30,16 +29,15 @@ from capgame.playground.drafts import Drafts, Stage, only_adds, remember, sees_f
 from capgame.playground.promises import finished, name_of, proven
 from capgame.pool.pool import Pool
 from capgame.telling.shift_view import Headline, Suggestion
+from capgame.tui import playground_forms as says
 from capgame.tui.attempt import Rewind, Start, approach
+from capgame.tui.clock import Stops
 from capgame.tui.events import Edit, TryOut
 from capgame.tui.game_screen import Game, GameScreen, LongPageScreen, Size, building_keys, help_screen
-from capgame.tui.playground import forms as says
-from capgame.tui.playground.forms import SetupForm, fault_form, said_of
-from capgame.tui.playground.sheet import Form, Row, Sheet, SheetScreen
+from capgame.tui.playground_forms import Form, Row, SetupForm, Sheet, SheetScreen, fault_form, said_of
 from capgame.tui.postmortem_screen import Findings, PostmortemScreen
 from capgame.tui.shift_picture import ScreenState
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.tui.stops import Stops
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import later, say
 

@@ -1,1 +1,0 @@
-"""The playground: a shift of one's own, built while it runs."""
