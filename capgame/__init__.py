@@ -32,7 +32,7 @@ What lives where; imports go down this list only, and what stands in one line ne
     history       operations and their record
     values        pure: units, seeds, quorums, logs, versions, registers
     pool          who makes many runs: processes of this machine, or a Dask cluster
-    aliases  edition  files  garbage  sealed
+    aliases  cache  files  garbage
                   small things that anybody may use
     errors        what can go wrong, and how it is said
     words         the sentences that people read, by id, in their language

@@ -9,48 +9,50 @@ from __future__ import annotations
 import sys
 from collections.abc import Sequence
 from importlib import import_module
-from importlib.abc import Loader
 from importlib.machinery import ModuleSpec
 from types import ModuleType
+from typing import Any, cast
 
-# Where it is now, and what of it had a module of its own until `3483796`.
+# Where it is now, and what of it has had a module of its own in the same folder.
 _NOW = {
-    "sim.capacity": "incarnation",
     "sim.clients": "group timeouts",
     "sim.cluster": "auditor geography",
-    "sim.machine": "load",
+    "sim.hardware": "clock disk",
+    "sim.machine": "capacity incarnation load",
     "sim.network": "stream",
     "sim.node": "alarm call handlers",
     "sim.stepped": "run",
+    "sim.timeline": "streams trace",
     "strategies.crdt": "crdt_types",
     "strategies.strategy": "good_day locking resource",
-    "strategies.causal.store": "clocks dependencies placement replication server",
-    "strategies.chain.chain": "admin forecast manager roles",
+    "strategies.causal.__init__": "causal sessions",
+    "strategies.causal.store": "clocks dependencies knobs messages placement replication server",
+    "strategies.chain.__init__": "admin chain forecast manager roles",
+    "strategies.chain.membership": "detector knobs register",
+    "strategies.chain.messages": "configuration",
     "strategies.chain.propagation": "extension log",
     "strategies.escrow": "escrow.cancellations escrow.escrow escrow.holdings escrow.knobs escrow.stocks",
-    "strategies.gossip.gossiper": "strategy",
-    "strategies.gossip.log": "answers messages states",
+    "strategies.gossip.__init__": "answers gossiper log messages states strategy",
     "strategies.majority": "majority.majority majority.messages majority.recovery",
+    "strategies.primary_backup.__init__": "admin backup forecast replica witness",
     "strategies.primary_backup.failover": "directory product_directory",
     "strategies.primary_backup.primary": "fallback lease",
-    "strategies.primary_backup.replica": "backup forecast witness",
-    "strategies.primary_backup.shipping": "copy log",
+    "strategies.primary_backup.shipping": "copy log messages",
+    "strategies.quorum.__init__": "admin anti_entropy forecast quorum",
     "strategies.quorum.coordinator": "placement polls replica",
     "strategies.quorum.knobs": "conflict",
-    "strategies.quorum.quorum": "admin anti_entropy forecast",
-    "strategies.quorum.store": "detector handoff",
+    "strategies.quorum.store": "detector handoff messages",
+    "strategies.raft.__init__": "admin forecast forwarding raft",
     "strategies.raft.leader": "authority progress reconfiguration replication",
-    "strategies.raft.raft": "admin forecast forwarding",
-    "strategies.raft.server": "log membership",
+    "strategies.raft.server": "candidate log membership",
     "values.crdt": "rights vector",
-    "values.quorum": "membership ring",
-    "values.seed": "seed_of_name",
+    "values.quorum": "membership merkle ring",
     "values.sequential": "bank cart counter feed lock register tickets",
-    "values.units": "paged",
+    "values.units": "paged seed seed_of_name",
     "values.version": "hybrid siblings",
 }
 ALIASES = {
-    f"capgame.{now.rpartition('.')[0]}.{earlier}": f"capgame.{now}"
+    f"capgame.{now.rpartition('.')[0]}.{earlier}": f"capgame.{now.removesuffix('.__init__')}"
     for now, names in _NOW.items()
     for earlier in names.split()
 }
@@ -72,11 +74,11 @@ class Finder:
 
     @staticmethod
     def find_spec(name: str, _path: Sequence[str] | None, _target: ModuleType | None = None) -> ModuleSpec | None:
-        return ModuleSpec(name, Alias()) if name in ALIASES else None
+        return ModuleSpec(name, cast("Any", Alias())) if name in ALIASES else None
 
 
-class Alias(Loader):
-    """A module with everything that stands in another one."""
+class Alias:
+    """A module with everything that stands in another one. No `importlib.abc.Loader`: that is slow to import."""
 
     def create_module(self, spec: ModuleSpec) -> None:
         """Python's usual one."""
@@ -90,8 +92,5 @@ class Alias(Loader):
 
 def install() -> None:
     """From now on those names can be imported."""
-    if Finder in sys.meta_path:
-        return
-    sys.meta_path.append(Finder)
-    for parent in {name.rpartition(".")[0] for name in ALIASES}:
-        vars(import_module(parent)).setdefault("__path__", [])  # a folder that has become a file
+    if Finder not in sys.meta_path:
+        sys.meta_path.append(Finder)

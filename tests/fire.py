@@ -19,7 +19,7 @@ from capgame.nemesis.swarm import FaultMix, swarm
 from capgame.nemesis.words import Fault
 from capgame.sim.monitor import Monitor
 from capgame.sim.stepped import run
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 from capgame.soak.trial import PLAY, moves_of
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import show_duration

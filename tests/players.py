@@ -24,7 +24,7 @@ from capgame.game.headless import run_level
 from capgame.game.result import Result
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
-from capgame.pool.pool import Pool, Processes
+from capgame.pool import Pool, Processes
 from capgame.records.progress import Progress
 from capgame.tui.clock import HandClock
 from capgame.tui.events import ShiftOver

@@ -11,7 +11,7 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.sim.stepped import run
 
 # Editions of shipped levels that stay as they are, whatever becomes of the levels: faults come when tests expect them.

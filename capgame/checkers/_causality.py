@@ -26,9 +26,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from capgame.checkers.referee import events
 from capgame.checkers.sentence import named
-from capgame.checkers.verdict import Budget
+from capgame.checkers.verdict import Budget, events
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import READ, WRITE
 from capgame.words import say

@@ -18,7 +18,6 @@ from collections.abc import Callable, Container, Hashable, Iterable, Iterator, M
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from capgame.checkers.referee import by_key, happened, refuted
 from capgame.checkers.sentence import (
     Context,
     acknowledged,
@@ -32,7 +31,7 @@ from capgame.checkers.sentence import (
     no_context,
     version,
 )
-from capgame.checkers.verdict import Anomaly, Kind, charge
+from capgame.checkers.verdict import Anomaly, Kind, by_key, charge, happened, refuted
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, WRITE
 from capgame.values.units import told_apart

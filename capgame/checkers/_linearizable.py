@@ -1,6 +1,6 @@
 """A history judged by the search, key by key, for any object: the verdict, whom to charge, and what was not decided.
 
-Definition, papers and complexity are those of `search.py`.
+Definition, papers and complexity are those of `order_search.py`.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from capgame.checkers.search import Call, Search, known
+from capgame.checkers.order_search import Call, Search, known
 from capgame.checkers.verdict import Anomaly, Budget, Result, Spent, Verdict
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import BLIND, CAS, READS, WRITE

@@ -37,10 +37,8 @@ from typing import Any
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
-from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, is_pair
-from capgame.checkers.referee import happened, judge, refuted, unlimited
+from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, is_pair, telling
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.stats import telling
 from capgame.checkers.sums import (
     Broken,
     Kinds,
@@ -54,7 +52,7 @@ from capgame.checkers.sums import (
     in_decimals,
     is_number,
 )
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW

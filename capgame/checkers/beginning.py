@@ -23,11 +23,10 @@ from itertools import islice, product
 from typing import Any, Final
 
 from capgame.checkers._impossible import new
-from capgame.checkers.feed_referee import is_feed
 from capgame.checkers.model import MODELS, Begins, Model
-from capgame.checkers.referee import by_key
+from capgame.checkers.register_referee import is_feed
 from capgame.checkers.sentence import listed, spelt
-from capgame.checkers.verdict import Budget, Result, Verdict
+from capgame.checkers.verdict import Budget, Result, Verdict, by_key
 from capgame.errors import BadInput, Problem, nearest
 from capgame.history.operation import Completion, Literal, Operation, Recorded
 from capgame.values.sequential import CAS, READ

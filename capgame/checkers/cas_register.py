@@ -4,8 +4,8 @@ Definition: each operation takes effect at one instant between its call and its 
 register; a write sets it; a cas (old, new) sets it to new if it was old, and else is answered that it differs.
 Paper: M. Herlihy and J. Wing, Linearizability: A Correctness Condition for Concurrent Objects, ACM TOPLAS 12(3), 1990.
 Complexity: NP-complete (P. Gibbons and E. Korach, Testing Shared Memories, SIAM J. Computing 26(4), 1997); the search
-of `search.py` is linear where it need not guess. Keys without a cas whose values are all written once are judged by
-their zones (`register_referee.py`), in O(n log n).
+of `order_search.py` is linear where it need not guess. Keys without a cas whose values are all written once are judged
+by their zones (`register_referee.py`), in O(n log n).
 
 The initial value is the source's: 0, or None where nil is what a key begins with. What a failed cas says is the
 source's business as well: it asserts that the value differed exactly if the reader gave it `no="differs"`.
@@ -20,11 +20,10 @@ from typing import Any
 from capgame.checkers import _impossible as impossible
 from capgame.checkers import register_referee
 from capgame.checkers._linearizable import unheard
-from capgame.checkers.referee import by_key, events
+from capgame.checkers.order_search import Nature, Root, Search, known
 from capgame.checkers.register_referee import makes, nature, needs, step
-from capgame.checkers.search import Nature, Root, Search, known
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Budget, Result, Verdict
+from capgame.checkers.verdict import Anomaly, Budget, Result, Verdict, by_key, events
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE

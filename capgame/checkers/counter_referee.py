@@ -29,12 +29,22 @@ from typing import Any
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
-from capgame.checkers.model import NUMBER, Begins, Model, ObjectType, Takes
-from capgame.checkers.referee import by_key, happened, judge, refuted, unlimited
+from capgame.checkers.model import NUMBER, Begins, Model, ObjectType, Takes, answers
 from capgame.checkers.sentence import Context, from_node, named, no_context, spelt, who
-from capgame.checkers.stats import answers
 from capgame.checkers.sums import Broken, Kinds, Ledger, Mark, Posting, beginning, imbalance, in_decimals, is_number
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge
+from capgame.checkers.verdict import (
+    Anomaly,
+    Budget,
+    Kind,
+    Result,
+    Verdict,
+    by_key,
+    charge,
+    happened,
+    judge,
+    refuted,
+    unlimited,
+)
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import ADD, COUNTER_READ

@@ -24,12 +24,12 @@ from capgame.checkers.durability import Ending, Finals
 from capgame.checkers.model import (
     CAS_REGISTER,
     Model,
+    Telling,
+    telling,
 )
-from capgame.checkers.referee import happened, refuted
 from capgame.checkers.sentence import listed
-from capgame.checkers.stats import Telling, telling
 from capgame.checkers.sums import in_decimals
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, happened, refuted
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS

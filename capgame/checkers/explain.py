@@ -16,22 +16,21 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from capgame.checkers import _append_kv as append_kv
+from capgame.checkers import _key_values as append_kv
 from capgame.checkers import bank_referee
 from capgame.checkers import register_referee as register_search
 from capgame.checkers._impossible import telling
-from capgame.checkers.feed_referee import is_feed, register_by_register
 from capgame.checkers.models import Model
+from capgame.checkers.order_search import ILLEGAL, NEVER, Call, known
 from capgame.checkers.picture import Happening, Lane, Slice, describe, slice_of
-from capgame.checkers.referee import happened, refuted
-from capgame.checkers.search import ILLEGAL, NEVER, Call, known
+from capgame.checkers.register_referee import is_feed, register_by_register
 from capgame.checkers.sentence import holding, named, spelt, version, who
 from capgame.checkers.sums import beginning, exact, is_number
-from capgame.checkers.verdict import Anomaly, Result
+from capgame.checkers.verdict import Anomaly, Result, happened, refuted
 from capgame.checkers.witness import WORK, Witness, witness
 from capgame.errors import Undecided
-from capgame.history.formats.steps import is_of_logs, messages
 from capgame.history.operation import TXN, Completion, Operation, Recorded, Remark
+from capgame.history.values import is_of_logs, messages
 from capgame.values.sequential import CAS, READ, READS, WRITE
 from capgame.words import say
 

@@ -9,37 +9,146 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from capgame.checkers import _append_kv as append_kv
-from capgame.checkers import _consistency as consistency
 from capgame.checkers import (
+    _collections,
+    _kafka,
+    _key_values,
     bank_referee,
+    cas_register,
     counter_referee,
     endings,
     lock_referee,
+    register_referee,
+    sequential_consistency,
     tickets_referee,
 )
+from capgame.checkers import _key_values as append_kv
+from capgame.checkers import causal_referee as causal
 from capgame.checkers import set as sets
-from capgame.checkers._jepsen import kafka, long_fork, multi_register, mutexes, queues, set_full, unique_ids
-from capgame.checkers.model import MODELS, Model, misfit
+from capgame.checkers import transactions as isolation
+from capgame.checkers.model import (
+    ANYTHING,
+    CAS_REGISTER,
+    MODELS,
+    REGISTER,
+    Begins,
+    Model,
+    ObjectType,
+    Takes,
+    is_pair,
+    misfit,
+    telling,
+)
 from capgame.checkers.sentence import listed
-from capgame.checkers.transactions import isolation
+from capgame.checkers.sequential_consistency import or_short_proof
 from capgame.checkers.verdict import Budget, Kind, Result, Verdict
-from capgame.history.formats.values import may_be_keyed
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.history.values import may_be_keyed
 from capgame.values.sequential import CAS, DIFFERS, READ, WRITE
-from capgame.words import say
+from capgame.words import later, say
+
+# ── The consistency models of registers, from linearizable down to the session guarantees. All of them take feeds for
+# the registers that they are. What each asserts, its proof and its blemishes stand at the head of the file of its
+# judge.
+
+FEED = ObjectType("feed", {"read": Takes("[post friends]", is_pair), "post": ANYTHING, "set-acl": ANYTHING})
+# A write says nothing that could be wrong; a read of nil is right, and is an answer.
+OF_REGISTERS = telling("read", lambda op: op.f in (READ, CAS), nil=True)
+
+REGISTER_MODEL = Model(
+    id="register",
+    title=later("models.register"),
+    definition=later("models.register-definition"),
+    paper="Gibbons and Korach, Testing Shared Memories, SIAM J. Computing 26(4), 1997",
+    complexity="O(n log n) if every value is written once to its key, else that of cas-register",
+    judge=register_referee.checked(register_referee.check),
+    things=(REGISTER, FEED),
+    telling=OF_REGISTERS,
+    begins=Begins.KEY_BY_KEY,
+)
+CAS_REGISTER_MODEL = Model(
+    id="cas-register",
+    title=later("models.cas-register"),
+    definition=later("models.cas-register-definition"),
+    paper="Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990; Lowe, Testing for linearizability, 2017",
+    complexity="NP-complete; linear where the search need not guess, O(n log n) on keys without a cas",
+    judge=register_referee.checked(cas_register.check),
+    things=(CAS_REGISTER, FEED),
+    telling=OF_REGISTERS,
+    workloads=("register", "config", "linearizable-register", "lin-kv"),
+    begins=Begins.KEY_BY_KEY,
+)
+SEQUENTIAL = Model(
+    id="sequential",
+    title=later("models.sequential"),
+    definition=later("models.sequential-definition"),
+    paper="Lamport, How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs, IEEE "
+    "Trans. Computers C-28, 1979",
+    complexity="NP-complete; most histories take a few rounds of O(n sessions) set operations",
+    judge=register_referee.checked(sequential_consistency.sequential_check),
+    things=(CAS_REGISTER, FEED),
+    telling=OF_REGISTERS,
+    begins=Begins.KEY_BY_KEY,
+)
+CAUSAL = Model(
+    id="causal",
+    title=later("models.causal"),
+    definition=later("models.causal-definition"),
+    paper="Bouajjani, Enea, Guerraoui and Hamza, On Verifying Causal Consistency, POPL 2017",
+    complexity="O(n sessions); if values were written twice, only what breaks it or is sequential is decided",
+    judge=register_referee.checked(or_short_proof(causal.check)),
+    things=(CAS_REGISTER, FEED),
+    telling=OF_REGISTERS,
+    workloads=("feed",),
+    begins=Begins.KEY_BY_KEY,
+)
+TRANSACTIONAL_CAUSAL = Model(
+    id="transactional-causal",
+    title=later("models.causal-snapshot"),
+    definition=later("models.causal-snapshot-definition"),
+    paper="Akkoorath et al., Cure: Strong Semantics Meets High Availability and Low Latency, ICDCS 2016",
+    complexity="O(n sessions); if values were written twice, only what breaks it is decided",
+    judge=register_referee.checked(causal.check, at_once=True),
+    things=(FEED,),
+    telling=OF_REGISTERS,
+)
+CAUSAL_CONVERGENCE = Model(
+    id="causal-convergence",
+    title=later("models.causal-plus"),
+    definition=later("models.causal-plus-definition"),
+    paper="Bouajjani, Enea, Guerraoui and Hamza, On Verifying Causal Consistency, POPL 2017",
+    complexity="O(n sessions); if values were written twice, only what breaks it or is sequential is decided",
+    judge=register_referee.checked(or_short_proof(causal.causal_convergence_check)),
+    things=(CAS_REGISTER, FEED),
+    telling=OF_REGISTERS,
+    begins=Begins.KEY_BY_KEY,
+)
+SESSIONS = Model(
+    id="sessions",
+    title=later("models.sessions"),
+    definition=later("models.sessions-definition"),
+    paper="Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994",
+    complexity="O(n sessions); if values were written twice, only what breaks it or is sequential is decided",
+    judge=register_referee.checked(or_short_proof(causal.sessions_check)),
+    things=(CAS_REGISTER, FEED),
+    telling=OF_REGISTERS,
+    begins=Begins.KEY_BY_KEY,
+)
+
+
+# ── models
 
 __all__ = ["MODELS", "Model"]
 
 _ALL = (
-    consistency.REGISTER_MODEL,
-    consistency.CAS_REGISTER_MODEL,
-    append_kv.MODEL,
-    consistency.SEQUENTIAL,
-    consistency.CAUSAL,
-    consistency.TRANSACTIONAL_CAUSAL,
-    consistency.CAUSAL_CONVERGENCE,
-    consistency.SESSIONS,
+    REGISTER_MODEL,
+    CAS_REGISTER_MODEL,
+    append_kv.APPEND_KV,
+    SEQUENTIAL,
+    CAUSAL,
+    TRANSACTIONAL_CAUSAL,
+    CAUSAL_CONVERGENCE,
+    SESSIONS,
     sets.MODEL,
     counter_referee.MODEL,
     bank_referee.MODEL,
@@ -49,18 +158,18 @@ _ALL = (
     isolation.RW_REGISTER_MODEL,
     endings.DURABILITY,
     endings.CONVERGENCE,
-    set_full.MODEL,
+    _collections.SET_FULL,
     counter_referee.PN_MODEL,
-    queues.MODEL,
-    queues.TOTAL_MODEL,
-    kafka.MODEL,
-    unique_ids.MODEL,
-    mutexes.MODEL,
-    mutexes.REENTRANT_MODEL,
-    mutexes.FENCED_MODEL,
-    mutexes.REENTRANT_FENCED_MODEL,
-    long_fork.MODEL,
-    multi_register.MODEL,
+    _collections.MODEL,
+    _collections.TOTAL_MODEL,
+    _kafka.MODEL,
+    _collections.UNIQUE_IDS,
+    lock_referee.MUTEX_MODEL,
+    lock_referee.REENTRANT_MODEL,
+    lock_referee.FENCED_MODEL,
+    lock_referee.REENTRANT_FENCED_MODEL,
+    _key_values.LONG_FORK,
+    _key_values.MULTI_REGISTER,
 )
 MODELS.update({model.id: model for model in _ALL})
 # What judges a history that says of what workload it is: a model's own name counts, unless another takes it.
@@ -69,7 +178,7 @@ OF_WORKLOAD = {id_: id_ for id_ in MODELS} | {workload: model.id for model in _A
 
 # ── What a verdict leans on: how it would be if the history were read, or judged, in another way.
 #
-# A source leaves things unsaid (`history/formats/source.py`), and one reading is taken. Where the verdict would be the
+# A source leaves things unsaid (`history/source.py`), and one reading is taken. Where the verdict would be the
 # other one, the reader is told which was taken and how to ask for the other. The same goes for a model that a system
 # never promised, where there is one that allows what was charged.
 #

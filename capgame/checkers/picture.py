@@ -15,11 +15,11 @@ from enum import StrEnum
 from typing import Any
 
 from capgame.checkers.bank_referee import is_snapshot
-from capgame.checkers.referee import happened
 from capgame.checkers.sentence import by_node, from_node, holding, instant, named, spelt, version, who
+from capgame.checkers.verdict import happened
 from capgame.errors import shorten
-from capgame.history.formats.steps import POLL, SEND, is_of_logs, messages
 from capgame.history.operation import TXN, Completion, Operation
+from capgame.history.values import POLL, SEND, is_of_logs, messages
 from capgame.values.sequential import CAS, READS
 from capgame.values.units import told_apart
 from capgame.words import joined, phrase, say

@@ -39,12 +39,11 @@ from capgame.checkers.model import (
     ELEMENTS,
     Model,
     ObjectType,
+    answers,
 )
-from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.sentence import Context, by_node, from_node, named, no_context, spelt, who
-from capgame.checkers.stats import answers
 from capgame.checkers.sums import disagreement
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CART_ADD, READ, REMOVE, VIEW, WRITE

@@ -35,8 +35,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending, Promotions, usurper
-from capgame.checkers.referee import happened, refuted
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, refuted
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
 from capgame.words import say

@@ -48,12 +48,11 @@ from capgame.checkers.model import (
     Begins,
     Model,
     ObjectType,
+    answers,
 )
-from capgame.checkers.referee import happened, judge, refuted, unlimited
 from capgame.checkers.sentence import Context, no_context
 from capgame.checkers.set import because, ended, lost, repeated, showing, split
-from capgame.checkers.stats import answers
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE

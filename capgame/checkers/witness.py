@@ -28,9 +28,8 @@ from typing import Any
 from capgame.checkers.bank_referee import far_account
 from capgame.checkers.models import Model
 from capgame.checkers.picture import describe
-from capgame.checkers.referee import happened, refuted
 from capgame.checkers.sums import beginning, is_number
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge, happened, refuted
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import CAS, READ, READS, WRITE
 from capgame.words import say

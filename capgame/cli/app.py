@@ -73,11 +73,11 @@ COMMANDS = {
 }
 MODULES = {
     "tonight": "week",
-    "break": "attack",
+    **dict.fromkeys(("soak", "break"), "hunts"),
     "frontier": "sweep",
     **dict.fromkeys(("save", "serve", "site"), "hosting"),
     **dict.fromkeys(("rank", "try", "diff"), "replay"),
-    **dict.fromkeys(("new", "schema", "playground"), "edit"),
+    **dict.fromkeys(("edit", "new", "lint", "schema", "playground"), "authoring"),
     "words": "translations",
     **dict.fromkeys(("docs", "levels", "strategies", "faults", "moves"), "reference"),
 }

@@ -18,10 +18,9 @@ from typing import Any, BinaryIO
 from capgame import garbage
 from capgame.checkers.beginning import Beginnings, judged_from
 from capgame.checkers.explain import Explanation, explain, happenings
-from capgame.checkers.model import Begins, able, expect_operations
+from capgame.checkers.model import Begins, able, expect_operations, stats, warnings
 from capgame.checkers.models import MODELS, OF_WORKLOAD, OPERATIONS_MAX, Model, otherwise
 from capgame.checkers.sentence import listed
-from capgame.checkers.stats import stats, warnings
 from capgame.checkers.sums import is_number
 from capgame.checkers.verdict import STEPS, Budget, Kind, Result, Verdict
 from capgame.checkers.witness import fewest_charges, with_one_culprit
@@ -32,10 +31,10 @@ from capgame.cli.check_report import document_of_many as all_of
 from capgame.cli.output import Waiting, complain, print_json, print_table, write_text
 from capgame.cli.play import on_terminal
 from capgame.errors import BadInput, Problem, nearest, plain
-from capgame.history.formats.edn import Reader
-from capgame.history.formats.source import Source, unpacked
+from capgame.history.edn import Reader
 from capgame.history.operation import FALSE, TRUE, Literal, Recorded
 from capgame.history.read import DEFAULT, format_named, read
+from capgame.history.source import Source, unpacked
 from capgame.values.units import whole_number
 from capgame.words import later, phrase, say
 

@@ -111,7 +111,7 @@ def _faults(_: argparse.Namespace) -> Iterable[str]:
 
 
 def _moves(_: argparse.Namespace) -> Iterable[str]:
-    from capgame.moves.verbs import VERBS
+    from capgame.moves import VERBS
 
     return VERBS
 

@@ -22,15 +22,15 @@ from capgame.errors import BadInput, CapgameError, Problem, nearest, plain
 from capgame.game.setting import choose
 from capgame.levels.catalogue import STDIN, every, find
 from capgame.levels.level import Level
-from capgame.playground.archive import archive_of, take_in, told
-from capgame.records.links import Link
+from capgame.playground.drafts import archive_of, take_in, told
 from capgame.records.progress import BYTES_MAX, Progress, document_in, saves_folder
+from capgame.records.sharing import Link
 from capgame.site import write_site
 from capgame.values.units import whole_number
 from capgame.words import later, say
 
 if TYPE_CHECKING:
-    from capgame.web.players import Evening, Keys
+    from capgame.web.server import Evening, Keys
 
 
 HERE, PORT = "127.0.0.1", 8000
@@ -62,9 +62,8 @@ SERVE_ABOUT = (later("usage.serve-about"),)
 def act_serve(options: argparse.Namespace) -> int:
     """Until Ctrl-C."""
     try:
-        from capgame.web.players import Players
         from capgame.web.served_games import ServedGames
-        from capgame.web.server import Server, serve
+        from capgame.web.server import Players, Server, serve
     except ModuleNotFoundError as error:
         if (error.name or "").startswith("capgame"):
             raise
@@ -86,7 +85,7 @@ def act_serve(options: argparse.Namespace) -> int:
 
 def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     """What is typed is refused before anybody comes."""
-    from capgame.web.players import Evening
+    from capgame.web.server import Evening
     from capgame.week import week_named
 
     if options.week is not None:

@@ -48,7 +48,7 @@ def act(options: argparse.Namespace) -> int:
 
 def _follow(options: argparse.Namespace) -> int:
     """What a link to a page says is played here; nothing is fetched. Options overrule it."""
-    from capgame.records.links import read_link
+    from capgame.records.sharing import read_link
 
     fragment = options.level.partition("#")[2]
     link = read_link(fragment)

@@ -19,7 +19,7 @@ from capgame.cli.run_options import folders
 from capgame.levels.acts import act_of
 from capgame.levels.catalogue import every, puzzles, shipped_folder
 from capgame.levels.level import Level
-from capgame.moves.verbs import VERBS, Verb
+from capgame.moves import VERBS, Verb
 from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH, Choice, Count, Duration, Knob, Switch

@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from capgame.chair.defence import shipped_puzzle, told_of
+from capgame.chair.puzzle import shipped_puzzle, told_of
 from capgame.cli import arguments, week
 from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
@@ -25,10 +25,19 @@ from capgame.game.result import Result, as_json
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.records.capreplay import BYTES_MAX, SUFFIX, Replay
-from capgame.records.chat import came
 from capgame.records.code import encode, is_code
-from capgame.records.recordings import Recording, recordings
-from capgame.records.verification import Judged, Place, Unverified, Verification, judge_all, ranked, verify
+from capgame.records.sharing import came
+from capgame.records.verification import (
+    Judged,
+    Place,
+    Recording,
+    Unverified,
+    Verification,
+    judge_all,
+    ranked,
+    recordings,
+    verify,
+)
 from capgame.report.html import ranking_page as page
 from capgame.report.spreadsheet import COLUMNS, ending, night, ranking_row, table
 from capgame.telling.comparison import Diff, Side, diff

@@ -21,13 +21,12 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.game.headless import Choices
 from capgame.levels.catalogue import STDIN, find
 from capgame.levels.level import Level, Play, night, play_on, rings
-from capgame.moves.move import parse_script, parse_timed
-from capgame.values.seed import seed_of_name
-from capgame.values.units import on_night
+from capgame.moves import parse_script, parse_timed
+from capgame.values.units import on_night, seed_of_name
 from capgame.words import later, say
 
 if TYPE_CHECKING:
-    from capgame.pool.pool import Pool
+    from capgame.pool import Pool
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +68,7 @@ def loaded(options: argparse.Namespace) -> tuple[str, ...]:
     """The names of the strategies in the user's files, which are run; before a level is read that may offer them."""
     if not options.load:
         return ()
-    from capgame.pool.pool import FIRST
+    from capgame.pool import FIRST
     from capgame.strategies.user_strategies import load_once, load_strategies
 
     found: list[str] = []
@@ -143,12 +142,12 @@ def pool_of(
 ) -> Pool:
     """`usual` is how many processes there are if nobody says (one a core), `most` how many have anything to do. Where
     one is enough it is this one, unless the runs have to be `apart`."""
-    from capgame.pool.pool import Processes, ThisProcess
+    from capgame.pool import Processes, ThisProcess
 
     if options.dask is not None:
         if options.jobs is not None:
             raise BadInput(Problem("--jobs", options.jobs, say("cli.with", other="--dask"), say("cli.dask-advice")))
-        from capgame.pool.dask_cluster import DaskCluster
+        from capgame.pool import DaskCluster
 
         return DaskCluster(options.dask)
     jobs = usual if usual is not None and options.jobs is None else arguments.jobs(options.jobs)
@@ -162,7 +161,7 @@ def pool_of(
 @contextmanager
 def as_far_as_it_comes() -> Iterator[None]:
     """Ctrl-C ends the runs, and so does a cluster that is gone: the command can still tell of those that are done."""
-    from capgame.pool.pool import Gone
+    from capgame.pool import Gone
 
     try:
         yield

@@ -20,12 +20,11 @@ from capgame.game.result import as_json
 from capgame.game.setting import find_offer
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
-from capgame.pool.pool import Pool
+from capgame.pool import Pool
 from capgame.report.frontier_chart import frontier_svg, frontier_text
 from capgame.report.spreadsheet import Together, columns, csv_line, sweep_row, together
 from capgame.report.text import percent
-from capgame.values.seed import SAYABLE
-from capgame.values.units import whole_number
+from capgame.values.units import SAYABLE, whole_number
 from capgame.words import later, say
 
 FORMAT = "capgame-sweep-1"

@@ -24,8 +24,7 @@ from capgame.cli.output import complain, print_json, read_text, write_text
 from capgame.draw.cells import hang
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, nearest, plain
 from capgame.nodes import Line, Plan, Recording, Report, Script
-from capgame.values.seed import sayable
-from capgame.values.units import whole_number
+from capgame.values.units import sayable, whole_number
 from capgame.words import later, say
 
 if TYPE_CHECKING:
@@ -246,7 +245,7 @@ def _nemeses(flag: str, text: str) -> tuple[str, ...]:
 
 
 def _levels(flag: str, text: str) -> tuple[str, ...]:
-    from capgame.checkers.transactions.isolation import LEVELS, OTHER_NAMES
+    from capgame.checkers.transactions import LEVELS, OTHER_NAMES
 
     return tuple(_one_of(flag, word, [*LEVELS, *OTHER_NAMES]) for word in _listed(text) or [text])
 

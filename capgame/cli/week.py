@@ -20,9 +20,9 @@ from capgame.cli.play import ink_named, on_terminal
 from capgame.cli.run_options import as_far_as_it_comes, pool_of
 from capgame.draw.cells import hang
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, plain
-from capgame.pool.pool import in_order
+from capgame.pool import in_order
 from capgame.records.calendar import day_named
-from capgame.records.recordings import Recording, told_apart
+from capgame.records.verification import Recording, told_apart
 from capgame.report.html import document, escaped
 from capgame.report.spreadsheet import csv_line
 from capgame.values.units import whole_number

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from capgame.draw.canvas import ENTER, Canvas, Ink
 from capgame.draw.palette import NIGHT, Palette
-from capgame.moments.race import Rival
+from capgame.moments.past import Rival
 from capgame.telling.shift_view import FlightView, Headline, ShiftView
 from capgame.words import later
 

@@ -25,7 +25,7 @@ from capgame.draw.look import Look
 from capgame.draw.palette import Palette
 from capgame.draw.sequence import STEPS_US, draw_sequence, draw_space_time, sequence_rows
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
-from capgame.moments import causal_past
+from capgame.moments import keeper
 from capgame.nodes import Finding, Line, Moment, Op, Playback, Report, Trail, seconds
 from capgame.telling import diagram
 from capgame.words import joined, say, term
@@ -317,12 +317,10 @@ def _space_time_page(canvas: Canvas, scene: Scene, _: Moment, look: Look) -> Non
     asked = servers if 2 * len(servers) < canvas.width // COLUMN else [scene.focus]
     groups = {node: say("nodes.clients-of", node=node) for node in asked if node in recording.plan.nodes}
     columns = tuple(name for server in servers for name in (groups.get(server), server) if name)
-    messages = [causal_past.Message(it.src, it.dest, it.sent, it.arrived, bool(it.lost), it in lit) for it in seen]
+    messages = [keeper.Message(it.src, it.dest, it.sent, it.arrived, bool(it.lost), it in lit) for it in seen]
     ops = [op for op in recording.invoked(since - BACK_US, scene.at) if op.node in groups and not 0 < op.ended < since]
     calls = [_call(op, groups[op.node], scene.at, lit_ops) for op in sorted(ops, key=lambda op: op in lit_ops)]
-    view = causal_past.SpaceTime(
-        scene.at, tuple(groups.values()), columns, tuple(messages), tuple(calls), (), "", 0, ()
-    )
+    view = keeper.SpaceTime(scene.at, tuple(groups.values()), columns, tuple(messages), tuple(calls), (), "", 0, ())
     draw_space_time(canvas, Rect(0, 0, canvas.width, canvas.height), view, look, step_us)
 
 
@@ -339,10 +337,10 @@ def _columns(scene: Scene, seen: Sequence[nodes.Message], lit: Sequence[nodes.Me
     return [name for name in order if name in chosen]
 
 
-def _call(op: Op, group: str, at: int, lit: Sequence[Op]) -> causal_past.Call:
+def _call(op: Op, group: str, at: int, lit: Sequence[Op]) -> keeper.Call:
     ended = op.ended if op.type and op.ended <= at else None
-    mark = causal_past.WRONG if lit and op is lit[0] else {"ok": "✓", "fail": "–"}.get(op.type, "?")
-    return causal_past.Call(group, nodes.label(op), "", op.at, ended, mark if ended else "", op in lit)
+    mark = keeper.WRONG if lit and op is lit[0] else {"ok": "✓", "fail": "–"}.get(op.type, "?")
+    return keeper.Call(group, nodes.label(op), "", op.at, ended, mark if ended else "", op in lit)
 
 
 # ── 3 messages, 4 stderr

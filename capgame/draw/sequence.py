@@ -21,7 +21,7 @@ from capgame.draw.cells import clip, clip_middle, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
-from capgame.moments.causal_past import WRONG, Call, Message, SpaceTime
+from capgame.moments.keeper import WRONG, Call, Message, SpaceTime
 from capgame.telling.causes import CauseView
 from capgame.telling.diagram import Hop, SequenceView, Step, instants
 from capgame.telling.postmortem_view import PostmortemView

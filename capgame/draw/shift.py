@@ -18,7 +18,7 @@ from capgame.draw.map import draw_map, map_places
 from capgame.draw.palette import NIGHT, Palette
 from capgame.draw.panels import draw_drawer, draw_side, draw_top
 from capgame.draw.time_axis import draw_timeline
-from capgame.moves.attention import FREE
+from capgame.moves import FREE
 from capgame.nemesis.words import FAULTS
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView
 from capgame.words import later, say, without_last_sentence

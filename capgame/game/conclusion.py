@@ -12,24 +12,28 @@ from capgame.game.console import Record
 from capgame.game.judge import Charge, Judge, Second
 from capgame.game.refusals import Asked, Ceilings, Segment, causes, ceilings
 from capgame.game.result import (
+    CONTEXT,
     FORMAT,
     RULES,
+    ZERO,
+    Budget,
     CeilingShares,
     LevelPlayed,
     MoveMade,
     OneSecond,
     ProductResult,
     Result,
+    Tally,
     Truth,
     Uptime,
     WrongAnswer,
+    number,
     worst_of,
 )
-from capgame.game.score import CONTEXT, ZERO, Budget, Tally, number
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.moves.move import MoveFate
+from capgame.moves import MoveFate
 from capgame.workloads.lock import LockWorkload
 
 PPM = 1_000_000

@@ -19,10 +19,7 @@ from capgame.errors import BadInput
 from capgame.game.service import Service
 from capgame.game.setting import Setting, geography, workload_of
 from capgame.levels.level import opens
-from capgame.moves.attention import Attention
-from capgame.moves.legal import Board, check
-from capgame.moves.move import Move, MoveFate
-from capgame.moves.verbs import HOME, VERBS, Again, Argument, Duty, Reach, Verb
+from capgame.moves import HOME, VERBS, Again, Argument, Attention, Board, Duty, Move, MoveFate, Reach, Verb, check
 from capgame.nemesis.script import Active, Nemesis
 from capgame.nemesis.sentences import at_node
 from capgame.sim.clients import Group

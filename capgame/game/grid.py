@@ -16,10 +16,10 @@ from capgame.game.result import Result, brief
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.pool.pool import Lost, Pool, in_order
+from capgame.pool import Lost, Pool, in_order
 from capgame.strategies.knob import FEW, Count, Knob
 from capgame.strategies.user_strategies import load_once
-from capgame.values.seed import SAYABLE, canonical, sayable
+from capgame.values.units import SAYABLE, canonical, sayable
 from capgame.words import ENGLISH, listed, say, speaking
 
 BETWEEN = ".."

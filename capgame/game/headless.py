@@ -12,8 +12,7 @@ from capgame import garbage
 from capgame.errors import BadInput, Problem
 from capgame.game.conclusion import conclude
 from capgame.game.console import check_move
-from capgame.game.result import Result, Truth, Uptime, worst_of
-from capgame.game.score import Outcome
+from capgame.game.result import Outcome, Result, Truth, Uptime, worst_of
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import Setting, choose
@@ -21,7 +20,7 @@ from capgame.history.operation import Operation
 from capgame.levels.catalogue import load_text
 from capgame.levels.expect import Expectation, Failed, Judgement
 from capgame.levels.level import Level, Play, rings
-from capgame.moves.move import Move, parse_timed
+from capgame.moves import Move, parse_timed
 from capgame.sim.stepped import run
 from capgame.values.units import WHOLE_PPM, on_night, show_duration
 from capgame.words import say

@@ -17,12 +17,10 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.checkers.durability import Ending, Finals, Promotions
-from capgame.checkers.referee import Referee
-from capgame.checkers.verdict import Anomaly, Kind
+from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.game.refusals import IN_TIME, LATE, REFUSED, Fate, fate
-from capgame.game.score import CONTEXT, ZERO, Tally, amount, lost_write_price
-from capgame.history.operation import OK, Completion, Operation
-from capgame.history.record import History
+from capgame.game.result import CONTEXT, ZERO, Tally, amount, lost_write_price
+from capgame.history.operation import OK, Completion, History, Operation
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
 from capgame.words import phrase, reason

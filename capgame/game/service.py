@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from capgame.game.judge import Judge, Log, Meters
-from capgame.game.score import Tally, amounts, offered_value
+from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
 from capgame.sim.clients import Arrival, Clients, Counters
 from capgame.sim.cluster import Cluster, Finals, endpoint

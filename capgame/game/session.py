@@ -16,12 +16,11 @@ from dataclasses import dataclass, field, replace
 from capgame.errors import BadInput
 from capgame.game.console import Answer, Operator, has_verb, offered
 from capgame.game.judge import Judge, Log
-from capgame.game.score import Tally
+from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.game.setting import Setting
 from capgame.levels.level import PageCall, pages
-from capgame.moves.legal import Board
-from capgame.moves.move import parse_now
+from capgame.moves import Board, parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
 from capgame.nemesis.script import Active, Nemesis
 from capgame.nemesis.sentences import plainly, sentence
@@ -31,8 +30,7 @@ from capgame.sim.cluster import Auditor, Cluster
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
-from capgame.values.seed import canonical
-from capgame.values.units import exact_seconds
+from capgame.values.units import canonical, exact_seconds
 from capgame.words import phrase, prose, reason, say, term
 
 

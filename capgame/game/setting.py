@@ -8,15 +8,14 @@ from dataclasses import dataclass, replace
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.level import Level, Offer, Product, night
 from capgame.nemesis.cuts import Topology
-from capgame.sim.capacity import Capacity, service_of
 from capgame.sim.clients import Habits
 from capgame.sim.cluster import Geography
+from capgame.sim.machine import Capacity, service_of
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Value, parse_knob
 from capgame.strategies.strategy import Strategy
-from capgame.values.seed import canonical
 from capgame.values.sequential import READS
-from capgame.values.units import WHOLE_PPM
+from capgame.values.units import WHOLE_PPM, canonical
 from capgame.words import say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Demand, Workload

@@ -22,10 +22,22 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from capgame.history.formats.edn import spell
-from capgame.history.formats.source import ABOUT
-from capgame.history.operation import FALSE, TRUE, About, Completion, Literal, Operation
-from capgame.history.record import Completed, Event, History, Invoked, Note, value_at
+from capgame.history.edn import spell
+from capgame.history.operation import (
+    FALSE,
+    TRUE,
+    About,
+    Completed,
+    Completion,
+    Event,
+    History,
+    Invoked,
+    Literal,
+    Note,
+    Operation,
+    value_at,
+)
+from capgame.history.source import ABOUT
 from capgame.values.sequential import ERRANDS
 
 NANOSECONDS = 1_000  # in a microsecond

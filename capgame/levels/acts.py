@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from capgame.levels.faults_key import moves_for
 from capgame.levels.level import Level
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 from capgame.words import later, say
 from capgame.workloads import WORKLOADS

@@ -27,7 +27,7 @@ from typing import Any
 
 from platformdirs import user_cache_path
 
-from capgame import sealed
+from capgame import cache as sealed
 from capgame.errors import BadInput, Problem, nearest, plain
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX

@@ -25,8 +25,8 @@ from capgame.levels.value_types import (
     parsed,
 )
 from capgame.nemesis.cuts import NAME, OPS, RESERVED
-from capgame.sim.capacity import QUEUE_US
 from capgame.sim.cluster import Monitor
+from capgame.sim.machine import QUEUE_US
 from capgame.strategies import STRATEGIES
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, parse_instant, parse_rate, show_rate
 from capgame.words import later, listed, say

@@ -23,7 +23,7 @@ from capgame.levels.names import Mapping, Sequence
 from capgame.levels.products import LIFTED, PRODUCTS
 from capgame.levels.reading import read_with_places
 from capgame.levels.workload_key import WorkloadSpec, workload_rows
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.strategies import STRATEGIES
 from capgame.values.units import parse_duration

@@ -52,17 +52,14 @@ from capgame.levels.value_types import (
 )
 from capgame.levels.workload_key import EXAMPLE as WORKLOAD
 from capgame.levels.workload_key import WorkloadSpec, read_workload, workload_shape
-from capgame.moves.legal import Board, check
-from capgame.moves.move import Move, parse_timed
-from capgame.moves.verbs import Argument
+from capgame.moves import Argument, Board, Move, check, parse_timed
 from capgame.nemesis.script import draw_faults, draw_time, undrawn
 from capgame.nemesis.sentences import sentence
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.sim.streams import Streams, below
+from capgame.sim.timeline import Streams, below
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
-from capgame.values.seed import canonical
-from capgame.values.units import SECOND_US, on_night, show_duration
+from capgame.values.units import SECOND_US, canonical, on_night, show_duration
 from capgame.words import later, say
 
 if TYPE_CHECKING:

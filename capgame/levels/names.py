@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from capgame.errors import BadInput
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.cuts import Topology
 from capgame.strategies import STRATEGIES
 from capgame.values.sequential import CAS

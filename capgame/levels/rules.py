@@ -52,7 +52,7 @@ from capgame.levels.workload_key import (
     START,
     UNLOCKS,
 )
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.words import When, parse_when
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, parse_knob

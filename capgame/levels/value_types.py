@@ -29,8 +29,7 @@ from capgame.levels.key import (
     whole,
 )
 from capgame.levels.names import Names, Node
-from capgame.values.seed import canonical
-from capgame.values.units import MINUTE_US, WHOLE_PPM, parse_duration, parse_share, show_duration, show_share
+from capgame.values.units import MINUTE_US, WHOLE_PPM, canonical, parse_duration, parse_share, show_duration, show_share
 from capgame.words import later, say
 
 if TYPE_CHECKING:

@@ -44,8 +44,7 @@ from capgame.lint.tries import (
     uses_lesson,
     without_lesson,
 )
-from capgame.moves.move import parse_move
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS, parse_move
 from capgame.values.units import SECOND_US, show_duration, show_seconds
 from capgame.words import each, later, say
 

@@ -19,11 +19,10 @@ from typing import Any, TypeAlias
 
 from platformdirs import user_cache_path
 
-from capgame import sealed
-from capgame.chair.attempt import NIGHTS, NIGHTS_LEAST, purse
-from capgame.chair.par import FIRST_US, Search
+from capgame import cache as sealed
+from capgame.cache import edition
+from capgame.chair.attack import FIRST_US, NIGHTS, NIGHTS_LEAST, Search, purse
 from capgame.chair.puzzle import Puzzle, Script, attack, puzzle_of
-from capgame.edition import edition
 from capgame.errors import BadInput, Undecided
 from capgame.game.result import Result, as_json, from_json
 from capgame.game.setting import topology
@@ -50,7 +49,7 @@ from capgame.lint.tries import (
     trial_of,
 )
 from capgame.nemesis.sentences import spell
-from capgame.pool.pool import Lost, Pool
+from capgame.pool import Lost, Pool
 from capgame.words import later, say, spoken
 
 # ── The rules of a puzzle: what its `chair` says of it is played, and has to be so.

@@ -24,13 +24,10 @@ from capgame.game.setting import Setting, choose, find_offer
 from capgame.levels.acts import REFERENCE
 from capgame.levels.expect import Failed
 from capgame.levels.level import NIGHTS, Level, Play, cause_on, night, nights_with, opens, play_on, rings
-from capgame.moves.legal import every
-from capgame.moves.move import Move, parse_timed
-from capgame.moves.verbs import HOME
-from capgame.pool.pool import CAN_FORK, in_a_copy
+from capgame.moves import HOME, Move, every, parse_timed
+from capgame.pool import CAN_FORK, in_a_copy
 from capgame.sim.stepped import step
-from capgame.values.seed import canonical
-from capgame.values.units import PERCENT_PPM, SECOND_US, on_night, show_duration, show_share
+from capgame.values.units import PERCENT_PPM, SECOND_US, canonical, on_night, show_duration, show_share
 from capgame.words import listed, say
 
 PLAN = ("plan",)

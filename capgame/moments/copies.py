@@ -23,8 +23,8 @@ from typing import Any, NamedTuple, NoReturn, TypeVar, cast
 
 from capgame.errors import CapgameError, SimulationError
 from capgame.game.session import Session
-from capgame.moves.move import Move
-from capgame.pool.pool import fork, wait
+from capgame.moves import Move
+from capgame.pool import fork, wait
 from capgame.sim.stepped import step
 
 LIMIT_S = 30

@@ -2,17 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from bisect import bisect_right
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from enum import Enum
 from functools import partial
-from typing import NamedTuple
+from itertools import accumulate, zip_longest
+from typing import Any, NamedTuple
 
+from capgame.errors import BadInput
+from capgame.game.headless import run_level, script_of
+from capgame.game.result import LOST_SCORE_MOST, Half, Number, Result
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.game.setting import Setting
+from capgame.game.setting import Setting, choose
+from capgame.levels.level import Level
 from capgame.moments.copies import Job, Moves, go_on
+from capgame.moves import parse_move
+from capgame.records.capreplay import knobs_of
+from capgame.records.sharing import ENDINGS, stars
 from capgame.sim.network import Flight
 from capgame.telling.shift_view import ShiftView
+from capgame.values.units import SECOND_US, canonical
+from capgame.words import later, say, term
 
 
 class Moment(NamedTuple):
@@ -106,3 +118,191 @@ def flown(session: Session, service: Service, moves: Moves, until: int) -> list[
             link.watcher = found.append
     go_on(session, moves, until)
     return found
+
+
+# ── A run beside another one of the same level: how both stood at each instant, as the player saw it.
+#
+# The other is the run that the player went back from, of several the one that went furthest; until then it may be the
+# best run of an earlier try. Where it is somebody else's, it stays that.
+
+APART_US = 500_000  # between two samples, if it was looked at so often
+OLD, BEST, THEIRS = later("console.old-run"), later("console.best-run"), later("console.their-run")
+
+
+class Sample(NamedTuple):
+    """How a run stood at an instant."""
+
+    at: int
+    uptime_left_ppm: int
+    truth_left_ppm: int
+    score: int
+
+
+class Rival(NamedTuple):
+    """How the other run stood at this instant."""
+
+    name: str
+    sample: Sample
+
+
+class Race:
+    """`course` is how this run stood, the earliest first. `theirs` are the other one's moves, where both have one
+    night and one plan."""
+
+    def __init__(
+        self, name: str = "", rival: Sequence[Sample] = (), old: Past | None = None, theirs: Moves | None = None
+    ) -> None:
+        self.course: list[Sample] = []
+        self.old = old  # the other one as it was played, if it is at hand
+        self.name, self._rival = name, list(rival)
+        self._moves: Moves | None = None  # None: nobody watched
+        self._theirs = theirs
+
+    def part(self, past: Past, at: int) -> Race:
+        """That of a run which goes on from an instant of this one, which had come so far."""
+        if self.old is not None and (self.name == THEIRS or self.old.until > past.until):
+            race = Race(self.name, self._rival, self.old, self._theirs)
+        else:
+            race = Race(OLD, self.course, past, past.moves if self._moves is None else self._moves)
+        race.course = [sample for sample in self.course if sample.at < at]
+        return race
+
+    def note(self, view: ShiftView, moves: Moves) -> None:
+        """Another look at this run, with the moves that it had by then; refused ones set no runs apart."""
+        self._moves = moves
+        course = self.course
+        close = len(course) > 1 and view.now - course[-2].at < APART_US
+        if close or (course and course[-1].at == view.now):
+            course.pop()
+        course.append(Sample(view.now, view.uptime.left_ppm, view.truth.left_ppm, view.score))
+
+    def rival(self, now: int) -> Rival | None:
+        """None where it had not come so far. Until the two part it stood as this one stands, to the point: what was
+        noted of it then was of an instant before."""
+        if not self._rival or now > self._rival[-1].at + APART_US:
+            return None
+        if self._theirs is not None and self.course and now <= _parted(self._theirs, self._moves or (), now):
+            return Rival(self.name, self.course[-1])
+        return Rival(self.name, _between(self._rival, now))
+
+
+def _between(course: Sequence[Sample], now: int) -> Sample:
+    """How a run stood at an instant, on a straight line from the sample before to the one after."""
+    place = bisect_right(course, now, key=lambda sample: sample.at)
+    before, after = course[max(0, place - 1)], course[min(place, len(course) - 1)]
+    if after.at <= before.at:
+        return before
+    share = (now - before.at) / (after.at - before.at)
+    return Sample(*(round(one + (other - one) * share) for one, other in zip(before, after, strict=True)))
+
+
+def _parted(old: Moves, new: Moves, now: int) -> int:
+    """Nothing but a move can set two runs of one night and one plan apart; `now` where none has."""
+    apart = next(((one, other) for one, other in zip_longest(old, new) if one != other), ())
+    return min((move[0] for move in apart if move is not None), default=now)
+
+
+def course_of(result: Result) -> list[Sample]:
+    """That of a run which nobody watched, at the end of each second. What was not served in time counts alike."""
+    prices: list[Number] = [0] * len(result.timeline)
+    for wrong in result.anomalies:
+        prices[min(wrong.at_us // SECOND_US, len(prices) - 1)] += wrong.price
+    unserved = _shares(result.uptime, [row.offered - row.in_time for row in result.timeline])
+    course = []
+    for row, uptime, truth in zip(result.timeline, unserved, _shares(result.truth, prices), strict=True):
+        score = round(2000 / (2**uptime + 2**truth))
+        if max(uptime, truth) > 1:
+            score = min(score, LOST_SCORE_MOST)
+        left = round(1_000_000 * (1 - uptime)), round(1_000_000 * (1 - truth))
+        course.append(Sample((row.second + 1) * SECOND_US, left[0], left[1], score))
+    return course
+
+
+def _shares(half: Half, costs: Sequence[Number]) -> list[float]:
+    """Of its budget, how much was spent after each of these."""
+    each = half.spent / half.budget / sum(costs) if half.budget and sum(costs) else 0
+    return [min(1000.0, each * so_far) for so_far in accumulate(costs)]  # 2^1000 is near the end of what a float holds
+
+
+def show(course: Sequence[Sample]) -> str:
+    """As a save keeps it."""
+    return " ".join(",".join(map(str, sample)) for sample in course)
+
+
+def read(text: object) -> tuple[Sample, ...]:
+    """What a save kept; nothing, where it is something else."""
+    try:
+        return tuple(Sample(*map(int, sample.split(","))) for sample in text.split()) if isinstance(text, str) else ()
+    except (TypeError, ValueError):
+        return ()
+
+
+def read_moves(kept: object) -> Moves | None:
+    """The moves that a save kept as pairs of an instant and a text; None, where they are something else."""
+    try:
+        return tuple((int(at), parse_move(text)) for at, text in kept) if isinstance(kept, list) else None
+    except (TypeError, ValueError, AttributeError, BadInput):
+        return None
+
+
+# ── Somebody else's run, verified, beside the one that is played on its night: `capgame try`.
+
+
+class Opponent(NamedTuple):
+    level: Level
+    result: Result
+
+    @property
+    def knobs(self) -> dict[str, str]:
+        return knobs_of(self.result, self.level)
+
+    @property
+    def told(self) -> str:
+        """`won ★★★ 905 with raft`."""
+        result = self.result
+        return say(
+            "console.came-with",
+            endings=term(ENDINGS[result.outcome]),
+            stars=stars(result.stars),
+            score=result.score,
+            offer=result.offer,
+        )
+
+    def is_of(self, level: Level, night: str) -> bool:
+        return level.hash == self.level.hash and canonical(night) == canonical(self.result.seed)
+
+    def race(self, *, alike: bool) -> Race:
+        """For a run of that night; `alike` if it has the same plan, so that only moves set the two apart."""
+        result = self.result
+        setting = choose(self.level, offer=result.offer, knobs=self.knobs, seed=result.seed)
+        until = self.level.duration_us if result.stopped_us is None else result.stopped_us
+        past = Past(setting, tuple(script_of(setting, [move.line for move in result.moves_done])), until)
+        return Race(THEIRS, course_of(result), past, past.moves if alike else None)
+
+
+# ── The best run of a level as a save keeps it: not its result, but all that it takes to play it again.
+
+
+class BestRun(NamedTuple):
+    score: int
+    offer: str
+    night: str
+    knobs: tuple[tuple[str, str], ...]
+    moves: tuple[str, ...]  # "16s route eu n1"
+
+
+def read_run(kept: dict[str, Any]) -> BestRun | None:
+    """What a save kept beside a course; None where something is missing, or is something else."""
+    run, moves = kept.get("run"), read_moves(kept.get("moves"))
+    if not isinstance(run, dict) or moves is None:
+        return None
+    score, offer, night, knobs = kept.get("score"), run.get("offer"), run.get("night"), run.get("knobs")
+    if not (isinstance(score, int) and isinstance(offer, str) and isinstance(night, str) and isinstance(knobs, dict)):
+        return None
+    lines = tuple(replace(move, at=at).line for at, move in moves)
+    return BestRun(score, offer, night, tuple((name, str(value)) for name, value in knobs.items()), lines)
+
+
+def play_again(level: Level, run: BestRun) -> Result:
+    """What it comes to today. Raises BadInput where the level has no such plan or moves any more."""
+    return run_level(level, strategy=run.offer, knobs=dict(run.knobs), seed=run.night, moves=run.moves).result

@@ -37,8 +37,7 @@ from capgame.nemesis.cuts import (
 from capgame.nemesis.words import FAULTS, Chance, Fault, Target, When
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Load
-from capgame.sim.streams import Streams, below
-from capgame.sim.timeline import FAULT, FAULT_END
+from capgame.sim.timeline import FAULT, FAULT_END, Streams, below
 
 # ── What faults do to machines: who is down, still, slow or wrong about the time, and because of which faults.
 #

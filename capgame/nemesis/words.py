@@ -24,7 +24,7 @@ from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput, Problem
 from capgame.sim.hardware import SLOWEST_PPM
-from capgame.sim.streams import Streams, below
+from capgame.sim.timeline import Streams, below
 from capgame.values.units import SECOND_US, parse_instant, show_duration
 from capgame.words import later, say
 
@@ -129,8 +129,6 @@ def _alone(text: str, thing: str, parse: Parse) -> int:
             raise BadInput(Problem(thing, text, say("faults.time-or-range"), advice)) from None
         raise
 
-
-# ── words
 
 # ── A fault as a script states it: when, what, and how it is announced.
 #

@@ -1,17 +1,14 @@
 """`capgame test`: programs that were written for Maelstrom, run on a network that breaks, recorded and judged."""
 
-from capgame.nodes._challenges import CHALLENGES
 from capgame.nodes._faults import ENDED_BY, Damage, told
-from capgame.nodes._manual import TOPICS, explanation, first_node, next_challenge, path
-from capgame.nodes._network import CLIENT
-from capgame.nodes._plan import DISTRIBUTIONS, NEMESES, NODES_MAX, TOPOLOGIES, WORKERS_MAX, Plan, numbered
-from capgame.nodes._playback import FLIGHT_US, Moment, Playback
+from capgame.nodes._judgement import Line, Report, document, judge, lines
+from capgame.nodes._plan import CHALLENGES, DISTRIBUTIONS, NEMESES, NODES_MAX, TOPOLOGIES, WORKERS_MAX, Plan, numbered
 from capgame.nodes._programs import command_of
 from capgame.nodes._recording import Message, Op, Recording, Script, history, naming
-from capgame.nodes._run import FINISH, GO, HOLD, MEND, Hooks, run
-from capgame.nodes._services import SERVICES
-from capgame.nodes._trail import Finding, Step, Trail, label, seconds, shown, trail
-from capgame.nodes._verdict import Line, Report, document, judge, lines
+from capgame.nodes._runner import FINISH, GO, HOLD, MEND, Hooks, run
+from capgame.nodes._trail import FLIGHT_US, Finding, Moment, Playback, Step, Trail, label, seconds, shown, trail
+from capgame.nodes._tutorial import TOPICS, explanation, first_node, next_challenge, path
+from capgame.nodes._wire import CLIENT, SERVICES
 from capgame.nodes._workloads import WORKLOADS, duration
 
 __all__ = [

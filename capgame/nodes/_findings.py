@@ -17,12 +17,12 @@ from typing import Any
 
 from capgame.checkers.explain import explain
 from capgame.checkers.models import MODELS
-from capgame.checkers.transactions.isolation import LEVEL
+from capgame.checkers.transactions import LEVEL
 from capgame.checkers.verdict import Anomaly, Budget, Kind, LogAnomaly, Result, Verdict
 from capgame.errors import plain
-from capgame.history.formats.json_lines import frozen
-from capgame.history.formats.steps import SEEK
+from capgame.history.json_lines import frozen
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.history.values import SEEK
 from capgame.nodes._faults import names
 from capgame.nodes._recording import Op, Recording
 from capgame.nodes._trail import Finding, in_minority, seconds, shown

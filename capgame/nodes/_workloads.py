@@ -14,10 +14,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from itertools import count
 from typing import Any, ClassVar, NamedTuple
 
-from capgame.nodes._client import DEFINITE, Client, Failed, Rpc
 from capgame.nodes._plan import Plan
-from capgame.nodes._services import Body
-from capgame.sim.streams import Streams, below
+from capgame.nodes._wire import DEFINITE, Body, Client, Failed, Rpc
+from capgame.sim.timeline import Streams, below
 from capgame.words import say
 
 QUESTIONS = frozenset({"read", "poll", "assign", "crash"})  # operations that change nothing

@@ -20,8 +20,7 @@ from capgame.levels.open_file import Line, rewritten
 from capgame.levels.value_types import SLUG_MAX
 from capgame.levels.yaml_reader import read_yaml
 from capgame.lint.tries import SOON_US, Trial, elsewhere, late, left_alone, reference, trial_of
-from capgame.moves.move import Move, parse_timed
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS, Move, parse_timed
 from capgame.playground.drafts import Stage
 from capgame.values.units import TENTH_US, show_duration
 from capgame.words import later, say

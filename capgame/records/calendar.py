@@ -18,9 +18,9 @@ from capgame.errors import BadInput, Problem
 from capgame.game.result import Result
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
-from capgame.records.chat import stars
 from capgame.records.progress import Progress
-from capgame.values.seed import sayable
+from capgame.records.sharing import stars
+from capgame.values.units import sayable
 from capgame.words import listed, say
 
 KEPT = "tonight"  # in the save

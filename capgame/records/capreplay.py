@@ -33,9 +33,8 @@ from capgame.game.headless import knobs_of as knobs_of
 from capgame.game.result import RULES, Result
 from capgame.levels.level import Level
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
-from capgame.moves.move import parse_timed
-from capgame.values.seed import canonical
-from capgame.values.units import parse_instant, show_duration
+from capgame.moves import parse_timed
+from capgame.values.units import canonical, parse_instant, show_duration
 from capgame.words import later, say
 
 SUFFIX = ".capreplay"

@@ -26,10 +26,9 @@ from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.result import MoveMade, Result
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX as LEVEL_BYTES_MAX
-from capgame.moves.move import parse_timed
+from capgame.moves import parse_timed
 from capgame.records.capreplay import MOVES_MAX, NEWER, Replay, check_rules, check_value, is_replay, knobs_of, parse
-from capgame.values.seed import ALIKE, ALPHABET
-from capgame.values.units import show_duration
+from capgame.values.units import ALIKE, ALPHABET, show_duration
 from capgame.words import say
 
 FORMAT, WEEK = "1", "7"
@@ -182,7 +181,7 @@ def _unpacked(content: bytes) -> bytes:
 # 2. A text is twice its length and its bytes, or, where it was written before, twice its place and one: moves repeat.
 # 3. A code claims less than a file: the ending, stars and score, and the digest of the whole run, which all else
 #    follows from. The text of the level is there only where it is not a shipped one; of an attack on a shipped
-#    puzzle, that puzzle's name and the script (`chair/defence.py`).
+#    puzzle, that puzzle's name and the script (`chair/puzzle.py`).
 # 4. Who made these bytes may have meant anything: whatever does not fit is `Unfit`.
 
 OUTCOMES = ("won", "lost", "pending")
@@ -214,7 +213,7 @@ def write_body(result: Result, level: Level, went_back: bool | None = None) -> b
 
 def _travelling(level: Level) -> str:
     if level.is_attack:
-        from capgame.chair.defence import shortened
+        from capgame.chair.puzzle import shortened
 
         return shortened(level)
     return "" if level.shipped else level.source

@@ -19,10 +19,9 @@ from capgame.draw.look import Look, Motion
 from capgame.draw.palette import NIGHT
 from capgame.draw.shift import LEAST_HEIGHT, LEAST_WIDTH, draw_shift
 from capgame.errors import BadInput, Problem, plain
-from capgame.game.result import Half, OneSecond, Result
-from capgame.game.score import Outcome
+from capgame.game.result import Half, OneSecond, Outcome, Result
 from capgame.history.operation import Operation, Recorded
-from capgame.records.chat import ENDINGS, STARS_MOST, came
+from capgame.records.sharing import ENDINGS, STARS_MOST, came
 from capgame.report.film import Shot, standings
 from capgame.report.html import escaped
 from capgame.report.html import page as html_page

@@ -19,15 +19,13 @@ from capgame.errors import BadInput, plain
 from capgame.game.headless import Hook, Run, rerun_of
 from capgame.game.judge import CONTRACTS, Charge
 from capgame.game.refusals import Fate, fate
-from capgame.game.result import Half, Result, as_json
-from capgame.game.score import ZERO, Outcome, Tally, amount, amounts
+from capgame.game.result import ZERO, Half, Outcome, Result, Tally, amount, amounts, as_json
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.levels.level import Level
-from capgame.records.chat import ENDINGS, stars, where
 from capgame.records.code import encode
-from capgame.records.homepage import homepage
+from capgame.records.sharing import ENDINGS, homepage, stars, where
 from capgame.report.html import page
 from capgame.report.text import page as words
 from capgame.report.text import percent

@@ -7,8 +7,8 @@ from html import escape
 
 from capgame.draw.canvas import Canvas, Ink, Rect, Run
 from capgame.draw.cells import cells
-from capgame.draw.frontier import draw_frontier
 from capgame.draw.palette import CAP_NIGHT, NIGHT
+from capgame.draw.postmortem import draw_frontier
 from capgame.game.headless import Frontier
 from capgame.levels.level import Level
 from capgame.report.text import percent

@@ -20,9 +20,8 @@ from importlib.resources import files
 
 from capgame.draw.palette import DAY, NIGHT, Palette
 from capgame.errors import plain, shorten
-from capgame.game.result import Result
-from capgame.game.score import Outcome
-from capgame.records.chat import came, stars
+from capgame.game.result import Outcome, Result
+from capgame.records.sharing import came, stars
 from capgame.records.verification import Place
 from capgame.report.spreadsheet import ending, in_a_line, night
 from capgame.words import catalogue, listed, say, spoken, translation

@@ -12,7 +12,7 @@ from statistics import median_low
 from capgame.errors import plain
 from capgame.game.grid import Swept
 from capgame.game.result import Result
-from capgame.records.chat import ENDINGS
+from capgame.records.sharing import ENDINGS
 from capgame.records.verification import Place
 from capgame.words import say
 

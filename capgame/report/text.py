@@ -15,11 +15,10 @@ from capgame.errors import plain
 from capgame.game.headless import Run, rerun_of
 from capgame.game.judge import Judge
 from capgame.game.refusals import Cause, Ceiling
-from capgame.game.result import Half, MoveMade, Result, WrongAnswer
-from capgame.game.score import Outcome
+from capgame.game.result import Half, MoveMade, Outcome, Result, WrongAnswer
 from capgame.history.operation import Recorded
 from capgame.levels.level import Level
-from capgame.records.chat import ENDINGS
+from capgame.records.sharing import ENDINGS
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import summary
 from capgame.words import later, phrase, prose, say

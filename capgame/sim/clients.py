@@ -22,8 +22,7 @@ from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 from capgame.history.operation import FAIL, INFO, OK, Completion, Operation
 from capgame.sim.cluster import Cluster, endpoint
 from capgame.sim.requests import Ok, Read, Refused, Request, Write
-from capgame.sim.streams import below, happens
-from capgame.sim.timeline import ARRIVAL, TIMER, Owner, Timeline
+from capgame.sim.timeline import ARRIVAL, TIMER, Owner, Timeline, below, happens
 from capgame.values.sequential import READS
 
 # ── A group: those who live in one region and ask for something, whoever they are; what an operator does to all of
@@ -155,8 +154,6 @@ class Group(ABC):
     def all_drained(self) -> str:
         return f"no node in reach: {' and '.join(self.home)} {'is' if len(self.home) == 1 else 'are'} drained"
 
-
-# ── clients
 
 # ── Timeouts that rarely run out: those of one length stand in a row, and only the first of a row in the heap.
 #

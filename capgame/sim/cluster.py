@@ -11,8 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
-from capgame.sim.capacity import ANY_SPEED, Capacity, Incarnation
-from capgame.sim.machine import Machine
+from capgame.sim.machine import ANY_SPEED, Capacity, Incarnation, Machine
 from capgame.sim.network import Endpoint, Link, Network
 from capgame.sim.requests import CLIENT, MONITOR, Ok, Read
 from capgame.sim.timeline import Timeline

@@ -88,7 +88,7 @@ class Clock:
 #    written since as well (group commit): a disk may be slow, and never falls behind for good.
 # 4. A crash may keep everything (a process died), lose what was not synced (the power failed), or wipe the disk.
 # 5. A disk that lies completes its syncs as ever, and nothing of them is there after a crash with `lose`. The first
-#    honest sync afterwards covers everything. A full disk is the machine's affair: see `capacity.py`.
+#    honest sync afterwards covers everything. A full disk is the machine's affair: see `machine.py`.
 #
 # Unsynced content is undone from a journal, newest first: a snapshot a sync would copy every log.
 

@@ -20,8 +20,7 @@ from itertools import islice
 from math import floor
 from typing import Any, NamedTuple, Protocol
 
-from capgame.sim.streams import below, happens
-from capgame.sim.timeline import MESSAGE, Timeline
+from capgame.sim.timeline import MESSAGE, Timeline, below, happens
 
 MILLION = 1_000_000
 BILLION = 1_000_000_000  # microseconds in 1,000 seconds, the unit of rates

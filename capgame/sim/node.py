@@ -31,8 +31,7 @@ from capgame.sim.cluster import Cluster, Reign
 from capgame.sim.machine import Machine
 from capgame.sim.network import Link, Segment, Stream, Taken
 from capgame.sim.requests import Ping, Read, Refused, Reply, Request, Unsure, Vitals, Write
-from capgame.sim.streams import Draw
-from capgame.sim.timeline import TIMER, Owner, Scope, Task
+from capgame.sim.timeline import TIMER, Draw, Owner, Scope, Task
 from capgame.sim.waiting import Goal, Room
 
 # ── Which method hears which message, and the two that hear beside the node itself: its parts and its role.

@@ -18,16 +18,21 @@ import html
 import json
 import re
 import shutil
+import subprocess
+import sys
+import tarfile
 import tempfile
+import zipfile
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from importlib.util import find_spec
 from pathlib import Path
 from string import Template
+from typing import NamedTuple
 
 from capgame import __version__, files
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, CapgameError, Problem, plain
 from capgame.levels.catalogue import CHAIR, SUFFIX, shipped_folder
 from capgame.levels.level import Level
-from capgame.site._runtime import Package, packages_in, program, run
 from capgame.words import ENGLISH, catalogue, languages, say, translation
 
 HERE = Path(__file__).parent
@@ -150,3 +155,118 @@ def _write(folder: Path, title: str, game: Mapping[str, bytes], licences: bytes)
         if _EDITION.fullmatch(old.name) and old.name != edition:
             shutil.rmtree(old)
     return sum(map(len, (licences, *top.values(), *game.values())))
+
+
+# ── What a site needs beside capgame: Python as WebAssembly, a terminal, fonts, and the libraries of the game.
+#
+# Rules:
+# 1. `pins.txt` names each with its version and its hash. A file with another hash is never opened.
+# 2. They lie in one folder as their registries hand them out. What is not there is fetched by the user's own npm and
+#    pip, from wherever these are set to fetch; a folder that is complete needs neither, nor a network.
+
+PINS = Path(__file__).with_name("pins.txt")
+WHEELS_FOR = (
+    "--platform=pyemscripten_2026_0_wasm32", "--python-version=3.14", "--implementation=cp", "--abi=cp314",
+    "--abi=none",
+)  # fmt: skip
+LAST_LINES = 8  # of what a program said that failed
+
+_LICENCE = re.compile(r"(^|/)(LICEN[CS]E|COPYING|NOTICE)[^/]*$")
+
+
+class Pin(NamedTuple):
+    tool: str  # npm or pip
+    asked: str  # of it: `@xterm/xterm@6.0.0`, `rich==15.0.0`
+    sha256: str
+
+    @property
+    def name(self) -> str:
+        return self.asked.rpartition("@" if self.tool == "npm" else "==")[0]
+
+    def file_in(self, folder: Path) -> Path | None:
+        if self.tool == "npm":
+            pattern = re.sub("[@/]", "-", self.asked.lstrip("@")) + ".tgz"
+        else:
+            pattern = self.asked.replace("-", "_").replace("==", "-") + "-*.whl"
+        return min(folder.glob(pattern), default=None)
+
+
+def pins() -> list[Pin]:
+    lines = PINS.read_text(encoding="utf-8").splitlines()
+    return [Pin(*line.split()) for line in lines if not line.startswith("#")]
+
+
+class Package(NamedTuple):
+    pin: Pin
+    content: dict[str, bytes]  # by the paths within it
+
+    @property
+    def licences(self) -> dict[str, bytes]:
+        """Of what is compiled into it, a wheel has a list instead (PEP 770)."""
+        texts = {path: text for path, text in self.content.items() if _LICENCE.search(path)}
+        return texts | {path: _listed(text) for path, text in self.content.items() if path.endswith("cyclonedx.json")}
+
+
+def _listed(bill: bytes) -> bytes:
+    line = "{name} {version}: {licenses[0][expression]}; {author}\n"
+    return "".join(line.format(**{"author": "its authors"} | part) for part in json.loads(bill)["components"]).encode()
+
+
+def packages_in(folder: Path, tell: Callable[[str], None]) -> dict[str, Package]:
+    """All of them, by name; `tell` hears what is being fetched. Raises CapgameError and OSError."""
+    folder.mkdir(parents=True, exist_ok=True)
+    for tool in ("npm", "pip"):
+        if missing := [pin for pin in pins() if pin.tool == tool and pin.file_in(folder) is None]:
+            tell(say("site.fetching", tool=tool, folder=folder))
+            _fetch(tool, missing, folder)
+    return {pin.name: Package(pin, _content(_checked(pin, folder))) for pin in pins()}
+
+
+def _fetch(tool: str, missing: Sequence[Pin], folder: Path) -> None:
+    """Only what is whole and right gets into the folder."""
+    asked = [pin.asked for pin in missing]
+    if tool == "npm":
+        command = [program("npm"), "pack", "--ignore-scripts", "--loglevel=error", *asked]
+    else:
+        pip = [sys.executable, "-m", "pip"] if find_spec("pip") else [program("pip")]  # uv and pipx install none
+        command = [*pip, "download", "--quiet", "--no-deps", "--only-binary=:all:", *WHEELS_FOR, *asked]
+    with tempfile.TemporaryDirectory() as room:
+        run(tool, command, Path(room))
+        for pin in missing:
+            file = _checked(pin, Path(room))
+            files.replace(folder / file.name, file.read_bytes())
+
+
+def _checked(pin: Pin, folder: Path) -> Path:
+    file = pin.file_in(folder)
+    if file is None or hashlib.sha256(file.read_bytes()).hexdigest() != pin.sha256:
+        raise BadInput(Problem(pin.asked, str(file or folder), say("site.pinned"), say("site.pinned-advice")))
+    return file
+
+
+def _content(file: Path) -> dict[str, bytes]:
+    if file.suffix == ".whl":
+        with zipfile.ZipFile(file) as wheel:
+            return {name: wheel.read(name) for name in wheel.namelist() if not name.endswith("/")}
+    with tarfile.open(file) as tar:
+        return {member.name.partition("/")[2]: read.read() for member in tar if (read := tar.extractfile(member))}
+
+
+# ── The user's programs.
+
+
+def program(name: str) -> str:
+    """Where it is. Raises CapgameError."""
+    found = shutil.which(name)
+    if found is None:
+        raise CapgameError(say("site.needs-pip") if name == "pip" else say("site.needs-node", name=name))
+    return found
+
+
+def run(name: str, command: Sequence[str], folder: Path) -> None:
+    """To its end, in that folder. Raises CapgameError with its last words."""
+    ended = subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, check=False)
+    if ended.returncode:
+        said = (ended.stderr or ended.stdout).decode("utf-8", "replace").strip().splitlines()[-LAST_LINES:]
+        lines = [say("site.failed", name=name, code=ended.returncode), *(f"  {line[:200]}" for line in said)]
+        raise CapgameError(plain("\n".join(lines)))

@@ -27,8 +27,8 @@ from textual.geometry import Size
 from capgame import files
 from capgame.errors import BadInput, CapgameError, Problem, plain
 from capgame.levels.catalogue import SUFFIX, find, load_bytes
-from capgame.playground.archive import add_level, archive_of, take_in, told
-from capgame.pool.pool import TRIES, Lost, Pool, answer, packed, read
+from capgame.playground.drafts import add_level, archive_of, take_in, told
+from capgame.pool import TRIES, Lost, Pool, answer, packed, read
 from capgame.records.capreplay import is_replay
 from capgame.records.code import is_code
 from capgame.records.progress import Progress

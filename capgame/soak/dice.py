@@ -7,16 +7,15 @@ from dataclasses import replace
 from itertools import combinations
 from typing import TypeVar
 
-from capgame.chair.claim import judged_by
+from capgame.chair.puzzle import judged_by
 from capgame.game.setting import choose, topology, workload_of
 from capgame.levels.level import Cluster, Level, MoveRules, Offer, RateStep, Region, ScoreRules, WorkloadSpec
 from capgame.levels.workload_key import TAKES
-from capgame.moves.move import Move
-from capgame.moves.verbs import HOME, MANNERS, MERGES, VERBS, Argument
+from capgame.moves import HOME, MANNERS, MERGES, VERBS, Argument, Move
 from capgame.nemesis.swarm import MAKERS, FaultMix, swarm, word_of
 from capgame.nemesis.words import Fault
 from capgame.sim.cluster import Monitor
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 from capgame.soak.trial import RETRY, WIPE, members, voids_of, wipes_left, with_moves
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Choice, Count, Duration, Interval, Knob, NodeName, Switch

@@ -19,15 +19,15 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TypeVar
 
-from capgame.chair.claim import CRASH, Violation
+from capgame.chair.puzzle import CRASH, Violation
 from capgame.errors import BadInput
 from capgame.levels.level import Level, RateStep, Region
 from capgame.nemesis.cuts import parse_cut, parse_link, parse_machines
 from capgame.nemesis.words import FAULTS, Fault, Target
 from capgame.soak.trial import STUCK, carry_out, moves_of, with_moves
-from capgame.values.seed import spell as spell_seed
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, TENTH_US, WHOLE_PPM
+from capgame.values.units import spell as spell_seed
 from capgame.workloads import WORKLOADS
 
 T = TypeVar("T")

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from capgame.chair.claim import Claim, Violation, claim_of_model, crashed
+from capgame.chair.puzzle import Claim, Violation, claim_of_model, crashed
 from capgame.game.headless import script_of
 from capgame.game.session import Session, Settling
 from capgame.game.setting import Setting, choose, workload_of
 from capgame.history.operation import Completion, Operation
 from capgame.levels.level import Level, Play
-from capgame.moves.move import Move, parse_timed
+from capgame.moves import Move, parse_timed
 from capgame.nemesis.words import FAULTS, Fault, Target
 from capgame.sim.stepped import run
 from capgame.sim.workers import HELD
@@ -230,7 +230,7 @@ def _held(moves: Sequence[Move]) -> bool:
 #    required not to crash. A strategy that `rejoins` survives that less than half of its disks are wiped, each counted
 #    once, and no majority of the voters that it is reconfigured to.
 # 2. A retry without identity is another update to whoever gets it; nobody claims anything then.
-# 3. What breaks a claim is in `chair/claim.py`.
+# 3. What breaks a claim is in `chair/puzzle.py`.
 
 WIPE, RETRY = "wipe", "retry"
 

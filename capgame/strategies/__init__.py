@@ -6,8 +6,12 @@ from collections.abc import Iterator, MutableMapping
 from importlib import import_module
 from typing import TYPE_CHECKING
 
+from capgame import aliases
+
 if TYPE_CHECKING:
     from capgame.strategies.strategy import Strategy
+
+aliases.install()
 
 SHIPPED = {  # where each is: the module in here, and its class
     "raft": "raft:Raft",

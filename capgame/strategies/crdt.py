@@ -30,8 +30,17 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Write
-from capgame.strategies.gossip.gossiper import INTERVAL, PROBES, Gossiper, GossipStrategy
-from capgame.strategies.gossip.log import Answers, Delta, DeltaLog, Heard, States
+from capgame.strategies.gossip import (
+    INTERVAL,
+    PROBES,
+    Answers,
+    Delta,
+    DeltaLog,
+    Gossiper,
+    GossipStrategy,
+    Heard,
+    States,
+)
 from capgame.strategies.knob import Choice, Risk, Sin, declare
 from capgame.strategies.strategy import Snapshot, Strategy
 from capgame.values.crdt import MVRegister, ORSet, PNCounter, Stamped, total

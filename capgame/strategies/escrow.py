@@ -34,8 +34,18 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import NoQuorum, Part, Weights, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
-from capgame.strategies.gossip.gossiper import INTERVAL, PROBES, Gossiper, GossipStrategy, boot_of
-from capgame.strategies.gossip.log import Answers, Delta, DeltaLog, Heard, States
+from capgame.strategies.gossip import (
+    INTERVAL,
+    PROBES,
+    Answers,
+    Delta,
+    DeltaLog,
+    Gossiper,
+    GossipStrategy,
+    Heard,
+    States,
+    boot_of,
+)
 from capgame.strategies.knob import ANY, Count, Duration, Risk, Shares, Sin, declare
 from capgame.strategies.strategy import Snapshot, Strategy
 from capgame.values.crdt import Dot, Dotted, ORSet, Rights, divide
@@ -529,3 +539,6 @@ class Escrow(GossipStrategy):
     @classmethod
     def needs(cls, knobs: Mapping[str, Any], nodes: int) -> int:
         return nodes  # who ran out asks everybody
+
+
+__path__: list[str] = []  # this was a folder, and its parts can still be imported (`aliases.py`)

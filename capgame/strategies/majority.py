@@ -40,6 +40,8 @@ from capgame.words import later, say
 
 __all__ = ["WIPED", "Majority", "Put", "Told"]
 
+FORGETFUL = later("strategies.majority-wiped")
+
 
 # ── What nodes ask each other: the newest version of a key, to store one, and what a wiped node has forgotten.
 
@@ -240,7 +242,7 @@ class Majority(Strategy):
             log_from=sum(one.version.number for one in told),
             notes=(
                 show_count(len(told), "key"),
-                *(() if self.recovery.remembers else (say("strategies.majority-wiped"),)),
+                *(() if self.recovery.remembers else (str(FORGETFUL),)),
             ),
         )
 
@@ -362,3 +364,6 @@ class Recovery(Part):
         """The node's name in versions, a new one after every wipe: what it wrote before may still be on its way."""
         boot = count_of(self.wiped, self.node.name)
         return f"{self.node.name}.{boot}" if boot else self.node.name
+
+
+__path__: list[str] = []  # this was a folder, and its parts can still be imported (`aliases.py`)

@@ -13,7 +13,6 @@ from functools import cache
 from pathlib import Path
 from types import ModuleType
 
-from capgame import aliases
 from capgame.errors import BadInput, Problem
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import Strategy
@@ -46,7 +45,6 @@ def _run(path: str) -> ModuleType:
         raise BadInput(Problem("--load", path, say("strategies.python-file"), say("strategies.name-a-py")))
     module = importlib.util.module_from_spec(spec)
     sys.modules[name] = module
-    aliases.install()
     try:
         spec.loader.exec_module(module)
     except Exception as error:  # the user's own code: whatever it raises is said, not traced

@@ -25,7 +25,7 @@ from capgame.levels.acts import REFERENCE
 from capgame.levels.expect import Expectation, Failed
 from capgame.levels.faults_key import moves_for
 from capgame.levels.level import Level, Play, cause_on, decided, night, play_on
-from capgame.moves.move import parse_script
+from capgame.moves import parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint

@@ -16,12 +16,12 @@ from itertools import combinations
 from typing import TYPE_CHECKING
 
 from capgame.game.judge import CONTRACTS
-from capgame.game.score import amount, amounts
+from capgame.game.result import amount, amounts
 from capgame.game.setting import Setting, choose, geography, there_is
 from capgame.levels.acts import Novelty, NoveltyKind, par
 from capgame.levels.level import Level, Offer, ScoreRules, as_written
 from capgame.levels.rules import DIRECTORY
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.sim.cluster import Geography, quorum_of
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, NodeName, Risk, Sin, Value

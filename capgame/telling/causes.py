@@ -21,8 +21,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import CONTRACTS, Charge, Judge
 from capgame.game.refusals import Cause, Ceiling, Fate, fate
-from capgame.game.result import Result, WrongAnswer, worst_of
-from capgame.game.score import Budget, Outcome, amount, amounts
+from capgame.game.result import Budget, Outcome, Result, WrongAnswer, amount, amounts, worst_of
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD

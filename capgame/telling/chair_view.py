@@ -14,10 +14,8 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from capgame import garbage
-from capgame.chair.attempt import NIGHTS, Attempt, purse
-from capgame.chair.claim import Violation
-from capgame.chair.defence import defence
-from capgame.chair.puzzle import ANY, Attack, Puzzle, Script, as_level, attack, puzzle_of
+from capgame.chair.attack import NIGHTS, Attempt, purse
+from capgame.chair.puzzle import ANY, Attack, Puzzle, Script, Violation, as_level, attack, defence, puzzle_of
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.result import Result

@@ -15,8 +15,7 @@ from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
-from capgame.values.seed import canonical
-from capgame.values.units import SECOND_US, clock
+from capgame.values.units import SECOND_US, canonical, clock
 from capgame.words import clauses, joined, phrase, prose, say
 
 

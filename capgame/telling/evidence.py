@@ -13,11 +13,10 @@ from __future__ import annotations
 from decimal import Decimal
 
 from capgame.game.judge import LOSSES
-from capgame.game.score import amounts
+from capgame.game.result import amounts
 from capgame.game.session import Session
 from capgame.history.operation import OK
-from capgame.moves.attention import FREE
-from capgame.moves.verbs import VERBS
+from capgame.moves import FREE, VERBS
 from capgame.telling.preview import Fact, preview
 from capgame.telling.shift_view import NodeView
 from capgame.values.units import SECOND_US

@@ -34,7 +34,7 @@ from capgame.telling.trouble import (
 from capgame.words import each, joined, listed, phrase, reason, say, term
 
 if TYPE_CHECKING:
-    from capgame.game.score import Tally
+    from capgame.game.result import Tally
     from capgame.game.session import Session
 
 

@@ -15,8 +15,7 @@ from typing import NamedTuple
 
 from capgame.game.headless import Frontier
 from capgame.game.refusals import Ceiling, Fate
-from capgame.game.result import Half, OneSecond, Result, Uptime
-from capgame.game.score import Outcome
+from capgame.game.result import Half, OneSecond, Outcome, Result, Uptime
 from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault

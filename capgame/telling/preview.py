@@ -13,8 +13,7 @@ from typing import Any, NamedTuple
 
 from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
-from capgame.moves.move import Move
-from capgame.moves.verbs import HOME, MANNERS, VERBS, Argument
+from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import detour, there_us, too_late

@@ -15,12 +15,12 @@ from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
 from capgame.game.console import has_verb
 from capgame.game.judge import CONTRACTS, LogLine
-from capgame.game.score import Budget, Tally, counted_in
+from capgame.game.result import Budget, Tally, counted_in
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import there_is
 from capgame.levels.rules import DIRECTORY
-from capgame.moves.verbs import Verb
+from capgame.moves import Verb
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS

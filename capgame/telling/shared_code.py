@@ -6,16 +6,14 @@ import re
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from capgame.chair.defence import shipped_puzzle, told_of
+from capgame.chair.puzzle import shipped_puzzle, told_of
 from capgame.errors import BadInput, CapgameError
 from capgame.game.result import Result
 from capgame.levels.level import Level
 from capgame.nemesis.sentences import label
 from capgame.records.capreplay import Replay
-from capgame.records.chat import came, told
 from capgame.records.code import codes_in, encode
-from capgame.records.homepage import homepage
-from capgame.records.links import Link
+from capgame.records.sharing import Link, came, homepage, told
 from capgame.values.units import show_duration
 from capgame.words import prose, say
 
@@ -78,8 +76,10 @@ def claimed(replay: Replay) -> CodeView:
 
 def judged(text: str) -> CodeView:
     """Play it again, however long that takes. Of several codes the first: the page is of one."""
-    from capgame.records.recordings import recordings  # here: the first frame needs neither
-    from capgame.records.verification import verify
+    from capgame.records.verification import (
+        recordings,  # here: the first frame needs neither
+        verify,
+    )
 
     second = next((begin for begin, _ in codes_in(text)[1:]), len(text))
     try:

@@ -20,13 +20,12 @@ from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES
 from capgame.game.refusals import Fate, fate, lateness, told
-from capgame.game.result import MoveMade, Result
-from capgame.game.score import Outcome, score
+from capgame.game.result import MoveMade, Outcome, Result, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level, night, rings
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.telling.advice import (

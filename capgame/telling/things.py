@@ -17,7 +17,7 @@ from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
     from capgame.strategies.escrow import Escrow
-    from capgame.strategies.gossip.gossiper import GossipStrategy
+    from capgame.strategies.gossip import GossipStrategy
     from capgame.strategies.quorum import Quorum
 
 
@@ -84,7 +84,7 @@ def _keeps_siblings(node: object) -> TypeGuard[Quorum]:
 
 
 def _gossips(node: object) -> TypeGuard[GossipStrategy]:
-    return _is(node, "gossip.gossiper", "GossipStrategy")
+    return _is(node, "gossip", "GossipStrategy")
 
 
 def _is(node: object, module: str, name: str) -> bool:

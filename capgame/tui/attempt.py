@@ -21,7 +21,7 @@ from capgame.game.session import Session
 from capgame.game.setting import Setting
 from capgame.moments.copies import Moves
 from capgame.moments.past import Moment, Past, moves_of
-from capgame.moves.move import Move
+from capgame.moves import Move
 from capgame.sim.stepped import step
 from capgame.tui.clock import Bridge, LiveRun, Stops
 from capgame.tui.settings import Options

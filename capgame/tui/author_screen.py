@@ -39,15 +39,14 @@ from capgame.levels.level import Level
 from capgame.levels.open_file import OpenFile
 from capgame.lint.tries import Finding
 from capgame.moments.keeper import Question, picture
-from capgame.moments.past import Past
-from capgame.moments.race import Race
+from capgame.moments.past import Past, Race
 from capgame.playground.drafts import remember
-from capgame.pool.pool import CAN_FORK, Lost, Pool, Processes
+from capgame.pool import CAN_FORK, Lost, Pool, Processes
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Rewind, approach
 from capgame.tui.background import KeeperGone, KeeperProcess
-from capgame.tui.clipboard import run_python
 from capgame.tui.clock import Stops
+from capgame.tui.code_screen import run_python
 from capgame.tui.events import Edit, GoOn
 from capgame.tui.game_screen import Game, GameScreen
 from capgame.tui.level_text import Completion, LevelText, Saving

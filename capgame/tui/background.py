@@ -19,11 +19,10 @@ from capgame.game.conclusion import Projection, project
 from capgame.game.session import Session
 from capgame.game.setting import Setting
 from capgame.levels.level import Level
-from capgame.moments.causal_past import SpaceTime, space_time
 from capgame.moments.copies import Job, Moves
-from capgame.moments.keeper import Question, answer, picture
+from capgame.moments.keeper import Question, SpaceTime, answer, picture, space_time
 from capgame.moments.past import Moment, Past, moves_of, to_be_seen, wrong_answers
-from capgame.pool.pool import Lost, Pool, Processes
+from capgame.pool import Lost, Pool, Processes
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.words import spoken

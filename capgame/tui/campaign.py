@@ -16,15 +16,15 @@ from typing import TYPE_CHECKING, Any
 from capgame.errors import BadInput
 from capgame.game.setting import choose
 from capgame.levels.level import Level
-from capgame.moments.race import BEST, Race, Sample, read, read_moves, show
+from capgame.moments.past import BEST, Race, Sample, read, read_moves, show
 from capgame.records.progress import Progress
-from capgame.values.seed import sayable
+from capgame.values.units import sayable
 from capgame.words import prose
 
 if TYPE_CHECKING:
     from capgame.game.result import Result
     from capgame.levels.acts import Career, Novelty
-    from capgame.moments.race import BestRun, Opponent
+    from capgame.moments.past import BestRun, Opponent
     from capgame.records.deeds import Deed
     from capgame.telling.briefing_view import BriefingView
     from capgame.telling.home_view import DeedView, HomeView, LevelRecord
@@ -291,7 +291,7 @@ def _kept_course(progress: Progress, level: str) -> dict[str, Any]:
 
 def _kept_run(progress: Progress, level: str) -> BestRun | None:
     """A course may be that of another run, where an older game played the best one."""
-    from capgame.moments.race import read_run
+    from capgame.moments.past import read_run
 
     run, best = read_run(_kept_course(progress, level)), progress.best_run(level)
     same = run and best and run[:3] == (best.score, best.offer, best.night)

@@ -14,7 +14,7 @@ from typing import TypeVar
 from textual import events
 from textual.binding import Binding
 
-from capgame.chair.attempt import GRID_US, NIGHTS, Attempt, noted, resumed, stars
+from capgame.chair.attack import GRID_US, NIGHTS, Attempt, noted, resumed, stars
 from capgame.chair.puzzle import Puzzle, Script, as_level, attack, puzzle_of
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.chair import draw_chair, draw_road, instant_at
@@ -22,8 +22,7 @@ from capgame.draw.home import draw_opening
 from capgame.errors import BadInput, plain
 from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
-from capgame.records.progress import MISSED
-from capgame.records.road import BEST, SCRIPT, keep, note, of, won
+from capgame.records.progress import BEST, MISSED, SCRIPT, keep, note_price, of, won
 from capgame.telling.chair_view import (
     Known,
     PuzzleView,
@@ -143,7 +142,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
 
     def on_unmount(self) -> None:
         if self._before:
-            note(self.game.progress, self._level.id, {SCRIPT: noted(self.attempt)})
+            note_price(self.game.progress, self._level.id, {SCRIPT: noted(self.attempt)})
 
     def paint(self, size: Size) -> Canvas:
         view = chair_view(self.attempt, self.nights.known, won(self.game.progress).get(self._level.id, 0))
@@ -241,7 +240,7 @@ class ChairScreen(PageScreen, inherit_bindings=False):
             keep(progress, self._level.id, 3, self.attempt.chair.holds)
             self.nights.learn(known._replace(asked=False, given_up="right"))
         else:
-            note(progress, self._level.id, {MISSED: True})
+            note_price(progress, self._level.id, {MISSED: True})
             self.nights.learn(known._replace(asked=False, given_up="wrong"))
 
     def action_hint(self) -> None:

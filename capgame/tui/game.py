@@ -30,7 +30,7 @@ from capgame.draw.palette import CAP_NIGHT, Palette
 from capgame.errors import Crashed, plain
 from capgame.levels.catalogue import every
 from capgame.levels.level import Level
-from capgame.moves.legal import every as legal_every
+from capgame.moves import every as legal_every
 from capgame.records.progress import Progress
 from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.campaign import Campaign
@@ -308,7 +308,7 @@ class CapgameApp(App[int], inherit_bindings=False):
     def on_paste(self, event: events.Paste) -> None:
         """Only codes and links can be pasted where nothing is typed."""
         from capgame.records.code import PREFIX, is_code
-        from capgame.records.links import link_in
+        from capgame.records.sharing import link_in
 
         if is_code(event.text):
             self.post_message(CodePasted(event.text))
@@ -334,7 +334,7 @@ class CapgameApp(App[int], inherit_bindings=False):
         await self._navigation.follow(message.link)
 
     async def action_copy_link(self) -> None:
-        from capgame.tui.clipboard import send
+        from capgame.tui.code_screen import send
 
         link = self._navigation.link.at(self.platform.site)
         title = say("site.link-copied") if await send(self, link) else say("site.link-to-copy")
@@ -342,7 +342,7 @@ class CapgameApp(App[int], inherit_bindings=False):
 
     async def action_paste(self) -> None:
         """Paste what is on the clipboard, where the terminal does not do it."""
-        from capgame.tui.clipboard import paste
+        from capgame.tui.code_screen import paste
 
         await paste(self)
 

@@ -10,9 +10,8 @@ from dataclasses import replace
 
 from capgame.draw.panels import HOLD_NOTHING
 from capgame.game.session import Session
-from capgame.moments.race import Race
-from capgame.moves.move import Move
-from capgame.moves.verbs import HOME, VERBS, Argument
+from capgame.moments.past import Race
+from capgame.moves import HOME, VERBS, Argument, Move
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import view
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion

@@ -22,7 +22,7 @@ from capgame.errors import BadInput, Problem, nearest, plain
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, puzzles
 from capgame.levels.level import Level
-from capgame.moments.race import Opponent
+from capgame.moments.past import Opponent
 from capgame.tui.attempt import Start
 from capgame.tui.background import PostmortemWorker
 from capgame.tui.campaign import FIRST, Campaign
@@ -32,7 +32,7 @@ from capgame.words import later, say
 
 if TYPE_CHECKING:
     from capgame.records.deeds import Deed
-    from capgame.records.links import Link
+    from capgame.records.sharing import Link
 
 READ_S = 20  # for which a link that leads nowhere is told of: whoever clicked it may not be looking yet
 STILL_ON = later("game.still-on")
@@ -149,7 +149,7 @@ class Navigation:
             await self._go(screen)
 
     def _read(self, text: str) -> Link | None:
-        from capgame.records.links import read_link
+        from capgame.records.sharing import read_link
 
         try:
             return read_link(text)
@@ -159,7 +159,7 @@ class Navigation:
 
     def _screen_of(self, link: Link) -> Screen[None] | None:
         """The briefing of its night, its puzzle, or its week."""
-        from capgame.chair.attempt import check_scored
+        from capgame.chair.attack import check_scored
         from capgame.tui.chair_screen import ChairScreen
 
         if not (link.level or link.puzzle or link.week):
@@ -195,7 +195,7 @@ class Navigation:
     @property
     def link(self) -> Link:
         """To the night or the puzzle that is on; from elsewhere, or what only this player has, to the game."""
-        from capgame.records.links import Link
+        from capgame.records.sharing import Link
         from capgame.tui.chair_screen import ChairScreen
         from capgame.tui.postmortem_screen import PostmortemScreen
         from capgame.tui.week_screen import DayScreen, NightScreen
@@ -287,7 +287,7 @@ class Navigation:
 
     async def try_out(self, message: TryOut) -> None:
         if message.level.is_puzzle:
-            from capgame.chair.attempt import check_scored
+            from capgame.chair.attack import check_scored
             from capgame.tui.chair_screen import ChairScreen
 
             try:

@@ -16,7 +16,7 @@ from capgame.game.result import Result
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
-from capgame.moments.race import Opponent
+from capgame.moments.past import Opponent
 from capgame.records.progress import Progress, saves_folder
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
@@ -43,7 +43,7 @@ def play(
     chosen = level if isinstance(level, Level) else find(level or FIRST, folders)
     choose(chosen, offer=offer, seed=seed)  # what was typed is refused before the screen is taken
     if chosen.is_puzzle:
-        from capgame.chair.attempt import check_scored
+        from capgame.chair.attack import check_scored
 
         check_scored(chosen)
     wanted = Ink(ink) if ink else None

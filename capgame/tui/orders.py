@@ -16,15 +16,13 @@ from textual.widgets import Input
 from capgame.draw.canvas import Meta
 from capgame.errors import BadInput
 from capgame.game.console import TOO_SOON
-from capgame.moves.legal import Board, complete, spelt
-from capgame.moves.move import Move, parse_now
-from capgame.moves.verbs import VERBS, Argument
+from capgame.moves import VERBS, Argument, Board, Move, complete, parse_now, spelt
 from capgame.telling.evidence import is_for_good, told
 from capgame.telling.preview import Fact
 from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Attempt
-from capgame.tui.clipboard import paste
 from capgame.tui.clock import READ_US
+from capgame.tui.code_screen import paste
 from capgame.tui.events import CodePasted
 from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView

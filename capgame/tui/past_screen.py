@@ -21,9 +21,8 @@ from capgame.draw.sequence import STEPS_US, draw_space_time
 from capgame.draw.shift import WIDE, draw_keys, draw_shift, draw_too_small, too_small
 from capgame.game.conclusion import Projection
 from capgame.levels.level import pages
-from capgame.moments.causal_past import SpaceTime
-from capgame.moments.past import Moment, Past, Sort, marks
-from capgame.moments.race import Race
+from capgame.moments.keeper import SpaceTime
+from capgame.moments.past import Moment, Past, Race, Sort, marks
 from capgame.telling.shift_view import Headline, ShiftView
 from capgame.tui.attempt import Attempt, Rewind
 from capgame.tui.background import KeeperGone, Pictures

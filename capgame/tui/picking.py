@@ -21,9 +21,7 @@ from string import ascii_lowercase, digits
 from capgame.draw.look import GhostRoad, Target
 from capgame.errors import BadInput
 from capgame.game.console import Record
-from capgame.moves.legal import Board, is_written, spelt, suggest
-from capgame.moves.move import Move, MoveFate
-from capgame.moves.verbs import HOME, VERBS, Argument, Verb
+from capgame.moves import HOME, VERBS, Argument, Board, Move, MoveFate, Verb, is_written, spelt, suggest
 from capgame.telling.preview import Fact
 from capgame.telling.shift_view import ShiftView
 from capgame.words import say

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from capgame.errors import BadInput, Problem
-from capgame.pool.pool import Pool, Processes
+from capgame.pool import Pool, Processes
 from capgame.words import say
 
 VARIABLE = "CAPGAME_SITE"

@@ -18,8 +18,7 @@ from capgame.draw.postmortem import draw_postmortem
 from capgame.draw.score_page import causes_page, draw_both, draw_summary
 from capgame.draw.sequence import draw_sequence_page
 from capgame.levels.level import Level
-from capgame.moments.past import Moment
-from capgame.moments.race import Race
+from capgame.moments.past import Moment, Race
 from capgame.telling.comparison import BothView, WithCause, with_each_cause
 from capgame.telling.diagram import SequencesView, SequenceView
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view, told_alone

@@ -14,7 +14,7 @@ from textual.binding import Binding
 
 import capgame.tui
 from capgame.draw.canvas import Canvas, Meta
-from capgame.draw.settings_page import SettingRow, draw_settings
+from capgame.draw.page import SettingRow, draw_settings
 from capgame.tui.game_screen import GameScreen, PageScreen, Size
 from capgame.tui.painting import DAY, NIGHT
 from capgame.tui.settings import BACK_KEY, CLOCK, HELP_KEY, LOOK, Keys, Setting, Settings, cap, movable

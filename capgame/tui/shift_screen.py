@@ -25,9 +25,8 @@ from capgame.draw.shift import too_small
 from capgame.game.session import LOOK_US, Session
 from capgame.game.setting import choose
 from capgame.levels.level import Level
-from capgame.moments.past import Moment
-from capgame.moments.race import Race
-from capgame.moves.verbs import VERBS
+from capgame.moments.past import Moment, Race
+from capgame.moves import VERBS
 from capgame.records.progress import Progress
 from capgame.telling.shift_view import Headline, ShiftView, Suggestion
 from capgame.tui.attempt import Attempt, Start, standing

@@ -109,7 +109,7 @@ def command_of(session: Session) -> str:
     """What plays a shift again, up to where it stands."""
     from capgame.game.conclusion import conclude
     from capgame.game.headless import rerun
-    from capgame.game.score import Outcome
+    from capgame.game.result import Outcome
 
     return rerun(dataclasses.replace(conclude(session), outcome=Outcome.PENDING), session.level)
 

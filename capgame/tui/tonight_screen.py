@@ -11,12 +11,12 @@ from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.home import draw_tonight
 from capgame.game.result import Result
 from capgame.levels.level import Level
-from capgame.moments.race import Sample
+from capgame.moments.past import Sample
 from capgame.records.calendar import FIRST, keep, kept, last_days, level_of, line, today, tonight
 from capgame.records.progress import Apart, Progress
 from capgame.telling.home_view import day_views
 from capgame.tui.campaign import Campaign, Nights
-from capgame.tui.clipboard import send
+from capgame.tui.code_screen import send
 from capgame.tui.events import GoHome, PlayTonight
 from capgame.tui.game_screen import PageScreen, Size
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys

@@ -11,7 +11,7 @@ from capgame.draw.week_page import (
 )
 from capgame.game.console import Answer
 from capgame.game.session import Session
-from capgame.moves.move import Move
+from capgame.moves import Move
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import standing, unprojected
 from capgame.telling.shift_view import Headline, ShiftView

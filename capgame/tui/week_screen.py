@@ -33,20 +33,19 @@ from capgame.draw.week_page import (
     waiting_page,
 )
 from capgame.records.code import codes_in
-from capgame.records.links import Link
 from capgame.records.progress import Progress
+from capgame.records.sharing import Link
 from capgame.telling.shared_code import CodeState, CodeView
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui.background import Projector
-from capgame.tui.clipboard import send
-from capgame.tui.code_screen import NOT_SENT, PASTED, SENDING, SENT, SHARED, judge
+from capgame.tui.code_screen import NOT_SENT, PASTED, SENDING, SENT, SHARED, judge, send
 from capgame.tui.events import Follow, GoHome
 from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size, help_screen
 from capgame.tui.orders import Orders
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
 from capgame.tui.shift_screen import ShiftRenderer, ShiftScreen
 from capgame.tui.week_night import Bleeding, NightAttempt, NightPicture, NightPlayback, NightView
-from capgame.values.seed import sayable
+from capgame.values.units import sayable
 from capgame.week import Saving, Week, WeekRecord, day_name
 from capgame.words import later, say
 

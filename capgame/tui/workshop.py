@@ -27,7 +27,7 @@ from capgame.nemesis.words import FAULTS, Fault
 from capgame.playground.cluster_form import NAME, changed, faults_of, form_of, left_out, replaced, why, without
 from capgame.playground.drafts import Drafts, Stage, only_adds, remember, sees_from
 from capgame.playground.promises import finished, name_of, proven
-from capgame.pool.pool import Pool
+from capgame.pool import Pool
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui import playground_forms as says
 from capgame.tui.attempt import Rewind, Start, approach

@@ -14,6 +14,7 @@ Rules:
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Sequence
 from decimal import Decimal
 from itertools import pairwise
@@ -281,3 +282,87 @@ def on_night(text: str, rings: Sequence[int] | None, thing: str = "move") -> str
         there = say("values.pages", count=len(rings)) if rings else say("values.no-pages")
         raise BadInput(Problem(thing, text, say("values.page-that-rings"), there))
     return f"{show_duration(rings[int(number[:9]) - 1] + after)} {rest}"
+
+
+# ── Seeds one can say on the phone: up to five characters of Crockford's base32.
+#
+# Rules:
+# 1. What is heard alike is alike: I and L read as 1, O as 0, and case does not matter.
+# 2. U is refused, as Crockford has it, and so is everything outside the alphabet.
+# 3. A seed is shown as it was typed; the random streams are fed its canonical form.
+# 4. `7` and `07` are two seeds: a seed is a name, not a number.
+
+ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+LENGTH_MAX = 5
+SEEDS = len(ALPHABET) ** LENGTH_MAX  # of full length
+
+# No L, which reads as 1, and few letters, so that no word comes out that nobody wants to say.
+CONSONANTS, VOWELS, DIGITS = "BDJMNRSTVW", "AEIO", "23456789"
+SAYABLE = (len(CONSONANTS) * len(VOWELS)) ** 2 * len(DIGITS)
+_STRIDE = 7_919  # shares no factor with SAYABLE
+
+ALIKE = str.maketrans("ILO", "110")
+
+
+def canonical(text: str, thing: str = "seed") -> str:
+    """The seed as the streams take it: `kiwi` and `KIWI` are both `K1W1`."""
+    seed = text.strip().upper().translate(ALIKE)
+    if not seed or len(seed) > LENGTH_MAX:
+        raise BadInput(
+            Problem(
+                thing, text, say("values.seed-length", length_max=LENGTH_MAX), say("moves.for-example", example="KIWI")
+            )
+        )
+    # As typed first: a dotless i has an I for its capital, and would come back from no replay.
+    typed = [character for character in text.strip() if not character.isascii()]
+    strange = next((character for character in (*typed, *seed) if character not in ALPHABET), "")
+    if strange:
+        raise BadInput(Problem(thing, text, say("values.seed-letter", strange=strange), say("values.seed-advice")))
+    return seed
+
+
+def spell(number: int) -> str:
+    """The full-length canonical seed of a number, for whoever needs many: 0 is `00000`, 31 is `0000Z`."""
+    assert 0 <= number < SEEDS, number
+    letters = []
+    for _ in range(LENGTH_MAX):
+        number, digit = divmod(number, len(ALPHABET))
+        letters.append(ALPHABET[digit])
+    return "".join(reversed(letters))
+
+
+def sayable(number: int) -> str:
+    """Two syllables and a digit, `MIRA4`, for whoever counts nights: neighbours do not sound alike.
+
+    Any number will do; SAYABLE of them in a row are different seeds.
+    """
+    number = number * _STRIDE % SAYABLE
+    letters = []
+    for sounds in (DIGITS, VOWELS, CONSONANTS, VOWELS, CONSONANTS):
+        number, place = divmod(number, len(sounds))
+        letters.append(sounds[place])
+    return "".join(reversed(letters))
+
+
+# ── A seed of somebody's own, from their name: in a class everybody plays another night, and each can be played again.
+#
+# One name is one seed, however it is typed: case, blanks, Unicode's several forms, and marks that nobody sees make no
+# difference.
+
+
+def seed_of_name(name: str, thing: str = "name") -> str:
+    """Raises BadInput for a name in which there is nothing to read."""
+    import hashlib  # `capgame --version` reads this file, and has no use for it
+
+    known = plain_name(name)
+    if not known:
+        raise BadInput(Problem(thing, name, say("values.a-name"), say("values.name-advice")))
+    digest = hashlib.sha256(known.encode("utf-8", "surrogatepass")).digest()
+    return spell(int.from_bytes(digest[:8], "big") % SEEDS)
+
+
+def plain_name(name: str) -> str:
+    """The form in which two spellings of one name are the same text."""
+    folded = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", name).casefold())
+    seen = (character for character in folded if unicodedata.category(character) != "Cf")
+    return " ".join("".join(seen).split())

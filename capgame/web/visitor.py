@@ -12,25 +12,32 @@ import os
 import pickle
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 from multiprocessing.connection import Connection
 from pathlib import Path
+from selectors import EVENT_READ, DefaultSelector
 from socket import socket
+from threading import Event, Thread
 from typing import Any, TypeVar
+
+from textual import messages
+from textual.app import App
+from textual.constants import ESCAPE_DELAY
+from textual.driver import Driver
+from textual.drivers.web_driver import WebDriver
 
 from capgame.errors import plain
 from capgame.levels.catalogue import find
-from capgame.pool.pool import Lost, Pool, answer, read
+from capgame.pool import Lost, Pool, answer, read
 from capgame.records.progress import Progress
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
 from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
 from capgame.tui.terminal import crashed, heard
-from capgame.web.driver import driver_of
 from capgame.words import say
 
 OPTIONS = Options(map_fps=12, rest_fps=3, prepares=False, kernel="stepped")  # what ten at once on two cores can have
@@ -180,3 +187,69 @@ class Visit:
     seed: str = ""
     folders: tuple[Path, ...] = ()
     week: str = ""
+
+
+# ── The terminal of a game whose player sits at a browser: Textual's own for the web, over a socket.
+#
+# Nothing but the screen reaches the browser: no file is delivered there, and no address opened.
+
+TAKEN = 4_096  # bytes at a time
+
+
+class SocketDriver(WebDriver):
+    """What the game paints goes into the socket as it is. What comes out of it is packed as Textual's driver has it,
+    and its end is the game's."""
+
+    def __init__(
+        self, wire: socket, app: App[Any], *, debug: bool = False, mouse: bool = True,
+        size: tuple[int, int] | None = None,
+    ) -> None:  # fmt: skip
+        Driver.__init__(self, app, debug=debug, mouse=mouse, size=size)  # WebDriver's takes the standard streams
+        self._wire = wire
+        self._write = lambda _: None  # type: ignore[assignment]  # what it would tell textual-serve
+        self._input_reader = _Reader(wire)  # type: ignore[assignment]
+        self._key_thread = Thread(target=self.run_input_thread, name="input", daemon=True)
+        self.exit_event = Event()
+
+    def write(self, data: str) -> None:
+        """Waits for a browser that is slow, and so does the game. To one that is gone nothing is sent."""
+        with suppress(OSError):
+            self._wire.sendall(data.encode("utf-8", "replace"))
+
+    def run_input_thread(self) -> None:
+        super().run_input_thread()
+        self._app.post_message(messages.ExitApp())
+
+    def open_url(self, url: str, new_tab: bool = True) -> None: ...
+
+    def _deliver_file(self, *_: Any, **__: Any) -> None: ...
+
+
+class _Reader:
+    """What the browser says, until it is gone; and nothing, once, when it has said no more for a while: that is how
+    Textual's parser knows Escape from the keys that begin with it."""
+
+    def __init__(self, wire: socket) -> None:
+        self._wire = wire
+        self._readable = DefaultSelector()
+        self._readable.register(wire, EVENT_READ)
+
+    def __iter__(self) -> Iterator[bytes]:
+        patience_s = None
+        with suppress(OSError):
+            while True:
+                if not self._readable.select(patience_s):
+                    patience_s = None
+                    yield b""
+                elif data := self._wire.recv(TAKEN):
+                    patience_s = 1.5 * ESCAPE_DELAY
+                    yield data
+                else:
+                    return
+
+    def close(self) -> None: ...
+
+
+def driver_of(wire: socket, size: tuple[int, int]) -> Callable[..., Driver]:
+    """What Textual calls as it would a driver's class."""
+    return lambda app, **given: SocketDriver(wire, app, **{**given, "size": size})

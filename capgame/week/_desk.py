@@ -16,8 +16,8 @@ from typing import NamedTuple, TypeVar
 
 from capgame import garbage
 from capgame.errors import BadInput, CapgameError, Problem, nearest
-from capgame.moves.move import parse_now
-from capgame.pool.pool import CAN_FORK, in_a_copy
+from capgame.moves import parse_now
+from capgame.pool import CAN_FORK, in_a_copy
 from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US

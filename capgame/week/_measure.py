@@ -13,8 +13,7 @@ from functools import partial
 from statistics import mean
 from typing import Any
 
-from capgame.values.seed import sayable
-from capgame.values.units import SECOND_US
+from capgame.values.units import SECOND_US, sayable
 from capgame.week._desk import SHIPPED, aside, load_policy, play_week
 from capgame.week._mornings import IMPROVEMENTS
 from capgame.week._troubles import NIGHT_US, NIGHTS, TROUBLES, Aim, dice, pick

@@ -14,12 +14,11 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.game.console import TOO_SOON, Operator, offered
-from capgame.game.score import Tally
+from capgame.game.result import Tally
 from capgame.game.session import Ledger, Session
 from capgame.game.setting import choose
 from capgame.levels.level import PageCall
-from capgame.moves.attention import Attention
-from capgame.moves.move import parse_now
+from capgame.moves import Attention, parse_now
 from capgame.nemesis.words import Fault
 from capgame.sim.clients import Clients
 from capgame.sim.timeline import FAULT

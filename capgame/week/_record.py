@@ -27,7 +27,7 @@ from capgame.game.result import RULES
 from capgame.records import calendar
 from capgame.records.code import WEEK, codes_in, framed, is_code, unframed
 from capgame.records.progress import Progress
-from capgame.values.seed import canonical, seed_of_name
+from capgame.values.units import canonical, seed_of_name
 from capgame.week._troubles import FIRST_ANSWERS, NIGHT_US, NIGHTS, nights_of
 from capgame.week._week import MOVES_MOST, Booking, Moves, Week
 from capgame.words import languages, say, speaking

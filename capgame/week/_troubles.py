@@ -19,9 +19,8 @@ from capgame.levels.catalogue import load_bytes
 from capgame.levels.level import Level, RateStep
 from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.words import Fault
-from capgame.sim.streams import Draw, Streams, below
-from capgame.values.seed import canonical
-from capgame.values.units import SECOND_US
+from capgame.sim.timeline import Draw, Streams, below
+from capgame.values.units import SECOND_US, canonical
 
 T = TypeVar("T")
 

@@ -21,7 +21,7 @@ from capgame.checkers.durability import Ending, losses
 from capgame.errors import BadInput, Problem
 from capgame.game.console import Answer
 from capgame.game.refusals import IN_TIME, fate
-from capgame.game.score import Tally
+from capgame.game.result import Tally
 from capgame.sim.stepped import step
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import SECOND_US

@@ -6,9 +6,8 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.checkers.durability import Ending
-from capgame.checkers.referee import Referee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Kind
+from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import ADD, COUNTER_READ, Counter
 from capgame.words import later

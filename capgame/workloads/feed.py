@@ -10,9 +10,8 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.checkers.durability import Ending
-from capgame.checkers.referee import Referee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Kind
+from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
 from capgame.words import later
@@ -79,14 +78,14 @@ class FeedWorkload(Workload):
         return f"{self.letter}{theirs[process % len(theirs)]}"
 
     def referee(self, model: str, context: Context = no_context) -> Referee:
-        from capgame.checkers.feed_referee import FeedReferee
+        from capgame.checkers.register_referee import FeedReferee
 
         self._model = model
         self._referee = register_referee(model, context, plain=True)
         return FeedReferee(self._referee, at_once=model == "transactional-causal")
 
     def finish(self, ending: Ending) -> list[Anomaly]:
-        from capgame.checkers.feed_referee import all_as_registers, finals_as_registers
+        from capgame.checkers.register_referee import all_as_registers, finals_as_registers
 
         writes, shown = all_as_registers(ending.operations), finals_as_registers(ending.finals)
         return finish_registers(ending._replace(operations=writes, finals=shown), self._model, self._referee)

@@ -17,10 +17,9 @@ from typing import Any
 
 from capgame.checkers import durability
 from capgame.checkers.durability import Ending
-from capgame.checkers.referee import Referee
 from capgame.checkers.register_referee import RegisterReferee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Budget, Kind
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Referee
 from capgame.history.operation import OK, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE, Register
@@ -101,7 +100,7 @@ REFEREES = {  # where each is, in the folder of the checkers: a run needs one of
     "linearizable": "cas_register:CasRegisterReferee",
     "sequential": "sequential_consistency:SequentialReferee",
     "causal": "causal_referee:CausalReferee",
-    "transactional-causal": "causal_referee:CausalReferee",  # of one read as several: checkers/feed_referee.py
+    "transactional-causal": "causal_referee:CausalReferee",  # of one read as several: checkers/register_referee.py
     "sessions": "causal_referee:SessionsReferee",
     "eventual": "causal_referee:EventualReferee",
 }

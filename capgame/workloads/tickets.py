@@ -11,9 +11,8 @@ from collections import deque
 from typing import Any
 
 from capgame.checkers.durability import Ending
-from capgame.checkers.referee import Referee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Kind
+from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.history.operation import Completion, Operation
 from capgame.sim.clients import Arrival
 from capgame.values.sequential import CANCEL, LIST, RESERVE, Tickets

@@ -21,12 +21,11 @@ from math import floor
 from typing import Any, ClassVar
 
 from capgame.checkers.durability import Ending
-from capgame.checkers.referee import Referee
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Kind
+from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.history.operation import Operation
 from capgame.sim.clients import Arrival
-from capgame.sim.streams import Draw, Streams, exponential_us
+from capgame.sim.timeline import Draw, Streams, exponential_us
 from capgame.values.sequential import Sequential
 from capgame.values.units import WHOLE_PPM
 from capgame.words import term

@@ -22,7 +22,7 @@ from dataclasses import replace
 from players import Player, playing
 
 from capgame.game.headless import run_level
-from capgame.game.score import Outcome
+from capgame.game.result import Outcome
 from capgame.levels.catalogue import every
 from capgame.tui.events import ShiftOver
 from capgame.tui.postmortem_screen import PostmortemScreen

@@ -14,12 +14,12 @@ import sys
 import time
 from dataclasses import replace
 
-from capgame.chair.par import Finding, Search
+from capgame.chair.attack import Finding, Search
 from capgame.chair.puzzle import Puzzle, attack, puzzle_of
 from capgame.game.setting import topology
 from capgame.levels.catalogue import find, puzzles
 from capgame.nemesis.swarm import MAKERS, FaultMix, swarm, word_of
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 
 SIX = ("one-answer", "confirmed", "seen-then-gone", "the-slow-watch", "two-hands", "one-weak-link")
 HUNTS = 5

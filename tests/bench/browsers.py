@@ -29,7 +29,7 @@ from typing import Any, NamedTuple, Protocol
 
 from aiohttp import ClientSession, CookieJar, WSMsgType
 
-from capgame.web.processes import megabytes_of
+from capgame.web.served_games import megabytes_of
 
 LEAST = 10  # frames a second
 # What is painted within this time is one frame.

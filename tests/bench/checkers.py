@@ -25,9 +25,8 @@ from yardstick import best, slowness
 
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.models import MODELS
-from capgame.checkers.referee import events
 from capgame.checkers.register_referee import RegisterReferee
-from capgame.checkers.verdict import Budget, Verdict
+from capgame.checkers.verdict import Budget, Verdict, events
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.history.read import read
 

@@ -14,8 +14,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from capgame.sim.streams import Draw, Streams
-from capgame.sim.timeline import Trace
+from capgame.sim.timeline import Draw, Streams, Trace
 
 SEED = "BENCH"
 NAMES = ("n1", "n2", "n3", "n4", "n5")

@@ -21,7 +21,7 @@ from players import Player, playing
 
 from capgame.levels.catalogue import every
 from capgame.levels.level import Level
-from capgame.moves.legal import every as every_move
+from capgame.moves import every as every_move
 from capgame.tui import attempt as rewind
 from capgame.tui import clock as bridge
 from capgame.tui import shift_screen

@@ -6,7 +6,7 @@ from clusters import LEASE, puzzle
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.chair.attempt import Attempt, noted, purse, resumed, stars
+from capgame.chair.attack import Attempt, noted, purse, resumed, stars
 from capgame.chair.puzzle import puzzle_of
 from capgame.game.setting import topology
 from capgame.levels.catalogue import puzzles

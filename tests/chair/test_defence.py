@@ -9,8 +9,7 @@ from functools import cache
 import pytest
 from chair.clusters import LEASE, script
 
-from capgame.chair.defence import SHORT, defence, first_lie, price, shipped_puzzle
-from capgame.chair.puzzle import attack, puzzle_of
+from capgame.chair.puzzle import SHORT, attack, defence, first_lie, price, puzzle_of, shipped_puzzle
 from capgame.cli.app import run
 from capgame.errors import BadInput, NotVerified
 from capgame.game.headless import run_level

@@ -8,8 +8,8 @@ from itertools import pairwise
 import pytest
 from clusters import LEASE, puzzle
 
-from capgame.chair.par import Finding, Search, on_offer, rows
-from capgame.pool.pool import Processes
+from capgame.chair.attack import Finding, Search, on_offer, rows
+from capgame.pool import Processes
 
 SMALL = LEASE.replace("    pause: {price: 1, is: {pause: X, for: 6s}}\n", "").replace("clock: X", "clock: n1")
 

@@ -6,9 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.chair.claim import Violation
-from capgame.chair.par import Search
-from capgame.chair.puzzle import Puzzle, Script, attack, puzzle_of
+from capgame.chair.attack import Search
+from capgame.chair.puzzle import Puzzle, Script, Violation, attack, puzzle_of
 from capgame.levels.catalogue import every, find, puzzles
 from capgame.levels.chair_key import Chair
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.formats.steps import REBALANCED, SEEK
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.history.values import REBALANCED, SEEK
 
 OK, FAIL, INFO = Completion.OK, Completion.FAIL, Completion.INFO
 KEYS = ("x", "y")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.checkers.referee import happened
+from capgame.checkers.verdict import happened
 from capgame.values.sequential import READS
 
 NOBODYS = 99_991  # a value that nobody writes

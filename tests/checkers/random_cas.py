@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation
 
 
 class CasStore:

@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation
 from capgame.values.sequential import READS, Answer, Sequential, perform
 
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 import random
 
 from capgame.checkers.register_referee import RegisterReferee
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation
 
 
 class Store:

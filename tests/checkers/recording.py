@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.history.operation import Completion, Operation, Recorded
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation, Recorded
 from capgame.values.sequential import READS
 
 

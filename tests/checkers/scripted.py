@@ -5,8 +5,7 @@ from __future__ import annotations
 from capgame.checkers.register_referee import RegisterReferee
 from capgame.checkers.sentence import no_context
 from capgame.checkers.verdict import Anomaly
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation
 
 
 class Scripted:

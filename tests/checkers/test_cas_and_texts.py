@@ -5,7 +5,7 @@ from __future__ import annotations
 from quotes import quote
 from recording import Recording
 
-from capgame.checkers import _append_kv as append_kv
+from capgame.checkers import _key_values as append_kv
 from capgame.checkers import cas_register
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
@@ -36,7 +36,7 @@ def judged(*operations, initial=0):
 
 
 def got(*operations, initial=""):
-    return append_kv.check(Recorded(operations, initial), Budget())
+    return append_kv.check_append_kv(Recorded(operations, initial), Budget())
 
 
 # ── what is right

@@ -17,9 +17,8 @@ from capgame.checkers import causal_referee as causal
 from capgame.checkers._causality import Causality
 from capgame.checkers.causal_referee import CausalReferee, SessionsReferee
 from capgame.checkers.models import MODELS
-from capgame.checkers.referee import events
 from capgame.checkers.sequential_consistency import SequentialReferee
-from capgame.checkers.verdict import Budget, Kind, Verdict
+from capgame.checkers.verdict import Budget, Kind, Verdict, events
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import Register
 from capgame.words import say

@@ -13,7 +13,7 @@ from quotes import Heard, quote
 from capgame.checkers import cas_register
 from capgame.checkers import register_referee as register_search
 from capgame.checkers.cas_register import CasRegisterReferee
-from capgame.checkers.search import ILLEGAL, NEVER, Call, Search, known
+from capgame.checkers.order_search import ILLEGAL, NEVER, Call, Search, known
 from capgame.checkers.verdict import Budget, Verdict
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import READS, Bank, Cart, Register, Tickets

@@ -16,8 +16,7 @@ from capgame.checkers._flags import Shelf
 from capgame.checkers._seats import Seats
 from capgame.checkers.sums import Claims, Ledger
 from capgame.checkers.verdict import Budget, Verdict
-from capgame.history.operation import Completion, Operation, Recorded
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation, Recorded
 from capgame.values.sequential import Bank, Cart, Counter, Tickets
 
 OPENING = 5

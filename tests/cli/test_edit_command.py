@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from quotes import Heard, quote
 
-from capgame.cli import edit
+from capgame.cli import authoring
 from capgame.cli.app import run
 from capgame.levels.catalogue import shipped_folder
 
@@ -22,7 +22,7 @@ from capgame.levels.catalogue import shipped_folder
     ],
 )
 def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | None) -> None:
-    found, level = edit._wanted(said)
+    found, level = authoring._wanted(said)
     assert (str(found), level and level.id) == (path, like)
 
 

@@ -12,8 +12,7 @@ from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.levels.catalogue import find
-from capgame.web.players import Players
-from capgame.web.server import Server
+from capgame.web.server import Players, Server
 
 
 def test_without_its_extra_it_says_how_to_get_it(

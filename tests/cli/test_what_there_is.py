@@ -8,7 +8,7 @@ import pytest
 from quotes import Heard, quote
 
 from capgame.cli.app import run
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.strategies import STRATEGIES
 

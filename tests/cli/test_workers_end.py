@@ -7,12 +7,12 @@ import sys
 
 import pytest
 
-from capgame.pool.pool import BEGIN
+from capgame.pool import BEGIN
 
 KILLED = """
 import os, subprocess, time
 from functools import partial
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 
 pool = Processes(2, copies={copies})
 for asleep in [pool.submit(partial(time.sleep, 0.1)) for _ in range(2)]:

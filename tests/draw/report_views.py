@@ -15,8 +15,7 @@ from capgame.draw.look import Look
 from capgame.draw.page import draw_long_page, help_page
 from capgame.draw.postmortem import draw_postmortem
 from capgame.game.headless import Frontier, left_alone
-from capgame.game.result import Result
-from capgame.game.score import points, score
+from capgame.game.result import Result, points, score
 from capgame.levels.acts import Career
 from capgame.levels.level import (
     Cluster,

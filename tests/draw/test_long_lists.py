@@ -8,7 +8,7 @@ import pytest
 
 from capgame.draw.home import draw_deeds, draw_own
 from capgame.draw.look import Look
-from capgame.draw.settings_page import SettingRow, draw_settings
+from capgame.draw.page import SettingRow, draw_settings
 from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import DeedView
 

@@ -8,7 +8,7 @@ from quotes import Heard, quote
 from report_views import LEVEL, result
 
 from capgame.game.result import MoveMade, Result
-from capgame.moves.move import MoveFate
+from capgame.moves import MoveFate
 from capgame.telling.comparison import both_view
 
 S = 1_000_000

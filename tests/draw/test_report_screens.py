@@ -28,12 +28,11 @@ from report_views import (
 from rich.cells import cell_len
 
 from capgame.draw.canvas import Canvas, Ink, Rect
-from capgame.draw.frontier import draw_frontier
 from capgame.draw.home import draw_home
 from capgame.draw.look import Look
 from capgame.draw.page import help_page, rows_above
 from capgame.draw.palette import NIGHT
-from capgame.draw.postmortem import draw_ceilings, draw_postmortem, within_reach
+from capgame.draw.postmortem import draw_ceilings, draw_frontier, draw_postmortem, within_reach
 from capgame.draw.score_page import DIGITS, draw_digits
 from capgame.game.result import CeilingShares, MoveMade
 from capgame.telling.causes import COULD

@@ -9,7 +9,7 @@ from quotes import Heard, quote
 from shift_views import first_cut, look, two_products
 
 from capgame.draw.shift import draw_shift
-from capgame.moments.race import OLD, Rival, Sample
+from capgame.moments.past import OLD, Rival, Sample
 from capgame.telling.shift_view import ShiftView
 
 

@@ -10,9 +10,8 @@ from capgame.draw.look import Look
 from capgame.draw.sequence import draw_space_time
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
-from capgame.moments.causal_past import SpaceTime, space_time
-from capgame.moments.keeper import FromTheStart
-from capgame.moves.move import parse_move
+from capgame.moments.keeper import FromTheStart, SpaceTime, space_time
+from capgame.moves import parse_move
 
 S = 1_000_000
 

@@ -11,7 +11,7 @@ from shift_views import first_cut, look, two_products
 
 from capgame.draw.canvas import Canvas
 from capgame.draw.panels import draw_top
-from capgame.moments.race import OLD, Rival, Sample
+from capgame.moments.past import OLD, Rival, Sample
 from capgame.telling.shift_view import BudgetView, ShiftView
 
 

@@ -15,7 +15,7 @@ from capgame.draw.postmortem import draw_postmortem
 from capgame.draw.sequence import draw_space_time
 from capgame.draw.time_axis import draw_course
 from capgame.levels.catalogue import find
-from capgame.moments.causal_past import SpaceTime
+from capgame.moments.keeper import SpaceTime
 from capgame.telling.causes import CauseView
 from capgame.telling.shift_view import FaultSpan, MoveMark
 

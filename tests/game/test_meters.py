@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from capgame.game.judge import Burn, Meters, Second
 from capgame.game.refusals import Fate, fate
-from capgame.game.score import Tally, amounts
+from capgame.game.result import Tally, amounts
 from capgame.history.operation import Completion, Operation
 from capgame.levels.level import ScoreRules
 

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.game.score import (
+from capgame.game.result import (
     Budget,
     Outcome,
     Tally,

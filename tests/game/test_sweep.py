@@ -13,7 +13,7 @@ from capgame.cli.app import run
 from capgame.game.grid import Swept, nights, points, values
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
-from capgame.pool.pool import Lost
+from capgame.pool import Lost
 from capgame.report.spreadsheet import csv_line, together
 from capgame.strategies import STRATEGIES
 

@@ -8,10 +8,10 @@ from fractions import Fraction
 import pytest
 from quotes import is_not, quote, refusal
 
-from capgame.history.formats.edn import Reader
-from capgame.history.formats.source import Source
+from capgame.history.edn import Reader
 from capgame.history.operation import TRUE, Completion, Literal
 from capgame.history.read import DEFAULT, read
+from capgame.history.source import Source
 
 OK, FAIL, INFO = Completion.OK, Completion.FAIL, Completion.INFO
 

@@ -2,8 +2,8 @@
 
 import io
 
-from capgame.history.formats.source import PIECE
 from capgame.history.read import read
+from capgame.history.source import PIECE
 
 PAIR = '{"process":0,"type":"invoke","f":"write","value":1},{"process":0,"type":"ok","f":"write","value":1}'
 

@@ -6,9 +6,9 @@ import io
 import random
 
 from capgame.errors import BadInput
-from capgame.history.formats import _edn_shape as edn_shape
-from capgame.history.formats import _jepsen_edn as jepsen_edn
-from capgame.history.formats.source import Source
+from capgame.history import _jepsen_edn as edn_shape
+from capgame.history import _jepsen_edn as jepsen_edn
+from capgame.history.source import Source
 
 ATOMS = ("nil", "1", "2", "-7", "0", '"a b"', '""', ":kw", ":x", "true", "false")
 ODD_ATOMS = ("1.5", "sym", "\\c", '"q\\"x"', "12N", "##Inf", ":a/b", "01", "3/4", "#_ 5", "@x")

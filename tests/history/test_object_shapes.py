@@ -6,8 +6,8 @@ import io
 import random
 
 from capgame.errors import BadInput
-from capgame.history.formats import json_lines
-from capgame.history.formats.source import Source
+from capgame.history import json_lines
+from capgame.history.source import Source
 
 ODD = [
     "1.5",

@@ -8,10 +8,9 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.history.formats.source import Source
-from capgame.history.operation import About, Completion, Operation
+from capgame.history.operation import About, Completion, History, Operation
 from capgame.history.read import read, recognize
-from capgame.history.record import History
+from capgame.history.source import Source
 from capgame.history.write import edn_lines, json_lines
 from capgame.values.sequential import READS
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import Completed, History, Invoked, Note, value_at
+from capgame.history.operation import Completed, Completion, History, Invoked, Note, Operation, value_at
 
 
 def operation(number, f="read", value=None):

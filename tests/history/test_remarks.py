@@ -7,9 +7,8 @@ import io
 import pytest
 
 from capgame.checkers.explain import happenings
-from capgame.history.operation import Completion, Operation
+from capgame.history.operation import Completion, History, Operation
 from capgame.history.read import read
-from capgame.history.record import History
 from capgame.history.write import edn_lines, json_lines
 
 S = 1_000_000

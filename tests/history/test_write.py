@@ -8,9 +8,8 @@ import re
 
 import pytest
 
-from capgame.history.operation import About, Completion, Operation
+from capgame.history.operation import About, Completion, History, Operation
 from capgame.history.read import read
-from capgame.history.record import History
 from capgame.history.write import edn_lines, json_lines
 from capgame.values.sequential import ERRANDS
 

@@ -24,7 +24,7 @@ from capgame.history.read import read as read_history
 from capgame.levels.catalogue import find, load_bytes, shipped_folder
 from capgame.records.code import read as read_replay
 from capgame.records.progress import FILE, Progress
-from capgame.records.recordings import recordings
+from capgame.records.verification import recordings
 from capgame.tui.settings import CLOCK, KEPT, KEYS, LOOK, Options, Settings
 
 RELEASED = Path(__file__).parents[1] / "released"

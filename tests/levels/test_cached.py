@@ -5,7 +5,7 @@ import pickle
 
 import pytest
 
-from capgame import sealed
+from capgame import cache as sealed
 from capgame.levels import catalogue as load
 from capgame.levels.catalogue import find
 

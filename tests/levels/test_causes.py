@@ -14,7 +14,7 @@ from capgame.levels.catalogue import load_file, load_text
 from capgame.levels.level import NIGHTS, as_if, night, nights_with, pages, play_on
 from capgame.lint.linter import Remembered, lint
 from capgame.playground.cluster_form import of_one_night
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 from capgame.words import say
 
 LEVEL = load_file(Path(__file__).parent / "two-causes.yaml")

@@ -11,7 +11,7 @@ from capgame.levels.catalogue import find
 from capgame.lint.criteria import evenness, robust
 from capgame.lint.linter import Lint, Remembered
 from capgame.lint.tries import Found, Trial, TrialOutcome, elsewhere, reference, trial_of
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 
 LEVEL = find("first-cut")
 PLAY = reference(LEVEL)

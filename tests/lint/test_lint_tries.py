@@ -32,7 +32,7 @@ from capgame.lint.tries import (
     trial_of,
     without_lesson,
 )
-from capgame.pool.pool import Lost, ThisProcess
+from capgame.pool import Lost, ThisProcess
 
 S = 1_000_000
 FIRST_CUT = find("first-cut")

@@ -8,7 +8,7 @@ from capgame.levels.catalogue import find, load_text
 from capgame.levels.open_file import Line, rewritten
 from capgame.levels.yaml_reader import read_yaml
 from capgame.lint.linter import Audit, Remembered, lint, skeleton_keys
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 
 SOUND = find("one-answer")
 CHAIR = read_yaml(SOUND.source.encode(), "level")["chair"]

@@ -8,7 +8,7 @@ from typing import Any
 from capgame.levels.catalogue import find
 from capgame.lint.linter import RUNS_MOST, begin
 from capgame.lint.tries import Trial
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 
 
 def test_very_many_runs_of_one_setting_are_several_tasks() -> None:

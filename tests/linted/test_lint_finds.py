@@ -12,7 +12,7 @@ from quotes import Heard, quote
 
 from capgame.levels.catalogue import load_text
 from capgame.lint.linter import Remembered, Report, lint
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 from capgame.words import say
 
 SOUND = (Path(__file__).parents[1] / "lint" / "small.yaml").read_text(encoding="utf-8")

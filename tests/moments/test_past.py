@@ -7,7 +7,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.keeper import FromTheStart, picture
 from capgame.moments.past import Past, Sort, marks, to_be_seen, wrong_answers
-from capgame.moves.move import parse_move
+from capgame.moves import parse_move
 
 S = 1_000_000
 

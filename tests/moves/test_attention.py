@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.moves.attention import Attention
+from capgame.moves import Attention
 
 SECOND = 1_000_000
 REFILL = 20 * SECOND

@@ -8,9 +8,7 @@ from hypothesis import strategies as st
 from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
-from capgame.moves.legal import Board, check, complete, every
-from capgame.moves.move import parse_move
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS, Board, check, complete, every, parse_move
 
 FIRST_CUT = Board(allow=("route",), groups=("us", "eu"), nodes=("n1", "n2", "n3"))
 TUNED = Board(

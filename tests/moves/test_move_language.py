@@ -8,8 +8,7 @@ from hypothesis import strategies as st
 from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
-from capgame.moves.move import Move, parse_move, parse_script, parse_timed
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS, Move, parse_move, parse_script, parse_timed
 
 
 def test_a_move_may_have_a_time() -> None:

@@ -10,7 +10,7 @@ from capgame.nemesis.cuts import Topology
 from capgame.nemesis.fault import parse_open_fault
 from capgame.nemesis.script import draw_faults, undrawn
 from capgame.nemesis.words import Fault, Span, parse_when
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 
 S = 1_000_000
 THREE = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))

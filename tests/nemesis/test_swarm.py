@@ -9,7 +9,7 @@ from capgame.nemesis.fault import parse_fault
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.swarm import MAKERS, FaultMix, kinds, swarm, word_of
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 
 S = 1_000_000
 FIVE = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4"), "ap": ("n5",)}, ("us", "eu", "ap"))

@@ -12,11 +12,10 @@ from command import capgame
 from quotes import quote
 
 from capgame import nodes
-from capgame.nodes._faults import Fault, unreachable
-from capgame.nodes._nemesis import nemesis
-from capgame.nodes._services import STATES, services
+from capgame.nodes._faults import Fault, nemesis, unreachable
+from capgame.nodes._wire import STATES, services
 from capgame.nodes._workloads import topology
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 
 
 def service(name: str):

@@ -18,7 +18,7 @@ from programs import example, run, script, verdict
 from quotes import Heard, quote
 
 from capgame import nodes
-from capgame.nodes import _run
+from capgame.nodes import _runner
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="capgame test needs process groups")
 ECHO = "-w echo --node-count 1 --time-limit 0.2 --rate 50"
@@ -146,7 +146,7 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
     ],
 )
 def test_a_broken_node_is_told_what_was_expected(each: str, code: int, said: str, tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr(_run, "INIT_S", 0.2 if each == "continue" else 10)
+    monkeypatch.setattr(_runner, "INIT_S", 0.2 if each == "continue" else 10)
     answer = run(tmp_path, ECHO, script(tmp_path, each))
     assert answer.returncode == code
     assert said in Heard(answer.stdout)

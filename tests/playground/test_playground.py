@@ -14,7 +14,7 @@ from capgame.game.session import Session
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import rings
 from capgame.levels.value_types import read_slug
-from capgame.moves.move import parse_now
+from capgame.moves import parse_now
 from capgame.playground.cluster_form import (
     DEFAULTS,
     added,

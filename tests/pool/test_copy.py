@@ -13,7 +13,7 @@ from capgame.words import say
 COMMAND = """
 import os, sys, types
 from functools import partial
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 
 known = types.ModuleType("known")  # of no file: whoever begins anew cannot import it
 exec("def seven(): print('not an answer'); return 7", known.__dict__)
@@ -40,7 +40,7 @@ def test_copies_know_what_was_loaded_and_a_lost_one_is_replaced(closed: str) -> 
 CLOSED = """
 import time
 from functools import partial
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 
 for _ in range(30):
     with Processes(2, copies=True) as pool:
@@ -64,7 +64,7 @@ import signal, subprocess
 from functools import partial
 
 signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 
 with Processes(1, copies=True) as pool:
     print(pool.submit(partial(subprocess.call, ["false"])).result())
@@ -81,7 +81,7 @@ def test_copies_end_where_the_fate_of_children_is_ignored() -> None:
 FULL = """
 import errno, os
 from functools import partial
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 
 def fork():
     raise OSError(errno.ENOMEM, "Cannot allocate memory")

@@ -17,12 +17,11 @@ from unittest import mock
 import pytest
 from quotes import quote
 
-from capgame.cli import lint, soak, sweep
+from capgame.cache import edition
+from capgame.cli import authoring, hunts, sweep
 from capgame.cli.app import INTERRUPTED, run
-from capgame.edition import edition
 from capgame.errors import BadInput
-from capgame.pool.dask_cluster import DaskCluster, _do_there, _pass_on
-from capgame.pool.pool import Gone, Lost, Pool, ThisProcess, in_order
+from capgame.pool import DaskCluster, Gone, Lost, Pool, ThisProcess, _do_there, _pass_on, in_order
 from capgame.words import say
 
 SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
@@ -162,7 +161,7 @@ def _gone() -> None:
 def test_a_hunt_tells_what_was_done_before_the_cluster_went(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(soak, "pool_of", lambda *_, **__: Dwindling())
+    monkeypatch.setattr(hunts, "pool_of", lambda *_, **__: Dwindling())
     asked = ["soak", "--strategy", "raft", "--runs", "5", "--out", str(tmp_path), "--json"]
     assert run(asked) == INTERRUPTED
     said = capsys.readouterr()
@@ -173,7 +172,7 @@ def test_a_hunt_tells_what_was_done_before_the_cluster_went(
 def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(lint, "pool_of", lambda *_, **__: Dwindling())
+    monkeypatch.setattr(authoring, "pool_of", lambda *_, **__: Dwindling())
     unreadable = tmp_path / "unreadable.yaml"
     unreadable.write_text("id: 7")
     assert run(["lint", str(unreadable), SMALL, "--no-cache", "--json"]) == INTERRUPTED

@@ -13,7 +13,7 @@ from quotes import quote
 
 from capgame.cli.app import run
 from capgame.cli.run_options import pool_of
-from capgame.pool.pool import Lost, Pool, Processes, ThisProcess, in_order
+from capgame.pool import Lost, Pool, Processes, ThisProcess, in_order
 
 ONCE = """
 import os, pathlib
@@ -62,6 +62,6 @@ def test_there_are_no_more_processes_than_runs() -> None:
 
 
 def test_a_child_that_begins_anew_does_the_first_tasks_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("capgame.pool.pool.FIRST", [partial(os.chdir, tmp_path)])
+    monkeypatch.setattr("capgame.pool.FIRST", [partial(os.chdir, tmp_path)])
     with Processes(1) as pool:
         assert pool.submit(Path.cwd).result() == tmp_path.resolve()

@@ -23,7 +23,7 @@ from capgame.records import code as codes
 from capgame.records.capreplay import claims_of, write
 from capgame.records.code import PREFIX, decode, encode, is_code, number, read, write_body
 from capgame.records.verification import Unverified, verify
-from capgame.values.seed import ALPHABET
+from capgame.values.units import ALPHABET
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 FIRST = find("first-cut")

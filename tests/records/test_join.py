@@ -13,7 +13,7 @@ from capgame.cli.app import run
 from capgame.game.result import Result
 from capgame.playground.cluster_form import begin
 from capgame.playground.drafts import NAME, Drafts, Stage
-from capgame.records import road
+from capgame.records import progress as road
 from capgame.records.progress import FILE, Progress, join
 from capgame.values.units import SECOND_US
 from capgame.words import say
@@ -161,7 +161,7 @@ def test_an_import_brings_deeds_and_puzzles_and_takes_no_star(tmp_path):
         progress.choose(settings={"keys": keys})
     for progress, puzzle, stars in ((here, "a", 3), (there, "a", 1), (here, "b", 1), (there, "b", 2), (there, "c", 3)):
         road.keep(progress, puzzle, stars, 2)
-    road.note(there, "a", {"missed": True})
+    road.note_price(there, "a", {"missed": True})
     here.take_in(json.loads((tmp_path / "there" / FILE).read_text(encoding="utf-8")))
     joined = Progress(tmp_path / "here")
     assert road.won(joined) == {"a": 3, "b": 2, "c": 3}
@@ -173,5 +173,5 @@ def test_a_second_game_takes_no_star_of_a_puzzle_away(tmp_path):
     one, other = Progress(tmp_path), Progress(tmp_path)
     assert road.won(other) == {}
     road.keep(one, "a", 3, 2)
-    road.note(other, "a", {road.SCRIPT: []})
+    road.note_price(other, "a", {road.SCRIPT: []})
     assert road.won(Progress(tmp_path)) == {"a": 3}

@@ -9,10 +9,9 @@ from quotes import quote, refusal
 
 from capgame.cli import play
 from capgame.errors import BadInput
-from capgame.records.chat import told
 from capgame.records.code import encode
-from capgame.records.links import Link, link_in, read_link
-from capgame.records.recordings import recordings
+from capgame.records.sharing import Link, link_in, read_link, told
+from capgame.records.verification import recordings
 from capgame.tui.platform import site_of
 
 SITE = "https://example.org/capgame/"

@@ -23,11 +23,10 @@ from capgame.game.headless import run_level
 from capgame.game.result import Result
 from capgame.levels.catalogue import find
 from capgame.records.capreplay import claims_of, parse, write
-from capgame.records.chat import told
 from capgame.records.code import codes_in, decode, encode
-from capgame.records.recordings import Recording, recordings, told_apart
-from capgame.records.verification import verify
-from capgame.values.seed import ALPHABET
+from capgame.records.sharing import told
+from capgame.records.verification import Recording, recordings, told_apart, verify
+from capgame.values.units import ALPHABET
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

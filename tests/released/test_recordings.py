@@ -11,20 +11,19 @@ import pytest
 from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
 
-from capgame.chair.attempt import resumed
+from capgame.chair.attack import resumed
 from capgame.chair.puzzle import attack, puzzle_of
 from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.result import RULES, as_json
 from capgame.levels.catalogue import EARLIER, find, find_edition, shipped_folder
-from capgame.moments.race import play_again
+from capgame.moments.past import play_again
 from capgame.playground.drafts import Drafts
-from capgame.records import road
+from capgame.records import progress as road
 from capgame.records.calendar import Kept, kept
 from capgame.records.code import read
 from capgame.records.progress import Progress
-from capgame.records.recordings import recordings
-from capgame.records.verification import Unverified, verify
+from capgame.records.verification import Unverified, recordings, verify
 from capgame.tui.campaign import Campaign
 from capgame.tui.settings import Options, Settings
 

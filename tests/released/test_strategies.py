@@ -17,11 +17,13 @@ FILES = sorted(Path(__file__).parent.glob("*/*.py"))
 # What somebody may have taken from the parts of our protocols, and where it stood.
 PARTS = (
     ("capgame.sim.alarm", "Alarm"),
+    ("capgame.sim.capacity", "Capacity"),
     ("capgame.sim.geography", "Geography"),
     ("capgame.strategies.escrow.holdings", "Holdings"),
     ("capgame.strategies.majority.majority", "Majority"),
     ("capgame.strategies.primary_backup.lease", "LeaseKeeper"),
     ("capgame.strategies.raft.log", "ReplicatedLog"),
+    ("capgame.strategies.raft.raft", "Raft"),
     ("capgame.values.register", "Register"),
     ("capgame.values.ring", "Ring"),
     ("capgame.values.vector", "Dot"),
@@ -37,7 +39,6 @@ def test_a_file_for_soak_still_loads_and_holds(path: Path) -> None:
 
 
 def test_every_module_that_there_was_is_found_with_its_content() -> None:
-    aliases.install()
     for name in aliases.ALIASES:
         assert len(vars(import_module(name))) > 10, name
     for module, name in PARTS:

@@ -18,7 +18,7 @@ from capgame.draw.shift import draw_shift
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, OneSecond
 from capgame.levels.catalogue import find, load_file
-from capgame.moves.move import MoveFate
+from capgame.moves import MoveFate
 from capgame.records.capreplay import write
 from capgame.records.code import decode
 from capgame.report.exports import _served, card, cast, markdown, text

@@ -7,8 +7,7 @@ import re
 from results import made
 
 from capgame.errors import BadInput
-from capgame.records.recordings import Recording
-from capgame.records.verification import Judged, ranked
+from capgame.records.verification import Judged, Recording, ranked
 from capgame.report.html import ranking_page as page
 
 

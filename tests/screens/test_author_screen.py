@@ -13,7 +13,7 @@ from textual import events
 
 from capgame.levels.catalogue import begin, find
 from capgame.levels.open_file import DRAFTS, OpenFile
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 from capgame.records.progress import Progress
 from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.clock import HandClock

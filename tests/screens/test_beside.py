@@ -18,12 +18,12 @@ from quotes import quote
 
 from capgame.game.conclusion import Ahead, Projection
 from capgame.game.headless import run_level
-from capgame.game.score import ZERO
+from capgame.game.result import ZERO
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.keeper import Question
-from capgame.pool.pool import ThisProcess
+from capgame.pool import ThisProcess
 from capgame.sim.stepped import step
 from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.events import ShiftOver

@@ -12,9 +12,9 @@ from players import Player, left_alone, playing
 from quotes import quote
 
 from capgame.draw.canvas import Ink
-from capgame.game.score import Outcome
+from capgame.game.result import Outcome
 from capgame.levels.catalogue import find
-from capgame.moves.move import parse_move
+from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.events import Brief

@@ -17,8 +17,7 @@ from capgame.errors import BadInput
 from capgame.game.setting import topology
 from capgame.levels.catalogue import load_text, puzzles
 from capgame.levels.chair_key import fills
-from capgame.records.progress import Progress
-from capgame.records.road import keep, won
+from capgame.records.progress import Progress, keep, won
 from capgame.telling.chair_view import road_view
 from capgame.tui import chair_screen, code_screen, open_game
 from capgame.tui.briefing_screen import BriefingScreen

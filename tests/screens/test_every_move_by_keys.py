@@ -15,8 +15,7 @@ from capgame.game.console import check_move
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
-from capgame.moves.move import Move, parse_move
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS, Move, parse_move
 from capgame.sim.stepped import step
 from capgame.telling.preview import preview
 from capgame.telling.scene import view

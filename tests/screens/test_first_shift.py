@@ -10,7 +10,7 @@ from quotes import quote
 
 from capgame.draw.canvas import Ink
 from capgame.game.result import Result
-from capgame.moves.move import parse_move
+from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen

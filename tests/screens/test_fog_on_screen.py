@@ -8,7 +8,7 @@ from pathlib import Path
 from players import Player, playing
 
 from capgame.levels.catalogue import load_text
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")

@@ -15,9 +15,8 @@ from capgame.game.headless import run_level
 from capgame.game.setting import Setting, choose
 from capgame.levels.catalogue import begin, find, load_text
 from capgame.moments.keeper import FromTheStart, Question
-from capgame.moments.past import Past
-from capgame.moments.race import Race
-from capgame.moves.verbs import VERBS
+from capgame.moments.past import Past, Race
+from capgame.moves import VERBS
 from capgame.records.code import decode, encode
 from capgame.tui import code_screen
 from capgame.tui.attempt import Rewind

@@ -15,10 +15,9 @@ from results import made
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import nights_with
-from capgame.records.chat import told as in_a_chat
 from capgame.records.progress import Progress, join
-from capgame.records.recordings import recordings
-from capgame.records.verification import verify
+from capgame.records.sharing import told as in_a_chat
+from capgame.records.verification import recordings, verify
 from capgame.telling.advice import cannot_win
 from capgame.telling.evidence import told
 from capgame.telling.scene import view

@@ -27,12 +27,12 @@ from capgame.draw.canvas import Ink
 from capgame.levels.catalogue import begin, find, load_text
 from capgame.levels.guide import proof
 from capgame.levels.open_file import DRAFTS, OpenFile
-from capgame.pool.pool import Processes, ThisProcess
+from capgame.pool import Processes, ThisProcess
 from capgame.records.code import encode
 from capgame.telling.chair_view import course, try_on
 from capgame.telling.shared_code import judged, verdict
 from capgame.tui import author_screen as linting
-from capgame.tui import chair_screen, clipboard
+from capgame.tui import chair_screen, code_screen
 from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.chair_screen import ChairScreen, RoadScreen
 from capgame.tui.events import Brief, CodePasted, Play, TryOut
@@ -167,7 +167,7 @@ def few_processes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
             return ThisProcess().submit(partial(verdict, 0, left_alone(), ""))
         raise OSError("there is no other process")
 
-    for module in (clipboard, linting):
+    for module in (code_screen, linting):
         monkeypatch.setattr(module, "run_python", run)
     monkeypatch.setattr(Processes, "submit", submit)
     monkeypatch.setattr(chair_screen, "puzzles", lambda: (PUZZLE, PUZZLE))

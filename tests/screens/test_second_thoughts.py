@@ -13,7 +13,7 @@ from capgame.errors import SimulationError
 from capgame.game.console import Answer
 from capgame.game.session import Session
 from capgame.levels.catalogue import find
-from capgame.moves.move import Move
+from capgame.moves import Move
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.picking import Doing
 from capgame.tui.postmortem_screen import PostmortemScreen

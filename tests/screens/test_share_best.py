@@ -11,7 +11,7 @@ from players import left_alone, playing
 from quotes import quote
 
 from capgame.levels.catalogue import find
-from capgame.moments.race import course_of
+from capgame.moments.past import course_of
 from capgame.records.code import decode
 from capgame.records.progress import Progress
 from capgame.tui import code_screen

@@ -18,8 +18,8 @@ from capgame.moments import keeper as keeper_module
 from capgame.moments import keeper as serve
 from capgame.moments.copies import Moves
 from capgame.moments.keeper import Copies, FromTheStart, Keeper
-from capgame.moves.move import parse_move
-from capgame.pool.pool import CAN_FORK
+from capgame.moves import parse_move
+from capgame.pool import CAN_FORK
 
 S = 1_000_000
 SETTING = choose(find("two-rooms"), offer="pb-async")

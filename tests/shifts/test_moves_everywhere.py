@@ -9,7 +9,7 @@ from many import some
 from quotes import Heard, quote
 from world import TUNED, fate, level, played
 
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 from capgame.words import say
 

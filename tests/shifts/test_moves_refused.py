@@ -10,7 +10,7 @@ from world import edition, fate, level, played, watched
 from capgame.game.console import Answer
 from capgame.game.headless import Run, run_level
 from capgame.levels.catalogue import load_file
-from capgame.moves.move import MoveFate, parse_move
+from capgame.moves import MoveFate, parse_move
 from capgame.telling.scene import view
 from capgame.words import say
 

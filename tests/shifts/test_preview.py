@@ -10,8 +10,7 @@ from world import WORKLOADS, edition, level, watched
 
 from capgame.game.session import Session
 from capgame.levels.level import Level
-from capgame.moves.legal import suggest
-from capgame.moves.verbs import VERBS, Verb
+from capgame.moves import VERBS, Verb, suggest
 from capgame.strategies import STRATEGIES
 from capgame.telling.preview import FOLLOWS, Fact, preview
 from capgame.telling.scene import view

@@ -7,14 +7,14 @@ from many import few_levels, some
 
 from capgame.game.conclusion import Ahead, project
 from capgame.game.headless import run_level, script_of
-from capgame.game.score import Tally
+from capgame.game.result import Tally
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.moments.copies import Moves
 from capgame.moments.keeper import Keeper, keeper_of
-from capgame.moves.move import parse_move
+from capgame.moves import parse_move
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 

@@ -14,9 +14,8 @@ from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.copies import Moves
-from capgame.moments.past import Past
-from capgame.moments.race import BEST, OLD, THEIRS, Opponent, Race, course_of, read, show
-from capgame.moves.move import parse_move
+from capgame.moments.past import BEST, OLD, THEIRS, Opponent, Past, Race, course_of, read, show
+from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.telling.comparison import both_view
 from capgame.tui.briefing_screen import Planning

@@ -21,15 +21,14 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.result import Result
 from capgame.levels.catalogue import find, load_text
-from capgame.pool.pool import Lost, ThisProcess
+from capgame.pool import Lost, ThisProcess
 from capgame.records import verification
 from capgame.records.capreplay import write
-from capgame.records.chat import told
 from capgame.records.code import encode
-from capgame.records.recordings import Recording, recordings
-from capgame.records.verification import Judged, judge, judge_all, ranked
+from capgame.records.sharing import told
+from capgame.records.verification import Judged, Recording, judge, judge_all, ranked, recordings
 from capgame.report.spreadsheet import ranking_row
-from capgame.values.seed import seed_of_name
+from capgame.values.units import seed_of_name
 from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")

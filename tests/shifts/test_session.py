@@ -11,7 +11,7 @@ from quotes import Heard, quote
 from world import level, played
 
 from capgame.game.headless import Run, frontier, in_process, left_alone, run_level
-from capgame.game.score import score
+from capgame.game.result import score
 from capgame.levels.catalogue import find, load_text
 from capgame.words import say
 

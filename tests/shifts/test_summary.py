@@ -11,8 +11,7 @@ from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
 
 from capgame.game.headless import run_level
-from capgame.game.result import MoveMade
-from capgame.game.score import Outcome
+from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import RootCause, _prevented, summary

@@ -7,14 +7,12 @@ from typing import Any, NamedTuple
 import pytest
 from small import KERNELS, MS, S, drive, timeline
 
-from capgame.sim.capacity import Capacity, service_of
 from capgame.sim.cluster import Cluster, Geography
-from capgame.sim.machine import Load
+from capgame.sim.machine import Capacity, Load, service_of
 from capgame.sim.node import Node, Weights, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Write
 from capgame.sim.stepped import SteppedTimeline
-from capgame.sim.streams import exponential_us
-from capgame.sim.timeline import FAULT, FAULT_END, MESSAGE, Timeline
+from capgame.sim.timeline import FAULT, FAULT_END, MESSAGE, Timeline, exponential_us
 
 
 class Beat(NamedTuple):

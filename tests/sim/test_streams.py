@@ -6,7 +6,7 @@ from decimal import Context, Decimal
 
 import pytest
 
-from capgame.sim.streams import _BUCKETS, _QUANTILES, Streams, below, exponential_us, happens
+from capgame.sim.timeline import _BUCKETS, _QUANTILES, Streams, below, exponential_us, happens
 
 
 def test_the_quantiles_are_those_of_correctly_rounded_logarithms() -> None:

@@ -16,7 +16,7 @@ from quotes import quote, refusal
 
 from capgame.errors import CapgameError
 from capgame.levels.catalogue import begin
-from capgame.site import _folder, _runtime
+from capgame.site import _folder
 
 ROOT = Path(__file__).parents[2]
 
@@ -67,21 +67,21 @@ def test_a_file_of_the_runtime_is_opened_only_with_its_hash(tmp_path: Path, monk
     file = tmp_path / "some-thing-1.0.tgz"
     with tarfile.open(file, "w:gz") as tar:
         tar.addfile(tarfile.TarInfo("package/LICENSE"), io.BytesIO())
-    pin = _runtime.Pin("npm", "@some/thing@1.0", hashlib.sha256(file.read_bytes()).hexdigest())
-    monkeypatch.setattr(_runtime, "pins", lambda: [pin])
+    pin = _folder.Pin("npm", "@some/thing@1.0", hashlib.sha256(file.read_bytes()).hexdigest())
+    monkeypatch.setattr(_folder, "pins", lambda: [pin])
     monkeypatch.setenv("PATH", "")
-    assert _runtime.packages_in(tmp_path, print)["@some/thing"].licences == {"LICENSE": b""}
+    assert _folder.packages_in(tmp_path, print)["@some/thing"].licences == {"LICENSE": b""}
     file.write_bytes(file.read_bytes() + b"\0")
     with refusal("site.pinned"):
-        _runtime.packages_in(tmp_path, print)
+        _folder.packages_in(tmp_path, print)
     file.unlink()
     with pytest.raises(CapgameError, match=quote("site.needs-node", name="npm").pattern):
-        _runtime.packages_in(tmp_path, print)
+        _folder.packages_in(tmp_path, print)
 
 
 def test_the_pinned_libraries_are_versions_that_the_game_asks_for() -> None:
     """Others it does without there."""
-    pinned = {pin.name: pin.asked.partition("==")[2] for pin in _runtime.pins() if pin.tool == "pip"}
+    pinned = {pin.name: pin.asked.partition("==")[2] for pin in _folder.pins() if pin.tool == "pip"}
     asked = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
     wanted = {one.name.replace(".", "-"): one.specifier for one in map(Requirement, asked)}
     assert wanted.keys() - pinned.keys() == {"argcomplete", "outcome", "pyperclip", "pytest", "trio"}

@@ -18,11 +18,11 @@ from textual.app import App
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import begin
-from capgame.pool.pool import Lost, answer, packed
+from capgame.pool import Lost, answer, packed
 from capgame.records.code import encode
 from capgame.records.progress import Progress
 from capgame.site._tab import Disk, Screen, Tab, Workers
-from capgame.values.seed import canonical
+from capgame.values.units import canonical
 
 SITE = "https://example.org/capgame/"
 

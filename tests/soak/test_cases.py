@@ -6,15 +6,14 @@ from itertools import pairwise
 
 import pytest
 
-from capgame.chair.claim import BREAKS
+from capgame.chair.puzzle import BREAKS
 from capgame.game.setting import choose, workload_of
 from capgame.levels.catalogue import load_text
 from capgame.levels.reading import hash_of
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.soak.dice import draw_case
-from capgame.soak.findings import spell
-from capgame.soak.hunt import seed_of
+from capgame.soak.hunt import seed_of, spell
 from capgame.soak.trial import RETRY, WIPE, claim_of, moves_of, words_of
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import Strategy

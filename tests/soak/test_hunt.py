@@ -15,10 +15,9 @@ from quotes import Heard, is_not, quote
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_file
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 from capgame.soak.dice import draw_case
-from capgame.soak.findings import file_of, spell, told, written
-from capgame.soak.hunt import Plan, Tally, document, hunt, seed_of, shrink
+from capgame.soak.hunt import Plan, Tally, document, file_of, hunt, seed_of, shrink, spell, told, written
 from capgame.soak.trial import CaseOutcome, carry_out, recovery_of
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies

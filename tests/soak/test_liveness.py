@@ -11,7 +11,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
-from capgame.moves.move import parse_timed
+from capgame.moves import parse_timed
 from capgame.nemesis.words import Fault
 from capgame.soak.trial import STUCK, Recovery, carry_out, recovery_of, stuck, with_moves
 from capgame.strategies.majority import Majority

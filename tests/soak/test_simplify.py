@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.levels.catalogue import find
-from capgame.moves.move import parse_timed
+from capgame.moves import parse_timed
 from capgame.soak.shrink import SETUP, until
 from capgame.soak.trial import moves_of, with_moves
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.chair.claim import CRASH, Violation
+from capgame.chair.puzzle import CRASH, Violation
 from capgame.soak.dice import draw_case
 from capgame.soak.hunt import Plan, Tally
 from capgame.soak.shrink import Shrinker

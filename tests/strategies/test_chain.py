@@ -8,8 +8,8 @@ import pytest
 from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused
-from capgame.strategies.chain import chain as forecast
-from capgame.strategies.chain.configuration import Configuration, shorten
+from capgame.strategies import chain as forecast
+from capgame.strategies.chain.messages import Configuration, shorten
 from capgame.strategies.knob import Sin
 from capgame.values.sequential import Counter
 from capgame.words import say

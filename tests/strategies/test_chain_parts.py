@@ -7,11 +7,9 @@ from typing import Any
 from harness import MS, Lab, S
 
 from capgame.sim.requests import Read, Write
-from capgame.strategies.chain.configuration import Configuration
-from capgame.strategies.chain.detector import FailureDetector
-from capgame.strategies.chain.knobs import KNOBS
+from capgame.strategies.chain.membership import KNOBS, ConfigurationRegister, FailureDetector
+from capgame.strategies.chain.messages import Configuration
 from capgame.strategies.chain.propagation import CommittedLog
-from capgame.strategies.chain.register import ConfigurationRegister
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import Entry
 

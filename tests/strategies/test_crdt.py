@@ -9,8 +9,7 @@ from harness import MS, Asked, Lab, S
 from quotes import Heard, quote
 
 from capgame.sim.requests import Ok, Refused
-from capgame.strategies.gossip.gossiper import BATCH
-from capgame.strategies.gossip.log import Delta, Gossip, Pull, Whole
+from capgame.strategies.gossip import BATCH, Delta, Gossip, Pull, Whole
 from capgame.values.crdt import PNCounter
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Tickets
 from capgame.words import say

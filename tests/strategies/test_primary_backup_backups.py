@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from harness import MS, Lab, S
 
-from capgame.sim.capacity import Capacity
+from capgame.sim.machine import Capacity
 from capgame.sim.requests import Ok, Unsure
 from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.values.sequential import Bank, Cart, Register, Sequential, Tickets

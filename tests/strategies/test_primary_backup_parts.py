@@ -8,8 +8,7 @@ from harness import Lab
 
 from capgame.sim.requests import Write
 from capgame.strategies.primary_backup.knobs import KNOBS
-from capgame.strategies.primary_backup.messages import Appoint, Leave, Ship
-from capgame.strategies.primary_backup.shipping import Copy
+from capgame.strategies.primary_backup.shipping import Appoint, Copy, Leave, Ship
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import Entry
 

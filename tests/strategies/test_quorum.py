@@ -12,7 +12,7 @@ from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies.knob import Sin
 from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.knobs import why_not
-from capgame.strategies.quorum.messages import Swap
+from capgame.strategies.quorum.store import Swap
 from capgame.values.sequential import CAS, Bank, Cart, Counter, Feed, Lock, Register, Sequential, Tickets
 from capgame.words import say
 

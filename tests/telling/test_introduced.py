@@ -7,7 +7,7 @@ from pathlib import Path
 
 from capgame.levels.acts import Novelty, NoveltyKind, introduced
 from capgame.levels.catalogue import find, load_file
-from capgame.moves.verbs import VERBS
+from capgame.moves import VERBS
 from capgame.telling.briefing_view import NEW_MOST, briefing_view
 
 FIRST, ROOMS, ODD = (replace(find(name), shipped=True) for name in ("first-cut", "two-rooms", "odd-one-out"))

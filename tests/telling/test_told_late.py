@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-from capgame.game.score import ONE, Tally
+from capgame.game.result import ONE, Tally
 from capgame.game.session import LATE_US, Ledger
 from capgame.levels.catalogue import find
 

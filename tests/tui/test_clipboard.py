@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from capgame.tui import clipboard
+from capgame.tui import code_screen
 
 
 class Terminal:
@@ -24,5 +24,5 @@ class Terminal:
 def test_terminals_take_a_hundred_thousand_characters(size: int, sent: bool) -> None:
     """Of the sequence, which is a third longer than the text."""
     app: Any = Terminal()
-    assert clipboard._to_terminal(app, "x" * size, {}) is sent
+    assert code_screen._to_terminal(app, "x" * size, {}) is sent
     assert len(app.copied) == sent

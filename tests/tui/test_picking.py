@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.moves.legal import Board
+from capgame.moves import Board
 from capgame.tui.picking import begin
 
 BOARD = Board(("route",), groups=("north", "south"), nodes=("n1", "n2"))

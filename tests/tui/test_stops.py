@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from capgame.levels.level import PageCall
-from capgame.moves.attention import Attention
+from capgame.moves import Attention
 from capgame.tui.clock import Stops
 from capgame.tui.settings import Options
 

@@ -13,7 +13,7 @@ from capgame.game.conclusion import conclude
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
-from capgame.moves.move import parse_move
+from capgame.moves import parse_move
 from capgame.tui.attempt import Attempt
 from capgame.tui.clock import Bridge
 from capgame.tui.settings import Options

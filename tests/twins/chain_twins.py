@@ -9,9 +9,8 @@ from twin import Twin, crash, cut, link
 
 from capgame.checkers.verdict import Kind
 from capgame.sim.requests import Read, Reply
-from capgame.strategies.chain import Chain
-from capgame.strategies.chain.chain import Head, Member, Middle
-from capgame.strategies.chain.configuration import Configuration
+from capgame.strategies.chain import Chain, Head, Member, Middle
+from capgame.strategies.chain.messages import Configuration
 from capgame.strategies.state_machine import StateMachine
 
 

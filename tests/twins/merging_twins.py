@@ -9,10 +9,10 @@ from twin import Twin, cut, link
 
 from capgame.checkers.verdict import Kind
 from capgame.strategies.causal import Causal
-from capgame.strategies.causal.messages import Dependencies
+from capgame.strategies.causal.store import Dependencies
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.escrow import Escrow, Stock
-from capgame.strategies.gossip.log import Delta
+from capgame.strategies.gossip import Delta
 from capgame.values.crdt import Context, Dotted, ORSet, Rights
 
 

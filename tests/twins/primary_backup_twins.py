@@ -13,10 +13,9 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import Monitor
 from capgame.sim.node import Node, on
-from capgame.strategies.primary_backup import PrimaryBackup
+from capgame.strategies.primary_backup import PrimaryBackup, Witness
 from capgame.strategies.primary_backup.failover import FailoverController, FailoverSite, Position
-from capgame.strategies.primary_backup.messages import Elect, Leave, Left, Ship, Vote
-from capgame.strategies.primary_backup.replica import Witness
+from capgame.strategies.primary_backup.shipping import Elect, Leave, Left, Ship, Vote
 
 
 class Hasty(FailoverController):

@@ -12,7 +12,7 @@ from capgame.checkers.verdict import Kind
 from capgame.sim.node import on
 from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.coordinator import Poll
-from capgame.strategies.quorum.messages import Mend
+from capgame.strategies.quorum.store import Mend
 from capgame.values.sequential import State
 from capgame.values.version import Cell
 

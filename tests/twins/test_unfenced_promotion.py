@@ -9,7 +9,7 @@ from __future__ import annotations
 from fire import SECOND, THREE, Ground, Outcome, under_fire
 
 from capgame.nemesis.words import Fault
-from capgame.sim.streams import Streams, below
+from capgame.sim.timeline import Streams, below
 from capgame.strategies.primary_backup import PrimaryBackup
 
 SEEDS = 200

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from fire import SECOND, Ground, case_of, played, storm
 
-from capgame.chair.claim import Violation
+from capgame.chair.puzzle import Violation
 from capgame.checkers.verdict import Kind
 from capgame.errors import CapgameError
 from capgame.levels.level import Level

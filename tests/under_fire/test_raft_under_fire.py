@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 import pytest
 from fire import FIVE, SECOND, THREE, Ground, Outcome, climate, under_fire
 
-from capgame.sim.streams import Streams, below
+from capgame.sim.timeline import Streams, below
 from capgame.strategies.raft import Raft
 
 Fire = Callable[[Ground, int], Outcome]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.values.merkle import FANOUT, LEAVES, Tree, bucket
+from capgame.values.quorum import FANOUT, LEAVES, Tree, bucket
 
 CONTENTS = st.dictionaries(st.integers(0, 400).map(lambda number: f"k{number}"), st.sampled_from("abc"), max_size=60)
 

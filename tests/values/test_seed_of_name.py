@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from capgame.errors import BadInput
-from capgame.values.seed import seed_of_name
+from capgame.values.units import seed_of_name
 
 
 @pytest.mark.parametrize(

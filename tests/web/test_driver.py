@@ -9,7 +9,7 @@ import pytest
 from textual.app import App
 from textual.events import Key
 
-from capgame.web.driver import driver_of
+from capgame.web.visitor import driver_of
 
 
 class AsksForAKey(App[str]):

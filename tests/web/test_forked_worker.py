@@ -9,8 +9,8 @@ from threading import Thread
 import pytest
 from quotes import refusal
 
-from capgame.pool.pool import Lost
-from capgame.values.seed import canonical
+from capgame.pool import Lost
+from capgame.values.units import canonical
 from capgame.web.visitor import ForkedWorker, work
 
 

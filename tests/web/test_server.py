@@ -18,11 +18,9 @@ from quotes import Heard, quote
 
 from capgame.errors import BadInput
 from capgame.records.progress import FILE, Progress, text_of
-from capgame.values.seed import seed_of_name
-from capgame.web.players import Evening, Players
-from capgame.web.processes import Forks
-from capgame.web.served_games import TERMINAL, ServedGames
-from capgame.web.server import Server
+from capgame.values.units import seed_of_name
+from capgame.web.served_games import TERMINAL, Forks, ServedGames
+from capgame.web.server import Evening, Players, Server
 from capgame.web.server import serve as listen
 
 RUN = {"score": 640, "stars": 2, "offer": "raft", "moves": 3, "uptime": 300, "truth": 340, "night": "MIRA4"}
@@ -198,7 +196,7 @@ def test_a_folder_has_room_for_so_many_saves(tmp_path: Path, monkeypatch: pytest
     """Whoever has the link could make them without end."""
 
     async def act(client: TestClient, players: Players) -> None:
-        monkeypatch.setattr("capgame.web.players.PLAYERS_MOST", 1)
+        monkeypatch.setattr("capgame.web.server.PLAYERS_MOST", 1)
         assert (await join(client, players.keys.play)).status == 303
         assert (await join(client, players.keys.play)).status == 503
 
@@ -235,7 +233,7 @@ def test_a_full_disk_is_no_crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
         raise OSError(errno.ENOSPC, "No space left on device")
 
     async def act(client: TestClient, players: Players) -> None:
-        monkeypatch.setattr("capgame.web.players.replace", full)
+        monkeypatch.setattr("capgame.web.server.replace", full)
         came = await join(client, players.keys.play)
         assert came.status == 503
         assert quote("web.no-more-players") in Heard(await came.text())

@@ -15,8 +15,7 @@ import pytest
 
 from capgame.draw.shift import too_small
 from capgame.web import served_games
-from capgame.web.processes import Forks, megabytes_of
-from capgame.web.served_games import ServedGames
+from capgame.web.served_games import Forks, ServedGames, megabytes_of
 from capgame.web.visitor import Visit
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="processes have no groups here")

@@ -14,7 +14,7 @@ from capgame.cli.app import run
 from capgame.errors import BadInput, NotVerified
 from capgame.records import calendar
 from capgame.records.progress import Progress
-from capgame.values.seed import sayable
+from capgame.values.units import sayable
 from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
 from capgame.week._measure import is_fit

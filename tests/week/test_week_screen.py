@@ -8,7 +8,7 @@ import pytest
 from players import playing
 
 from capgame import week as weeks
-from capgame.moves.move import parse_now
+from capgame.moves import parse_now
 from capgame.records import calendar
 from capgame.records.progress import Progress
 from capgame.tui.events import CodePasted, Follow

@@ -15,7 +15,7 @@ from capgame import words
 from capgame.cli import translations
 from capgame.cli.app import language_chosen
 from capgame.errors import BadInput
-from capgame.pool.pool import Processes
+from capgame.pool import Processes
 from capgame.records.progress import Progress
 from capgame.words import _catalogues, joined, language_of_locale, later, listed, prose, say, speak, speaking, spoken
 

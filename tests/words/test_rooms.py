@@ -19,7 +19,7 @@ DONE = (
     "errors.py",
     "files.py",
     "cli/app.py",
-    "cli/attack.py",
+    "cli/hunts.py",
     "cli/check_report.py",
     "cli/output.py",
     "report/text.py",

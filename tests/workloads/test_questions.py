@@ -9,7 +9,7 @@ import pytest
 
 from capgame.history.operation import Completion, Operation
 from capgame.sim.clients import Arrival
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 from capgame.values.sequential import READS
 from capgame.workloads import WORKLOADS
 from capgame.workloads.workload import Demand, Workload, arrivals

@@ -6,7 +6,7 @@ import pytest
 
 from capgame.history.operation import Completion, Operation
 from capgame.sim.clients import Arrival
-from capgame.sim.streams import Streams
+from capgame.sim.timeline import Streams
 from capgame.workloads.register import RegisterWorkload
 from capgame.workloads.workload import Demand, arrivals
 

@@ -7,8 +7,7 @@ from quotes import Heard, quote
 from capgame.checkers.durability import Ending
 from capgame.checkers.sentence import no_context
 from capgame.checkers.verdict import Kind
-from capgame.history.operation import Completion, Operation
-from capgame.history.record import History
+from capgame.history.operation import Completion, History, Operation
 from capgame.workloads.register import RegisterWorkload
 from capgame.workloads.workload import Demand
 

@@ -18,12 +18,17 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-from capgame.checkers.transactions._graph import RW, WR, WW, Because, Finding, Graph
-from capgame.checkers.transactions._micro_ops import (
+from capgame.checkers.transactions._graph import (
     APPEND,
     APPENDS,
     READ,
     READS,
+    RW,
+    WR,
+    WW,
+    Because,
+    Finding,
+    Graph,
     keys_of,
     named,
     read_by,

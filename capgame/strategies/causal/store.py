@@ -5,28 +5,105 @@ COPS, "The COPS Key-Value Store".
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from typing import Any, NamedTuple
 
 from capgame.sim.node import NoQuorum, Part, on
-from capgame.strategies.causal.knobs import CLOCK_BOUND, GET_TRANSACTIONS, REPLICATION
-from capgame.strategies.causal.messages import (
-    NOTHING,
-    Dependencies,
-    Done,
-    Get,
-    GetVersion,
-    Put,
-    Shown,
-    Shows,
-    Stored,
-    Time,
-    WhatTime,
-)
-from capgame.strategies.gossip.gossiper import Gossiper
-from capgame.strategies.gossip.log import Delta, DeltaLog, Entry, Gossip, States, Whole
+from capgame.strategies.gossip import Delta, DeltaLog, Entry, Gossip, Gossiper, States, Whole
+from capgame.strategies.knob import ANY, OFF, Duration, Interval, Risk, Sin, Switch, declare
 from capgame.strategies.strategy import Strategy
 from capgame.values.quorum import place
 from capgame.values.version import BEFORE_ALL, Stamp
+from capgame.words import later
+
+# ── What a session carries, what an owner stores, and what owners and machines tell each other.
+
+Dependencies = tuple[tuple[str, Stamp], ...]  # key and version, by key
+
+
+class Context(NamedTuple):
+    """What a session has seen, and in which region; it travels with its requests."""
+
+    region: str
+    seen: Dependencies
+
+
+class Stored(NamedTuple):
+    """A version of a key, and what has to be there before it is shown."""
+
+    version: Stamp
+    value: Any
+    needs: Dependencies
+
+    def join(self, other: Stored) -> Stored:
+        return max(self, other, key=lambda one: one.version)
+
+
+NOTHING = Stored(BEFORE_ALL, None, ())
+
+
+def latest(dependencies: Iterable[tuple[str, Stamp]]) -> Dependencies:
+    found: dict[str, Stamp] = {}
+    for key, version in dependencies:
+        found[key] = max(version, found.get(key, BEFORE_ALL))
+    return tuple(sorted(found.items()))
+
+
+class Get(NamedTuple):
+    """What do you, the owner of this key here, show?"""
+
+    key: str
+
+
+class GetVersion(NamedTuple):
+    """What was this version of your key? The second round of a get transaction."""
+
+    key: str
+    version: Stamp
+
+
+class Put(NamedTuple):
+    """Store a new value; what its session has seen comes before it. The same identity is the same write."""
+
+    key: str
+    value: Any
+    needs: Dependencies
+    identity: int
+
+
+class Done(NamedTuple):
+    """The answer to Put: its version, or (never) a clock that cannot be believed."""
+
+    version: Stamp
+
+
+class Shows(NamedTuple):
+    """Tell me when you show this version of a key, or a later one."""
+
+    key: str
+    version: Stamp
+
+
+class Shown(NamedTuple):
+    """The answer to Shows."""
+
+    version: Stamp
+
+
+class WhatTime(NamedTuple):
+    """What time is it at your place? `now` is the sender's monotonic time, in microseconds."""
+
+    now: int
+
+
+class Time(NamedTuple):
+    """The answer: the time of day as the sender believes it, and when it was asked."""
+
+    asked: int
+    wall: int
+
+
+# ── store
 
 
 class Store(States):
@@ -312,3 +389,44 @@ class Replication(Gossiper):
                     self.store.show(key, stored)
                 self.store.raise_floor(key, stored.version)
             super().hear_everything(source, told._replace(states=(), heard=()))
+
+
+# ── The dials of causal regions, and what each of their values risks.
+
+DEPENDENCY_WAIT = Interval(
+    name="dependency-wait",
+    default="300ms",
+    low_us=10_000,
+    high_us=10_000_000,
+    help=later("strategies.causal-session-wait"),
+    risks={
+        OFF: Risk(later("strategies.causal-session-off"), Sin.WRONG),
+        ANY: Risk(later("strategies.causal-session-on"), Sin.UNANSWERED),
+    },
+)
+GET_TRANSACTIONS = Switch(
+    name="get-transactions",
+    default="off",
+    help=later("strategies.causal-get-transactions"),
+    risks={
+        "off": Risk(later("strategies.causal-gets-off"), Sin.WRONG),
+        "on": Risk(later("strategies.causal-gets-on")),
+    },
+)
+REPLICATION = Duration(
+    name="replication",
+    default="50ms",
+    low_us=5_000,
+    high_us=60_000_000,
+    help=later("strategies.causal-gossip"),
+    risks={ANY: Risk(later("strategies.causal-gossip-risk"), Sin.WRONG)},
+)
+CLOCK_BOUND = Duration(
+    name="clock-bound",
+    default="500ms",
+    low_us=10_000,
+    high_us=60_000_000,
+    help=later("strategies.causal-skew"),
+    risks={ANY: Risk(later("strategies.causal-skew-risk"), Sin.UNANSWERED)},
+)
+KNOBS = declare(DEPENDENCY_WAIT, GET_TRANSACTIONS, REPLICATION, CLOCK_BOUND)

@@ -14,10 +14,8 @@ from collections.abc import Sequence
 from capgame.sim.node import Node, Part, on
 from capgame.sim.requests import Read, Write
 from capgame.sim.waiting import Watermark
-from capgame.strategies.chain.configuration import Configuration
-from capgame.strategies.chain.detector import LEASE_US, FailureDetector
-from capgame.strategies.chain.messages import Ask, Committed, State, Told, Update, Which
-from capgame.strategies.chain.register import ConfigurationRegister
+from capgame.strategies.chain.membership import LEASE_US, ConfigurationRegister, FailureDetector
+from capgame.strategies.chain.messages import Ask, Committed, Configuration, State, Told, Update, Which
 from capgame.strategies.state_machine import Image, StateMachine
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import Entry, Log

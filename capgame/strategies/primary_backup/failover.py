@@ -37,7 +37,7 @@ from capgame.strategies.primary_backup.knobs import (
     WITNESS_VOTE,
     waits_for,
 )
-from capgame.strategies.primary_backup.messages import Appoint, Appointed, Blank, Elect, Leave, Left, Vote
+from capgame.strategies.primary_backup.shipping import Appoint, Appointed, Blank, Elect, Leave, Left, Vote
 from capgame.values.quorum import majority
 from capgame.values.sequential import CAS
 

@@ -18,22 +18,23 @@ from capgame.strategies.primary_backup.knobs import (
     WITNESS_VOTE,
     waits_for,
 )
-from capgame.strategies.primary_backup.messages import (
+from capgame.strategies.primary_backup.shipping import (
     FORWARD_US,
     Alone,
     Beat,
     Blank,
     Confirm,
     Copied,
+    Copy,
     Held,
     Lack,
     Noted,
     Owed,
+    Shipping,
     Together,
     Vote,
     Vouch,
 )
-from capgame.strategies.primary_backup.shipping import Copy, Shipping
 from capgame.strategies.strategy import on_terms
 from capgame.values.log import Entry
 from capgame.values.quorum import majority

@@ -13,8 +13,7 @@ from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
 from capgame.sim.waiting import Room
 from capgame.strategies.knob import Count
 from capgame.strategies.quorum.knobs import MERGE, READ_REPAIR, SLOPPY, TIMEOUT, N, R, W, state_of, union
-from capgame.strategies.quorum.messages import Ack, Get, Hint, Mend, Put, Told
-from capgame.strategies.quorum.store import FailureDetector, HintedHandoff, Store
+from capgame.strategies.quorum.store import Ack, FailureDetector, Get, Hint, HintedHandoff, Mend, Put, Store, Told
 from capgame.strategies.strategy import Strategy
 from capgame.values.quorum import Ring
 from capgame.values.sequential import CAS, Answer, State

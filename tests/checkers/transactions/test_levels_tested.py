@@ -4,7 +4,7 @@ import pytest
 from scripted_transactions import history
 
 from capgame.checkers.models import MODELS
-from capgame.checkers.transactions.isolation import LEVELS
+from capgame.checkers.transactions import LEVELS
 from capgame.checkers.verdict import Budget
 from capgame.words import say
 

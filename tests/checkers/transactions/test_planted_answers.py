@@ -8,7 +8,7 @@ from many import seeds
 from toy_store import LEVELS, run
 
 from capgame.errors import BadInput
-from capgame.history.formats.edn import spell
+from capgame.history.edn import spell
 from capgame.history.operation import Completion
 from capgame.history.read import read
 

@@ -1,1 +1,0 @@
-"""Readers of recorded histories, one format a file, and what they share."""
