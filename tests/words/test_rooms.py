@@ -46,7 +46,8 @@ IDS = {
     "no ",
     r" at [\d.]+ s",
 }
-TYPED = ("capgame ", "LATIN (")
+TYPED = ("capgame ", "#capgame ", "play {} --", "LATIN (")
+CODE = re.compile(r'="|\(\?[:P]|(?:sans-serif|monospace| · capgame)$')  # markup, a pattern, fonts, the name of the game
 WORD = re.compile(r"(?<![\w.-])[A-Za-z]{2,}(?![\w-]|\.\w)")
 UNITS = {"ms"}
 
@@ -63,7 +64,8 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
             parts = node.values if isinstance(node, ast.JoinedStr) else [node]
             skipped.update(parts)
             text = "".join(str(part.value) if isinstance(part, ast.Constant) else "{}" for part in parts)
-            if " " in text and set(WORD.findall(text)) - UNITS and text not in IDS and not text.startswith(TYPED):
+            wordy = " " in text and set(WORD.findall(text)) - UNITS
+            if wordy and text not in IDS and not text.startswith(TYPED) and not CODE.search(text):
                 yield node.lineno, text
 
 
