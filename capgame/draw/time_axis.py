@@ -74,7 +74,8 @@ def draw_timeline(canvas: Canvas, view: ShiftView, look: Look) -> None:
 def _faults(canvas: Canvas, view: ShiftView, head: int) -> None:
     paint, now = canvas.palette, column_of(view, canvas.width, view.now)
     canvas.put(1, 0, "·" * (canvas.width - 2), paint.faint)
-    begun = sorted((f for f in view.faults if f.kind != "warning" and f.begins <= view.now), key=lambda f: f.begins)
+    begun = [f for f in view.faults if f.kind != "warning" and f.begins <= view.now]
+    begun.sort(key=lambda f: (f.begins, f.ends or view.duration))  # of two that begin together the longer is named
     for place, fault in enumerate(begun):
         following = begun[place + 1].begins if place + 1 < len(begun) else None
         _fault(canvas, view, fault, following, now, head)

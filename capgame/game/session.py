@@ -229,9 +229,17 @@ class Session:
         or nothing."""
         for active in self.nemesis.holding(at):
             leader = service.leader_named()
-            if how := _bears_on(active, node, service.cluster.members, leader):
+            how = _bears_on(active, node, service.cluster.members, leader)
+            if how and not self._is_set_right(active, node, at):
                 return say(f"faults.{how}-bears", node=node, leader=leader, at=exact_seconds(active.began))
         return ""
+
+    def _is_set_right(self, active: Active, node: str, at: int) -> bool:
+        """A clock that has jumped, and was set since; a skew is the time server's, and stays."""
+        if active.fault.word != "clock" or active.fault.option("skew", 0) or active.fault.option("drift", 0):
+            return False
+        sets = (record for record in self.operator.records if record.done and record.move.text == f"clock {node}")
+        return any(active.began < record.at + record.move.row.takes_us <= at for record in sets)
 
     def round_trip_us(self, group: str, node: str) -> int:
         """From a group's customers to a node and back, as the level has it."""

@@ -93,7 +93,7 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         says = joined(stop.say, say("game.not-on-the-map")) if view.unseen else stop.say
         return Headline(say("game.page"), "trouble", says + so, caps)
     if stop is not None and stop.kind == "found":
-        return Headline(say("game.found"), "you", joined(stop.say, say("game.still-unseen") * view.unseen), caps)
+        return Headline(say("game.found"), "you", stop.say, caps)
     if stop is not None and stop.kind == "fall" and told.mood != "trouble":
         return Headline(say("game.under-half"), "trouble", say("game.under-half-told", who=stop.say), caps)
     return told._replace(suggestions=caps)

@@ -44,6 +44,7 @@ class Orders:
         self._attempt, self._seen = attempt, seen
         self._waits, self._changed = waits, changed
         self._note_us = 0  # how long the answer has been on
+        self._stands = False  # the answer says that the clock does
         self._asked_us = 0  # how long the question has been on
         board = attempt.live.session.board
         self.console = Console(board, self._preview)
@@ -181,6 +182,7 @@ class Orders:
         answer = await self._attempt.submit(move)
         if answer.accepted and self._attempt.live.paused and not answer.why:
             self.say(say("evidence.accepted-standing", move=move.text))
+            self._stands = True
         elif answer.accepted:
             caution = say("screens.semicolon") + answer.why if answer.why else ""
             self.say(say("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
@@ -197,14 +199,15 @@ class Orders:
 
     def say(self, note: str, *, refused: bool = False) -> None:
         self.console.say(note, refused=refused)
-        self._note_us = 0
+        self._note_us, self._stands = 0, False
 
     def listen(self, real_us: int) -> None:
         """Time goes by: a move that came to nothing is news, and an answer has been read by now."""
         self._asked_us += real_us
         session = self._attempt.live.session
-        if self.console.note == TOO_SOON and not session.operator.too_soon(session.now):
-            self.say("")  # it is time now
+        is_time = self.console.note == TOO_SOON and not session.operator.too_soon(session.now)
+        if is_time or (self._stands and self._attempt.live.running):
+            self.say("")
             self._changed()
         if self.console.hear_of(session.operator.records):
             self._note_us = 0

@@ -114,3 +114,9 @@ def test_it_changes_nothing_of_the_run():
     hidden = level("cut: n1 | *")
     shown = load_bytes(hidden.source.replace("unseen: 6s, ", "").encode(), "unseen.yaml")
     assert run_level(hidden).result.digest == run_level(shown).result.digest
+
+
+def test_a_clock_that_was_set_right_is_blamed_no_more():
+    session = at(9, "clock: n1, jump: 30s", "4s clock n1")
+    assert session.explain(session.service, "n1", 3 * S)
+    assert not session.explain(session.service, "n1", 8 * S)
