@@ -49,6 +49,7 @@ class RegisterWorkload(Workload):
     def __init__(self, demand: Demand) -> None:
         super().__init__(demand)
         self._keys: int | None = demand.parameters["keys"]
+        self.recent = 0  # of fresh keys only the last so many are asked for; 0: all
         self._written = 0
         self._model = self.models[0]
         self._referee: Referee | None = None
@@ -76,7 +77,8 @@ class RegisterWorkload(Workload):
         if self._keys is not None:
             return self.pick(draw, group)
         known = self._acknowledged
-        return known[draw * len(known) >> 32] if known else "f0"
+        among = min(len(known), self.recent or len(known))
+        return known[len(known) - among + (draw * among >> 32)] if known else "f0"
 
     def referee(self, model: str, context: Context = no_context) -> Referee:
         self._model = model
