@@ -131,7 +131,8 @@ def _measured(path: str) -> dict[tuple[str, str], dict[str, Any]]:
 
 
 def _print_measured(found: dict[str, Any]) -> None:
-    print(say("week.measured", nights=found["nights"], won=found["can_be_won"], fit=len(found["fit"])), end="\n\n")
+    counts = {name: found[name] for name in ("nights", "can_be_won", "choices", "won_both_ways")}
+    print(*hang("", say("week.measured", **counts, fit=len(found["fit"])), WIDTH), "", sep="\n")
     print_table(heads("won", "of", "by"), [(str(it["won"]), str(it["of"]), by) for by, it in found["won_by"].items()])
     print()
     head = (
@@ -282,10 +283,14 @@ def _ranked(good: Sequence[tuple[Recording, WeekRecord]]) -> list[tuple[Any, ...
 
 
 def _page(rows: Sequence[Sequence[object]]) -> str:
-    head = "".join(f"<th>{name}</th>" for name in COLUMNS[:-1])
+    head = "".join(
+        f"<th>{name}</th>" for name in ("", *heads("who", "score", "ended", "week", "nights"), say("week.label.note"))
+    )
     body = "\n".join(f"<tr>{''.join(f'<td>{escaped(str(cell))}</td>' for cell in row[:-1])}</tr>" for row in rows)
     table = f'<div class="wide"><table><thead><tr>{head}</tr></thead><tbody>\n{body}\n</tbody></table></div>'
-    return document(f"{len(rows)} runs · capgame", f'<header class="top"><h1>{say("week.name")}</h1></header>\n{table}')
+    return document(
+        f"{say('week.name')} · capgame", f'<header class="top"><h1>{say("week.name")}</h1></header>\n{table}'
+    )
 
 
 def diff(found: Sequence[Recording], options: argparse.Namespace) -> int:

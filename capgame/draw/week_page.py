@@ -5,7 +5,7 @@ A page is as high as it needs to be; `draw_long_page` shows as much of it as the
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ from capgame.draw.panels import draw_top, health_bar
 from capgame.draw.time_axis import draw_timeline
 from capgame.telling.shift_view import ShiftView
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
-from capgame.words import phrase, say
+from capgame.words import joined, phrase, say
 
 LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
@@ -43,7 +43,7 @@ class Sheet:
         self.y += 1
 
     def text(self, text: str, hue: str = "", *, label: str = "", indent: int = 0, bold: bool = False) -> None:
-        x = LEFT + (LABEL if label else indent)
+        x = LEFT + (indent or LABEL * bool(label))
         if text:
             self.canvas.put(LEFT, self.y, label, self.paint.muted)
         for line in wrap(text, self.width + LEFT - x) if text else ():
@@ -100,11 +100,11 @@ def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: L
     budgets = say(
         "week.brief.budgets",
         uptime=int(tally.uptime.size),
-        each=int(tally.uptime.size) // weeks.NIGHTS,
         truth=int(tally.truth.size),
     )
     for label, text in (
         (say("week.label.budgets"), budgets),
+        (say("week.label.choice"), say("week.brief.choice")),
         (say("week.label.never"), say("week.brief.never")),
         (say("week.label.nights"), say("week.brief.nights")),
         (say("week.label.mornings"), say("week.brief.mornings")),
@@ -120,6 +120,7 @@ def rules_page(width: int, look: Look) -> Canvas:
     sheet = Sheet((width, ROOMY), look)
     for label, text in (
         (say("week.label.budgets"), say("week.rules.budgets")),
+        (say("week.label.choice"), say("week.brief.choice")),
         (say("week.label.never"), say("week.brief.never")),
         (say("week.label.nights"), say("week.brief.nights")),
         (say("week.label.mornings"), say("week.brief.mornings")),
@@ -130,42 +131,54 @@ def rules_page(width: int, look: Look) -> Canvas:
     return sheet.done()
 
 
-# By the page: the answer to each cause that its sentence lists.
+# By the page: the causes that may be behind it.
 RUNBOOK = {
-    "silent": ("promote", "fail-over", "route"),
-    "writes": ("promote", "tune"),
-    "some": ("detour", "drain"),
-    "old": ("clock",),
-    "last": ("",),
+    "silent": ("dead-disk", "isolated", "crash", "blackout", "query"),
+    "some": ("cable", "slow-sea", "port", "door"),
+    "writes": ("deploy",),
+    "old": ("clocks",),
+    "debt": ("debt",),
 }
 
 
-def runbook_page(known: Collection[str], width: int, look: Look) -> Canvas:
-    """What may be behind each page, and what helps, where that is `known`; not which it is tonight."""
+def runbook_page(first: str, width: int, look: Look) -> Canvas:
+    """How to tell the causes behind each page apart, and their plays; `first` is the page that has just rung."""
     sheet = Sheet((width, 0), look)
-    for page, answers in RUNBOOK.items():
-        title, *causes = say(f"week.runbook.{page}").split("\n")
-        sheet.head(title)
-        for cause, answer in zip(causes, answers, strict=False):
-            sign, _, moves = cause.partition(" → ")
-            sheet.text(sign, sheet.paint.data)
-            if answer in ("", *known):
-                sheet.text(moves, sheet.paint.you, indent=4)
-            else:
-                sheet.text(say("week.runbook-blank"), sheet.paint.muted, indent=4)
+    paint = sheet.paint
+    for page in sorted(RUNBOOK, key=lambda page: page != first):
+        sheet.head(say(f"week.page.{page}"))
+        for cause in RUNBOOK[page]:
+            sign, *plays = say(f"week.runbook.{cause}").split("\n")
+            sheet.text(sign, paint.text)
+            for (label, hue), play in zip(_ways(sheet, len(plays)), plays, strict=True):
+                sheet.text(play, hue, label=f"  {label}", indent=9)
     return sheet.done()
+
+
+def _ways(sheet: Sheet, count: int) -> list[tuple[str, str]]:
+    """What so many plays are called; each has the hue of the budget that it spends."""
+    if count == 1:
+        return [(say("week.label.fix"), sheet.paint.you)]
+    return [(say("week.label.safe"), sheet.paint.unanswered), (say("week.label.fast"), sheet.paint.wrong)][:count]
 
 
 # ── dawn
 
 
-def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: ShiftView, look: Look) -> Canvas:
-    """The night that is over, with its `course` as it really was."""
+def dawn_page(
+    size: tuple[int, int],
+    week: Week,
+    record: WeekRecord,
+    course: ShiftView,
+    ways: Sequence[tuple[str, Cost]],
+    look: Look,
+) -> Canvas:
+    """The night that is over, with its `course` as it really was, and what the runbook's plays would have cost."""
     sheet, night = Sheet(size, look), week.booked[-1]
     paint, mark = sheet.paint, weeks.mark_of(night)
     _standing(sheet, week, record)
     sheet.air(always=True)
-    verdict = "broken" if night.cost.lost else "won" if night.won else "lost"
+    verdict = "broken" if night.cost.split else "won" if night.won else "lost"
     tag = Span(
         f" {say(f'week.dawn.{verdict}', day=day_name(night.day).upper())} ", paint.background, True, _hue(sheet, mark)
     )
@@ -177,13 +190,17 @@ def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: Shi
     sheet.canvas.paste(LEFT - 1, sheet.y, timeline)
     sheet.y += timeline.height
     sheet.air(always=True)
+    book = zip(_ways(sheet, len(ways)), ways, strict=True)
     rows = (
         (say("week.label.cause"), weeks.causes(night), paint.text),
         (say("week.label.helped"), " ".join(say(f"week.acts.{name}") for name in night.helped), paint.ok),
         (say("week.label.called"), weeks.called_told(night), paint.fault),
         (say("week.label.you"), weeks.moves_told(night.moves), paint.you),
-        (say("week.label.runbook"), weeks.runbook(night) if _could_be_better(night) else "", paint.you),
         (say("week.label.cost"), _against_par(night), paint.text),
+        *(
+            (label, say("week.would", cost=weeks.cost_told(cost), moves=moves), hue)
+            for (label, hue), (moves, cost) in book
+        ),
         (say("week.label.never"), night.loss and say("week.order-gone", sentence=night.loss), paint.wrong),
         (say("week.label.budgets"), "" if night.holds or week.over else say("week.half"), paint.unanswered),
         (say("week.label.debts"), "" if week.over else _debts(night.debts) or say("week.no-debts"), paint.data),
@@ -196,15 +213,11 @@ def dawn_page(size: tuple[int, int], week: Week, record: WeekRecord, course: Shi
     return sheet.done()
 
 
-def _could_be_better(night: Booking) -> bool:
-    """It was lost, or dear without the runbook's moves."""
-    made = [move for _, move in night.moves]
-    dear = 2 * night.cost.uptime > night.par.uptime or 2 * night.cost.truth > night.par.truth
-    return not night.won or (dear and any(move not in made for move in weeks.runbook(night).split(", ")))
-
-
 def _against_par(night: Booking) -> str:
-    return say("week.par", cost=weeks.cost_told(night.cost), uptime=night.par.uptime, truth=night.par.truth)
+    lost = say("week.orders-lost", count=night.lost) if night.lost and not night.cost.split else ""
+    pars = [weeks.cost_told(Cost(*one)) for one in night.par]
+    par = pars[0] if len(pars) == 1 else say("week.either", safe=pars[0], fast=pars[1])
+    return joined(say("week.par", cost=weeks.cost_told(night.cost), par=par), lost)
 
 
 def _debts(debts: Sequence[Debt]) -> str:
@@ -222,17 +235,14 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     sheet.air()
     sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
     sheet.text("; ".join(debt.told for debt in week.debts), paint.fault, label=say("week.label.debts"))
-    for place, heard in enumerate(weeks.rumours(week.seed, week.day, week.offers)):
-        sheet.text(say(f"week.rumour.{heard.id}"), paint.text, label=" " if place else say("week.label.rumour"))
-    sheet.head(say("week.choose"), say("week.rumour-is") if week.day < weeks.SUNDAY else say("week.rumour-last"))
+    sheet.head(say("week.choose"), say("week.nights-left", count=weeks.NIGHTS - week.day))
     for place, name in enumerate(week.offers):
         top, marked = sheet.y, place == here
         cap = Span(f" {place + 1} ", paint.background, True, paint.you if marked else paint.muted)
         title = Span(f" {weeks.name_of(name)}", paint.you if marked else paint.text, True)
         sheet.row(Span("▸ " if marked else "  ", paint.you, True), cap, title)
         sheet.text(say(f"week.helps.{name}"), paint.text if marked else paint.data, indent=6)
-        if name != weeks.PAY:
-            sheet.text(say(f"week.not.{name}"), paint.muted, indent=6)
+        sheet.text(say(f"week.not.{name}"), paint.muted, indent=6)
         sheet.canvas.mark(Rect(LEFT, top, sheet.width, sheet.y - top), ("offer", str(place)))
         below = sheet.y if marked else below
         sheet.air()
@@ -266,7 +276,7 @@ def story_page(
     tag = say("week.end.won") if week.won else say("week.end.lost")
     sheet.canvas.put(LEFT, sheet.y, f" {tag} ", paint.background, paint.ok if week.won else paint.unanswered, bold=True)
     gone = next((night.day for night in week.booked if not night.holds), 0)
-    if last.cost.lost:
+    if last.cost.split:
         why = say("week.end.broken", day=day_name(last.day))
     else:
         why = say("week.end.kept") if tally.holds else say("week.end.spent", day=day_name(gone))
@@ -339,14 +349,13 @@ def _row_told(row: WeekRow, *, this: bool) -> str:
 class NightTop(NamedTuple):
     """What a night has beside the view of a shift."""
 
-    cost: Cost
-    par: Cost
+    left: Cost  # of the two budgets
     debts: tuple[Debt, ...]
     weather: str
 
 
 def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop) -> None:
-    """The week's budgets; tonight's cost where a shift has its score; the products, and the debts."""
+    """The week's budgets; what is left of them where a shift has its score; the products, and the debts."""
     paint, y = canvas.palette, canvas.height - 1
     budgets = look.canvas(canvas.width, y)
     wide = canvas.width >= WIDEST
@@ -354,13 +363,13 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     draw_top(budgets, replace(view, products=()), look if fits else replace(look, stopped=""))
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
-    tonight = [Span(f"{say('week.top.tonight')} " if wide else "", paint.muted)]
-    for mark, spent, most, sin in (
-        (say("week.top.unserved"), night.cost.uptime, night.par.uptime, paint.unanswered),
-        (say("week.top.wrong"), night.cost.truth, night.par.truth, paint.wrong),
-    ):
-        tonight += [Span(f" {spent}", sin if spent > most else paint.text, True), Span(f"/{most} {mark}", paint.muted)]
-    canvas.right(canvas.width - 2, 0, Span("  "), *tonight, bg=paint.panel)
+    left = [Span(say("week.top.week" if wide else "week.top.left"), paint.muted)]
+    for mark, count in ((say("week.top.unserved"), night.left.uptime), (say("week.top.wrong"), night.left.truth)):
+        left += [
+            Span(f" {max(0, count)}", paint.text if count > 0 else paint.wrong, True),
+            Span(f" {mark}", paint.muted),
+        ]
+    canvas.right(canvas.width - 2, 0, Span("  "), *left, bg=paint.panel)
     x = 1
     for place, product in enumerate(view.products, 1):
         meta = ("product", product.name)

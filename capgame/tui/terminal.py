@@ -110,7 +110,10 @@ def command_of(session: Session) -> str:
     from capgame.game.conclusion import conclude
     from capgame.game.headless import rerun
     from capgame.game.result import Outcome
+    from capgame.week import WeekSession
 
+    if isinstance(session, WeekSession):
+        return "capgame week"  # it goes on from the save
     return rerun(dataclasses.replace(conclude(session), outcome=Outcome.PENDING), session.level)
 
 

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from capgame import week as weeks
-from capgame.draw.week_page import (
-    NightTop,
-)
+from capgame.draw.week_page import NightTop
 from capgame.game.console import Answer
 from capgame.game.session import Session
-from capgame.moves import Move
+from capgame.moves import VERBS, Move
 from capgame.telling.scene import later as moved_on
 from capgame.telling.scene import standing, unprojected
 from capgame.telling.shift_view import Headline, ShiftView
@@ -24,11 +22,10 @@ from capgame.tui.settings import HELP_KEY, Keys, Options
 from capgame.tui.shift_picture import ScreenState, ShiftPicture
 from capgame.tui.shift_screen import Playback, is_probed
 from capgame.values.units import SECOND_US
-from capgame.week import Week, day_name
+from capgame.week import Cost, Week, day_name
 from capgame.words import later, say
 
-CALM_US = 3 * SECOND_US  # for so long nothing has gone wrong, rung or been done: the night may hurry
-BLEEDS = 6  # requests that fail after that stop the clock
+CALM_US = 3 * SECOND_US  # for so long nothing has rung or been done: the night may hurry
 
 
 class NightAttempt(Attempt):
@@ -37,7 +34,7 @@ class NightAttempt(Attempt):
     def __init__(self, bridge: Bridge, options: Options, week: Week, save: Callable[[], None]) -> None:
         self._bridge, self._aside, self.watched = bridge, None, False
         self._week, self._save = week, save
-        stops, session = Stops(options), week.session
+        stops, session = Stops(replace(options, stop_at_falls=False)), week.session
         if session.pages_between(session.now - 1, session.now):  # it was left at a page
             stops.stop_for_page(session)
         self.live = self._begin(session, stops)
@@ -51,7 +48,7 @@ class NightAttempt(Attempt):
         """The product that it is about."""
         week = self._week
         if self.live.stop is not None and (alert := week.tonight.alerts.get(week.tonight.now)):
-            week.session.shown = weeks.PROFILES if alert in ("old", "last") else weeks.ORDERS
+            week.session.shown = weeks.PROFILES if alert in ("old", "debt") else weeks.ORDERS
 
     def get_ready(self, deadline: float) -> bool:  # noqa: ARG002 (there is nothing to use it for)
         return False
@@ -81,18 +78,17 @@ class NightView(LiveView):
     def _whole(self, session: Session) -> ShiftView:
         week = self._week
         seen = weeks.from_dusk(super()._whole(session), week.day)
-        cost = week.cost(standing(session, unprojected).live[weeks.ORDERS])
-        debts = () if week.night.is_last and week.tonight.now > weeks.OVER_US else week.debts  # nobody calls them
-        self.top = NightTop(cost, weeks.par_of(len(week.night.troubles)), debts, " · ".join(_weather(week)))
+        tally = standing(session, unprojected).live[weeks.ORDERS]
+        left = Cost(int(tally.uptime.left), int(tally.truth.left))
+        self.top = NightTop(left, week.debts, " · ".join(_weather(week)))
         return replace(seen, headline=self._headline(seen))
 
     def _headline(self, seen: ShiftView) -> Headline:
         week = self._week
         if not seen.now:
             told = (
-                say("week.dusk.primary", primary=week.tonight.aim.primary),
+                say("week.dusk.primary", primary=week.tonight.aim.primary, seconds=_restart_s(week)),
                 *(say("week.dusk.fog"),) * week.tonight.fog,
-                *(say("week.dusk.lag", there=week.tonight.aim.there),) * week.night.lag,
                 *(say("week.dusk.sunday"),) * week.night.is_last,
             )
             return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
@@ -102,31 +98,13 @@ class NightView(LiveView):
 
 
 def _weather(week: Week) -> tuple[str, ...]:
-    lag = say("week.top.lag", there=week.tonight.aim.there)
-    return (*(say("week.top.fog"),) * week.tonight.fog, *(lag,) * week.night.lag)
+    replication = week.session.orders.cluster.knobs["replication"]
+    restart = say("week.top.restart", seconds=_restart_s(week))
+    return (*(say("week.top.fog"),) * week.tonight.fog, *(replication,) * (replication != "semi-sync"), restart)
 
 
-@dataclass(slots=True)
-class Bleeding:
-    """Trouble that goes on after a page and the moves for it, too little to stop the clock as a fall does."""
-
-    week: Week
-    _turn: int = 0  # the last page or move
-    _from: int | None = None  # what the night had cost when that had had its time
-    _told: bool = False
-
-    def since_the_last_turn(self) -> int:
-        """How many requests have failed since, once that is worth a stop; it is told once for each turn."""
-        session = self.week.session
-        turn = _last_turn(session)
-        if turn != self._turn:
-            self._turn, self._from, self._told = turn, None, False
-        if self._told or session.now < turn + CALM_US or self.week.tonight.now > weeks.OVER_US:
-            return 0
-        failed = sum(self.week.cost())
-        self._from = failed if self._from is None else self._from
-        self._told = failed - self._from >= BLEEDS
-        return failed - self._from if self._told else 0
+def _restart_s(week: Week) -> int:
+    return round((VERBS["restart"].takes_us + week.tonight.boot_us) / SECOND_US)
 
 
 def _last_turn(session: Session) -> int:

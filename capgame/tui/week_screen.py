@@ -44,9 +44,9 @@ from capgame.tui.game_screen import Game, LongPageScreen, Page, PageScreen, Size
 from capgame.tui.orders import Orders
 from capgame.tui.settings import HELP_KEY, HOME_KEY, SHARE_KEY, Keys
 from capgame.tui.shift_screen import ShiftRenderer, ShiftScreen
-from capgame.tui.week_night import Bleeding, NightAttempt, NightPicture, NightPlayback, NightView
+from capgame.tui.week_night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.values.units import sayable
-from capgame.week import Saving, Week, WeekRecord, day_name
+from capgame.week import Cost, Saving, Week, WeekRecord, day_name
 from capgame.words import later, say
 
 
@@ -105,7 +105,9 @@ def opening(name: str, game: Game) -> Screen[None]:
 def linked(text: str, progress: Progress) -> Screen[None]:
     """The week of a seed or a date, where it was left. Raises BadInput."""
     name = weeks.week_named(text, "week")
-    return Go.at(progress, weeks.kept(progress, name) or WeekRecord(name)).screen
+    record = weeks.kept(progress, name)
+    go = Go.at(progress, record or WeekRecord(name))
+    return (go if record else replace(go, warning=weeks.passed_over(progress))).screen
 
 
 def pasted(text: str) -> LongPageScreen | None:
@@ -183,6 +185,10 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
         own = [one for one in reversed(records) if not weeks.is_dated(one)]
         self._rows = [WeekRow(one, records.get(one)) for one in (this, "", *own, *earlier)]
         self._here = next((place for place, row in enumerate(self._rows) if name and row.name == name), 0)
+
+    def on_mount(self) -> None:
+        if warning := weeks.passed_over(self._progress):
+            self.notify(warning, severity="warning", markup=False)
 
     def paint(self, size: Size) -> Canvas:
         played = self._rows[self._here].record is not None
@@ -273,6 +279,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self._here = self.top = 0  # the offer that is marked; the first row that is shown
         self._course = weeks.course_of(go.week) if go.week.booked else None
         self._savings: list[Saving | None] = []
+        self._ways: list[tuple[str, Cost]] = []  # the runbook's plays for last night, once they are worked out
 
     @property
     def _is_open(self) -> bool:
@@ -285,12 +292,15 @@ class DayScreen(PageScreen, inherit_bindings=False):
 
     def on_mount(self) -> None:
         self.go.warn(self)
-        if self.go.week.over:
-            self.run_worker(self._find_savings())
+        if self.go.week.booked:
+            self.run_worker(self._look_back())
 
-    async def _find_savings(self) -> None:
+    async def _look_back(self) -> None:
         week = self.go.week
-        for night in (night for night in week.booked if night.pick):  # one by one: each takes a second
+        past = week.seed, tuple(week.booked)
+        self._ways = await self.game.postmortems.ask(past, weeks.ways, *past) or []
+        self.repaint()
+        for night in (night for night in week.booked if night.pick and week.over):  # one by one: each takes a second
             key = week.seed, tuple(week.booked), night
             found = await self.game.postmortems.ask(key, weeks.saving, *key)
             self._savings.append(found)
@@ -306,7 +316,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         if self._dawn and self._course is not None:
             coffee = (("c", say("week.key.coffee")),) * (record.coffee is None)
             keys: Keys = (("↵", say("week.key.next")), *coffee, runbook, leave)
-            return _framed(self, size, title, dawn_page(size, week, record, self._course, look), keys)
+            return _framed(self, size, title, dawn_page(size, week, record, self._course, self._ways, look), keys)
         if week.over:
             keys = (("↵", say("week.key.another")), SHARE_KEY, ("↑↓", later("keys.scroll")), back, leave)
             return _framed(self, size, title, story_page(size, week, record, self._savings, look), keys)
@@ -359,7 +369,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.app.push_screen(_rules())
 
     def action_runbook(self) -> None:
-        self.app.push_screen(_runbook(self.go.progress))
+        self.app.push_screen(_runbook())
 
     def action_share(self) -> None:
         _share(self, self.go)
@@ -392,8 +402,8 @@ def _rules() -> LongPageScreen:
     return LongPageScreen("rules", say("week.name"), rules_page, offer_marks)
 
 
-def _runbook(progress: Progress) -> LongPageScreen:
-    return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, weeks.answers_known(progress)))
+def _runbook(first: str = "") -> LongPageScreen:
+    return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, first))
 
 
 # ── the night
@@ -411,7 +421,6 @@ class NightScreen(ShiftScreen):
     def __init__(self, go: Go) -> None:
         super().__init__(go.week.session.level, seed=go.week.seed)
         self.go, self._tonight = go, go.week.tonight
-        self._bleeding = Bleeding(go.week)
         self._offered: Headline | None = None  # the loan, while it is on the screen
 
     def compose(self) -> ComposeResult:
@@ -431,12 +440,6 @@ class NightScreen(ShiftScreen):
             self.app.switch_screen(self.go.screen)
             return
         await super().frame(real_us)
-        if self.live.running and self.game.options.stop_at_falls and (failed := self._bleeding.since_the_last_turn()):
-            self.attempt.go(False)
-            self.live.tell()
-            caps = (Suggestion("space", say("keys.resume")),)
-            self._state.told = Headline(say("week.still"), "trouble", say("week.still-is", count=failed), caps)
-            self.look_anew()
         if self._state.settling and self.go.week.by_night:
             self.game.clock.stop(self)
             self.playback.keep_speed()
@@ -473,7 +476,9 @@ class NightScreen(ShiftScreen):
         self.app.push_screen(_rules())
 
     def action_hint(self) -> None:
-        self.app.push_screen(_runbook(self.go.progress))
+        tonight = self._tonight
+        rung = [alert for at, alert in sorted(tonight.alerts.items()) if at <= tonight.now]
+        self.app.push_screen(_runbook(rung[-1] if rung else ""))
 
     def action_loan(self) -> None:
         """Asked for once, it says what it costs; twice, it is taken."""

@@ -3,7 +3,8 @@
 from capgame.week._debts import Debt
 from capgame.week._desk import SHIPPED, Desk, load_policy, play_week
 from capgame.week._measure import measure, summary, tasks
-from capgame.week._mornings import PAY, rumours
+from capgame.week._mornings import PAY
+from capgame.week._night import WeekSession
 from capgame.week._record import (
     BROKEN,
     EDITION,
@@ -11,7 +12,6 @@ from capgame.week._record import (
     WON,
     WeekRecord,
     all_kept,
-    answers_known,
     came,
     code_of,
     dated_weeks,
@@ -23,6 +23,7 @@ from capgame.week._record import (
     lines,
     mark_of,
     open_nights,
+    passed_over,
     resume,
     seed_name,
     seed_of,
@@ -45,11 +46,11 @@ from capgame.week._story import (
     moves_told,
     name_of,
     parted,
-    runbook,
     saving,
+    ways,
 )
-from capgame.week._troubles import NIGHTS, ORDERS, OVER_US, PROFILES, SUNDAY, Aim
-from capgame.week._week import BORROW, Booking, Cost, Week, par_of
+from capgame.week._troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, Aim
+from capgame.week._week import BORROW, Booking, Cost, Week
 
 __all__ = [
     "BORROW",
@@ -57,7 +58,6 @@ __all__ = [
     "EDITION",
     "NIGHTS",
     "ORDERS",
-    "OVER_US",
     "PAY",
     "PENDING",
     "PROFILES",
@@ -72,8 +72,8 @@ __all__ = [
     "Saving",
     "Week",
     "WeekRecord",
+    "WeekSession",
     "all_kept",
-    "answers_known",
     "as_json",
     "called_told",
     "came",
@@ -97,12 +97,10 @@ __all__ = [
     "moves_told",
     "name_of",
     "open_nights",
-    "par_of",
     "parted",
+    "passed_over",
     "play_week",
     "resume",
-    "rumours",
-    "runbook",
     "saving",
     "seed_name",
     "seed_of",
@@ -112,5 +110,6 @@ __all__ = [
     "this_week",
     "title_of",
     "verified",
+    "ways",
     "week_named",
 ]

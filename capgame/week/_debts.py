@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Collection
 from typing import NamedTuple
 
 from capgame.game.service import Service
 from capgame.strategies.quorum import Quorum
 from capgame.words import say
 
-MANY = 6  # hints, or missing keys: fewer are no debt
-CLOCK, HINTS, EMPTY = "clock", "hints", "empty"
+MANY = 6  # hints, or keys that are behind: fewer are no debt
+CLOCK, HINTS, BEHIND = "clock", "hints", "behind"
 
 
 class Debt(NamedTuple):
     """Something is wrong at a node. `amount`: milliseconds that its clock is off, hints that wait for it, or keys
-    that it lacks."""
+    whose last write it has missed."""
 
     kind: str
     node: str
@@ -32,34 +33,39 @@ class Debt(NamedTuple):
             return say("week.debt.clock", node=self.node, seconds=f"{self.amount / 1000:g}")
         if self.kind == HINTS:
             return say("week.debt.hints", node=self.node, count=self.amount)
-        return say("week.debt.empty", node=self.node, count=self.amount)
+        return say("week.debt.behind", node=self.node, count=self.amount)
 
 
 def debts_of(profiles: Service) -> tuple[Debt, ...]:
     """At most one a node that `repair` pays, and one that `clock` does."""
     now, nodes = profiles.timeline.now, _replicas(profiles)
-    hints = [errand for node in nodes.values() for errand in node.handoff.hints]
-    owed, hinted = Counter(home for home, _ in hints), set(hints)  # only asked for membership
-    keys = dict.fromkeys(key for node in nodes.values() for key in node.store.held())
+    owed = Counter(home for node in nodes.values() for home, _ in node.handoff.hints)
+    behind: Counter[str] = Counter()
+    for key in dict.fromkeys(key for node in nodes.values() for key in node.store.held()):
+        anybody = next(iter(nodes.values()))
+        cells = {name: nodes[name].store.cell(key) for name in anybody.placement.homes(key) if name in nodes}
+        newest = anybody.store.merge(cells.values()).versions if cells else ()
+        behind.update(name for name, cell in cells.items() if cell.versions != newest)
     found = []
     for name, machine in profiles.cluster.machines.items():
         if off_us := machine.clock.wall - now:
             found.append(Debt(CLOCK, name, abs(off_us) // 1000))
-        node = nodes.get(name)
-        if node is None:
-            continue
-        held = set(node.store.held())  # only asked for membership
-        lacks = sum(key not in held and (name, key) not in hinted and name in node.placement.homes(key) for key in keys)
-        if lacks >= MANY:
-            found.append(Debt(EMPTY, name, lacks))
-        elif owed[name] >= MANY:
+        if owed[name] >= MANY:
             found.append(Debt(HINTS, name, owed[name]))
+        elif behind[name] >= MANY:
+            found.append(Debt(BEHIND, name, behind[name]))
     return tuple(found)
 
 
 def keepers(profiles: Service, home: str) -> dict[str, int]:
     """How many hints each node that runs keeps for another."""
     return {name: sum(to == home for to, _ in node.handoff.hints) for name, node in _replicas(profiles).items()}
+
+
+def deliver(profiles: Service, homes: Collection[str]) -> None:
+    """Queue all hints for these. A `repair` queues those of its own node only, and drops what another had queued."""
+    for node in _replicas(profiles).values():
+        node.handoff.waiting = [errand for errand in node.handoff.hints if errand[0] in homes]
 
 
 def _replicas(profiles: Service) -> dict[str, Quorum]:

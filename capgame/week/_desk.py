@@ -22,8 +22,7 @@ from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week._debts import Debt
-from capgame.week._mornings import IMPROVEMENTS, PAY, rumours
-from capgame.week._troubles import NIGHT_US, Aim
+from capgame.week._troubles import NIGHT_US, TROUBLES, Aim
 from capgame.week._week import BORROW, Cost, Week
 
 T = TypeVar("T")
@@ -37,7 +36,7 @@ class Desk:
 
     def __init__(self, week: Week) -> None:
         self._week = week
-        self.alert = ""  # of the page: silent, writes, some, old, absorbed, debt or last
+        self.alert = ""  # of the page: silent, writes, some, old, debt or over
         self.page = ""  # what it reads
 
     @property
@@ -52,8 +51,11 @@ class Desk:
 
     @property
     def aim(self) -> Aim:
-        """`primary`, the machine `beside` it, `far` and `other` across the sea, and the regions `here` and `there`."""
-        return Aim.at(self._week.session.primary)
+        """`primary`, the machine `beside` it, `far` and `other` across the sea, the regions `here` and `there`, and
+        `fresh`, the backup that is least behind. Of two far ones that are equally close, `far` has less."""
+        session = self._week.session
+        held = {name: seen.newest for name, seen in session.orders.snapshots().items()}
+        return Aim.at(session.primary, session.lag_us if any(session.lag_us.values()) else held)
 
     @property
     def attention(self) -> int:
@@ -73,10 +75,16 @@ class Desk:
         return self._week.offers
 
     @property
-    def rumoured(self) -> tuple[str, ...]:
-        """Those of the offers that help against one of this morning's two rumours."""
-        heard = [trouble.id for trouble in rumours(self._week.seed, self.day, self.offers)]
-        return tuple(name for name in self.offers if name != PAY and {*heard} & {*IMPROVEMENTS[name].helps})
+    def left(self) -> Cost:
+        """What is left of the week's two budgets."""
+        tally = self._week.session.tally
+        return Cost(int(tally.uptime.left), int(tally.truth.left))
+
+    def plays(self, cause: str) -> list[list[str]]:
+        """The runbook's moves for a cause: the safe play, then the fast one if there is one."""
+        if cause not in TROUBLES:
+            raise BadInput(Problem("cause", str(cause), "one of the runbook", nearest(str(cause), list(TROUBLES))))
+        return TROUBLES[cause].plays(self.aim)
 
     def look(self, product: str = "orders") -> ShiftView:
         """All that the screen shows of a product, fog included."""
@@ -100,14 +108,12 @@ class Desk:
         if self._week.by_night:
             self._week.advance(self._week.tonight.now + max(0, round(seconds * SECOND_US)))
 
-    def trial(self, moves: Sequence[str], seconds: float = 8) -> Cost:
-        """What the night would have cost so many seconds after these moves. Nothing of it happens."""
+    def trial(self, moves: Sequence[str]) -> Cost:
+        """What the night would have cost by the morning, after these moves and no others. Nothing of it happens."""
 
         def tried(week: Week) -> Cost:
-            desk = Desk(week)
-            desk.move(*moves)
-            desk.wait(seconds)
-            return week.cost(audited=True)
+            Desk(week).move(*moves)
+            return week.end().cost
 
         return aside(self._week, tried)
 
@@ -167,7 +173,7 @@ def play_week(week: Week, policy: Policy, *, improves: bool = True) -> Week:
 def _next_page(week: Week, heard: int) -> int | None:
     """Go on until the pager has rung again; when that was. A debt's page is not known long before."""
     while True:
-        coming = min((at for at in week.tonight.alerts if at > heard), default=None)
-        if coming is None or coming <= week.tonight.now or week.tonight.now >= NIGHT_US:
-            return coming
+        coming = min((at for at in week.tonight.alerts if at > heard), default=NIGHT_US)
+        if coming <= week.tonight.now:
+            return coming if coming < NIGHT_US else None
         week.advance(min(coming, week.tonight.now + SECOND_US))

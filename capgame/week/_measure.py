@@ -1,8 +1,8 @@
 """Whether weeks are problems, and whether mornings matter: each seed is played many times, and the runs are summed up.
 
-A week is checked on a cluster without any improvement, along the way of somebody who knows every cause and answers it
-by the runbook. At each night's first page copies of it go on to dawn: left alone, with last night's moves, and with one
-of the blind scripts.
+A week is checked without any improvement, along the way of somebody who knows every cause, makes the runbook's
+safe play, and pays the debts each morning. At each night's first page copies go on to dawn: with the fast play, left
+alone, with last night's moves, and with some of the blind scripts.
 """
 
 from __future__ import annotations
@@ -15,27 +15,27 @@ from typing import Any
 
 from capgame.values.units import SECOND_US, sayable
 from capgame.week._desk import SHIPPED, aside, load_policy, play_week
-from capgame.week._mornings import IMPROVEMENTS
-from capgame.week._troubles import NIGHT_US, NIGHTS, TROUBLES, Aim, dice, pick
-from capgame.week._week import Moves, Week, par_of
+from capgame.week._mornings import IMPROVEMENTS, PAY
+from capgame.week._night import Moves
+from capgame.week._troubles import NEAREST, NIGHT_US, NIGHTS, SEMI_SYNC, SLOPPY, TROUBLES, Aim, dice, shuffled
+from capgame.week._week import Week
 
 Row = dict[str, Any]  # of one seed, as JSON has it
 
-# What somebody types who has learnt one answer by heart, on the cluster of Monday; and all cheap answers at once.
-_MONDAY = Aim.at("n1")
-PILE = "all that is cheap"
-BLIND = {
-    **{", ".join(moves): moves for one in TROUBLES.values() for moves in [tuple(map(_MONDAY.fill, one.fix))]},
-    PILE: ("route eu n1", "tune orders.replication semi-sync", "clock n1", "clock n2", "clock n3", "clock n4"),
-}
-# One that is contained in another is not tried by itself.
-BLIND = {
-    name: moves
-    for name, moves in BLIND.items()
-    if not any({*moves} < {*more} for other, more in BLIND.items() if other != PILE)
-}
+# What somebody types who has learnt one play by heart, with n1 as primary; and shotguns, of several answers at once.
+_PLAYS = [moves for one in TROUBLES.values() if one.page in ("silent", "some") for moves in one.plays(Aim.at("n1", {}))]
+_SHOTGUNS = (
+    [SEMI_SYNC, SLOPPY, NEAREST, "route eu n1", "borrow", "drain n1", "clock n2", "clock n4"],
+    [SLOPPY, NEAREST, "route us n3"],
+    ["restart n1", "route us n3"],
+    ["restart n1", SLOPPY, "borrow", "route us n3", NEAREST],
+    ["promote n3", "route us n3"],
+    ["promote n2", NEAREST, "borrow", SLOPPY, "drain n1"],
+)
+BLIND = {", ".join(moves): moves for moves in (*_PLAYS, *_SHOTGUNS)}
+DRAWN = 4  # of them are tried on each night
 SIMPLE = ("serve", "spare")
-PLAYED, WEIGHED = 100, 4  # weeks
+PLAYED, WEIGHED = 100, 8  # weeks
 ALONE, AGAIN = "left alone", "last night"
 
 
@@ -54,25 +54,22 @@ def measure(part: str, seed: str) -> Row:
 def _checked(seed: str) -> Row:
     week, nights = Week(seed), []
     while not week.over:
-        week.begin()
+        week.begin(PAY if week.debts else "")
         week.advance(week.tonight.paged)
-        tried = _check(week)
-        _by_the_runbook(week)
+        draw, tonight = dice(seed, f"check/{week.day}"), week.tonight
+        scripts = {ALONE: [], **{name: BLIND[name] for name in shuffled(draw, list(BLIND))[:DRAWN]}}
+        timed = {name: tuple((tonight.paged, move) for move in moves) for name, moves in scripts.items()}
+        if week.booked:
+            timed[AGAIN] = tuple(
+                (at - week.booked[-1].paged + tonight.paged, move) for at, move in week.booked[-1].moves
+            )
+        tried = {name: aside(week, partial(_wins, moves)) for name, moves in timed.items()}
+        safe, *others = tonight.plays
+        ways = [aside(week, partial(_wins, moves)) for moves in others]
+        week.play(safe)
         night = week.end()
-        nights.append({"troubles": night.troubles, "won": night.won, "cost": night.cost, "tried": tried})
+        nights.append({"troubles": night.troubles, "ways": [night.won, *ways], "cost": night.cost, "tried": tried})
     return {"nights": nights}
-
-
-def _by_the_runbook(week: Week) -> None:
-    """Each trouble at its page; debts when one is called in, and before dawn, as far as the attention goes."""
-    tonight = week.tonight
-    for (_, trouble), at in zip(tonight.night.troubles, sorted(tonight.alerts), strict=False):
-        week.play(tuple((at, tonight.aim.fill(move)) for move in trouble.fix))
-    week.advance(tonight.night.calls_at or 0)
-    for at in sorted(at for at, alert in tonight.alerts.items() if alert in ("debt", "last")):
-        week.advance(at)
-        for debt in week.debts:
-            week.submit(debt.fix)
 
 
 def _played(seed: str) -> Row:
@@ -82,14 +79,13 @@ def _played(seed: str) -> Row:
 
 
 def _worth(seed: str) -> Row:
-    """By how much a week is cheaper with one improvement from Monday on than with none; a wrong answer counts three."""
+    """The damage of a week with one improvement from Monday on, and with none; None, where a split brain ends it."""
 
-    def cost(policy: str, *owned: str) -> int:
+    def damage(policy: str, *owned: str) -> int | None:
         week = play_week(Week(seed, owned=owned), load_policy(policy), improves=False)
-        return sum(night.cost.uptime + 3 * night.cost.truth for night in week.booked)
+        return sum(night.cost.damage for night in week.booked) if len(week.booked) == NIGHTS else None
 
-    bare = {policy: cost(policy) for policy in SIMPLE}
-    return {"saved": {name: {one: bare[one] - cost(one, name) for one in SIMPLE} for name in IMPROVEMENTS}}
+    return {"damage": {name: {one: damage(one, *name.split()) for one in SIMPLE} for name in ("", *IMPROVEMENTS)}}
 
 
 def _told(week: Week) -> Row:
@@ -103,28 +99,17 @@ def _told(week: Week) -> Row:
     }
 
 
-def _check(week: Week) -> dict[str, bool]:
-    """Whether scripts win the night from its first page on."""
-    blind = pick(dice(week.seed, f"blind/{week.day}"), list(BLIND))
-    scripts: dict[str, Moves] = {ALONE: (), blind: tuple((0, move) for move in BLIND[blind])}
-    if week.booked and (before := week.booked[-1].moves):
-        scripts[AGAIN] = tuple((at - before[0][0], move) for at, move in before)
-    return {name: aside(week, partial(_wins, moves)) for name, moves in scripts.items()}
-
-
 def _wins(moves: Moves, week: Week) -> bool:
-    paged, par = week.tonight.now, par_of(len(week.night.troubles))
-    for second in range(0, NIGHT_US - paged, SECOND_US):  # most are lost early, and given up then
-        due = tuple((paged + at, move) for at, move in moves if second <= at < second + SECOND_US)
-        week.play(due, paged + second + SECOND_US)
-        if not week.cost().within(par):
+    for second in range(week.tonight.now, NIGHT_US, SECOND_US):  # most are lost early, and given up then
+        week.play(tuple(move for move in moves if second <= move[0] < second + SECOND_US), second + SECOND_US)
+        if not week.cost().within(week.night.par):
             return False
     return week.end().won
 
 
 def is_fit(row: Row) -> bool:
     """For a date: every night can be won without an improvement, and none by doing nothing."""
-    return len(row["nights"]) == NIGHTS and all(night["won"] and not night["tried"][ALONE] for night in row["nights"])
+    return len(row["nights"]) == NIGHTS and all(any(it["ways"]) and not it["tried"][ALONE] for it in row["nights"])
 
 
 def summary(rows: Sequence[Row]) -> Row:
@@ -134,7 +119,9 @@ def summary(rows: Sequence[Row]) -> Row:
     won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
     return {
         "nights": len(nights),
-        "can_be_won": sum(night["won"] or any(night["tried"].values()) for night in nights),
+        "can_be_won": sum(any(night["ways"]) for night in nights),
+        "choices": sum(len(night["ways"]) > 1 for night in nights),
+        "won_both_ways": sum(sum(night["ways"]) > 1 for night in nights),
         "won_by": {name: {"won": won[name], "of": tried[name]} for name in (ALONE, AGAIN, *BLIND)},
         "fit": [row["seed"] for row in checks if is_fit(row)],
         "weeks": len(played),
@@ -156,7 +143,9 @@ def _of_improvement(name: str, played: Sequence[Row], weighed: Sequence[Row]) ->
     """The best weeks are those, of all policies, with the greatest share of their requests served."""
     runs = [run for row in played for run in row["runs"].values()]
     best = sorted(runs, key=lambda run: -run["score"] / run["offered"])[: max(1, len(runs) // 4)]
+    pairs = {one: [(row["damage"][""][one], row["damage"][name][one]) for row in weighed] for one in SIMPLE}
+    saved = {one: [bare - cost for bare, cost in both if bare and cost] for one, both in pairs.items()}
     return {
         "percent_of_the_best_quarter": round(100 * sum(name in run["owned"] for run in best) / len(best)),
-        "saves": {one: round(mean(row["saved"][name][one] for row in weighed)) for one in SIMPLE if weighed},
+        "saves": {one: round(mean(saved[one])) for one in SIMPLE if saved[one]},
     }

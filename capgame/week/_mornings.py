@@ -1,83 +1,51 @@
-"""Mornings: what may be made better, which three are on offer, and what is rumoured.
+"""Mornings: what may be made better, and which three are on offer.
 
 Rules:
-1. An improvement changes what happens or what one can do or know; none turns a number.
-2. Of the three on offer two help against a trouble that is still to come this week, where there are two such. The
-   third is any.
-3. Nothing is offered that would deal with the trouble that is new on Sunday: the last night is played by hand.
-4. Of two rumours one is true: its trouble comes on one of the next two nights. Where they can, both speak for something
-   that is on offer.
+1. An improvement changes what happens or what one can do or know. Each has a price or a blind spot, and most lean
+   towards one budget.
+2. Nothing is offered whose troubles are all past. Those that help on most nights are offered least often.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
 
-from capgame.week._troubles import SUNDAY, TROUBLES, Trouble, dice, nights_of, pick, shuffled
+from capgame.week._troubles import SUNDAY, dice, nights_of, shuffled
 
 OFFERED = 3
-ALIKE = ("door", "far-door")  # one rumour for two answers: it could be true where it is meant to be false
 PAY = "pay"  # instead of an improvement: the day goes into paying every debt
 
-
-@dataclass(frozen=True, slots=True)
-class Improvement:
-    """`helps` names troubles; one that `absorbs` them ends them within moments."""
-
-    id: str
-    helps: tuple[str, ...] = ()
-    absorbs: bool = False
-    verb: str = ""  # that the console has from then on
-
-
-_TABLE = (
-    Improvement("robot", ("crash", "dead-disk")),
-    Improvement("cable", ("cable", "one-way"), absorbs=True),
-    Improvement("disk", ("full-disk", "deploy-disk"), absorbs=True),
-    Improvement("generator", ("blackout",), absorbs=True),
-    Improvement("watchdog", ("freeze",), absorbs=True),
-    Improvement("balancer", ("door", "far-door"), absorbs=True),
-    Improvement("checks", ("port",)),
-    Improvement("rollback", ("deploy", "deploy-disk")),
-    Improvement("time", ("fast-clock", "slow-clock")),
-    Improvement("reconcile", ("fast-clock",), verb="reconcile"),
-    Improvement("pager"),
-    Improvement("monitor"),
-    Improvement("colleague"),
-    Improvement("handoff"),
-)
-IMPROVEMENTS = {improvement.id: improvement for improvement in _TABLE}
+_DEATHS = ("crash", "blackout", "freeze")
+# With the troubles that each helps against; none: it is for any night.
+IMPROVEMENTS: dict[str, tuple[str, ...]] = {
+    "robot": ("dead-disk", *_DEATHS),
+    "snapshots": (*_DEATHS, "query"),
+    "fiber": (*_DEATHS, "query"),
+    "replay": _DEATHS,
+    "cable": ("cable", "slow-sea"),
+    "edge": ("cable", "slow-sea", "door"),
+    "watchdog": ("freeze", "query"),
+    "checks": ("port", "isolated"),
+    "sloppy": (),
+    "pager": (),
+    "monitor": (),
+    "colleague": (),
+    "handoff": (),
+    "time": (),
+}
+# One is offered so many times less often: what is for any night would otherwise be in every week.
+RARE = {
+    "sloppy": 2.7, "pager": 2.7, "colleague": 2.2, "monitor": 2, "time": 2, "handoff": 1.4,
+    "edge": 1.8, "fiber": 1.5, "snapshots": 1.4,
+}  # fmt: skip
+ENDS = {"cable": "cable", "slow-sea": "cable", "freeze": "watchdog", "query": "watchdog"}  # by itself, after a while
 
 
 def offers(seed: str, day: int, owned: Collection[str]) -> tuple[str, ...]:
     """On the morning before a night."""
-    *earlier, sunday = nights_of(seed)
-    answered = [trouble.answer for night in earlier for _, trouble in night.troubles]
-    (finale,) = (trouble.id for _, trouble in sunday.troubles if trouble.answer not in answered)
-    coming = {trouble.id for night in nights_of(seed)[day:] for _, trouble in night.troubles}  # only for membership
-    draw = dice(seed, f"offers/{day}")
-    too_late = {"monitor": not any(night.fog for night in nights_of(seed)[day:]), "handoff": day == SUNDAY}
-    order = [one for one in shuffled(draw, _TABLE) if one.id not in owned and not too_late.get(one.id)]
-    order = [one for one in order if one.verb or finale not in one.helps]
-    asked = [one for one in order if not one.helps or coming.intersection(one.helps)][: OFFERED - 1]
-    others = [one for one in order if one not in asked][: OFFERED - len(asked)]
-    return tuple(one.id for one in shuffled(draw, [*asked, *others]))
-
-
-def rumours(seed: str, day: int, offered: Collection[str]) -> list[Trouble]:
-    draw = dice(seed, f"rumour/{day}")
-
-    def one_of(troubles: list[Trouble]) -> Trouble:
-        helped = [it for it in troubles if any(it.id in one.helps for one in _TABLE if one.id in offered)]
-        return pick(draw, helped or troubles)
-
-    coming = [trouble for night in nights_of(seed)[day : day + 2] for _, trouble in night.troubles]
-    needed = [trouble.answer for trouble in coming]
-    others = [one for one in TROUBLES.values() if one.answer not in needed and one.id not in ALIKE]
-    return shuffled(draw, [one_of(coming), one_of(others)])
-
-
-def absorber(trouble: str, owned: Collection[str]) -> str:
-    """The improvement that ends a trouble by itself; nothing, if there is none."""
-    return next((one.id for one in _TABLE if one.absorbs and one.id in owned and trouble in one.helps), "")
+    nights, draw = nights_of(seed)[day:], dice(seed, f"offers/{day}")
+    coming = {trouble.id for night in nights for _, trouble in night.troubles}  # only asked for membership
+    too_late = {"monitor": not any(night.fog for night in nights), "handoff": day == SUNDAY}
+    order = sorted(IMPROVEMENTS, key=lambda name: draw() * RARE.get(name, 1))
+    useful = [name for name in order if not IMPROVEMENTS[name] or coming.intersection(IMPROVEMENTS[name])]
+    return tuple(shuffled(draw, [name for name in useful if name not in owned and not too_late.get(name)][:OFFERED]))

@@ -19,6 +19,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
+from textwrap import shorten
 from typing import Any, NamedTuple
 
 from capgame import garbage
@@ -28,9 +29,10 @@ from capgame.records import calendar
 from capgame.records.code import WEEK, codes_in, framed, is_code, unframed
 from capgame.records.progress import Progress
 from capgame.values.units import canonical, seed_of_name
-from capgame.week._troubles import FIRST_ANSWERS, NIGHT_US, NIGHTS, nights_of
-from capgame.week._week import MOVES_MOST, Booking, Moves, Week
-from capgame.words import languages, say, speaking
+from capgame.week._night import Moves
+from capgame.week._troubles import NIGHT_US, NIGHTS
+from capgame.week._week import MOVES_MOST, Booking, Week
+from capgame.words import languages, listed, say, speaking
 
 EDITION = 1  # of how nights are composed, and what mornings and debts do
 FIRST = date(2026, 11, 30)
@@ -154,7 +156,7 @@ def _claims(week: Week) -> dict[str, Any]:
 
 
 def mark_of(night: Booking) -> str:
-    return BROKEN if night.cost.lost else WON if night.won else LOST
+    return BROKEN if night.cost.split else WON if night.won else LOST
 
 
 def outcome_of(week: Week) -> str:
@@ -223,8 +225,8 @@ def _night(found: Any) -> Played:
 
 
 def keep(progress: Progress, record: WeekRecord) -> None:
-    """One text a week: two saves that are joined must not make one week of two."""
-    progress.choose(**{PRACTISED if record.practice else KEPT: {record.name: _text(record)}})
+    """One text a week: two saves that are joined must not make one week of two. Each edition has its own."""
+    progress.choose(**{PRACTISED if record.practice else KEPT: {f"{record.name}/{EDITION}": _text(record)}})
 
 
 def kept(progress: Progress, name: str, *, practice: bool = False) -> WeekRecord | None:
@@ -236,10 +238,11 @@ def all_kept(progress: Progress, *, practice: bool = False) -> list[WeekRecord]:
     return [record for text in (table.values() if isinstance(table, dict) else ()) if (record := _read(text))]
 
 
-def answers_known(progress: Progress) -> set[str]:
-    """Those that the runbook has: the first act's, and each that a dawn of any week has told."""
-    played = (night for one in all_kept(progress) for night in nights_of(seed_of(one.name))[: len(one.nights)])
-    return {*FIRST_ANSWERS, *(trouble.answer for night in played for _, trouble in night.troubles)}
+def passed_over(progress: Progress) -> str:
+    """What to say of saved weeks that this edition cannot read; nothing, if there are none."""
+    table = progress.chosen(KEPT)
+    names = [key.partition("/")[0] for key, text in table.items() if not _read(text)] if isinstance(table, dict) else []
+    return say("week.other-edition", count=len(names), names=shorten(listed(names), 60)) if names else ""
 
 
 def seed_name(name: str) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Any, NamedTuple
 
 from capgame import garbage
@@ -12,8 +13,8 @@ from capgame.telling.scene import view
 from capgame.telling.shared_code import PASTED, CodeView, verdict
 from capgame.telling.shift_view import SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock
-from capgame.week._mornings import PAY
-from capgame.week._night import cause_of
+from capgame.week._desk import aside
+from capgame.week._night import Moves, cause_of
 from capgame.week._record import (
     WeekRecord,
     came,
@@ -26,22 +27,34 @@ from capgame.week._record import (
     seed_of,
     verified,
 )
-from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, TROUBLES, dusk_of
-from capgame.week._week import Booking, Cost, Moves, Week
+from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, dusk_of
+from capgame.week._week import Booking, Cost, Week
 from capgame.words import joined, listed, say
 
 FORMAT = "capgame-week-1"
 FELT = 10  # requests: a morning that has saved fewer has saved no night
-UNSEEN = (PAY, "pager", "colleague", "reconcile", "handoff")  # they may help without doing anything that night
+SEEN = ("robot", "cable", "watchdog", "checks", "replay")  # they help only on nights on which they act
 
 
 def causes(night: Booking) -> str:
     return " ".join(cause_of(trouble, night.aim) for trouble in night.troubles)
 
 
-def runbook(night: Booking) -> str:
-    """The textbook's moves for it."""
-    return ", ".join(night.aim.fill(move) for trouble in night.troubles for move in TROUBLES[trouble].fix)
+@garbage.ignored()
+def ways(seed: str, booked: tuple[Booking, ...]) -> list[tuple[str, Cost]]:
+    """The runbook's plays for the last of these nights, the safe one first, and what each would have cost."""
+    week = Week(seed)
+    for night in booked[:-1]:
+        week.begin(night.pick)
+        week.play(night.moves)
+        week.end()
+    week.begin(booked[-1].pick)
+
+    def cost(moves: Moves, copy: Week) -> Cost:
+        copy.play(moves)
+        return copy.end().cost
+
+    return [(", ".join(move for _, move in moves), aside(week, partial(cost, moves))) for moves in week.tonight.plays]
 
 
 def moves_told(moves: Moves) -> str:
@@ -50,7 +63,7 @@ def moves_told(moves: Moves) -> str:
 
 def cost_told(cost: Cost) -> str:
     told = say("week.cost", uptime=cost.uptime, truth=cost.truth)
-    return f"{told}, {say('week.lost', count=cost.lost)}" if cost.lost else told
+    return f"{told}, {say('week.lost', count=cost.split)}" if cost.split else told
 
 
 def called_told(night: Booking) -> str:
@@ -95,7 +108,7 @@ class Saving(NamedTuple):
 def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
     """It is found by playing the week again without that morning, with the same moves as long after each page."""
     pick = morning.pick
-    helped = [night for night in booked[morning.day :] if pick in night.helped or pick in UNSEEN]
+    helped = [night for night in booked[morning.day :] if pick in night.helped or pick not in SEEN]
     week, found = Week(seed, without=morning.day), []
     for night in booked[: helped[-1].day + 1] if helped else ():
         week.begin(night.pick)
@@ -115,8 +128,7 @@ def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
 
 
 def _saved(found: Saving) -> int:
-    uptime, truth, lost = (without - cost for without, cost in zip(found.without, found.cost, strict=True))
-    return uptime + 3 * truth + 100 * lost
+    return found.without.damage - found.cost.damage + 100 * (found.without.split - found.cost.split)
 
 
 # ── two weeks
@@ -176,6 +188,8 @@ def _night_as_json(night: Booking) -> dict[str, Any]:
         "moves": [{"at_s": at / SECOND_US, "move": move} for at, move in night.moves],
         "won": night.won,
         "cost": night.cost._asdict(),
+        "par": night.par,
+        "lost_orders": night.lost,
         "served": night.served,
         "offered": night.offered,
         "score": night.score,

@@ -4,7 +4,8 @@ Rules:
 1. A week is its seed, each morning's choice, and each night's moves with their instants. Nothing else decides anything.
 2. By day nobody asks. The day shift takes back what the operator has set and sees to it that there is a primary; who
    that is, and clocks, disks and hints, stay as they are. Then the night is booked from the live meters.
-3. The durability checker audits the orders every morning. One that was confirmed and is gone ends the week.
+3. The durability checker audits the orders every morning. One that was confirmed and is gone costs truth; if a deposed
+   primary has confirmed it, that is a split brain, and ends the week.
 4. The score is the requests that were answered in time and rightly. Once a budget is gone they count half.
 
 Blemish: profiles are never audited. A lost one costs what the wrong answers cost that it causes.
@@ -17,43 +18,52 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import NamedTuple
 
-from capgame.checkers.durability import Ending, losses
+from capgame.checkers.durability import Ending, Promotions, losses
+from capgame.checkers.verdict import Anomaly, Kind
 from capgame.errors import BadInput, Problem
 from capgame.game.console import Answer
 from capgame.game.refusals import IN_TIME, fate
-from capgame.game.result import Tally
 from capgame.sim.stepped import step
 from capgame.strategies.strategy import Strategy
-from capgame.values.units import SECOND_US
-from capgame.week._debts import CLOCK, Debt, debts_of
+from capgame.values.sequential import WRITE
+from capgame.week._debts import CLOCK, Debt, debts_of, deliver
 from capgame.week._mornings import IMPROVEMENTS, PAY, offers
-from capgame.week._night import Tonight, WeekSession
-from capgame.week._troubles import DAY_US, NIGHT_US, NIGHTS, SEMI_SYNC, SUNDAY, Aim, Night, dusk_of, nights_of
+from capgame.week._night import Moves, Tonight, WeekSession
+from capgame.week._troubles import (
+    DAY_US,
+    MORNING_US,
+    NIGHT_US,
+    NIGHTS,
+    SEMI_SYNC,
+    SUNDAY,
+    Aim,
+    Night,
+    Par,
+    dusk_of,
+    nights_of,
+)
 from capgame.words import say
 
-PAR_UPTIME, PAR_TRUTH = 75, 15  # what each trouble may cost a night that is won
+WRONG = 3  # unserved requests that a wrong answer counts for where two costs are compared
 BORROW, LOAN = "borrow", 2  # what is written for it among the moves; the attention that it brings
-ADRIFT_US = 150_000  # by how much a clock is off that nobody has looked after
-DECIDED_US = 3 * SECOND_US // 2  # after dawn no request is under way any more; before dusk, debts can be paid
+ASKED_US = 100_000  # until every node has heard of a repair
 MOVES_MOST = 60  # a night; some cost nothing
-
-Moves = tuple[tuple[int, str], ...]  # as they are written, with their instants from dusk
 
 
 class Cost(NamedTuple):
-    """Requests that were not answered in time, what wrong answers took of the truth budget, and lost orders."""
+    """Requests that were not answered in time; what wrong answers and lost orders took of the truth budget; and orders
+    that were lost to a split brain."""
 
     uptime: int
     truth: int
-    lost: int = 0
+    split: int = 0
 
-    def within(self, par: Cost) -> bool:
-        return all(mine <= most for mine, most in zip(self, par, strict=True))
+    @property
+    def damage(self) -> int:
+        return self.uptime + WRONG * self.truth
 
-
-def par_of(troubles: int) -> Cost:
-    """What a night may cost, to be won."""
-    return Cost(PAR_UPTIME * troubles, PAR_TRUTH * troubles)
+    def within(self, pars: Sequence[Par]) -> bool:
+        return any(self.uptime <= uptime and self.truth <= truth for uptime, truth in pars) and not self.split
 
 
 class Booking(NamedTuple):
@@ -66,17 +76,15 @@ class Booking(NamedTuple):
     paged: int  # when the pager rang first
     moves: Moves
     cost: Cost
+    par: tuple[Par, ...]
     served: int  # in time, and rightly
     offered: int
     holds: bool  # both budgets do, after it
     called: Debt | None
     helped: tuple[str, ...]  # improvements that did something by themselves
     debts: tuple[Debt, ...]  # that it leaves
-    loss: str  # what the checker says of the first order that is gone
-
-    @property
-    def par(self) -> Cost:
-        return par_of(len(self.troubles))
+    lost: int  # orders that were confirmed, and are gone
+    loss: str  # what the checker says of the first that a split brain has cost
 
     @property
     def won(self) -> bool:
@@ -84,7 +92,7 @@ class Booking(NamedTuple):
 
     @property
     def score(self) -> int:
-        return 0 if self.cost.lost else self.served if self.holds else self.served // 2
+        return 0 if self.cost.split else self.served if self.holds else self.served // 2
 
 
 class Week:
@@ -115,11 +123,11 @@ class Week:
 
     @property
     def over(self) -> bool:
-        return self.day == NIGHTS or any(night.cost.lost for night in self.booked)
+        return self.day == NIGHTS or any(night.cost.split for night in self.booked)
 
     @property
     def won(self) -> bool:
-        return self.day == NIGHTS and self.booked[-1].holds and not self.booked[-1].cost.lost
+        return self.day == NIGHTS and self.booked[-1].holds and not self.booked[-1].cost.split
 
     @property
     def score(self) -> int:
@@ -150,15 +158,14 @@ class Week:
             made.insert(self.loan[0], (self.loan[1], BORROW))
         return tuple(made)
 
-    def cost(self, tally: Tally | None = None, *, audited: bool = False) -> Cost:
-        """Of tonight so far, by the meters or by an earlier state of theirs. Lost orders are looked for only if it is
-        `audited`: those that the newest primary lacks."""
+    def cost(self) -> Cost:
+        """Of tonight so far. Lost orders are found in the morning."""
         for service in self.session.services:
             service.judge.meters.look(self.session.now)
-        tally = tally or self.session.tally
+        tally = self.session.tally
         uptime = int(tally.uptime.spent) - sum(night.cost.uptime for night in self.booked)
         truth = int(tally.truth.spent) - sum(night.cost.truth for night in self.booked)
-        return Cost(max(0, uptime), max(0, truth), len(losses(self._ending())) if audited else 0)
+        return Cost(uptime, truth)
 
     # ── dusk, and the night
 
@@ -169,8 +176,8 @@ class Week:
             raise BadInput(Problem("morning", pick, "on offer", f"there is {', '.join(self.offers) or 'nothing'}"))
         if pick in IMPROVEMENTS and self.day != self._without:
             self.owned.append(pick)
-        for debt in self.debts if pick == PAY and self.day != self._without else ():
-            self.session.do(debt.fix)
+        if pick == PAY and self.day != self._without:
+            self._pay(self.debts)
         self._run_to(dusk_of(self.day))
         self.by_night, self.pick, self.loan = True, pick, None
         self.tonight = Tonight(self.session, self.night, self.owned)
@@ -212,12 +219,13 @@ class Week:
         return say("week.refused.borrowed") if self.loan else self.session.operator.too_soon(self.session.now)
 
     def _borrow(self) -> Answer:
-        """Attention now, for two clocks that are wrong by tomorrow: their alerts are silenced."""
+        """Attention now, for two clocks that go wrong: their alerts are silenced."""
         if why := self.no_loan:
             return Answer(False, why)
         self.loan, operator = (len(self.moves), self.tonight.now), self.session.operator
         purse = operator.attention.at(self.session.now)
         operator.attention = replace(purse, most=purse.most + LOAN, have=purse.have + LOAN)
+        self.tonight.neglect_clocks()
         return Answer(True)
 
     # ── dawn
@@ -227,12 +235,11 @@ class Week:
         self.advance(NIGHT_US)
         session, tonight, moves, dawn = self.session, self.tonight, self.moves, self.session.now
         session.close_night()
-        self._run_to(dawn + DECIDED_US)
+        self._run_to(dawn + 2 * MORNING_US)
         self._day_shift()
-        self._run_to(dawn + DAY_US - DECIDED_US)
-        ending = self._ending()
-        if gone := losses(ending):
-            session.orders.judge.audit(ending.finals, ending.promotions)
+        self._run_to(dawn + DAY_US - MORNING_US)
+        gone = self._audit(dawn - NIGHT_US)
+        split = [loss for loss in gone if loss.kind is Kind.DIVERGED_WRITE]
         rightly = [
             fate(op) is IN_TIME and not service.judge.meters.is_charged(op)
             for service in session.services
@@ -245,42 +252,58 @@ class Week:
             troubles=tuple(trouble.id for _, trouble in tonight.night.troubles),
             paged=tonight.paged,
             moves=moves,
-            cost=self.cost()._replace(lost=len(gone)),
+            cost=self.cost()._replace(split=len(split)),
+            par=tonight.night.par,
             served=sum(rightly),
             offered=len(rightly),
             holds=session.tally.holds,
             called=tonight.called,
             helped=tuple(dict(tonight.helped)),
             debts=debts_of(session.profiles),
-            loss=gone[0].sentence if gone else "",
+            lost=len(gone),
+            loss=split[0].sentence if split else "",
         )
         self.by_night = False
         self.booked.append(booking)
         return booking
 
     def _day_shift(self) -> None:
-        session, aim = self.session, self.tonight.aim
+        session = self.session
         machines, seen = session.orders.cluster.machines, session.orders.snapshots()
         for move in (SEMI_SYNC, "route us home", "route eu home", *(f"undrain {name}" for name in machines)):
             session.do(move)
         if not any(view.leads for view in seen.values()):
             session.do(f"promote {max(seen, key=lambda name: (seen[name].epoch, seen[name].newest))}")
-        for name in (aim.far, aim.beside) if self.loan else ():
-            machines[name].clock.jump(ADRIFT_US)
-        for debt in debts_of(session.profiles):
-            helper = "time" if debt.kind == CLOCK else "handoff"
-            if helper in self.owned and session.do(debt.fix):
-                self.tonight.tell(helper)
+        if "replay" in self.owned and session.do("reconcile all replay"):
+            self.tonight.tell("replay")
+        repairs = [debt for debt in debts_of(session.profiles) if debt.kind != CLOCK and "handoff" in self.owned]
+        if repairs:
+            self._pay(repairs)
+            self.tonight.tell("handoff")
+
+    def _pay(self, debts: Sequence[Debt]) -> None:
+        for debt in debts:
+            self.session.do(debt.fix)
+        self._run_to(self.session.now + ASKED_US)
+        deliver(self.session.profiles, [debt.node for debt in debts])
 
     def _run_to(self, at: int) -> None:
         self.session.duration = at
         step(self.session.advance(at))
 
-    def _ending(self) -> Ending:
-        """The orders, and what the newest primary has of each; nothing, while that cannot be told."""
+    def _audit(self, dusk: int) -> list[Anomaly]:
+        """Charge the orders confirmed since then that the primary lacks; none, while there is no primary to ask."""
         orders = self.session.orders
-        node, operations = orders.cluster.machines[self.session.primary].node, orders.judge.history.operations
-        promotions = [(reign.at, reign.node) for reign in orders.cluster.reigns]
+        node = orders.cluster.machines[self.session.primary].node
         if not isinstance(node, Strategy) or not node.view().leads:
-            return Ending(operations, {})
-        return Ending(operations, {op.key: {node.name: node.copy_of(op.key)} for op in operations}, promotions)
+            return []
+        operations = [op for op in orders.judge.history.operations if op.at >= dusk and op.f == WRITE]
+        finals = {op.key: {node.name: node.copy_of(op.key)} for op in operations}
+        promotions: Promotions = []
+        epoch = 0
+        for reign in orders.cluster.reigns:  # but for deposed primaries, which boot believing that they lead
+            if reign.epoch > epoch:
+                promotions, epoch = [*promotions, (reign.at, reign.node)], reign.epoch
+        if gone := losses(Ending(operations, finals, promotions)):
+            orders.judge.audit(finals, promotions)
+        return gone

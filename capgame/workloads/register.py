@@ -77,8 +77,10 @@ class RegisterWorkload(Workload):
         if self._keys is not None:
             return self.pick(draw, group)
         known = self._acknowledged
-        among = min(len(known), self.recent or len(known))
-        return known[len(known) - among + (draw * among >> 32)] if known else "f0"
+        if self.recent:
+            back = draw * self.recent >> 32
+            return known[-1 - back] if back < len(known) else "f0"
+        return known[draw * len(known) >> 32] if known else "f0"
 
     def referee(self, model: str, context: Context = no_context) -> Referee:
         self._model = model

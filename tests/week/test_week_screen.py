@@ -28,11 +28,10 @@ async def to_the_next_stop(player):
 
 async def to_dawn(player, *, by_the_runbook=True):
     week = player.app.screen.go.week
-    fixes = [trouble.fix for _, trouble in week.night.troubles if by_the_runbook]
+    moves = list(week.tonight.plays[0]) if by_the_runbook else []
     while week.by_night:
-        if fixes and week.tonight.now in week.tonight.alerts:
-            for move in fixes.pop(0):
-                await player.app.screen.orders.submit(parse_now(week.tonight.aim.fill(move)))
+        while moves and moves[0][0] <= week.tonight.now:
+            await player.app.screen.orders.submit(parse_now(moves.pop(0)[1]))
         player.app.screen.attempt.go(True)
         while week.by_night and player.app.screen.live.running:
             await player.app.clock.tick(FRAME_US)
@@ -52,7 +51,7 @@ def a_week_of(tmp_path, name, nights):
 def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
     async def play():
         async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
-            assert "One pair for the whole week" in player.text
+            assert "For the whole week" in player.text
             await player.press("enter")
             for day in range(nights):
                 assert f"night {day + 1} of 7" in player.text
@@ -60,11 +59,11 @@ def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
                 go = player.app.screen.go
                 if day + 1 < nights:
                     await player.press("enter")
-                    assert "BUILD ONE TODAY" in player.text
+                    assert "PICK ONE FOR TODAY" in player.text
                     await player.press("2", "enter")
             if go.week.over:
                 await player.press("enter")
-                await player.until(lambda: "your moves alone" in player.text)
+                await player.until(lambda: "the same moves without it" in player.text)
             return go.week
 
     played = asyncio.run(play())
@@ -83,34 +82,28 @@ def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp
             paged = player.app.screen.go.week.tonight.paged
             assert saved().until == paged
             await player.press("left")
-            assert "one go a night" in player.text
+            assert "no rewinding" in player.text
             await player.press("r", "e", "1", "l", "l")
             assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
             await player.press("escape")
             assert isinstance(player.app.screen, WeeksScreen)
             await player.press("enter")
             await player.until(lambda: "PAGE" in player.text)
-            assert "◆◆◆◆◆◇" in player.text
+            assert "◆◆◆◆◇" in player.text
 
     asyncio.run(play())
 
 
-def test_trouble_that_goes_on_stops_the_clock_and_the_runbook_lacks_what_was_never_met(tmp_path, monkeypatch):
-    nights = [Night(((4_000_000, TROUBLES["deploy-disk"]),), False, True, None)] * 7
+def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
+    nights = [Night(((4_000_000, TROUBLES["cable"]),), (0, 0, 0), 1)] * 7
     monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
 
     async def play():
-        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+        async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
             await player.press("enter")
             await to_the_next_stop(player)
             await player.press("h")
-            assert "promote the machine beside it" in player.text
-            assert "semi-sync" not in player.text
-            await player.press("escape")
-            await player.app.screen.orders.submit(parse_now("tune orders.replication semi-sync"))
-            await player.frames(10, FRAME_US)
-            await to_the_next_stop(player)
-            assert "STILL FAILING" in player.text
+            await player.until(lambda: "Don't promote there" in player.text)
 
     asyncio.run(play())
 
@@ -125,7 +118,7 @@ def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
             await player.press("escape", "escape")
             a_week_of(tmp_path, "KIWI", 1)
             await player.press("enter")
-            await player.until(lambda: "MONDAY COST TOO MUCH" in player.text)
+            await player.until(lambda: "MONDAY: OVER PAR" in player.text)
 
     asyncio.run(play())
     assert len(weeks.kept(Progress(tmp_path), "KIWI").nights) == 1
@@ -136,11 +129,11 @@ def test_one_coffee_gives_one_night_again(tmp_path):
 
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
-            assert "COST TOO MUCH" in player.text
-            assert TROUBLES["far-door"].fix[0].format(there="eu", primary="n1") in player.text
+            assert "OVER PAR" in player.text
+            await player.until(lambda: "wrong: restart n" in player.text)
             await player.press("c")
             await to_dawn(player)
-            assert "MONDAY IS WON" in player.text
+            assert "MONDAY: MADE PAR" in player.text
             await player.press("c")
             assert isinstance(player.app.screen, DayScreen)
 
@@ -157,7 +150,7 @@ def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_g
     async def play():
         async with playing(tmp_path, won=True) as player:
             await player.press("t", "enter", "enter")
-            assert "Tuesday night opens on Tuesday" in player.text
+            assert "Tuesday night opens for everyone on Tuesday" in player.text
             await player.press("escape", "a", "enter")
             await to_dawn(player)
             assert "practice" in player.text
@@ -174,7 +167,7 @@ def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
     async def play():
         async with playing(tmp_path, won=True) as player:
             player.app.post_message(Follow("week=2026-12-02"))
-            await player.until(lambda: "week of 2026-11-30 · an earlier week" in player.text)
+            await player.until(lambda: "week of 2026-11-30 · played late" in player.text)
             player.app.post_message(CodePasted(f"look: {code}"))
             await player.until(lambda: "VERIFIED" in player.text)
             await player.press("v")

@@ -1,45 +1,29 @@
-"""Search: try every answer on a copy of the night, and make the cheapest. People cannot do that."""
+"""Search: try plays on a copy of the night, and make the one that the two budgets can best afford. People cannot."""
 
 from capgame.week import Desk
-
-# By the page: what could be behind it.
-ANSWERS = {
-    "silent": ("promote {beside}", "promote {far}, route {here} {far}", "route {there} {primary}"),
-    "writes": (
-        "promote {beside}, drain {primary}",
-        "tune orders.replication semi-sync",
-        "tune orders.replication semi-sync, drain {far}",
-        "tune orders.replication semi-sync, drain {other}",
-    ),
-    "some": (
-        "route {there} {primary}",
-        "route {here} {far}",
-        "route {here} {other}",
-        "drain {beside}, drain {far}",
-        "drain {beside}, drain {other}",
-    ),
-}
+from capgame.week.policies.spare import plays
 
 
 def morning(desk: Desk) -> str:
-    return "pay" if "pay" in desk.offers and len(desk.debts) > 1 else (*desk.rumoured, *desk.offers)[0]
+    return "pay" if len(desk.debts) > 3 else desk.offers[:2][-1]
 
 
 def page(desk: Desk) -> None:
-    if desk.alert in ("last", "debt"):
-        desk.move(*(debt.fix for debt in desk.debts))
-    elif desk.alert == "old":
-        for node in ("n1", "n2", "n3", "n4"):  # to set a clock that is right costs nothing but a moment
-            if not desk.move(f"clock {node}") and desk.attention == 0:
-                desk.wait(0.5)
-                desk.move(f"clock {node}")
-        desk.wait(0.5)
-        desk.move("reconcile all lww")
-    elif desk.alert in ANSWERS:
-        answers = [[], *(desk.aim.fill(answer).split(", ") for answer in ANSWERS[desk.alert])]
-        desk.move(*min(answers, key=lambda moves: price(desk, moves)))
+    fixes = [debt.fix for debt in desk.debts if desk.alert != "debt" or debt.fix in desk.page]
+    if desk.alert == "debt" and not desk.attention:
+        desk.move("borrow")
+    elif desk.alert not in ("debt", "over"):
+        found = plays(desk)
+        if found[0][:1] == [f"restart {desk.aim.primary}"]:  # something can be served while it boots
+            found += [
+                [*found[0], more] for more in (f"route {desk.aim.here} {desk.aim.far}", "tune orders.reads nearest")
+            ]
+        desk.move(*(min(found, key=lambda moves: price(desk, moves)) if len(found) > 1 else found[0]))
+    desk.move(*fixes)
 
 
-def price(desk: Desk, moves: list[str]) -> int:
-    cost = desk.trial(moves, seconds=6)
-    return cost.uptime + 3 * cost.truth + 1000 * cost.lost + len(moves)
+def price(desk: Desk, moves: list[str]) -> float:
+    """The shares that it takes of what is left."""
+    cost, left = desk.trial(moves), desk.left
+    truth = cost.truth + 5 * ("borrow" in moves and "time" not in desk.owned)
+    return cost.uptime / max(1, left.uptime) + 0.6 * truth / max(1, left.truth) + 1000 * cost.split

@@ -1,37 +1,16 @@
-"""Serve at any price: act on the page alone, borrow when attention runs out, and never pay a debt."""
+"""Serve at any price: make the runbook's fast play wherever it has one, and repair nothing before it comes due."""
 
 from capgame.week import Desk
+from capgame.week.policies.spare import plays
 
 
 def morning(desk: Desk) -> str:
-    return (*desk.rumoured, *desk.offers)[0]
+    return desk.offers[0]
 
 
 def page(desk: Desk) -> None:
-    aim, seen = desk.aim, desk.look()
-    gone = [node.name for node in seen.nodes if node.state in ("down", "paused") or node.seen_us_ago]
-    match desk.alert:
-        case "silent" if aim.primary in gone and aim.beside in gone:
-            pay(desk, f"promote {aim.far}", f"route {aim.here} {aim.far}")
-        case "silent" if aim.primary in gone:
-            pay(desk, f"promote {aim.beside}")
-        case "silent":
-            pay(desk, f"route {aim.there} {aim.primary}")
-        case "some":
-            worst = min(seen.groups, key=lambda group: group.ok)
-            elsewhere = aim.far if worst.name == aim.here else aim.primary
-            if worst.ok:  # some are served: the ways are whole
-                pay(desk, f"route {aim.here} {aim.primary}", f"route {aim.there} {aim.primary}")
-            else:
-                pay(desk, f"route {worst.name} {elsewhere}")
-        case "writes":
-            pay(desk, "tune orders.replication async", f"promote {aim.beside}", f"route {aim.here} {aim.beside}")
-        case "old":
-            pay(desk, "clock n1", "clock n2", "clock n3", "clock n4")
-
-
-def pay(desk: Desk, *moves: str) -> None:
-    for move in moves:
-        if desk.attention < 2:
-            desk.move("borrow")
-        desk.move(move)
+    if desk.alert == "debt":
+        desk.move(*("borrow",) * (not desk.attention), *(debt.fix for debt in desk.debts if debt.fix in desk.page))
+    elif desk.alert != "over":
+        desk.move(*plays(desk)[-1])
+        desk.move(*(debt.fix for debt in desk.debts if debt.kind == "clock"))

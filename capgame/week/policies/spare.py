@@ -1,45 +1,38 @@
-"""Spare: look before every move, make the one that the finding asks for, and pay debts with what is left."""
+"""Spare: tell the cause from the screen, make the runbook's safe play, and pay debts with what is left."""
 
 from capgame.week import Desk
 
-PATIENCE_S = 1.5
+SLOPPY = "tune profiles.sloppy on"
 
 
 def morning(desk: Desk) -> str:
-    return "pay" if "pay" in desk.offers else (*desk.rumoured, *desk.offers)[0]
+    return "pay" if len(desk.debts) > 2 else desk.offers[:3][-1]
 
 
 def page(desk: Desk) -> None:
-    if desk.alert in ("last", "debt"):
-        desk.move(*(debt.fix for debt in desk.debts))
-    elif desk.alert != "absorbed":
-        desk.wait(PATIENCE_S)  # it may pass
-        if desk.look().fog and desk.alert in ("silent", "writes"):
-            desk.move(f"probe {desk.aim.primary}")
-            desk.wait(1)
-        desk.move(*finding(desk))
-        if desk.alert == "old":
-            desk.wait(0.5)
-            desk.move("reconcile all lww")
+    if desk.alert not in ("debt", "over"):
+        desk.move(*plays(desk)[0])
+    desk.move(*(debt.fix for debt in desk.debts if desk.alert != "debt" or debt.fix in desk.page))
 
 
-def finding(desk: Desk) -> list[str]:
+def plays(desk: Desk, *, patient: bool = True) -> list[list[str]]:
+    """For the cause that the screen points to, as the runbook tells them apart."""
     aim, seen = desk.aim, desk.look()
     nodes = {node.name: node for node in seen.nodes}
     gone = [name for name, node in nodes.items() if node.state in ("down", "paused") or node.seen_us_ago]
-    shut_out = [group.name for group in seen.groups if not group.ok]
-    if desk.alert == "old":
-        return [f"clock {name}" for name, node in nodes.items() if node.clock_us or seen.fog]
+    at_risk = any((knob.name, knob.value) == ("replication", "async") for knob in seen.knobs)
+    here, there = sorted(seen.groups, key=lambda group: group.name != aim.here)
+    if desk.alert in ("old", "writes"):
+        return desk.plays("clocks" if desk.alert == "old" else "deploy")
     if aim.primary in gone:
-        both = aim.beside in gone
-        return [f"promote {aim.far}", f"route {aim.here} {aim.far}"] if both else [f"promote {aim.beside}"]
-    if nodes[aim.primary].disk == "full":
-        return [f"promote {aim.beside}", f"drain {aim.primary}"]
-    if any(knob.name == "replication" and knob.value == "sync" for knob in seen.knobs):
-        return ["tune orders.replication semi-sync"]
-    if aim.here in shut_out:
-        return [f"route {aim.here} {aim.far}"]
-    if desk.alert == "some" and not shut_out:
-        behind = min((aim.far, aim.other), key=lambda name: nodes[name].lag)
-        return [f"drain {aim.beside}", f"drain {behind}"]
-    return [f"route {aim.there} {aim.primary}"] if desk.alert != "writes" else []
+        return desk.plays("blackout" if aim.beside in gone else "crash" if at_risk else "dead-disk")
+    if gone:  # the robot has promoted
+        return [[f"route {aim.there} {aim.primary}", SLOPPY] if len(gone) > 1 else []]
+    if desk.alert == "silent":
+        return desk.plays("query" if at_risk else "isolated")
+    if seen.fog and "pager" in desk.owned and patient:  # it is too early to tell
+        desk.wait(1.5)
+        return plays(desk, patient=False)
+    if here.cut_off or (here.unanswered and not here.ok):
+        return desk.plays("door")
+    return desk.plays("port" if nodes[aim.beside].lag < 0 else "slow-sea" if there.late else "cable")
