@@ -4,11 +4,11 @@ id: 43-seconds
 title: 43 Seconds
 act: 1
 number: 4
-teaches: Automatic failover is a bet that the outage lasts longer than the cleanup.
+teaches: Automatic failover is a bet that the outage will last longer than the cleanup.
 story: >
-  All the work is in the east. A replica in the west waits for the day the east burns down. A robot promotes whichever
-  node is left, instantly and without asking. Tonight somebody is working on the line between the coasts. Is everybody
-  ready?
+  Everything runs on the East Coast. A replica out west stands by in case the east burns down. A robot promotes
+  whichever node is left, instantly, no questions asked. Tonight a technician is working on the cross-country link.
+  Everybody ready?
 
 cluster:
   regions:
@@ -31,12 +31,12 @@ faults:
   - at: 8s..12s
     for: 1800ms
     cut: east | west cloud
-    say: Customers in the east are calling. Suddenly everything takes forever.
+    say: East Coast customers are calling. Suddenly everything is taking forever.
   - at: fault 1 + 21s..22s
     for: 43s
     cut: east | west cloud
-    say: Nobody outside can see the east. The technician says "a minute at most".
-  - {at: fault 1 + 68s..70s, crash: n1, disk: lose, say: n1 is down. Everybody agrees on that.}
+    say: The east is unreachable from outside. "A minute, tops," says the technician.
+  - {at: fault 1 + 68s..70s, crash: n1, disk: lose, say: "n1 is down. For once, everyone agrees."}
 
 moves: {budget: 4, allow: [tune, promote], knobs: [detect, replication, failover-scope], from: page}
 
@@ -72,14 +72,16 @@ lesson: {without: [tune]}
 hints:
   - Nothing is broken anymore, but the east is still slow. Which node is it using now, and who decided that?
   - >
-    The robot will do it again next time n1 goes quiet. Should it never fail over at all? Something in the east may really
-    die tonight.
-  - "`promote n1` brings the work home. Then `tune failover-scope region`: the robot may only replace n1 with a neighbour."
+    The robot will do it again the next time n1 goes quiet. Should you turn failover off? Something in the east might
+    really die tonight.
+  - >-
+    `promote n1` moves the work back east. Then `tune failover-scope region`, so the robot can only replace n1 with a
+    neighbor.
 
 debrief:
   aha: >
-    The robot was right about the network and wrong about the price. A moment of silence hurt nobody; a primary on the
-    other coast made every answer late, and every write from that moment is now somebody's long night.
+    The robot was right about the network but wrong about the cost. A brief blip hurt no one. A primary on the far coast
+    made every response late, and now someone will be up all night reconciling the writes from that blip.
   ask: Your failover takes seconds. How long would it take to undo an unnecessary one?
   sources:
     - "GitHub 2018: post-incident analysis of October 21, 43 seconds without a link and a day of repair"

@@ -3,10 +3,10 @@ capgame: 1
 id: first-cut
 title: The First Cut
 act: 1
-teaches: When the network is cut, someone waits or someone is wrong.
+teaches: When the network splits, you either wait or risk being wrong.
 story: >
-  02:13. One database, three replicas: two in America, one in Europe. Somewhere between them an anchor drops where no
-  anchor should. Both continents want their answers tonight. Who can still give them?
+  It's 2:13 a.m. Your database has three replicas: two in America, one in Europe. Somewhere in between, a ship drops
+  anchor in exactly the wrong spot. Both continents still expect service. Who can provide it?
 
 cluster:
   regions:
@@ -29,7 +29,7 @@ faults:
   - at: 8s..14s
     for: 25s..34s
     cut: n3 | n1 n2
-    say: Europe is calling. America has noticed nothing.
+    say: Europe is calling. America hasn't noticed a thing.
 
 moves: {budget: 3, allow: [route], from: page}  # you are on call: nobody reroutes a continent before it is cut off
 
@@ -46,16 +46,16 @@ plays:
 lesson: {without: [route]}
 
 hints:
-  - The replica in Europe is cut off. Are its customers?
-  - Customers use whichever node you route them to. Far is slower than near, but faster than never.
-  - "Type `route eu n1`: 110 ms of ocean still fits into 400 ms."
+  - The replica in Europe is cut off. But are its customers?
+  - Customers use whichever node you route them to. A distant node is slower, but slow beats never.
+  - Type `route eu n1`. Even 110 ms of ocean fits in a 400 ms budget.
 
 debrief:
   aha: >
-    A partition separates replicas, not necessarily customers. n3 alone could only wait or be wrong; its customers had
-    another route, and nobody had to choose. Play it with pb-async too: you'll lose almost every night, and hardly
-    anyone will complain.
-  ask: Which of your own customers could reach a healthy region if their own were cut off?
+    A partition cuts off replicas, but not always customers. On its own, n3 could only wait or be wrong. Its customers
+    had another route, so nobody had to choose. Try pb-async too: you'll lose almost every night, and hardly anyone will
+    complain.
+  ask: If one of your regions were cut off, which customers could still reach a healthy one?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"
     - "Kleppmann 2015: A critique of the CAP theorem"

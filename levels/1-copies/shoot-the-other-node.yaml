@@ -4,10 +4,10 @@ id: shoot-the-other-node
 title: Shoot the Other Node
 act: 1
 number: 5
-teaches: Two machines that cannot see each other cannot know which of them is alive.
+teaches: When two machines lose contact, neither can tell whether the other is alive.
 story: >
-  Two file servers share a server room; n1 does the work. Each watches the other with one rule: if it goes silent for a
-  moment, take over. The rule has never been needed. A third machine, w, stores nothing. What could go wrong between
+  Two file servers share a room, and n1 does the work. They watch each other and follow one rule: if the other goes
+  quiet, take over. So far, it's never come up. A third machine, w, stores nothing. What's a little failover between
   friends?
 
 cluster:
@@ -34,8 +34,8 @@ faults:
   - at: fault 1 + 29s..31s
     for: 13s
     cut: n1 -/- n2
-    say: Each reports the other dead, again. The cleaner is still in the room.
-  - {at: fault 1 + 52s..55s, crash: primary, disk: wipe, say: "There is smoke in the server room, and the fans have gone quiet."}
+    say: They've declared each other dead again. The janitor is still in the room.
+  - {at: fault 1 + 52s..55s, crash: primary, disk: wipe, say: "There's smoke in the server room, and the fans have stopped."}
 
 moves: {budget: 6, allow: [fence, promote, tune], knobs: [detect, fencing, witness-vote], from: page}
 
@@ -68,18 +68,18 @@ lesson: {without: [promote, tune]}
 hints:
   - Both claim to be primary. Which one are the customers using, and which has their files?
   - >
-    As far as the machines are concerned, the last one promoted wins. But what would keep the other from doing it again?
-    Shooting one is quick; who is left when the next one dies?
+    As far as the machines are concerned, the last one promoted wins. But what stops the other from trying again?
+    Shooting one is a quick fix, but what if the survivor dies?
   - >-
-    `promote n1`, which has everything. Then `tune witness-vote on`: w hears both, and says no as long as it can hear
+    `promote n1`, which has all the data. Then `tune witness-vote on`: w sees both and votes no as long as it can reach
     the primary.
 
 debrief:
   aha: >
-    With two votes a tie looks the same from both sides, and each was right to think itself alone. A third machine that
-    stores nothing can tell a cut cable from a dead machine, if you give it a vote: no while it hears the primary, yes
-    when there is smoke.
-  ask: Which of your pairs can declare each other dead, and who do they ask first?
+    With only two votes, a tie looks the same from both sides, so each server had good reason to think it was alone. A
+    third machine can tell a cut cable from a dead server without storing a thing. Give it a vote, and it says no to
+    failover until there's smoke.
+  ask: Which of your failover pairs can declare each other dead? Who do they ask first?
   sources:
     - "GitHub 2012: incident of December 22, pairs of file servers that shot each other after 90 seconds of silence"
     - "Abraham 2019: with two servers and one omission fault nobody can agree (decentralizedthoughts.github.io)"

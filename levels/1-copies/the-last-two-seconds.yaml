@@ -4,10 +4,10 @@ id: the-last-two-seconds
 title: The Last Two Seconds
 act: 1
 number: 3
-teaches: An acknowledgement is a promise. An asynchronous primary makes promises that only it can keep.
+teaches: An acknowledgment is a promise. An asynchronous primary makes promises that no one else can keep.
 story: >
-  First day of the sale. One machine takes every order. Two replicas follow it, 0.8 s and 2 s behind, so that no
-  customer has to wait for them. The machine has started making noises. What would it take with it?
+  It's day one of the big sale, and one machine takes every order. Two replicas trail it by 0.8 s and 2 s, so customers
+  never wait for them. Now that machine is making funny noises. If it dies, what goes with it?
 
 cluster:
   regions:
@@ -28,7 +28,7 @@ duration: 55s
 seed: SALE
 
 causes:
-  near: {was: "n1's disk was dying, and n2 was the replica closest behind it."}
+  near: {was: "n1's disk was dying, and n2 was the most up-to-date replica."}
   behind:
     was: n1's disk was dying, and n2 had stopped hearing from it. Only n3 kept up.
     clients: {shop: {0s: 16/s, 38s: 44/s}}
@@ -39,8 +39,8 @@ faults:
     slow: n1
     factor: 3
     say: n1's disk is logging an error every few seconds. Orders are still coming in.
-  - {at: fault 1 + 14s, for: 20s..22s, crash: n1, say: n1 is down. The shop is full.}
-  - {at: fault 2 + 23s, stale-plan: 5s, say: "A failover robot that has been stuck since 0:05 wakes up. It wants n1 to be the primary, as it was then."}
+  - {at: fault 1 + 14s, for: 20s..22s, crash: n1, say: n1 is down. The store is packed.}
+  - {at: fault 2 + 23s, stale-plan: 5s, say: "A failover robot that's been stuck since 0:05 just woke up. It still thinks n1 should be the primary."}
   - {at: fault 1 + 0s, for: 14s, cut: n1 -/- n2, if: behind, page: 10m}  # no page of its own: the map shows it
 
 moves: {budget: 4, allow: [tune, promote], knobs: [failover, replication], from: page}
@@ -101,17 +101,17 @@ lesson: {without: [tune]}
 hints:
   - Look at the replicas. Which of n1's promises could the others keep if it went down now?
   - >
-    If n1 waits for a replica, it lags by one write at most, but some answers are late. Is that worth it now? Is it
-    worth it all night?
+    If n1 waits for a replica, lag drops to one write at most, but some responses are late. Is that worth it now? What
+    about all night?
   - >
-    At the first page `tune replication semi-sync`. Then `promote n2`, or n3 if n2 was cut off from n1. Once the danger
-    is over, go back to `async`.
+    At the first page, `tune replication semi-sync`. Then `promote n2`, or n3 if n2 was cut off from n1. Once the danger
+    has passed, go back to `async`.
 
 debrief:
   aha: >
-    Lag is a debt of promises already made, and promoting a replica makes the customers pay it. While the light was
-    amber you could pay it off with a few late answers. Just remember to cancel the insurance afterwards.
-  ask: How far behind is your backup at noon on the busiest day, and who has agreed to lose that much?
+    Replication lag is debt, and promoting a replica sticks your customers with the bill. While the light was still
+    yellow, you could pay it off with a few late responses. Just remember to cancel the insurance afterward.
+  ask: How far behind is your backup at noon on your busiest day? Who signed off on losing that much?
   sources:
     - "Patroni documentation: maximum_lag_on_failover, the bytes one is prepared to lose"
     - "GitLab 2019: infrastructure issue 7282, on what a failover may lose"

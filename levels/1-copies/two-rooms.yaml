@@ -5,11 +5,11 @@ title: Two Rooms
 act: 1
 number: 2
 teaches: >
-  While the link is down, the cut-off side can take writes or keep its promises, not both. Once the writer is down,
-  another can take over.
+  While a link is down, the isolated side can take writes or keep its promises, but not both. If the primary dies,
+  another node can take over.
 story: >
-  A shop keeps its prices in two rooms, a copy in each; the machine in the north handles all updates. One cable joins
-  them, and tonight people are dancing on it. Both rooms keep selling, whatever happens. At whose prices?
+  A store keeps its prices in two rooms, with a replica in each. The north room handles all updates. One cable connects
+  them, and tonight people are dancing on it. Both rooms will keep selling no matter what. But at what price?
 
 cluster:
   regions:
@@ -75,16 +75,16 @@ plays:
 lesson: {without: [promote]}
 
 hints:
-  - "First page: n1 is still taking writes, and they can't reach n2. Can anything you do bring the cable back?"
-  - Promote n2 while n1 is still acknowledging writes, and some of them will have to be thrown away.
+  - "First page: n1 is still taking writes, but they aren't reaching n2. Can you do anything to fix the cable?"
+  - If you promote n2 while n1 is still acknowledging writes, some of them will have to be thrown away.
   - >
-    Second page: a machine that is down acknowledges nothing. Type `promote n2`, and tell the north room with
+    Second page: a dead machine can't acknowledge anything. Type `promote n2`, then redirect the north room with
     `route north n2`.
 
 debrief:
   aha: >
-    The same button is wrong when the link is down and right when the machine is. Behind a cut the old writer keeps
-    writing; a dead one does not. The theorem only bites the side that is cut off from the writer.
+    Failover is the wrong move for a dead link and the right one for a dead machine. An isolated primary keeps writing;
+    a dead one doesn't. The theorem only bites on the side that can't reach the primary.
   ask: From where you sit, how do you tell a dead machine from a dead link?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"

@@ -5,10 +5,11 @@ title: Chain Gang
 act: 2
 number: 4
 teaches: >
-  A majority waits for its fastest members, a chain for its slowest. Nobody votes out a machine that says it is fine.
+  A majority waits for its fastest members; a chain waits for its slowest. Nobody votes out a machine that says it's
+  fine.
 story: >
-  Four machines in a line pass every write along, and each of them serves reads. It is fast and never lies. At 0:38 the
-  match ends, and everybody looks at their phone. Until then it should be a quiet evening. Is every link holding?
+  Four machines pass every write down a chain, and all four serve reads. It's fast, and it never lies. At 0:38 the big
+  game ends and everyone reaches for their phone. Until then, it should be a quiet evening. Any weak links?
 
 cluster:
   regions:
@@ -28,19 +29,19 @@ duration: 60s
 seed: CHAIN
 
 causes:
-  tired: {was: "n3 was running 40 times slower, yet answered every heartbeat. n2 was only busy."}
-  busy: {was: "n2 was not just busy: it was running 40 times slower."}
-  full: {was: "The tail, n4, had a full disk. n2 was only busy."}
+  tired: {was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.}
+  busy: {was: n2 wasn't just busy. It was running 40 times slower.}
+  full: {was: "The tail, n4, had a full disk. n2 was just busy."}
   cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
 
 faults:
-  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s, unseen: 14s}
-  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, unseen: 14s, if: busy, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
-  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: "A customer has been trying to save a form for a while now. Reading it works, they say."}
+  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, unseen: 14s, if: busy, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
 pages:
-  - {at: 37s..38s, say: The match is over.}
+  - {at: 37s..38s, say: The game just ended.}
 
 moves: {budget: 4, allow: [probe, reconfigure, drain, restart], from: page}
 
@@ -77,20 +78,20 @@ plays:
 lesson: {without: [reconfigure]}
 
 hints:
-  - "Reads are answered and writes are not. A write passes through every machine: where does it get stuck?"
+  - Reads are working, but writes aren't. A write goes through every machine. Where is it getting stuck?
   - >
-    The chain drops only a silent machine, and this one answers every heartbeat. See which replica falls behind first,
-    and probe it. Busy is not the same as stuck.
+    The chain only drops machines that go silent, and this one never misses a heartbeat. See which replica falls behind
+    first, and probe it. Busy isn't the same as stuck.
   - >
-    Name the three that stay. n3 slow: `reconfigure n1 n2 n4`. n2 slow: n1 n3 n4. n4's disk full: n1 n2 n3. Slow cable
-    from n1 to n2: n2 n3 n4.
+    List the three to keep. n3 is slow: `reconfigure n1 n2 n4`. n2 is slow: n1 n3 n4. n4's disk is full: n1 n2 n3. The
+    n1-n2 cable is slow: n2 n3 n4.
 
 debrief:
   aha: >
-    The protocol replaces a dead machine by itself, but cannot see one that is slow, full or hard to reach: heartbeats
-    are cheap, work is not. You had to look at the work, and then ask the others for a chain without the weak link,
-    since no machine may decide that alone.
-  ask: Which of your health checks does real work, instead of just asking whether anyone is home?
+    The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
+    Heartbeats are cheap; real work isn't. You had to watch the work, then get the others to drop the weak link, since
+    no machine can make that call alone.
+  ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"
     - "Terrace and Freedman 2009: Object storage on CRAQ"

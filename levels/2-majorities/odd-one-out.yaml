@@ -5,10 +5,10 @@ title: Odd One Out
 act: 2
 number: 1
 teaches: >-
-  A majority keeps going by refusing the minority. Routing rescues customers; nothing rescues a zone that is cut off.
+  The majority keeps going without the minority. Rerouting can save customers, but not if their whole zone is cut off.
 story: >
-  Three zones in one town, a replica in each, and one of them leads. The town is repairing its streets, and every digger
-  is working from last year's map. Two out of three is enough, says the manual. Enough for whom?
+  You have three zones in one town, with a replica in each. One is the leader. The town is tearing up its streets, and
+  every backhoe is working from last year's map. The manual says two out of three is enough. Enough for whom?
 
 cluster:
   regions:
@@ -30,13 +30,13 @@ duration: 90s
 seed: PEACH
 
 causes:
-  machine: {was: n1 was cut off from the other machines. Its customers were not.}
+  machine: {was: "n1 was cut off from the other machines, but its customers weren't."}
   street:
     was: n1 was cut off, and zone a had lost its link to c as well. Only n2 was reachable.
     clients: {a: 24/s, b: 12/s, c: 10/s}
-  zone: {was: "Zone a was off the map, customers and all. Only later, when just n1 was cut off, was there anybody to rescue."}
+  zone: {was: "Zone a went dark, customers and all. There was no one you could rescue until later, when only n1 was cut off."}
   across:
-    was: The digger was in zone c, where most customers were. n3 was cut off, and n1 stayed leader.
+    was: The backhoe was in zone c, along with most of the customers. n3 was cut off; n1 stayed leader.
     clients: {a: 12/s, b: 12/s, c: 26/s}
 
 faults:
@@ -45,7 +45,7 @@ faults:
     cut: n1 | *
     unseen: 10s
     if: machine or street
-    say: Customers are calling. There is a digger outside, and a man looking into a hole.
+    say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
   - at: fault 1 + 20s  # just when its links are back
     for: 5s
     crash: n1
@@ -54,22 +54,22 @@ faults:
     for: 9s..11.5s
     cut: b | a c or c | a b
     if: machine or street
-    say: A whole zone is off the map, customers and all.
+    say: A whole zone has gone dark, customers and all.
   - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
   - at: fault 1 + 0s
     for: 6s
     cut: a | b c
     unseen: 10s
     if: zone
-    say: Customers are calling. There is a digger outside, and a man looking into a hole.
-  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, unseen: 10s, if: zone, say: The digger is back from lunch.}
+    say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
+  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, unseen: 10s, if: zone, say: The backhoe is back from lunch.}
   - at: fault 1 + 0s
     for: 25s
     cut: n3 | *
     unseen: 10s
     if: across
-    say: Customers are calling. There is a digger outside, and a man looking into a hole.
-  - {at: fault 3 + 0s, for: 9s, cut: b | a c, if: across, say: "A whole zone is off the map, customers and all."}
+    say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
+  - {at: fault 3 + 0s, for: 9s, cut: b | a c, if: across, say: "A whole zone has gone dark, customers and all."}
 
 moves: {budget: 5, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 
@@ -111,19 +111,19 @@ lesson: {without: [route]}
 
 hints:
   - >
-    See which zone gets no answers, and `probe` its machine. Are its customers cut off too, or is one of their links
-    still up?
-  - The other two carry on by themselves, and serve any customer who can reach one of them.
+    Find the zone that's getting no responses and `probe` its machine. Are its customers cut off too, or is a link still
+    up?
+  - The other two keep going on their own, and they'll serve any customer who can reach them.
   - >
-    n1 alone: `route a n3` (n2 if the link to c is cut), and `route a home` once n1 is back. n3 alone: `route c n1`. No
-    move helps a whole zone that is cut off.
+    n1 isolated: `route a n3` (n2 if the link to c is cut), then `route a home` once n1 is back. n3 isolated:
+    `route c n1`. If a whole zone is cut off, nothing helps.
 
 debrief:
   aha: >
-    Uptime lost to a wrong route is your doing; what nobody could have served is not. Where only the machine was cut
-    off, its customers could be rescued. Where they were cut off with it, they could not: ask who was reachable before
-    you blame the protocol.
-  ask: When one of your zones goes quiet, who moves its customers, and how do they know where the majority is?
+    Downtime from bad routing is on you. Requests that no one could have served aren't. When only the machine was cut
+    off, you could rescue its customers. When they were cut off with it, you couldn't. Before you blame the protocol,
+    check who was reachable.
+  ask: When one of your zones goes dark, who moves its traffic, and how do they know where the majority is?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm"
     - "Attiya, Bar-Noy and Dolev 1995: Sharing memory robustly in message-passing systems"

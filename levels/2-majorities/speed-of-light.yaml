@@ -4,10 +4,10 @@ id: speed-of-light
 title: Speed of Light
 act: 2
 number: 2
-teaches: Even when nothing fails, agreement costs a round trip.
+teaches: Even when nothing fails, consensus costs a round trip.
 story: >
-  Three continents share one ledger. The customers follow the sun, says the forecast, and it is sometimes right. A
-  reader waits 70 ms and no longer. Nothing breaks today: we checked. So what could be late?
+  Three continents share one ledger. The forecast says traffic follows the sun, and sometimes it's even right. Reads
+  time out after 70 ms. Nothing is going to break today. We checked. So why would anything be late?
 
 cluster:
   regions:
@@ -29,27 +29,27 @@ duration: 75s
 seed: SKY
 
 causes:
-  sun: {was: "An ordinary day: the customers went from America to Europe, and on to Asia."}
+  sun: {was: "It was an ordinary day. Traffic moved from America to Europe, then on to Asia."}
   launch:
-    was: A game came out in Tokyo. The customers were in Asia first, and in Europe after that.
+    was: A new game launched in Tokyo. Traffic peaked in Asia first, then in Europe.
     clients:
       ap: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}
       eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
   holiday:
-    was: Asia had a holiday. The customers went from Europe back to America.
+    was: It was a holiday in Asia. Traffic moved from Europe back to America.
     clients:
       us: {0s: 18/s, 18s: 15/s, 25s: 0.5/s, 43s: 3/s, 50s: 18/s}
       ap: 0.5/s
   overtime:
-    was: The final went into overtime, and America stayed up. Europe's turn came only at the second page.
+    was: The big game went into overtime, and America stayed up. Europe didn't get busy until the second page.
     clients:
       us: {0s: 18/s, 43s: 15/s, 50s: 0.5/s}
       eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
       ap: 0.5/s
 
 pages:
-  - {at: 19s..21s, say: "It is getting late in America. Who is still up, and who is getting up?"}
-  - {at: 44s..46s, say: "The earth has turned again, and the crowd has moved with it."}
+  - {at: 19s..21s, say: "It's getting late in America. Who's still up, and who's just waking up?"}
+  - {at: 44s..46s, say: "The world keeps turning, and the crowd has moved on."}
 
 moves: {budget: 4, allow: [transfer, tune], knobs: [reads], from: page}
 
@@ -90,21 +90,21 @@ lesson: {without: [transfer]}
 
 hints:
   - >
-    Look at who is getting late answers, and how far they are from the leader. The number beside each house says where
-    the crowd is growing.
+    Look at who's getting late responses and how far they are from the leader. The numbers next to the houses show where
+    traffic is growing.
   - >
     A majority always includes another continent. With a lease, the leader can serve a read without checking with it
     first.
   - >
-    Keep the leader with the crowd: `transfer n3` when Europe grows, `transfer n5` for Asia, `transfer n1` for America.
-    If no crowd is growing, stay put.
+    Keep the leader near the crowd: `transfer n3` when Europe gets busy, `transfer n5` for Asia, `transfer n1` for
+    America. If traffic isn't shifting, stay put.
 
 debrief:
   aha: >
-    Nothing was ever cut, and still you had to choose. The nearest replica was always on time and often wrong; a
-    majority was always right and hardly ever on time. Only a leader in the right place was both, for one continent at a
-    time.
-  ask: Where is your leader at three in the afternoon, Tokyo time, and who put it there?
+    Nothing was ever cut, and you still had to choose. The nearest replica was always fast but often wrong. A majority
+    was always right but almost always late. Only a well-placed leader was fast and right, and only for one continent at
+    a time.
+  ask: Where is your leader at 3 p.m. Tokyo time, and who put it there?
   sources:
     - "Abadi 2012: Consistency tradeoffs in modern distributed database system design (PACELC)"
     - "Attiya, Bar-Noy and Dolev 1995: Sharing memory robustly in message-passing systems"

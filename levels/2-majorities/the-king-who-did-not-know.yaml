@@ -5,12 +5,11 @@ title: The King Who Did Not Know
 act: 2
 number: 3
 teaches: >
-  A leader that has been replaced is the last to hear of it. It may answer alone only for as long as nobody can replace
-  it.
+  A deposed leader is always the last to know. It can safely respond on its own only while no one can replace it.
 story: >
-  A directory in three zones tells every service within 20 ms where the others live; one machine leads. The switches are
-  cheap and get hot under whichever one is in charge. The contract promises to answer three requests in five. The
-  dashboard says 100%. What is it counting?
+  A service directory spans three zones, with one leader and 20 ms per lookup. The switches are cheap, and whichever one
+  serves the leader tends to overheat. Your SLA promises a response to three out of five requests. The dashboard says
+  100%. But what's it counting?
 
 cluster:
   regions:
@@ -29,15 +28,15 @@ duration: 60s
 seed: KING
 
 causes:
-  deposed: {was: "n1 was cut off and replaced, but kept answering."}
+  deposed: {was: "n1 was cut off and replaced, but it kept responding."}
   last:
-    was: n2 and n3 could not even reach each other. Nobody could replace n1, so its answers were right.
+    was: n2 and n3 couldn't even reach each other. No one could replace n1, so its responses were correct.
     clients: {a: {0s: 36/s, 38s: 12/s}, b: {0s: 1/s, 38s: 10/s}, c: {0s: 1/s, 38s: 10/s}}
   deaf:
-    was: n1 heard nobody, but its heartbeats got out. It could commit nothing, and nobody ran against it.
+    was: n1 could send heartbeats but not receive. It couldn't commit anything, and no one ran against it.
     clients: {a: 3/s, b: 16/s, c: 16/s}
   spare:
-    was: n1 was replaced, and came back on a slow spare switch. Most customers were in its zone.
+    was: n1 was replaced, then came back on a slow spare switch. Most customers were in its zone.
     clients: {a: {0s: 10/s, 28s: 32/s}, b: {0s: 13/s, 28s: 2/s}, c: {0s: 13/s, 28s: 2/s}}
 
 faults:
@@ -46,16 +45,16 @@ faults:
     cut: leader | *
     unseen: 10s
     if: deposed or spare
-    say: A switch has died. The dashboard says n1 is still the leader.
+    say: A switch just died. The dashboard says n1 is still the leader.
   - at: fault 1 + 21s..23s
     for: 12s
     cut: leader | *
     unseen: 8s
     if: deposed
-    say: Another switch has gone. Somebody is out buying fans.
-  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, unseen: 10s, if: last, say: A switch has died. The dashboard says n1 is still the leader.}
-  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", unseen: 10s, if: deaf, say: A switch has died. The dashboard says n1 is still the leader.}
-  - {at: fault 1 + 31s, for: 11s, cut: leader | *, unseen: 8s, if: last or deaf, say: Another switch has gone. Somebody is out buying fans.}
+    say: There goes another switch. Someone's out buying fans.
+  - {at: fault 1 + 0s, for: 27s, cut: n1 | n2 | n3, unseen: 10s, if: last, say: A switch just died. The dashboard says n1 is still the leader.}
+  - {at: fault 1 + 0s, for: 27s, cut: "* -/> n1", unseen: 10s, if: deaf, say: A switch just died. The dashboard says n1 is still the leader.}
+  - {at: fault 1 + 31s, for: 11s, cut: leader | *, unseen: 8s, if: last or deaf, say: There goes another switch. Someone's out buying fans.}
   - {at: 28s..29s, link: n1 <-> *, delay: 15ms, unseen: 10s, if: spare, say: Zone a is back on a spare switch. Its customers say everything is slow.}
 
 moves: {budget: 4, allow: [probe, tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
@@ -94,20 +93,20 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - "Count the crowns. Has n1 been replaced, and could it be? A probe shows which way messages still get through."
+  - Count the crowns. Has n1 been replaced? Could it be? A probe shows which direction messages are still flowing.
   - >
-    Nobody tells a leader it has been replaced. It could ask a majority before each answer, but 20 ms is too short for
-    that. A leader that nobody can replace is not wrong yet.
+    Nobody tells a leader it's been replaced. It could check with a majority before every response, but not in 20 ms. As
+    long as no one can replace it, it can't be wrong.
   - >
-    Two crowns: `tune reads lease`. n1 only deaf: `tune check-quorum on`. All three apart: wait for two crowns. Zone a
-    slow afterwards: `transfer n1`.
+    Two crowns: `tune reads lease`. n1 is just deaf: `tune check-quorum on`. All three isolated: wait for two crowns.
+    Zone a is slow later: `transfer n1`.
 
 debrief:
   aha: >
-    The dashboard was greenest where the answers were worst. Writes were safe all along, since they need a majority. So
-    do reads, as soon as the leader can be replaced: either each time, which takes a round trip, or by a promise made in
-    advance, which runs out. Being right cost you uptime.
-  ask: Which of your dashboards would turn red if every answer were a day old?
+    The dashboard was greenest where the responses were worst. Writes were safe all along because they need a majority.
+    Once the leader can be replaced, reads need one too: either every time, which costs a round trip, or in advance,
+    with a lease that expires. Being right cost you uptime.
+  ask: Which of your dashboards would turn red if every response were a day old?
   sources:
     - "Ongaro 2014: Consensus, bridging theory and practice, section 6.4, on reads that bypass the log"
     - "Kingsbury 2014: Jepsen on etcd and Consul, and what a leader that was replaced answers"

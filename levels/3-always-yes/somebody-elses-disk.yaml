@@ -5,11 +5,12 @@ title: Somebody Else's Disk
 act: 3
 number: 3
 teaches: >-
-  With a sloppy quorum, stand-ins count. What they hold for you exists only on their disks until it is handed off.
+  In a sloppy quorum, stand-ins count. Whatever they're holding for you exists only on their disks until it's handed
+  off.
 story: >
-  Your three machines are on the left. For customers on the right you borrowed two in someone else's data center, and
-  the road in between is being dug up. "Keep them as long as you like," says the owner, looking at the clock. Where is
-  your data?
+  Your three machines are on the left. To serve customers on the right, you borrowed two more in someone else's data
+  center. The road in between is being dug up. "Keep them as long as you like," says the owner, eyeing the clock.
+  Where's your data?
 
 cluster:
   regions:
@@ -28,11 +29,11 @@ duration: 62s
 seed: HALL
 
 causes:
-  n4-wiped: {was: "n4 lost its disk during the cut, so only n5 had all the hints."}
-  n5-wiped: {was: "n5 lost its disk during the cut, so only n4 had all the hints."}
-  alone: {was: "n4 stayed down. That left one machine on the right, too few for a quorum of two."}
+  n4-wiped: {was: "n4 lost its disk during the outage, so only n5 had all the hints."}
+  n5-wiped: {was: "n5 lost its disk during the outage, so only n4 had all the hints."}
+  alone: {was: "n4 stayed down. That left one machine on the right, not enough for a quorum of two."}
   window:
-    was: The cable held for only a few seconds, and the data center took its machines during the second cut.
+    was: The cable only held for a few seconds. The data center took its machines back during the second outage.
     clients: {left: 10/s, right: 5/s}
 
 faults:
@@ -40,25 +41,25 @@ faults:
     for: 26s
     cut: left | right
     if: n4-wiped or n5-wiped or alone
-    say: The cable between left and right is cut.
+    say: The cable between the two sides is cut.
   - at: fault 1 + 13s..15s
     for: 3s
     crash: n4
     disk: wipe
     if: n4-wiped
-    say: n4 is down. It will come back with a new disk.
+    say: n4 is down. It'll be back with a new disk.
   - at: fault 1 + 40s..42s
     for: 4s
     crash: [n4, n5]
     disk: wipe
-    say: The data center has swapped n4 and n5 for new machines. They are empty.
-  - {at: fault 2 + 0s, for: 3s, crash: n5, disk: wipe, if: n5-wiped, say: n5 is down. It will come back with a new disk.}
+    say: The data center just replaced n4 and n5. The new machines are empty.
+  - {at: fault 2 + 0s, for: 3s, crash: n5, disk: wipe, if: n5-wiped, say: n5 is down. It'll be back with a new disk.}
   - {at: fault 1 + 4s, for: 34s, crash: n4, disk: wipe, if: alone, say: n4 is down. Nobody at the data center is picking up the phone.}
-  - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between left and right is cut.}
-  - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable is cut again.}
+  - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between the two sides is cut.}
+  - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable's been cut again.}
 pages:
-  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back. Customers on both sides are being served.}
-  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the digger will be back. The data center wants its machines back within 30 s."}
+  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back up. Customers on both sides are being served.}
+  - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the backhoe isn't done. The data center wants its machines back within 30 s."}
 
 moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
 
@@ -99,20 +100,20 @@ plays:
 lesson: {without: [repair]}
 
 hints:
-  - While the cable is cut, who on the right says that a write is safe? None of its three home replicas is reachable.
+  - While the cable is cut, who's acknowledging writes on the right? All three home replicas are out of reach.
   - >
-    Look at the hints that n4 and n5 are holding. Which of them has them all, and when can they be handed off? Are there
-    still two nodes to ask?
+    Look at the hints n4 and n5 are holding. Which node has all of them, and when can it hand them off? Are there still
+    two nodes to ask?
   - >
-    Choose `sloppy`. Once the cable is back, `repair` the one that kept its disk. If n4 stays down: `tune r 1`, `tune w
-    1`. If the digger is coming back: also `tune sloppy off`.
+    Choose `sloppy`. Once the cable is back, `repair` the node that kept its disk. If n4 stays down: `tune r 1`,
+    `tune w 1`. If the backhoe is coming back, add `tune sloppy off`.
 
 debrief:
   aha: >
-    Writes on the right were acknowledged by machines that were not their home replicas. That is a sloppy quorum: always
-    available, but R + W promises nothing while stand-ins count. The dangerous moment was not the cut but its end, when
-    everything was green and the only copies still sat in somebody else's data center.
-  ask: How long do your hints sit around after an outage, and who is told before a machine holding them is replaced?
+    Writes on the right were acknowledged by stand-ins, not their home replicas. That's a sloppy quorum: it's always
+    available, but R + W guarantees nothing once stand-ins count. The real danger came after the outage, when everything
+    was green and the only copies were still sitting in somebody else's data center.
+  ask: How long do your hints sit around after an outage? Who gets a heads-up before a machine holding them is replaced?
   sources:
     - "DeCandia et al. 2007: Dynamo, sections 4.6 and 4.7, on hints, and on hinted replicas that become unavailable before they are returned"
     - "Apache Cassandra documentation: Hints, which are best effort and no replacement for repair"

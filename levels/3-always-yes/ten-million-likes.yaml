@@ -5,11 +5,11 @@ title: Ten Million Likes
 act: 3
 number: 4
 teaches: >-
-  Choose the data type before the database. With one slot per replica, neither a retry nor a lost message can throw off
-  the count.
+  Pick your data type before your database. With one slot per replica, retries and lost messages can't throw off the
+  count.
 story: >
-  A cat falls off a piano, and three continents press "like". One of the undersea cables keeps dropping out, and anyone
-  who gets no answer presses again. Advertisers pay by the like. How do you store a number?
+  A cat falls off a piano, and three continents hit "like." One of the undersea cables keeps cutting out, and anyone who
+  gets no response clicks again. Advertisers pay by the like. How hard can it be to store a number?
 
 cluster:
   regions:
@@ -30,15 +30,15 @@ duration: 75s
 seed: CAT
 
 causes:
-  atlantic: {was: "The cable from eu to us kept dropping out, so eu had to go to ap when n2 died."}
+  atlantic: {was: "The eu-us cable kept cutting out, so when n2 died, eu traffic had to go to ap."}
   suez:
-    was: The cable from eu to ap kept dropping out, so eu had to go to us when n2 died.
+    was: The eu-ap cable kept cutting out, so when n2 died, eu had to use the us region.
     clients: {us: 5/s, eu: 11/s, ap: 9/s}
   america:
-    was: It was n1 that died. With the cable to eu dropping out, us had to go to ap.
+    was: n1 died. Its region's cable to eu kept cutting out, so traffic had to go to ap.
     clients: {us: 11/s, eu: 9/s}
   pacific:
-    was: It was n3 that died. With the cable to us dropping out, ap had to go to eu.
+    was: n3 died. The ap-us cable kept cutting out, so ap traffic had to go to eu.
     clients: {us: 10/s, eu: 5/s, ap: 10/s}
 
 faults:
@@ -48,41 +48,41 @@ faults:
     flap: {down: 3s, every: 6s}
     unseen: 40s
     if: atlantic or america
-    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
+    say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
   - at: fault 1 + 0s
     for: 62s
     link: n1 <-> n3
     loss: 10%
     duplicate: 15%
-    say: n1 and n3 are losing messages, and getting some twice.
+    say: Messages between n1 and n3 are being lost or duplicated.
   - at: fault 1 + 8s..10s
     for: 29s
     crash: n2
     if: atlantic or suez
-    say: n2 is down. It was eu's only machine.
+    say: n2 is down. Region eu has no other machine.
   - at: fault 1 + 41s..42s
     for: 23s
     cut: ap | us eu
     if: atlantic or america
-    say: ap is cut off, with its machine and its customers.
+    say: Region ap is cut off, along with its customers.
   - at: fault 1 + 0s
     for: 62s
     cut: eu | ap
     flap: {down: 4s, every: 6s}
     unseen: 40s
     if: suez
-    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
+    say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
   - at: fault 1 + 0s
     for: 62s
     cut: us | ap
     flap: {down: 4s, every: 6s}
     unseen: 40s
     if: pacific
-    say: The number is jumping up and down. One of the undersea cables keeps dropping out.
-  - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. It was the only machine in us.}
-  - {at: fault 3 + 0s, for: 29s, crash: n3, if: pacific, say: n3 is down. It was ap's only machine.}
-  - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "us is cut off, with its machine and its customers."}
-  - {at: fault 4 + 0s, for: 23s, cut: eu | us ap, if: pacific, say: "eu is cut off, with its machine and its customers."}
+    say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
+  - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. Region us has no other machine.}
+  - {at: fault 3 + 0s, for: 29s, crash: n3, if: pacific, say: n3 is down. Region ap has no other machine.}
+  - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "Region us is cut off, along with its customers."}
+  - {at: fault 4 + 0s, for: 23s, cut: eu | us ap, if: pacific, say: "Region eu is cut off, along with its customers."}
 
 moves: {budget: 4, allow: [probe, route, repair], from: page}
 
@@ -129,18 +129,18 @@ lesson: {without: [route]}
 
 hints:
   - >
-    A message that says "one more" arrives twice. One that says "I have 7 by now" arrives twice. Which of them matters?
-  - Probe a node to find the cable that keeps dropping out. When a machine dies, which other one can its customers reliably reach?
+    One message says "add one." Another says "I'm up to 7." Both get delivered twice. Which one causes trouble?
+  - Probe a node to find the flaky cable. When a machine dies, which of the others can its customers reliably reach?
   - >
-    Choose `one-slot-each`. Send the stranded customers over the steady cable: `route eu n3` or n1, `route us n3`,
-    `route ap n2`. Send them `home` when their host is cut off.
+    Choose `one-slot-each`. Send stranded customers over the good cable: `route eu n3` or n1, `route us n3`,
+    `route ap n2`. Send them `home` if their new region gets cut off.
 
 debrief:
   aha: >
-    Nobody had to agree. Each replica counted in a slot of its own, the sum is the number, and of two messages about one
-    slot the higher count is right, however often it comes. "One more" is not like that: it counts as often as it
-    arrives. And a total that is read and written back loses any update made at the same moment.
-  ask: Which of your counters would notice if one message in ten arrived twice?
+    Nobody had to agree. Each replica counted in its own slot, and the total is their sum. If two messages disagree
+    about a slot, the higher count wins, no matter how often it arrives. "Add one" is different: it counts every time
+    it's delivered. And if you read a total and write it back, you lose any concurrent updates.
+  ask: Which of your counters would be off if one message in ten arrived twice?
   sources:
     - "Shapiro, Preguiça, Baquero and Zawirski 2011: A comprehensive study of convergent and commutative replicated data types"
     - "Almeida, Shoker and Baquero 2018: Delta state replicated data types"

@@ -5,12 +5,11 @@ title: Unfriend, Then Post
 act: 3
 number: 5
 teaches: >-
-  People notice order before they notice staleness. And reading two things in order is not the same as reading them
-  together.
+  People notice bad ordering before they notice stale data. And reading two things in order isn't the same as reading
+  them together.
 story: >
-  Alice takes her boss off her friends list and writes what she thinks of him. Later she deletes it, and they are
-  friends again. Lists and posts live on different machines and travel by different routes. What does the boss get to
-  see?
+  Alice unfriends her boss and posts what she really thinks of him. Later she deletes the post and friends him again.
+  Friend lists and posts live on different machines and travel by different routes. What does the boss see?
 
 cluster:
   regions:
@@ -30,28 +29,29 @@ duration: 60s
 seed: FEED
 
 causes:
-  blip: {was: "The spinner was eu-lists collecting garbage. It came back by itself."}
+  blip: {was: The spinner was a GC pause on eu-lists. It recovered on its own.}
   lists:
-    was: The spinner was eu-lists, which had hung for good.
+    was: Customers were waiting on eu-lists, which had frozen.
     clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
   posts:
-    was: The spinner was eu-posts, which had hung for good.
+    was: Customers were waiting on eu-posts, which had frozen.
     clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
   america:
-    was: The spinner had nothing to do with the move. us-lists had hung for good.
+    was: The spinner had nothing to do with the move. us-lists was hung.
     clients: {eu: 20/s, us: {0s: 16/s, 38s: 6/s, 50s: 16/s}}
 
 faults:
-  - {at: 5s..7s, for: 9s, cut: us | eu, say: The cable between us and eu is cut.}
-  - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now reach it late.}
-  - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: Posts from us are arriving in eu later than lists.}
+  - {at: 5s..7s, for: 9s, cut: us | eu, say: The us-eu cable has been cut.}
+  - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now arrive late.}
+  - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: "On the us-eu link, posts are lagging behind lists."}
   - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, unseen: 6s, if: blip, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 33s, pause: eu-lists, unseen: 6s, if: lists, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 33s, pause: eu-posts, unseen: 6s, if: posts, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 33s, pause: us-lists, unseen: 6s, if: america, page: 1s, say: Customers are staring at a spinner.}
 pages:
   - at: fault 1 + 11s
-    say: The cable is back. Soon eu-door, where customers in eu come in, moves to another building, away from eu-lists.
+    say: >-
+      The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
 
 moves: {budget: 3, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
 
@@ -88,20 +88,20 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - While the cable is cut, one offer refuses, and one forgets what order things were said in. What does the third do?
+  - While the cable is cut, one strategy rejects requests and another loses track of their order. What does the third do?
   - >
-    A reader asks for the post, and a fifth of a second later for the list. What might Alice have done in between? And a
-    read of both waits for both machines.
+    A reader fetches the post, then the list a fifth of a second later. What could Alice do in between? Reading both at
+    once means waiting on both machines.
   - >
-    Choose `causal`, and `tune get-transactions on` before eu-door moves. At the spinner, look for a machine that stays
-    silent, and `restart` it.
+    Choose `causal`, then `tune get-transactions on` before eu-door moves. When the spinner appears, find the machine
+    that stays silent and `restart` it.
 
 debrief:
   aha: >
-    Causal order refuses nobody, and makes every write wait for its causes. That alone still leaks: a reader fetches the
-    post, Alice deletes it and lets her boss in, and the reader fetches the new list. List first and post second leaks
-    the other way round. No order of two reads is safe; you have to read both from one snapshot.
-  ask: Where do you look up a permission and the thing it protects one after the other, and what can happen in between?
+    Causal ordering turns no one away; each write just waits for the ones it depends on. But it can still leak: a reader
+    fetches the post, Alice deletes it and re-adds her boss, and the reader fetches the new list. Fetching the list
+    first just leaks the other way. Neither order is safe. You have to read both from one snapshot.
+  ask: Where does your code read a permission and the data it protects in two steps? What could happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"
     - "Pang et al. 2019: Zanzibar, Google's consistent, global authorization system, on the new enemy problem"

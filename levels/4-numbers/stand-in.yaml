@@ -5,11 +5,11 @@ title: Market Day
 act: 4
 number: 2
 teaches: >
-  A machine that is cut off can keep paying if you tell it how far it may go. That limit is what a wrong answer may cost,
-  and it is yours to set.
+  An offline machine can keep paying out if you give it a limit. That limit is the most a wrong answer can cost, and you
+  get to set it.
 story: >
-  Market day in the valley. Two clubs keep 1,100 each at the bank and pay cash for cattle. The ATM pays out a quarter of
-  it without asking; for more, it calls the bank. The hill above the line is soft. What is a cow worth?
+  It's market day in the valley. Two co-ops with 1,100 each in the bank pay cash for cattle. The ATM can hand out a
+  quarter of that on its own; for more, it calls the bank. The hill above the line looks shaky. What's a cow worth?
 
 cluster:
   regions:
@@ -30,13 +30,13 @@ seed: BARN
 causes:
   landslide: {was: "The line was cut, and the bank still held most of the money."}
   early:
-    was: The line was cut, and the early buyers had already taken much of the money.
+    was: The line was cut, and the early birds had already withdrawn a lot of the money.
     clients: {valley: {0s: 19.5/s, 12s: 8.2/s}}
   payday:
     was: The line was cut on payday, and the town was drawing on the same accounts.
     clients: {hub: 2.8/s, valley: 7.7/s}
   sagging:
-    was: The line was only slow. Money that the valley had asked for was still on its way.
+    was: The line was just slow. The money the valley had requested was still on its way.
     clients: {valley: 9.6/s}
 
 faults:
@@ -45,15 +45,15 @@ faults:
     cut: hub | valley
     unseen: 14s
     if: landslide or early or payday
-    say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
+    say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
   - at: fault 1 + 0s
     link: hub <-> valley
     delay: 7s
     unseen: 14s
     if: sagging
-    say: A landslide hit the line. The valley's ATM is getting no answer from the bank, and a queue is forming.
+    say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
 pages:
-  - {at: fault 1 + 26s, say: "The road crew needs another 25 s. The bank is asking how much is left, and who has it."}
+  - {at: fault 1 + 26s, say: The road crew needs another 25 s. The bank wants to know how much is left and who has it.}
 
 moves: {budget: 4, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
@@ -100,20 +100,20 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - The money is there; the right to pay it out is beyond the landslide. Is the line cut, or only slow? Try `probe b1`.
+  - The money's there, but the authority to pay it is across the landslide. Is the line cut or just slow? Try `probe b1`.
   - >
-    The limit is per account. Add up the shares of n1 to n3 and halve that. Then subtract what the town will draw: about
-    100 for every customer per second at the hub.
+    The limit is per account. Add up the shares on n1 through n3 and halve the total. Then subtract the town's
+    withdrawals: about 100 times the hub's customers per second.
   - >
-    Cut: `tune stand-in-limit 675`, but 425 if the hub's shares are already low and 325 if the town is busy. Only slow: no
-    limit; `rebalance n1 b1 200`, and the same from n2 and n3.
+    Line cut: `tune stand-in-limit 675` (425 if the hub's shares are already low, 325 if the town is busy). Just slow:
+    skip the limit, `rebalance n1 b1 200`, and repeat for n2 and n3.
 
 debrief:
   aha: >
-    With no allowance the machine withholds money that is there; with too much it pays out money that isn't. Cash
-    machines have worked this way for decades: answer, up to a sum you can afford to be wrong about. And while the line
-    still carries anything, send the money instead of guessing.
-  ask: Which of your refusals costs more than the mistake it prevents, and has anyone ever put a number on it?
+    With no allowance, the ATM won't pay out money that's there. With too much, it pays out money that isn't. Real ATMs
+    have worked this way for decades: say yes, up to an amount you can afford to lose. And if the line works at all,
+    send the money instead of guessing.
+  ask: Where does saying no cost you more than the mistake it prevents? Has anyone ever run the numbers?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"
     - "Helland and Campbell 2009: Building on quicksand, on guesses and apologies"

@@ -5,11 +5,11 @@ title: The Last Seat
 act: 4
 number: 1
 teaches: >
-  Split the promise, not the data. Rights handed out before the cut turn one global rule into decisions that each side
-  can make alone.
+  Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
+  own.
 story: >
-  330 seats for the farewell tour of a band that has said farewell before. Each continent has 110 to sell. The sale opens
-  at 0:30, and nobody knows where the fans will turn up. What do you tell two people with one seat?
+  There are 330 seats for a band's latest farewell tour, and each continent has 110 to sell. Tickets go on sale at 0:30,
+  and nobody knows where the fans will show up. What do you say to two people who bought the same seat?
 
 cluster:
   regions:
@@ -37,12 +37,12 @@ causes:
     was: The fans were in America.
     clients: {us: {0s: 0.4/s, 30s: 6.8/s, 65s: 0.4/s}, eu: 0.3/s, ap: 0.7/s}
   both:
-    was: The fans were split between Europe and Asia, and America hardly cared.
+    was: The fans were split between Europe and Asia. America barely noticed.
     clients: {us: 0.1/s, eu: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}, ap: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}}
 
 pages:
-  - {at: 19s..21s, say: "Storm warning: in 20 s all the cables may go down, for half a minute."}
-  - {at: 31s, say: The sale has opened and the fans are pouring in. Ten seconds until the storm.}
+  - {at: 19s..21s, say: "Storm warning: in 20 s, every cable could go down for half a minute."}
+  - {at: 31s, say: "Tickets are on sale, and fans are pouring in. The storm hits in ten seconds."}
 faults:
   - {at: 41s..44s, for: 28s..30s, cut: us | eu | ap, say: Each continent is on its own now.}
 
@@ -82,20 +82,20 @@ plays:
 lesson: {without: [rebalance]}
 
 hints:
-  - A machine that sells from its own share asks nobody. Whose share will outlast the storm, and whose won't?
+  - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
   - >
-    Wait for the sale to open, then compare customers per second on the map and watch which share drains. Nothing moves
-    once the cables are down.
+    Once the sale starts, compare customers per second on the map and see whose share is shrinking. You can't move seats
+    after the cables go down.
   - >
-    Move seats to the crowd: with fans in eu, `rebalance n3 n2 85` and `rebalance n1 n2 30`. Do likewise for us or ap. If
-    two continents are busy, give each 50 from the third.
+    Move seats to the crowd. If the fans are in eu, `rebalance n3 n2 85` and `rebalance n1 n2 30`. Same idea for us or
+    ap. If two continents are busy, give each 50 from the third.
 
 debrief:
   aha: >
-    No machine can count to 330 alone, but each can count to 110. Holding the right to a seat enforced the limit, cable
-    or no cable. All that was left to decide was who holds how many: after you know where the buyers are, and while you
-    can still talk.
-  ask: Which of your limits could be handed out in parts, and who would notice in time that one part is running low?
+    No machine can count to 330 alone, but each can count to 110. Selling only its own seats kept each one within the
+    limit, cable or no cable. You just had to decide who got how many, after you knew where the buyers were but before
+    the cables went down.
+  ask: Which of your limits could be split into shares? If one ran low, who would notice in time?
   sources:
     - "O'Neil 1986: The escrow transactional method"
     - "Balegas et al. 2015: Extending eventually consistent cloud databases for enforcing numeric invariants"

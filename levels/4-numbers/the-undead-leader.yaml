@@ -5,11 +5,12 @@ title: The Undead Leader
 act: 4
 number: 3
 teaches: >
-  A lease is a belief about time. Only the protected resource can keep two workers apart, by checking a token; then the
-  lease can be short.
+  A lease is an assumption about time. Only the resource itself can keep two workers apart, by checking tokens. Then
+  short leases are safe.
 story: >
-  At night robots pay the bills. Each drawer has a lock, so that nobody pays twice, and the ledger records whatever it
-  is told. A lock is released 8 s after its holder dies. Some holders are only dozing. What do they do when they wake?
+  Robots pay the bills overnight. Each drawer has a lock so nothing gets paid twice, and the ledger records whatever
+  it's told. A lock is released 8 s after its holder dies. But some holders are only napping. What happens when they
+  wake up?
 
 cluster:
   regions:
@@ -27,23 +28,23 @@ seed: OWL
 
 causes:
   robots: {was: "It was the robots every time: two dozed off, and two died."}
-  leader: {was: "The second quiet robot was waiting for n1, which was too slow to lead but still sent heartbeats."}
+  leader: {was: "The second quiet robot was waiting on n1, which was too slow to lead but kept sending heartbeats."}
   ledger:
-    was: The second quiet robot was waiting for the ledger, which had hung.
+    was: The second quiet robot was waiting on the ledger, which was hung.
     clients: {dc: {0s: 7/s, 36s: 5/s, 52s: 8/s}}
-  successor: {was: "The second quiet robot was waiting for n2, which had taken over as leader and then slowed down."}
+  successor: {was: "The second quiet robot was waiting on n2, which had taken over as leader and then slowed down."}
 
 faults:
-  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It is holding a lock.}
-  - {at: fault 1 + 19s..20s, crash: holder, say: A robot is gone for good. It held a lock.}
-  - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet with a lock in its hand.}
-  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot is gone for good.}
-  - {at: fault 3 + 0s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another one has gone quiet with a lock in its hand.}
-  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}
+  - {at: fault 1 + 19s..20s, crash: holder, say: A robot just died. It was holding a lock.}
+  - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet while holding a lock.}
+  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot just died.}
+  - {at: fault 3 + 0s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another one has gone quiet while holding a lock.}
+  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another one has gone quiet while holding a lock.}
   - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
-  - {at: fault 3 + 0s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: Another one has gone quiet with a lock in its hand.}
+  - {at: fault 3 + 0s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: Another one has gone quiet while holding a lock.}
 pages:
-  - {at: fault 1 + 10s, say: "The quiet robot is stirring. It looks at its bill, not at the clock."}
+  - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks its bill, but not the clock."}
 
 moves: {budget: 5, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
@@ -84,19 +85,21 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - A short lease runs out while its robot sleeps; a long one makes everybody wait for the dead. Who else could tell an old key from a new one?
-  - When a robot goes quiet, look at the locks. Is it asleep, or is it waiting for a machine? Probe the leader.
+  - >-
+    A short lease expires while its robot naps. A long one keeps everyone waiting on a dead robot. Who else could tell
+    an old key from a new one?
+  - When a robot goes quiet, look at the locks. Is it asleep, or is it waiting on a machine? Probe the leader.
   - >
     `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`.
     If the leader is slow, `transfer n3` and drain the old one.
 
 debrief:
   aha: >
-    No lock service can stop a worker that hasn't noticed its time is up. The ledger can, because it has seen the newer
-    token. Only then can the lease be short, so that nobody waits for the dead. But no lease helps when the lock service
-    or the ledger is what's stuck.
+    No lock service can stop a worker that doesn't know its time is up. The ledger can, because it's seen the newer
+    token. That makes short leases safe, so no one has to wait on a dead worker. But no lease will help if the lock
+    service or the ledger itself is stuck.
   ask: >-
-    Which of your jobs run under a lock, and what would the thing behind it do with a write that arrives a minute late?
+    Which of your jobs run under a lock? What would the resource behind it do with a write that shows up a minute late?
   sources:
     - "Burrows 2006: The Chubby lock service for loosely-coupled distributed systems, on sequencers and lock-delay"
     - "Kleppmann 2016: How to do distributed locking"

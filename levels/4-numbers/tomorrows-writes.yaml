@@ -5,10 +5,11 @@ title: Tomorrow's Writes
 act: 4
 number: 4
 teaches: >
-  With last-write-wins, the fastest clock wins. Correcting it does not change what it has already written.
+  With last-write-wins, the fastest clock wins. Fixing the clock doesn't fix what's already been written.
 story: >
-  Three copies of every profile; when two versions conflict, the newer one wins. Customers change their picture, get a
-  thank-you, and see the old one again. Nobody is refused, and every light is green. So what are they complaining about?
+  Every profile has three replicas. When two versions conflict, the newer one wins. Customers change their photo, get a
+  confirmation, and then see the old one again. There are no errors, and every light is green. So what are they
+  complaining about?
 
 cluster:
   regions:
@@ -26,19 +27,19 @@ duration: 80s
 seed: OWL
 
 causes:
-  ahead: {was: "n2's clock jumped 45 s ahead. Later n3's fell behind."}
-  server: {was: "n2's time server was 30 s behind, so setting the clock didn't help. Later n3 jumped ahead."}
-  behind: {was: "n1's clock fell behind, which leaves nothing to clean up. Later n3's jumped ahead."}
-  outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later n1 fell behind."}
+  ahead: {was: "n2's clock jumped 45 s ahead. Later, n3's fell behind."}
+  server: {was: "n2's time server was 30 s behind, so resetting the clock didn't help. Later, n3 jumped ahead."}
+  behind: {was: "n1's clock fell behind, which left nothing to clean up. Later, n3's jumped ahead."}
+  outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later, n1 fell behind."}
 
 faults:
-  - {at: 12s..15s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: 46s..50s, clock: n3, jump: -30s, unseen: 20s, if: ahead, say: "Another customer: my new address is gone as soon as I save it."}
-  - {at: fault 1 + 0s, clock: n2, skew: -30s, unseen: 20s, if: server, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 1 + 0s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 2 + 0s, clock: n3, jump: 45s, unseen: 20s, if: server or behind, say: "Another customer: my new address is gone as soon as I save it."}
-  - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: "A customer: I changed my picture, and the old one is back. Twice."}
-  - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: "Another customer: my new address is gone as soon as I save it."}
+  - {at: 12s..15s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
+  - {at: 46s..50s, clock: n3, jump: -30s, unseen: 20s, if: ahead, say: 'Another customer: "My new address disappears as soon as I save it."'}
+  - {at: fault 1 + 0s, clock: n2, skew: -30s, unseen: 20s, if: server, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
+  - {at: fault 1 + 0s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
+  - {at: fault 2 + 0s, clock: n3, jump: 45s, unseen: 20s, if: server or behind, say: 'Another customer: "My new address disappears as soon as I save it."'}
+  - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
+  - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: 'Another customer: "My new address disappears as soon as I save it."'}
 
 moves: {budget: 4, allow: [probe, clock, reconcile, repair, fence, route], from: page}
 
@@ -84,20 +85,20 @@ plays:
 lesson: {without: [reconcile]}
 
 hints:
-  - Everybody gets an answer, and many are wrong. Which of two versions does a replica keep, and how does it know?
+  - Everyone gets a response, but a lot of them are wrong. How does a replica decide which of two versions to keep?
   - >
-    See whose customers lose their writes, and check a clock with `probe`. What a fast clock wrote at 0:16 is stamped 1:01, and until then
-    nothing is newer.
+    See whose customers are losing writes, and check clocks with `probe`. If a fast clock stamps a 0:16 write as 1:01,
+    nothing can beat it until then.
   - >
-    Correct each wrong clock, as in `clock n2`. If one was ahead, follow with `reconcile all lww` to restamp its writes.
-    If its time server is to blame, send its customers elsewhere: `route eu n1`.
+    Fix each bad clock, e.g., `clock n2`. If it was ahead, follow up with `reconcile all lww` to restamp its writes. If
+    the time server is to blame, send that node's customers elsewhere: `route eu n1`.
 
 debrief:
   aha: >
-    Every request was answered, all night. Correcting a fast clock stops new writes from tomorrow, but the old ones keep
-    winning until tomorrow comes or you restamp them. A slow clock leaves nothing to clean up: its writes simply lose,
-    until you fix it or stop using it.
-  ask: Which of your data stores let a timestamp decide, and who would notice a machine that is a minute ahead?
+    Every request got a response, all night long. Fixing a fast clock stops new writes from the future, but the old ones
+    keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes just
+    lose until you fix it or stop using it.
+  ask: Which of your data stores settle conflicts by timestamp? Who would notice a clock that's a minute fast?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"
     - "DeCandia et al. 2007: Dynamo, section 4.4, on vector clocks"

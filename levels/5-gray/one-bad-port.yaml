@@ -5,11 +5,11 @@ title: One Bad Port
 act: 5
 number: 1
 teaches: >
-  A majority can be up and still fail to elect a leader. Pre-vote keeps a node that can't win from disrupting the rest;
-  check-quorum forces out a leader that can't lead. Each closes a hole that the other leaves.
+  A majority can be up and still fail to elect a leader. Pre-vote keeps a node that can't win from disrupting the rest.
+  Check-quorum forces out a leader that can't lead. Each covers the other's blind spot.
 story: >
-  Five machines hold the config for everything else. A port on their switch fails, but not quite: traffic still gets
-  through, and all five lights are green. Nobody can get their config. Who is to blame, if nobody is down?
+  Five machines hold the config for everything else. A port on their switch fails, but only partly. Traffic still gets
+  through, and all five lights are green, yet nobody can get their config. Who do you blame when nothing is down?
 
 cluster:
   regions:
@@ -25,10 +25,10 @@ duration: 88s
 seed: PORT
 
 causes:
-  flapping: {was: "n4 kept calling elections it couldn't win. Later it led, but could only reach n2."}
-  deaf: {was: "n3 kept sending heartbeats, but heard nobody. Later n4 led through a slow port."}
-  slow: {was: "n3 led through a slow port. Later n4 led, but could only reach n2."}
-  restless: {was: "n1 kept calling elections it couldn't win. Later n4 led through a slow port."}
+  flapping: {was: "n4 kept calling elections it couldn't win. Later, as leader, it could only reach n2."}
+  deaf: {was: "n3 could send heartbeats but not receive. Later, n4 was leader on a slow port."}
+  slow: {was: "n3 was leader on a slow port. Its successor, n4, could only reach n2."}
+  restless: {was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."}
 
 faults:
   - at: 11s..14s
@@ -38,14 +38,14 @@ faults:
     unseen: 16s
     if: flapping
     page: 6s  # by then a few leaders have come and gone
-    say: Config is arriving late or not at all, yet all five lights are green.
+    say: Config is arriving late or not at all, but all five lights are green.
   - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", unseen: 16s, if: flapping, page: 6s}
-  - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. Maintenance hands leadership to n4.}
+  - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. The maintenance crew made n4 the leader.}
   - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", unseen: 12s, if: flapping or slow, say: The complaints are back. So much for the new port.}
   - {at: fault 1 + 45s, for: 28s, crash: n5, unseen: 12s, if: flapping or slow}
-  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 1s, say: "Config is arriving late or not at all, yet all five lights are green."}
-  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, unseen: 12s, if: slow, say: "Config is arriving late or not at all, yet all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, yet all five lights are green."}
+  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 1s, say: "Config is arriving late or not at all, but all five lights are green."}
+  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, unseen: 12s, if: slow, say: "Config is arriving late or not at all, but all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", unseen: 14s, if: restless, page: 4s}
   - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, unseen: 12s, if: deaf or restless, say: The complaints are back. So much for the new port.}
 
@@ -93,18 +93,20 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - Watch the terms. If they climb, who keeps calling elections, and could it win one? If they don't, look at the leader's links.
-  - Probe the leader to see who it hears. A leader that hears no majority should step down. One that hears everybody late never will.
+  - Watch the terms. If they're climbing, who keeps calling elections, and can it win? If not, look at the leader's links.
+  - >-
+    Probe the leader to see who it can hear. If it can't hear a majority, it should step down. If it hears everyone
+    late, it never will.
   - >
-    Climbing terms: `tune pre-vote on`. A leader without a majority: `tune check-quorum on`. A slow or badly connected
-    leader: hand over, as in `transfer n2`. Drain a node that keeps refusing its customers.
+    Terms climbing: `tune pre-vote on`. Leader has no majority: `tune check-quorum on`. Leader is slow or poorly
+    connected: hand off, e.g., `transfer n2`. Drain any node that keeps rejecting requests.
 
 debrief:
   aha: >
-    A majority was up all night, and that wasn't enough. A node that hears too little keeps deposing leaders, and a leader
-    that hears too little blocks elections: a knob cures each. A leader that is merely slow passes every check, and you
-    have to move it yourself. Half dead is harder than dead.
-  ask: Do your machines vote on what they hear, or on whether they are alive?
+    A majority was up all night, and it wasn't enough. A half-deaf node keeps deposing leaders, and a half-deaf leader
+    blocks elections. There's a knob for each. But a leader that's just slow passes every check, so you have to replace
+    it yourself. Half dead is worse than dead.
+  ask: Do your elections check who a machine can reach, or just that it's alive?
   sources:
     - "Cloudflare 2020: A Byzantine failure in the real world, on a switch that half failed and etcd without a leader"
     - "Howard and Abraham 2020: Raft does not guarantee liveness in the face of network faults (decentralizedthoughts.github.io)"

@@ -5,11 +5,11 @@ title: Stampede
 act: 5
 number: 3
 teaches: >
-  Recovery is load. When the trigger is gone and the system is still down, something is holding it down.
+  Recovery is load. If the trigger is gone and the system is still down, something is keeping it down.
 story: >
-  One machine takes the money, four are replicas. A colleague would rather give each of the five a share, so that none
-  has to carry it all. Tonight the upgrade robot replaces n2 through n5. It has just learned to do four things at once,
-  and is proud of it. What could go wrong?
+  One machine takes the money, and four are replicas. A coworker would rather give all five a share to spread the load.
+  Tonight the upgrade robot is replacing n2 through n5. It just learned to do four things at once, and it's very proud
+  of itself. What could go wrong?
 
 cluster:
   regions:
@@ -28,10 +28,10 @@ duration: 56s
 seed: OWL
 
 causes:
-  copies: {was: "The four new machines came up empty, and all asked n1 for everything at once."}
+  copies: {was: All four new machines came up empty and asked n1 for everything at once.}
   hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
-  hot: {was: "The robot kept the disks, but unplugged a fan: n1 ran at a third of its speed."}
-  rack: {was: "The robot kept the disks, but unplugged two fans: n1 and n2 ran at a third of their speed."}
+  hot: {was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."}
+  rack: {was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."}
 
 faults:
   - at: 16s..19s
@@ -49,7 +49,7 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
-  - {at: fault 1 + 16s, say: Support is asking whether it's over. They mean for every customer.}
+  - {at: fault 1 + 16s, say: "Support wants to know if it's over. For every customer, that is."}
 
 moves: {budget: 6, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
@@ -91,21 +91,21 @@ lesson: {without: [shed, tune]}
 
 hints:
   - >
-    First the plan: a replica can be refilled, but can a share that existed nowhere else? Then the night: is something
-    still wrong with n1, or is it healthy and swamped?
+    Before the shift: you can rebuild a replica, but what about a share that exists nowhere else? During it: is
+    something still wrong with n1, or is it just swamped?
   - >-
-    Probe n1, and look at the replicas with `i`. Empty replicas ask n1 for everything, and customers who are kept
-    waiting retry.
+    Probe n1, and inspect the replicas with `i`. Empty replicas ask n1 for everything, and customers retry when they
+    have to wait.
   - >
     Empty replicas: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1
     slow: shed while you promote a fast replica, and drain the slow ones.
 
 debrief:
   aha: >
-    The robot was done in a moment; the outage was not. If the cause is still there, remove it: shedding only hides it.
-    If it is gone, retries and resyncs are what keeps the system down. Getting out takes less work and fewer requests,
-    and afterwards you let the requests back in. Shares would need no resync, but a share is lost with its disk.
-  ask: What does your system do when everybody comes back at once, and have you ever let it try?
+    The robot finished in no time. The outage didn't. If the cause is still there, fix it; shedding load only hides it.
+    If it's gone, retries and resyncs are what's keeping the system down. To recover, cut back on work and requests,
+    then let the traffic back in. Shares wouldn't need a resync, but a share dies with its disk.
+  ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"
     - "Huang et al. 2022: Metastable failures in the wild"

@@ -5,12 +5,11 @@ title: The Leap
 act: 5
 number: 4
 teaches: >
-  Unsafe recovery is safe only if you know all the others are dead. What can't be written can't go stale, so serve reads
-  until you know.
+  Unsafe recovery is only safe if you know the others are all dead. Data that can't change can't go stale, so serve
+  reads until you're sure.
 story: >
-  Every robot asks the directory where to go. It has five replicas on three continents, and a red button for the night
-  when they can no longer agree. Nobody has ever pressed it. Tonight a continent is on fire. How many of the five are
-  dead?
+  Every robot asks the directory where to go. The directory has five replicas on three continents, plus a red button in
+  case they lose quorum. Nobody has ever pressed it. Tonight one continent is on fire. How many of the five are dead?
 
 cluster:
   regions:
@@ -28,7 +27,7 @@ duration: 78s
 seed: OWL
 
 causes:
-  apart: {was: "Only c1 and c2 were dead. The other three were a majority, waiting for a cable."}
+  apart: {was: "Only c1 and c2 were dead. The other three were a majority, just waiting on a cable."}
   asia:
     was: c5 was destroyed too. Europe had every write, and nobody else was coming back.
     clients: {eu: 4/s, ap: 9/s}
@@ -36,7 +35,7 @@ causes:
     was: c3 and c4 were destroyed too. c5 had every write, and nobody else was coming back.
     clients: {eu: 11/s, ap: 1.5/s}
   blackout:
-    was: c3 and c4 had only lost power, and they held the last writes, which c5 never got.
+    was: c3 and c4 had only lost power. They had the latest writes, which never reached c5.
     clients: {eu: 11/s, ap: 1.5/s}
 
 faults:
@@ -49,19 +48,19 @@ faults:
     crash: [c1, c2]
     disk: lose
     if: apart or blackout
-    say: c1 and c2 are on fire. There is no leader anywhere.
+    say: c1 and c2 are on fire. There's no leader anywhere.
   - {at: fault 1 + 3s, for: 40s..43s, cut: eu | ap, if: apart}
   - {at: fault 1 + 0s, for: 3s, cut: "[c1 c2] | c5", if: asia or blackout, say: An undersea cable is down. America has lost touch with some of the replicas.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. There is no leader anywhere.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. There is no leader anywhere.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. There's no leader anywhere.}
+  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. There's no leader anywhere.}
   - {at: fault 1 + 3s, for: 42s, crash: [c3, c4], if: blackout}
 
 pages:
-  - {at: fault 1 + 24s, say: "Somebody important is on the phone: how much longer? I'm told there is a button."}
-  - {at: fault 1 + 47s, if: apart, say: The cable between eu and ap is back. They have a lot to tell each other.}
-  - {at: fault 1 + 34s, if: asia, say: "Asia finally calls: c5 is under water, disk and all."}
-  - {at: fault 1 + 34s, if: europe, say: "Europe finally calls: c3 and c4 are under water, disks and all."}
-  - {at: fault 1 + 36s, if: blackout, say: "Europe finally calls: it's a power cut, and the generator is on its way."}
+  - {at: fault 1 + 24s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
+  - {at: fault 1 + 47s, if: apart, say: The eu-ap cable is back up. They have a lot of catching up to do.}
+  - {at: fault 1 + 34s, if: asia, say: "Asia finally called. c5 is underwater, disk and all."}
+  - {at: fault 1 + 34s, if: europe, say: "Europe finally called. c3 and c4 are underwater, disks and all."}
+  - {at: fault 1 + 36s, if: blackout, say: "Europe finally called. The power's out, and a generator is on the way."}
 
 moves: {budget: 6, allow: [force, reconfigure, reads, route], from: page}
 
@@ -108,18 +107,20 @@ plays:
 lesson: {without: [reads]}
 
 hints:
-  - How many of the five are gone for good, and how many are only out of sight or out of power? Wait for news before you decide.
-  - Nine customers in ten only read. What can have changed in the meantime, if nobody could write?
+  - >-
+    How many of the five are gone for good, and how many are just unreachable or powered off? Wait for news before you
+    decide.
+  - Nine out of ten customers only read. If nobody can write, how stale can the data get?
   - >
-    Let every survivor answer, as in `reads c5 stale`, and route the stranded customers to one. Then wait. Only once three
-    or more are destroyed, force the rest: `force c3 c4` or `force c5`.
+    Let every survivor serve reads, e.g., `reads c5 stale`, and route stranded customers to one. Then wait. Force the
+    rest only if three or more are destroyed: `force c3 c4` or `force c5`.
 
 debrief:
   aha: >
-    A machine that is cut off or powered down comes back, with writes that the others may lack. Force a cluster without
-    it and you have two directories. Stale reads buy you time to find out. The button is for the night when you know
-    that no majority is coming back.
-  ask: Who on your team may press it, and how would they know that the others are dead and not just out of sight?
+    A machine that's cut off or powered down will come back, maybe with writes the others never saw. Force a cluster
+    without it and you end up with two directories. Stale reads buy you time to find out. Save the button for when you
+    know the majority isn't coming back.
+  ask: Who on your team gets to press the button? How would they know the others are dead and not just unreachable?
   sources:
     - "etcd documentation: Disaster recovery, with its warning on force-new-cluster"
     - "Consul documentation: Outage recovery, on peers.json"

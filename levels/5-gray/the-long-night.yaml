@@ -5,11 +5,11 @@ title: The Long Night
 act: 5
 number: 5
 teaches: >
-  No strategy wins alone. Choose for each product, leave alone what can wait, and move anything that exists in only one
-  place while the link is up.
+  No one strategy fits everything. Pick one per product, ignore what can wait, and move any data that exists in only one
+  place while you still can.
 story: >
-  Five machines hold two things: a shop's carts, and a relief fund of 5,400 that pays cash to anyone who asks, but never
-  a cent it doesn't have. At 1:26 one continent comes for its money. You have seen all of this before, in another order.
+  Five machines hold a store's shopping carts and a relief fund of 5,400. The fund pays anyone who asks, but never a
+  cent more than it has. At 1:26, one continent comes to collect. You've seen all this before, just not in this order.
 
 cluster:
   regions:
@@ -41,45 +41,45 @@ duration: 112s
 seed: OWL
 
 causes:
-  europe: {was: "n5 lost its disk, and Europe came for its money in the storm."}
+  europe: {was: "n5 lost its disk, and Europe came to collect during the storm."}
   america:
-    was: n5 lost its disk, and America came for its money in the storm.
+    was: n5 lost its disk, and America came to collect during the storm.
     clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
   asia:
-    was: n2 lost its disk, and Asia came for its money in the storm.
+    was: n2 lost its disk, and Asia came to collect during the storm.
     clients: {eu: 5/s, ap: {0s: 3/s, 86s: 9/s}}
   westward:
-    was: n3 lost its disk, and America came for its money in the storm.
+    was: n3 lost its disk, and America came to collect during the storm.
     clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
 
 faults:
   - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic has gone quiet.}
   - {at: 34s..36s, clock: n4, jump: 1h, say: n4 thinks it's an hour later than it is.}
-  - {at: 43s, for: 13s, lose-sync: n5, if: europe or america, say: n5's disk has bad sectors. A new one is on its way.}
-  - {at: 56s..57s, crash: n5, disk: wipe, if: europe or america, say: "n5 is gone, and its disk with it."}
+  - {at: 43s, for: 13s, lose-sync: n5, if: europe or america, say: n5's disk has bad sectors. A new one is on the way.}
+  - {at: 56s..57s, crash: n5, disk: wipe, if: europe or america, say: "n5 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n5
     if: europe
-    say: n5 is back, with an empty disk. And a storm is brewing. Europe may be cut off in 15 s.
+    say: n5 is back with an empty disk. A storm is brewing, and Europe could be cut off in 15 s.
   - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is on its own.}
   - at: fault 4 + 14s
     restart: n5
     if: america
-    say: n5 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
+    say: n5 is back with an empty disk. A storm is brewing, and America could be cut off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is on its own.}
-  - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: n2's disk has bad sectors. A new one is on its way.}
-  - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and its disk with it."}
+  - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: n2's disk has bad sectors. A new one is on the way.}
+  - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n2
     if: asia
-    say: n2 is back, with an empty disk. And a storm is brewing. Asia may be cut off in 15 s.
+    say: n2 is back with an empty disk. A storm is brewing, and Asia could be cut off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is on its own.}
-  - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: n3's disk has bad sectors. A new one is on its way.}
-  - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and its disk with it."}
+  - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: n3's disk has bad sectors. A new one is on the way.}
+  - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n3
     if: westward
-    say: n3 is back, with an empty disk. And a storm is brewing. America may be cut off in 15 s.
+    say: n3 is back with an empty disk. A storm is brewing, and America could be cut off in 15 s.
 
 moves: {budget: 6, allow: [route, tune, rebalance, repair, clock, mend], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
@@ -121,17 +121,17 @@ plays:
 lesson: {without: [rebalance, tune]}
 
 hints:
-  - "First the plan. Two carts can be merged; can two payments of the last hundred? Choose for each product."
-  - Not every page needs an answer. Each time, ask what exists in only one place, and how long the link will stay up.
+  - Pick a strategy for each product. You can merge two carts, but what if you pay out your last hundred twice?
+  - Not every page needs action. Each time, ask yourself what exists in only one place and how long the link will stay up.
   - >
-    When a disk is dying, `tune cart.gossip 1s`, route that machine's customers away and `rebalance` its money to another.
-    At the storm warning, move the money to the continent it names.
+    When a disk is dying, `tune cart.gossip 1s`, route that machine's customers elsewhere, and `rebalance` its money to
+    another. When the storm warning comes, move the money to that continent.
 
 debrief:
   aha: >
-    The carts never needed to agree, and the fund needed to agree beforehand. One page needed nothing at all. The theorem
-    never chose for you: you did, product by product and minute by minute.
-  ask: Which of your products would you let answer alone tonight, and which one has a limit that must not be crossed?
+    The carts never needed consensus, and the fund needed it in advance. One page needed no action at all. The theorem
+    never made the call. You did, product by product and minute by minute.
+  ask: Which of your products could keep serving on its own tonight? Which has a limit you can never exceed?
   sources:
     - "Brewer 2012: CAP twelve years later, how the rules have changed"
     - "Bailis and Kingsbury 2014: The network is reliable"

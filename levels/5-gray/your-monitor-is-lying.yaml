@@ -5,11 +5,11 @@ title: Two Witnesses
 act: 5
 number: 2
 teaches: >
-  A red light is a statement about a path, a green one about a heartbeat. Ask from somewhere else, and ask the
-  customers, before you shoot.
+  A red light only tells you about one path, and a green light about one heartbeat. Before you shoot, get a second
+  opinion and ask the customers.
 story: >
-  n1 takes the orders; its replicas are a second and a half behind. You see all this through a dashboard in the tower
-  across the road, where some customers live too. The tower and its tenants always agree. What is that worth?
+  n1 takes the orders, and its replicas run a second and a half behind. Your dashboard watches from the tower across the
+  street, where some of your customers also live. The dashboard and the tenants always agree. But what does that prove?
 
 cluster:
   regions:
@@ -30,10 +30,10 @@ duration: 80s
 seed: OWL
 
 causes:
-  blind: {was: "n1 was fine: only the tower could not see it. Later n1's disk filled up."}
-  hung: {was: "n1 had hung, with orders that no replica had yet. Later n3's disk filled up."}
-  dead: {was: n1 ran out of disk and died; its replicas had every order. Later n3 slowed to a crawl.}
-  twins: {was: Only the tower could not see n1. Later both disks in the data center filled up.}
+  blind: {was: "n1 was fine; the tower just couldn't see it. Later, n1's disk filled up."}
+  hung: {was: "n1 was hung, holding orders no replica had yet. Later, n3's disk filled up."}
+  dead: {was: "n1 ran out of disk space and died. Its replicas had every order. Later, n3 slowed to a crawl."}
+  twins: {was: "The tower just couldn't see n1. Later, both disks in the data center filled up."}
 
 faults:
   - at: 11s..14s
@@ -44,13 +44,13 @@ faults:
   - at: 44s..46s
     disk-full: primary
     if: blind
-    say: "Dashboard: all green. The phones are ringing."
+    say: "Dashboard: all green. The phones keep ringing."
   - {at: fault 1 + 0s, pause: n1, if: hung, say: "Dashboard: n1 is dead. The tenants say so too."}
-  - {at: fault 2 + 0s, disk-full: n3, if: hung, say: "Dashboard: all green. The phones are ringing."}
+  - {at: fault 2 + 0s, disk-full: n3, if: hung, say: "Dashboard: all green. The phones keep ringing."}
   - {at: fault 1 + 0s, disk-full: n1, if: dead, say: "Dashboard: n1 is dead. The tenants say so too."}
   - {at: fault 1 + 1700ms, crash: n1, if: dead, page: 300ms}
-  - {at: fault 2 + 0s, slow: n3, factor: 200, if: dead, say: "Dashboard: all green. The phones are ringing."}
-  - {at: fault 2 + 0s, disk-full: [n1, n2], if: twins, say: "Dashboard: all green. The phones are ringing."}
+  - {at: fault 2 + 0s, slow: n3, factor: 200, if: dead, say: "Dashboard: all green. The phones keep ringing."}
+  - {at: fault 2 + 0s, disk-full: [n1, n2], if: twins, say: "Dashboard: all green. The phones keep ringing."}
 
 moves: {budget: 7, allow: [probe, promote, fence, route, restart], from: page}
 
@@ -105,20 +105,20 @@ plays:
 lesson: {without: [promote]}
 
 hints:
-  - "First page: who says that n1 is dead, and what would customers at the data center see if it were?"
+  - "First page: who says n1 is dead? If it really were, what would customers at the data center see?"
   - >
-    `probe n1` looks from somewhere else: fine, paused, or down? A promoted replica will be missing the last 1.5 s of
-    orders. When everything is green, see whose customers are suffering, and probe again.
+    `probe n1` gets you a second opinion: is it fine, paused, or down? A promoted replica will be missing the last 1.5 s
+    of orders. When everything's green, see whose customers are hurting and probe again.
   - >
     n1 is fine: `route tower n2`. Paused: `restart n1`. Down: `promote n2`. Later, route customers around a slow or full
     machine, and if the primary is full, promote a replica that has room.
 
 debrief:
   aha: >
-    The same red light can mean a dead machine, a hung one or a broken path, and the cure for one makes another worse. A
-    green light only means that a heartbeat arrived. When the dashboard and the customers disagree, believe the
+    The same red light can mean a dead machine, a hung machine, or a broken path, and the fix for one makes another
+    worse. A green light only means a heartbeat arrived. When the dashboard and the customers disagree, believe the
     customers.
-  ask: Does your health check do what a customer does, or does it only ask whether the machine is breathing?
+  ask: Does your health check do what a customer does, or does it just check for a pulse?
   sources:
     - "Huang et al. 2017: Gray failure, the Achilles' heel of cloud-scale systems, on differential observability"
     - "orchestrator's documentation: failure detection, where an unreachable primary is not yet a dead one"

@@ -5,8 +5,8 @@ title: A Second of Patience
 act: 1
 number: 12
 story: >
-  They learned from Confirmed: now the primary confirms a write only when a backup has it as well. If no backup answers
-  for a second, it carries on alone, because the shop has to stay open. The monitor is the same.
+  They learned from Confirmed. Now the primary won't confirm a write until a backup has it too. If no backup responds
+  within a second, the primary goes it alone, since the store has to stay open. The monitor hasn't changed.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -22,7 +22,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    After a second without its backups the primary carries on alone. What has it confirmed by the time it is replaced?
+    After one second without backups, the primary goes it alone. What has it confirmed by the time it's replaced?
 
 chair:
   claim: No confirmed write is lost.

@@ -5,7 +5,7 @@ title: Ask First
 act: 2
 number: 5
 story: >
-  The same cluster, without the lease. Before each answer the leader asks the others whether it is still the leader.
+  It's the same cluster, minus the lease. Before every response, the leader asks the others if it's still in charge.
   That costs a round trip.
 
 cluster:
@@ -20,10 +20,10 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Try what broke The Slow Watch. Who does this leader ask before it answers?
+    Try what broke The Slow Watch. Who does this leader ask before it responds?
 
 chair:
-  claim: Every answer is up to date.
+  claim: Every response is up to date.
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
     cut: {price: 2, is: {cut: X | *}}
@@ -34,4 +34,4 @@ chair:
       - {at: 3s, clock: n1, drift: -80%}
       - {at: 4s, cut: n1 | *}
   afterwards: >
-    It holds. If you ask a majority before each answer, you don't need a watch.
+    The claim holds. If you always ask a majority first, you don't need a watch.

@@ -5,8 +5,8 @@ title: Confirmed
 act: 1
 number: 3
 story: >
-  The primary confirms a write and sends it on to its two backups. A monitor watches from each of the three rooms. When
-  it hasn't seen the primary from any of them for two seconds, it promotes a backup.
+  The primary confirms each write, then forwards it to two backups. A monitor watches from all three rooms. If it can't
+  see the primary from any of them for two seconds, it promotes a backup.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -43,4 +43,4 @@ chair:
       - {at: 4s, cut: n1 | *}
   remedy: sync
   afterwards: >
-    What only one machine has heard, only one machine has confirmed. Cut the line first, then take out the machine.
+    A confirmation from one machine is only as good as that machine. Cut the line first, then take out the primary.

@@ -5,8 +5,8 @@ title: A Share Each
 act: 4
 number: 8
 story: >
-  The twenty seats from Sold Twice, the same three box offices, the same rush. This time each office has been given
-  seats of its own to sell, and asks the others only when it runs out.
+  It's Sold Twice again: same twenty seats, same three box offices, same rush. This time each office has its own seats
+  to sell, and it only asks the others when it runs out.
 
 cluster:
   regions:
@@ -23,7 +23,7 @@ seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
 hints:
   - >
-    Cut an office off during the rush, and look at what it does when its own seats are gone.
+    Cut off an office during the rush, and watch what it does when it runs out of seats.
 
 chair:
   claim: No seat is sold twice.
@@ -39,4 +39,4 @@ chair:
       - {at: 10s, cut: n1 | *}
       - {at: 10s, cut: n2 | *}
   afterwards: >
-    It holds. If you only sell what you were given beforehand, you don't need to ask anyone.
+    The claim holds. If you only sell what you were given up front, you never have to ask.

@@ -5,9 +5,9 @@ title: One Answer Is Enough
 act: 3
 number: 1
 story: >
-  Three replicas: n1, n2 and n3, in rooms a, b and c. A write is done when one of them has it, and a read asks one of
-  them. Fast, always available, and they catch up with each other all the time. Customers are named after their room:
-  a3, b1.
+  Replicas n1, n2, and n3 sit in rooms a, b, and c. A write is done as soon as one of them has it, and a read asks just
+  one. It's fast, it's always available, and the replicas sync constantly. Customers are named after their rooms: a3,
+  b1.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -22,10 +22,10 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    A machine that is down or asleep answers nobody. You need one that keeps answering but gets no updates.
+    A machine that's down or asleep can't respond. You need one that keeps responding but gets no updates.
 
 chair:
-  claim: Every answer is up to date.
+  claim: Every response is up to date.
   breaks: [stale-read]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
@@ -39,4 +39,4 @@ chair:
     put one to sleep: [{at: 3s, pause: n2, for: 6s}]
   remedy: two-and-two
   afterwards: >
-    Write to one and read from one, and you are betting that it's the same one.
+    If you write to one and read from one, you're betting it's the same one.

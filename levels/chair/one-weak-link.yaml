@@ -5,8 +5,8 @@ title: One Weak Link
 act: 2
 number: 15
 story: >
-  Writes go down a chain from the first machine to the last, and are confirmed at its end. So whatever is confirmed is
-  on all three disks.
+  Writes travel down a chain from the first machine to the last, which confirms them. So every confirmed write is on all
+  three disks.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    A chain drops a silent machine and carries on with the rest. How short can it get?
+    When a machine goes silent, the chain drops it and moves on. How short can it get?
 
 chair:
   claim: No confirmed write is lost.
@@ -42,4 +42,4 @@ chair:
       - {at: 4s, crash: n3, disk: lose, for: 1s}
     cut off the end: [{at: 3s, cut: n3 | *, for: 3s}]
   afterwards: >
-    A chain trusts every link, even one that has forgotten everything and is back before anyone notices.
+    A chain trusts every link, even one that forgets everything and comes back before anyone notices.

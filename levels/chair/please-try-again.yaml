@@ -5,8 +5,8 @@ title: Please Try Again
 act: 4
 number: 7
 story: >
-  A bank on Raft: three machines, one log, no payment ever lost. Every customer talks to n1, through an app that never
-  gives up.
+  This bank runs on Raft: three machines, one log, no lost payments. Every customer talks to n1 through an app that
+  never gives up.
 
 cluster:
   regions: {a: {nodes: n1, clients: 6/s}, b: {nodes: n2}, c: {nodes: n3}}
@@ -21,10 +21,10 @@ seed: OWL
 score: {model: invariant, uptime: 50%, truth: 50%}
 hints:
   - >
-    The app cannot tell a request that never arrived from an answer that never came back. The bank can.
+    The app can't tell a request that never arrived from a response that never came back. The bank can.
 
 chair:
-  claim: Every withdrawal is booked once.
+  claim: Every withdrawal posts only once.
   breaks: [money-conserved]
   words:
     crash: {price: 2, is: {crash: X}}
@@ -37,4 +37,4 @@ chair:
     crash the leader: [{at: 3s, crash: n1}]
     lose the requests: [{at: 3s, cut: "c:a -/> n1", for: 2s}]
   afterwards: >
-    No answer does not mean no. If you retry without saying it's a retry, you have asked twice.
+    Silence doesn't mean no. If you retry without saying it's a retry, you've asked twice.

@@ -5,8 +5,8 @@ title: Seen, Then Gone
 act: 2
 number: 13
 story: >
-  No leader and no clocks: a write goes to a majority, a read asks a majority, and any two majorities share a machine.
-  The reader takes the newest version it gets back.
+  No leader, no clocks. Writes go to a majority, reads ask a majority, and any two majorities share a machine. The
+  reader takes the newest version it gets back.
 
 cluster:
   regions: {a: {nodes: n1, clients: 8/s}, b: {nodes: n2, clients: 8/s}, c: {nodes: n3, clients: 8/s}}
@@ -24,7 +24,7 @@ hints:
     A write that reaches only one machine is never confirmed, but it can be read. Once.
 
 chair:
-  claim: Once somebody has seen a write, everybody sees it.
+  claim: Once anyone has seen a write, everyone sees it.
   breaks: [new-old-inversion]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}

@@ -5,8 +5,8 @@ title: Sold Twice
 act: 4
 number: 2
 story: >
-  Twenty seats, three box offices. Each sells on its own and tells the others fifty times a second, so everybody knows
-  everything almost instantly. In three years they have never sold a seat twice.
+  Three box offices share twenty seats. Each sells on its own and updates the others fifty times a second, so everyone
+  knows everything almost instantly. In three years, they've never sold a seat twice.
 
 cluster:
   regions:
@@ -24,7 +24,7 @@ seed: OWL
 score: {model: eventual, uptime: 50%, truth: 50%}
 hints:
   - >
-    A box office that is out of touch does no harm while there are plenty of seats. When does the rush begin?
+    An offline box office does no harm as long as there are plenty of seats. When does the rush start?
 
 chair:
   claim: No seat is sold twice.
@@ -40,4 +40,4 @@ chair:
     crash a box office in the rush: [{at: 10s, crash: n1, for: 3s}]
   remedy: asks-first
   afterwards: >
-    Replicas that agree eventually have sold the last seat long before "eventually".
+    The replicas agree eventually. The last seat sells a lot sooner than "eventually."

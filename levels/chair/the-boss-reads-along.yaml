@@ -5,8 +5,8 @@ title: The Boss Reads Along
 act: 3
 number: 10
 story: >
-  First you take the boss off the list of readers, then you post. Lists and posts are kept on separate machines, and
-  each is replicated across the ocean, immediately and in order.
+  First you take your boss off your friends list, then you post. Lists and posts live on separate machines, and each is
+  replicated overseas immediately and in order.
 
 cluster:
   regions: {us: {nodes: us-lists us-posts, clients: 8/s}, eu: {nodes: eu-door eu-lists eu-posts, clients: 8/s}}
@@ -25,7 +25,7 @@ hints:
     The post and the list cross the ocean separately. Which of them do you need to delay?
 
 chair:
-  claim: Nobody sees a post without the list that came before it.
+  claim: No one sees a post without the list change that preceded it.
   breaks: [leak]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
@@ -38,4 +38,4 @@ chair:
     slow posts: [{at: 3s, link: us -> eu-posts, delay: 1500ms}]
   remedy: cause-first
   afterwards: >
-    Two true things in the wrong order are a lie.
+    Two truths in the wrong order make a lie.

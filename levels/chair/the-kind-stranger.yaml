@@ -5,8 +5,8 @@ title: The Kind Stranger
 act: 3
 number: 16
 story: >
-  Each write belongs on n3, n4 and n5, and two signatures confirm it. If one of them isn't home, a neighbour signs and
-  keeps the letter until later.
+  Every write is addressed to n3, n4, and n5, and it takes two signatures to confirm. If one isn't home, a neighbor
+  signs for the letter and holds on to it.
 
 cluster:
   regions:
@@ -29,7 +29,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Let two neighbours sign for a house they cannot reach. Then think about where that letter is.
+    Get two neighbors to sign for a house they can't reach. Then think about where that letter is.
 
 chair:
   claim: No confirmed write is lost.
@@ -52,4 +52,4 @@ chair:
       - {at: 7s, crash: n1, disk: wipe, for: 1s}
   remedy: only-at-home
   afterwards: >
-    Two signatures, and nobody who signed lives there. A sloppy quorum counts heads, not addresses.
+    You got two signatures, but neither signer lives there. A sloppy quorum counts heads, not addresses.

@@ -5,8 +5,8 @@ title: The Long Nap
 act: 4
 number: 9
 story: >
-  One job at a time: whoever holds the lock may work in the shop. The lock is a five-second lease, and no nap that you
-  can order lasts longer than four. It looks safe.
+  The shop runs one job at a time, and only the lock holder gets to work. The lock is a five-second lease, and the
+  longest nap you can cause is four. Looks safe enough.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3 shop, clients: 2/s}}
@@ -22,10 +22,10 @@ seed: OWL
 score: {model: invariant, uptime: 50%, truth: 50%}
 hints:
   - >
-    The lock service is not the weak spot; the worker that holds the lock is. Can it sleep through its lease?
+    The weak spot isn't the lock service. It's the worker holding the lock. Can it sleep through its lease?
 
 chair:
-  claim: No worker overwrites a later worker's work.
+  claim: No worker overwrites a later worker's changes.
   breaks: [double-execution]
   words:
     nap: {price: 1, is: {pause: X, for: 4s}}
@@ -41,4 +41,4 @@ chair:
     cut off the leader: [{at: 3s, cut: n1 | *}]
   remedy: token
   afterwards: >
-    A lock with a lease is only as good as its holder’s alarm clock.
+    A lock with a lease is only as good as its holder's alarm clock.

@@ -5,8 +5,8 @@ title: The Slow Watch
 act: 2
 number: 4
 story: >
-  Raft, with a shortcut for reads: while the leader holds its lease, nobody else can have been elected, so it answers
-  from its own memory and asks nobody.
+  This is Raft with a shortcut for reads. No one else can be elected while the leader holds its lease, so it serves
+  reads from memory without checking.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -21,10 +21,10 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The leader times its lease by its own clock. The others time their election timeouts by theirs.
+    The leader times its lease on its own clock. The others run their election timers on theirs.
 
 chair:
-  claim: Every answer is up to date.
+  claim: Every response is up to date.
   breaks: [stale-read]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
@@ -43,4 +43,4 @@ chair:
       - {at: 4s, cut: n1 | *}
   remedy: asks
   afterwards: >
-    By its own watch, it is still the leader.
+    By its own watch, it's still the leader.

@@ -5,8 +5,8 @@ title: The Word of a Disk
 act: 2
 number: 6
 story: >
-  Raft, by the book. A majority writes each entry to disk before anybody hears that it is confirmed, and a machine may
-  lose power at any time. n2's disk was surprisingly cheap.
+  This is Raft by the book. No entry is confirmed until a majority has written it to disk, so any machine can lose power
+  at any time. n2's disk was surprisingly cheap.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Make the lying disk the one that completes a majority, then cut its power.
+    Make the lying disk the deciding vote in a majority, then cut its power.
 
 chair:
   claim: No confirmed write is lost.
@@ -45,4 +45,4 @@ chair:
       - {at: 5s, crash: n2, disk: lose, for: 1s}
       - {at: 5s, pause: n1, for: 6s}
   afterwards: >
-    A majority only counts if it remembers. Raft forgives a disk that forgets, but not one that lies about it.
+    A majority only counts if it remembers. Raft can forgive a disk that forgets, but not one that lies about it.

@@ -5,8 +5,8 @@ title: Two of Three
 act: 1
 number: 14
 story: >
-  Every write is on two machines before it is confirmed, and nobody gives up waiting. When the monitor hasn't seen the
-  primary for two seconds, it promotes a backup.
+  No write is confirmed until it's on two machines, however long that takes. If the monitor can't see the primary for
+  two seconds, it promotes a backup.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -22,7 +22,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The write is on the primary and one backup. Make sure the monitor has to take the other one.
+    The write is on the primary and one backup. Force the monitor to pick the other one.
 
 chair:
   claim: No confirmed write is lost.
@@ -42,4 +42,4 @@ chair:
       - {at: 7s, crash: n1}
   remedy: all-three
   afterwards: >
-    Two of them have it, so let the third one take over. Any node that might be next must have everything.
+    Two nodes have the write, so you get the third promoted. Any node that might take over needs every write.

@@ -5,8 +5,8 @@ title: Written Tomorrow
 act: 4
 number: 11
 story: >
-  Two of three replicas confirm every write, and two answer every read, so they always overlap. If their versions
-  differ, the later one wins, by the clock of the replica that took it.
+  Every write goes to two of three replicas, and so does every read, so they always overlap. If versions differ, the
+  later one wins, based on the clock of the replica that accepted it.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}
@@ -21,10 +21,10 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The quorums do overlap. Who decides which of two versions is the later one?
+    The quorums really do overlap. But who decides which version is later?
 
 chair:
-  claim: Every answer is up to date.
+  claim: Every response is up to date.
   breaks: [stale-read]
   words:
     pause: {price: 1, is: {pause: X, for: 6s}}
@@ -41,4 +41,4 @@ chair:
       - {at: 4s, cut: n2 | *}
   remedy: by-number
   afterwards: >
-    When the last write wins, you win by being last. Be five seconds ahead.
+    When the last write wins, it pays to be last. Just run five seconds fast.
