@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import Heard, quote
 
 from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.look import Look
@@ -16,7 +15,7 @@ FACTS = (("level", "The First Cut (first-cut)"), ("moves", "16s route eu n1 · 2
 
 
 def page(standing: CodeState = CodeState.SHARED, line: str = LINE) -> CodeView:
-    return CodeView("Share this run", standing, (quote("site.link-copied") + ".", "And more."), FACTS, line)
+    return CodeView("Share this run", standing, ("Sent to the clipboard.", "And more."), FACTS, line)
 
 
 def screen(size: tuple[int, int], view: CodeView, look: Look, top: int = 0) -> Canvas:
@@ -43,9 +42,9 @@ def test_a_short_one_needs_no_scrolling() -> None:
 @pytest.mark.parametrize("standing", list(CodeState))
 def test_every_standing_is_said_in_every_ink(ink: Ink, standing: CodeState) -> None:
     """In words, not in colour alone; ascii ink is ascii."""
-    text = Heard(screen((80, 24), page(standing), Look(ink=ink)).text())
+    text = screen((80, 24), page(standing), Look(ink=ink)).text()
     assert f" {say(f'shared.tag-{standing.value}')} " in text
-    assert quote("site.link-copied") + "." in text
+    assert "Sent to the clipboard." in text
     assert ink is not Ink.ASCII or text.isascii()
 
 

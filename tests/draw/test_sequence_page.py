@@ -26,12 +26,11 @@ VIEW = SequenceView(
     charged=True,
     key="k7",
     steps=(
-        Step(12 * S, "fault", quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "."),
+        Step(12 * S, "fault", "n3 was cut off from n1 and n2."),
         Step(13 * S, "move", "Your “promote n3” takes effect: n3 takes over.", ("n3",)),
-        Step(14 * S, "ok", "us3 wrote k7=v57, acknowledged by n1. " + quote("story.message-was-lost", nodes="n3"),
-            ("us3", "n1"), "w v57"),
+        Step(14 * S, "ok", "us3 wrote k7=v57, acknowledged by n1. Its message to n3 was lost.", ("us3", "n1"), "w v57"),
         Step(15 * S, "wrong", "eu5 read k7=v41 from n3, although v57 had been there.", ("eu5", "n3"), "r v41"),
-        Step(42 * S, "lost", quote("story.give-up", nodes="n1", count=1), ("n1",)),
+        Step(42 * S, "lost", "n1 discards it, and no replica has it any more.", ("n1",)),
     ),
     lines=(
         Line("us3", False), Line("n1", True, (False, False, True, True, False)), Line("n3", True, (False,) * 5),
@@ -52,7 +51,7 @@ def test_the_page_looks_as_it_did() -> None:
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 def test_no_sentence_is_cut(size: tuple[int, int]) -> None:
-    shown = Heard(" ".join(draw_sequence_page(size, report(), 0, VIEW, Look()).text().split()))
+    shown = " ".join(draw_sequence_page(size, report(), 0, VIEW, Look()).text().split())
     assert all(step.sentence in shown for step in VIEW.steps)
 
 
