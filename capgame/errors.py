@@ -31,11 +31,14 @@ class Problem:
     expected: str
     advice: str = ""
     where: str = ""  # file:line:column, where there is a file
+    column: int = 0  # in the text that was read, from 1, where that is known
 
     @property
     def complaint(self) -> str:
         """The value and what it should have been, without place, thing and advice."""
         expected = plain(str(self.expected))
+        if self.column:
+            expected = say("faults.column", expected=expected, column=self.column)
         if not self.value:
             return say("errors.is-not-at-all", expected=expected)
         return say("errors.is-not", value=repr(shorten(plain(self.value))), expected=expected)

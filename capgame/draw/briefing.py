@@ -206,8 +206,8 @@ def draw_cards(canvas: Canvas, rect: Rect, cards: tuple[OfferCard, ...], hopeles
 
 def _differs(card: OfferCard, cards: tuple[OfferCard, ...]) -> str:
     """What tells it from the others: values that not all cards of its strategy have, or what the strategy promises."""
-    alike = [set(other.values.split(", ")) for other in cards if other.title == card.title]
-    own = (value for value in card.values.split(", ") if not all(value in values for values in alike))
+    alike = [other.values for other in cards if other.title == card.title]
+    own = (value for value in card.values if not all(value in values for values in alike))
     return ", ".join(own) or card.promises
 
 
@@ -250,7 +250,7 @@ def _lines(canvas: Canvas, card: OfferCard, width: int) -> Iterator[tuple[Span, 
     """What stands under a card's name."""
     paint, inside = canvas.palette, max(1, width - 7)
     if card.values:
-        yield (Span("  " + clip(card.values, inside), paint.data),)
+        yield (Span("  " + clip(", ".join(card.values), inside), paint.data),)
     yield from _marked("+ ", paint.ok, paint.data, card.promises, inside)
     for risk in card.fails:
         yield from _risk(canvas, risk, inside)

@@ -56,9 +56,7 @@ def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingVie
     requests = sum(said.requests for _, said in brief.products) or brief.contract.requests
     canvas.rule(x, y, width, say("screens.you-promised"), say("screens.about-requests", requests=requests))
     left, right = x + _NAMES, x + width
-    for word, items, note in _rows(canvas, brief):
-        if tight and word == say("screens.stars"):
-            continue
+    for word, items, note in _rows(canvas, brief, stars=not tight):
         y += 1
         canvas.put(x + 1, y, clip(word, _NAMES - 2), canvas.palette.muted)
         after = left
@@ -79,19 +77,15 @@ Item = list[Span]  # what is not broken over two rows
 Row = tuple[str, list[Item], str]
 
 
-def _rows(canvas: Canvas, brief: BriefingView) -> list[Row]:
+def _rows(canvas: Canvas, brief: BriefingView, *, stars: bool) -> list[Row]:
     """The word on the left, what it stands for, and a note for the right edge."""
     said, purse, paint = brief.contract, brief.purse, canvas.palette
     rows = [row for name, each in brief.products for row in _of_product(canvas, name, each)]
     rows = rows or _of_one(canvas, brief.contract)
-    two, three = said.stars_at
-    rows.append(
-        (
-            say("screens.stars"),
-            [[Span(say("screens.one-star"))], [Span(say("screens.two-stars", two=two))], [Span(f"★★★ {three}")]],
-            "",
-        )
-    )
+    if stars:
+        two, three = said.stars_at
+        takes = say("screens.one-star"), say("screens.two-stars", two=two), f"★★★ {three}"
+        rows.append((say("screens.stars"), [[Span(one)] for one in takes], ""))
     if not purse.verbs:
         return [*rows, (say("screens.moves-row"), [[Span(say("screens.only-watch"))]], "")]
     verbs = [[Span(f"{verb} "), Span("◆" * cost, paint.you)] for verb, cost in purse.verbs]

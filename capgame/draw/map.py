@@ -184,7 +184,7 @@ def draw_in_a_row(canvas: Canvas, x: int, y: int, width: int, things: Things | N
     if things is None or things.of_machines:
         return
     spans: list[Span] = []
-    for row in sorted(things.rows, key=lambda row: (not row.wrong, row.text == say("things.free"))):
+    for row in sorted(things.rows, key=lambda row: (not row.wrong, row.free)):
         more = [Span(f" {row.name} ", canvas.palette.text, True), Span(f"{row.text} ", canvas.palette.data, row.wrong)]
         if measure([*spans, *more]) <= width:
             spans += more

@@ -259,8 +259,8 @@ def _chip(canvas: Canvas, rect: Rect, name: str, scene: Scene, moment: Moment) -
     )
     state = f"{marks} {word}" if after + len(marks) + width_of(word) + 2 <= x + width else marks
     canvas.right(x + width - 1, y, Span(state if marks else "", paint.fault, bold=True))
-    _, text, good = moment.holdings[name]
-    text = text if width_of(text) <= width else text.replace(" of ", "/")
+    _, text, good, brief = moment.holdings[name]
+    text = text if width_of(text) <= width else brief or text
     canvas.put(x + (width_of(text) < width), y + 1, clip(text, width), paint.ok if good else paint.unanswered)
     canvas.mark(rect, ("node", name))
 

@@ -17,7 +17,7 @@ from capgame.draw.regions import STATES, glyph_of, hue_of, spark
 from capgame.game.judge import LogLine
 from capgame.telling.shift_view import BudgetView, KnobView, NodeView, ProductView, ShiftView
 from capgame.values.log import parting
-from capgame.values.units import MILLISECOND_US, clock, show_seconds, show_share
+from capgame.values.units import MILLISECOND_US, clock, seconds, show_seconds, show_share
 from capgame.words import later, listed, phrase, say, term
 
 WAITING = later("screens.projecting")
@@ -323,7 +323,7 @@ def _pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[LogLine, ..
 
 
 def _when(line: LogLine) -> str:
-    return show_seconds(line.at).removesuffix(" s")
+    return seconds(line.at)
 
 
 # ── The inspector: one node, as far as an operator could know it.

@@ -346,7 +346,7 @@ def _copy(canvas: Canvas, node: NodeView, room: int) -> list[Span]:
     if node.newest is None:
         return []
     if node.holds:  # how much it lacks is counted in entries: beside a sum that would be read as money
-        held = node.holds if width_of(node.holds) <= room else node.holds.partition(" ")[0]
+        held = node.holds if width_of(node.holds) <= room else node.holds_figure
         hue = paint.wrong if node.forked else paint.unanswered if node.lag < -FEW_ENTRIES else paint.data
         return [Span(clip(held, room), hue, bold=True)]
     newest = Span(f"#{node.newest}", paint.wrong if node.forked else paint.data, bold=True)

@@ -18,7 +18,6 @@ from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
 
 from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.names import Mapping, Mark, Node, Scalar, Sequence, place
-from capgame.nemesis.fault import column_pattern
 from capgame.words import say
 
 if TYPE_CHECKING:
@@ -71,7 +70,7 @@ class Notes:
         """Note the problems of a text, each at the column of the file that it is about."""
         for problem in problems:
             mark = node.mark_at(_offset(problem, node))
-            self.note(mark, replace(problem, expected=without_column(problem.expected)))
+            self.note(mark, replace(problem, column=0))
 
     def close(self) -> None:
         """Refuse the value if anything was noted."""
@@ -79,15 +78,10 @@ class Notes:
             raise _custom(tuple(self.found))
 
 
-def without_column(expected: str) -> str:
-    """What was expected, without the column that the language of the text tells."""
-    return column_pattern().sub("", str(expected))
-
-
 def _offset(problem: Problem, text: str) -> int:
     """How far into its text a problem is: where it says so, else where its value stands, if only once."""
-    if found := column_pattern().search(str(problem.expected)):
-        return int(found["inside"] or found["before"]) - 1
+    if problem.column:
+        return problem.column - 1
     value = problem.value
     return text.index(value) if value and text.count(value) == 1 else 0
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from capgame.errors import BadInput, Problem
 from capgame.levels.cluster_key import RateStep, read_clients
-from capgame.levels.diagnostics import Notes, not_a_text, refuse, without_column
+from capgame.levels.diagnostics import Notes, not_a_text, refuse
 from capgame.levels.key import RATE, ConvertedFrom, Key, ValueType, steps
 from capgame.levels.names import Mapping, Names, Node, Scalar, Sequence
 from capgame.levels.value_types import Line, choose, named, names_in
@@ -137,9 +137,9 @@ def _blame_item(problem: Problem, machines: Sequence, notes: Notes) -> None:
     """Note a problem at the machine that it names; the column that it tells is of the list in one line."""
     for machine in machines:
         if isinstance(machine, Scalar) and problem.value in str(machine).split():
-            notes.blame(machine, [replace(problem, expected=without_column(problem.expected))])
+            notes.blame(machine, [replace(problem, column=0)])
             return
-    notes.note(machines.mark, replace(problem, expected=without_column(problem.expected)))
+    notes.note(machines.mark, replace(problem, column=0))
 
 
 def _find(path: str, fault: Mapping) -> tuple[Mapping, str]:

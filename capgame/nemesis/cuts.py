@@ -20,7 +20,7 @@ from itertools import combinations, product
 from typing import NoReturn
 
 from capgame.errors import BadInput, Problem
-from capgame.words import say
+from capgame.words import phrase, say
 
 ALL = "*"
 
@@ -343,14 +343,7 @@ class Reader:
             )
 
     def refuse(self, column: int, complaint: str, advice: str) -> NoReturn:
-        raise BadInput(
-            Problem(
-                self.thing,
-                self.text,
-                say("faults.at-column", kind=self.kind, column=column, complaint=complaint),
-                advice,
-            )
-        )
+        raise BadInput(Problem(self.thing, self.text, phrase("{}: {}", self.kind, complaint), advice, column=column))
 
     def _split(self) -> list[Token]:
         tokens, at, end = [], 0, len(self.text.rstrip())

@@ -6,7 +6,6 @@ the line; within a cut the problem names the column of the text.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import TypeVar
@@ -399,25 +398,13 @@ def _of_others(word: str, targets: list[Alternative], plain: Plain, topology: To
     """What is wrong with the alternatives behind the first, with columns of the whole text."""
     for place, (begins, text) in enumerate(targets[1:], 1):
         if text in (said for _, said in targets[:place]):
-            yield Problem(word, text, say("faults.another", begins=begins + 1), say("faults.each-once"))
+            yield Problem(word, text, say("faults.unique"), say("faults.each-once"), column=begins + 1)
             continue
         try:
             parse_fault({**plain, word: text}, topology)
         except BadInput as bad:  # what is wrong with other keys was said of the first
             problems = [problem for problem in bad.problems if problem.thing == word]
-            yield from (replace(problem, expected=_moved(problem.expected, begins)) for problem in problems)
-
-
-def _moved(expected: str, by: int) -> str:
-    return column_pattern().sub(lambda told: re.sub("[0-9]+", lambda it: str(int(it[0]) + by), told[0]), str(expected))
-
-
-def column_pattern() -> re.Pattern[str]:
-    """How a problem says its column, counted from the beginning of its text, in the language that is spoken."""
-    inside = say("faults.column", expected="", column=0)
-    before = say("faults.at-column", kind="", column=0, complaint="").lstrip(":\uff1a ")
-    told = {"inside": inside, "before": before}
-    return re.compile("|".join(re.escape(words).replace("0", f"(?P<{name}>[0-9]+)") for name, words in told.items()))
+            yield from (replace(it, column=it.column + begins) if it.column else it for it in problems)
 
 
 # ── Does a cut make sense on this cluster? Everything that is wrong with it, at once.
@@ -506,4 +493,4 @@ def _too_few(cut: Cut, topology: Topology, thing: str) -> Iterator[Problem]:
 
 
 def _problem(thing: str, name: Name, expected: str, advice: str) -> Problem:
-    return Problem(thing, name.text, say("faults.column", expected=expected, column=name.column), advice)
+    return Problem(thing, name.text, expected, advice, column=name.column)

@@ -10,7 +10,7 @@ from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
-from capgame.words import listed, say
+from capgame.words import catalogue, listed, say
 
 if TYPE_CHECKING:
     from capgame.nemesis.script import Active
@@ -64,8 +64,9 @@ def _is_told(end: str) -> bool:
 SUFFERINGS = ("loss", "delay", "bandwidth", "reorder", "duplicate")  # options of a link; the first that it has is told
 
 
-def befell(active: Active) -> str:
-    """What it did, without a full stop: "n3 was cut off from n1 and n2"; nothing of one that befell nobody."""
+def befell(active: Active, called: Sequence[str] = ()) -> str:
+    """What it did, as a sentence without a full stop: "n3 was cut off from n1 and n2"; nothing of one that befell
+    nobody. `called` are other names for its machines."""
     fault = active.fault
     match FAULTS[fault.word].target:
         case Target.MACHINES if not active.machines:
@@ -74,10 +75,16 @@ def befell(active: Active) -> str:
             return _cut(active.target)
         case Target.LINK:
             how = next((option for option in SUFFERINGS if fault.option(option, 0)), "suffered")
-            return say(f"faults.messages-{how}", road=_road(active.target))
+            return _begun(f"faults.messages-{how}", road=_road(active.target))
         case _:
-            word, names = "wipe" if fault.option("disk", "") == "wipe" else fault.word, active.machines
-            return say(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
+            word, names = "wipe" if fault.option("disk", "") == "wipe" else fault.word, called or active.machines
+            return _begun(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
+
+
+def _begun(id_: str, /, **named: object) -> str:
+    """With a capital, unless a name comes first: `n3` is never `N3`."""
+    said = say(id_, **named)
+    return said if catalogue("faults")[id_][0].startswith("{") else said[:1].upper() + said[1:]
 
 
 def _road(target: str) -> str:
@@ -91,14 +98,14 @@ def _road(target: str) -> str:
 def _cut(target: str) -> str:
     match parse_cut(target):
         case OneWay(source, away):
-            return say("faults.nothing-got", source=_named(source), away=_named(away))
+            return _begun("faults.nothing-got", source=_named(source), away=_named(away))
         case Sides((side, other)):
             count = len(side) + (side[0].text == ALL or side[0].text.startswith(CLIENT))
-            return say("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
+            return _begun("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
         case Sides(sides):
-            return say("faults.cut-apart", sides=listed([_named(side) for side in sides]))
+            return _begun("faults.cut-apart", sides=listed([_named(side) for side in sides]))
         case _:
-            return say("faults.was-cut", target=target)
+            return _begun("faults.was-cut", target=target)
 
 
 def _named(side: Side) -> str:

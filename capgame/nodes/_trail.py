@@ -310,6 +310,7 @@ class Holding(NamedTuple):
     since: int = 0
     text: str = ""
     good: bool = True
+    brief: str = ""  # where there is no room for the text
 
 
 class Event(NamedTuple):
@@ -401,7 +402,7 @@ class Playback:
             had = self._added[bisect_right(self._added, op.at, key=lambda added: added[0]) - 1][1]
             has = len(op.result) if self._model == "set-full" else op.result
             all_ = max(has, had) if self._model == "set-full" else had
-            return Holding(op.ended, say("nodes.holds", has=has, all=all_), has == all_)
+            return Holding(op.ended, say("nodes.holds", has=has, all=all_), has == all_, f"{has}/{all_}")
         if op.ask.key is not None:
             value = op.result[1] if op.ask.f == "cas" else op.result
             return Holding(op.ended, f"k{op.ask.key} = {shown(value, 10)}")

@@ -23,7 +23,7 @@ Rules:
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 from operator import attrgetter
 from typing import NamedTuple, NoReturn
@@ -208,7 +208,7 @@ class _Reader:
             self._take(key, value)
         except BadInput as bad:
             where = f"{self.name}:{number}"
-            self.problems += [Problem(p.thing, p.value, p.expected, p.advice, where) for p in bad.problems]
+            self.problems += [replace(problem, where=where) for problem in bad.problems]
             if len(self.problems) >= PROBLEMS_MAX:
                 raise BadInput(*self.problems) from None
 

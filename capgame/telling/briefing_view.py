@@ -56,7 +56,7 @@ class OfferCard:
     label: str  # "raft"; of one of several products "bank: raft"
     title: str  # the strategy's
     paper: str
-    values: str  # what the offer sets: "replication sync, reads nearest"
+    values: tuple[str, ...]  # what the offer sets: "replication sync", "reads nearest"
     promises: str
     fails: tuple[Risk, ...]
     chosen: bool
@@ -135,7 +135,7 @@ def _card(key: str, offer: Offer, setting: Setting, *, tried: bool) -> OfferCard
         label=offer.name,
         title=strategy.title,
         paper=strategy.paper,
-        values=", ".join(values),
+        values=tuple(values),
         promises=strategy.promised(presets),
         fails=_fails(offer, presets) if tried else (),
         chosen=chosen,

@@ -17,8 +17,8 @@ from capgame.game.result import amounts
 from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.moves import FREE, VERBS
-from capgame.telling.preview import Fact, preview
-from capgame.telling.shift_view import NodeView
+from capgame.telling.preview import preview
+from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
 from capgame.words import joined, phrase, say
 

@@ -9,7 +9,7 @@ Rules:
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
@@ -17,7 +17,7 @@ from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import detour, there_us, too_late
-from capgame.telling.shift_view import NodeView
+from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.things import spare
 from capgame.telling.trouble import RUNS, Present
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
@@ -282,7 +282,7 @@ def route(seen: Present, args: Args) -> Fact:
         return Fact(f"{term(barred)} ✕", False, says, closed=True)
     milliseconds = seen.session.round_trip_us(group, way) // 1000
     if seen.fog:
-        return Fact(f"{milliseconds} ms", True, say("preview.way-unseen", ms=milliseconds, node=way))
+        return _way(milliseconds, "", say("preview.way-unseen", ms=milliseconds, node=way))
     if not seen.session.service.reaches_node(group, way):
         return _unreachable(say("preview.out-of-reach", group=group, node=way))
     return _barrier(seen, node) or _served(seen, group, node, milliseconds)
@@ -316,16 +316,24 @@ def _served(seen: Present, group: str, node: NodeView, milliseconds: int) -> Fac
     reads, state = _reads_itself(seen, node) or leader == node.name, seen.nodes[leader].state
     if state in ("down", "paused"):
         id_ = "preview.leader-out-reads" if reads else "preview.leader-out"
-        return Fact(f"{milliseconds} ms ✓", True, say(id_, leader=leader, role=term(seen.word), state=term(state)))
+        return _way(milliseconds, " ✓", say(id_, leader=leader, role=term(seen.word), state=term(state)))
     if seen.strategy.has_primary() and not seen.takes_updates(leader):
         id_ = "preview.leader-waits-reads" if reads else "preview.leader-waits"
         return Fact(say("preview.tag-writes-wait"), False, say(id_, leader=leader))
     if late := too_late(seen.session, group, node.name):
-        return Fact(f"{milliseconds} ms ~", False, say("preview.too-late", group=group, why=late))
+        return _way(milliseconds, " ~", say("preview.too-late", group=group, why=late), good=False)
     pace = detour(seen.session, group, node.name) or say("preview.as-at-home")
     if _comes_and_goes(seen, group, node.name):
-        return Fact(f"{milliseconds} ms ~", True, say("preview.served-at-times", group=group, pace=pace))
-    return Fact(f"{milliseconds} ms ✓", True, say("preview.served", group=group, pace=pace))
+        return _way(milliseconds, " ~", say("preview.served-at-times", group=group, pace=pace))
+    return _way(milliseconds, " ✓", say("preview.served", group=group, pace=pace))
+
+
+def _unreachable(says: str) -> Fact:
+    return Fact(say("preview.tag-unreachable"), False, says, closed=True)
+
+
+def _way(milliseconds: int, mark: str, says: str, *, good: bool = True) -> Fact:
+    return Fact(f"{milliseconds} ms{mark}", good, says, takes=f"{milliseconds} ms")
 
 
 def _comes_and_goes(seen: Present, group: str, name: str) -> bool:
@@ -371,28 +379,6 @@ def drain(seen: Present, args: Args) -> Fact:
         return Fact(text, False, say("preview.stranded", count=len(stranded), groups=listed(stranded)), harmful=True)
     where = say("preview.ask-others", count=len(asking), groups=listed(asking)) if asking else say("preview.not-asked")
     return Fact(text, not node.waiting, joined(say("preview.drained", node=node.name), where))
-
-
-# ── A fact about a target: what follows of a move, as far as that is known before it is paid for.
-
-
-class Fact(NamedTuple):
-    """`text` stands beside the target, `says` is the sentence for whoever has marked it.
-
-    A `harmful` move costs more than it can bring, or nobody can tell that it does not: it is asked for once more, and
-    never proposed.
-    """
-
-    text: str
-    good: bool  # whether that sounds well
-    says: str = ""
-    harmful: bool = False
-    moot: bool = False  # it would change nothing, and is refused
-    closed: bool = False  # nothing gets there, or nobody answers there
-
-
-def _unreachable(says: str) -> Fact:
-    return Fact(say("preview.tag-unreachable"), False, says, closed=True)
 
 
 # ── preview

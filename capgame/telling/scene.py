@@ -457,7 +457,8 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
     view = replace(view, per_second=load[-2] if session.now >= SECOND_US else load[-1], notes=seen.notes)
     if view.role == "resource":
         return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
-    view = replace(view, holds=held(session.service, name), untold=untold(session.service, name))
+    holds, figure = held(session.service, name)
+    view = replace(view, holds=holds, holds_figure=figure, untold=untold(session.service, name))
     line = session.cluster.members if strategy.in_line else ()
     place = line.index(name) + 1 if name in line else 0
     return _with_copy(

@@ -86,7 +86,8 @@ def judged(text: str) -> CodeView:
         replay = recordings(text[:second], PASTED)[0].replay
         run = verify(replay)
     except CapgameError as error:
-        return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}: ", "", str(error)))
+        said = str(error).removeprefix(say("records.not-verified", name=PASTED) + "\n")  # the tag says that
+        return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}(: |\uff1a)", "", said))
     if _is_attack(run.level, run.result):
         dare = (say("chair.dare"), *(() if shipped_puzzle(run.level) else (say("chair.own-puzzle"),)))
         facts = _facts_of_attack(run.level, run.result)[:-1]
@@ -99,8 +100,7 @@ def judged(text: str) -> CodeView:
 def verdict(exit_code: int, result: Result | None, said: str) -> CodeView:
     """The page of a code that was judged: `result` is what came of it, `said` is what was said beside it."""
     standing = STANDINGS.get(exit_code, CodeState.UNDECIDED)
-    lines = (line.strip() for line in said.splitlines())
-    sentences = tuple(line for line in lines if line not in {"", "not verified"})  # the tag says that
+    sentences = tuple(filter(None, map(str.strip, said.splitlines())))
     if standing is CodeState.VERIFIED:
         sentences = (say("shared.verified"), *sentences)
     return CodeView(say("shared.pasted"), standing, sentences, facts_of(result) if result else (), result=result)

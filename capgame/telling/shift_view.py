@@ -31,6 +31,7 @@ class NodeView:
     meter: str = ""  # the strategy's own second line, where it has one
     untold: int = 0  # updates that not everybody else has heard of yet
     holds: str = ""  # what it has, in the things that the level is about: money, seats
+    holds_figure: str = ""  # the same where there is no room for what it is
     per_second: int = 0  # client requests handled in the last second
     load: tuple[int, ...] = ()  # the last eight seconds of the same, oldest first
     tail_from: int = 0  # position of the first entry of `tail` in the log
@@ -179,6 +180,22 @@ class MoveMark(NamedTuple):
     done: bool
 
 
+class Fact(NamedTuple):
+    """What follows of a move. `text` stands beside the target, `says` is the sentence for whoever has marked it.
+
+    A `harmful` move costs more than it can bring, or nobody can tell that it does not: it is asked for once more, and
+    never proposed.
+    """
+
+    text: str
+    good: bool  # whether that sounds well
+    says: str = ""
+    harmful: bool = False
+    moot: bool = False  # it would change nothing, and is refused
+    closed: bool = False  # nothing gets there, or nobody answers there
+    takes: str = ""  # how long the way there is: "80 ms"
+
+
 class VerbView(NamedTuple):
     """A verb of this level, with its key, its price and whether it can be paid now."""
 
@@ -212,6 +229,7 @@ class Thing(NamedTuple):
     text: str
     share_ppm: int | None = None  # of what the one has that has most
     wrong: bool = False
+    free: bool = False  # a lock that nobody has
 
 
 class Things(NamedTuple):

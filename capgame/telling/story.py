@@ -311,7 +311,6 @@ def _wall(faults: Sequence[Active], steps: Sequence[Step]) -> tuple[int, int | N
 
 FAULTS_MOST = 2
 A_TAKEOVER_US = 4 * SECOND_US  # after the order for it, at most
-BEGINNINGS = ("messages", "nothing", "the", "somebody", "a")  # of clauses; all others begin with a name
 
 
 class Context:
@@ -344,14 +343,12 @@ class Context:
         """Each at its beginning, on the lines of the nodes that it befell; or of the worker between two of these
         operations, whom judges know by his session."""
         for active in faults:
-            said, touched = befell(active), tuple(name for name in active.machines if name in self._members)
+            called, touched = [*active.machines], tuple(name for name in active.machines if name in self._members)
             before, after = ([who(op) for op in ops if (op.at < active.began) is so] for so in (True, False))
             between = [session for session in before if session in after]
             if active.machines and not touched and len(between) == 1:
-                touched, worker = tuple(between), active.machines[0]
-                said = said.replace(worker, phrase("{} ({})", between[0], worker), 1)
-            begins = said[0].upper() + said[1:] if said.split()[0] in BEGINNINGS else said
-            yield Step(active.began, "fault", phrase("{}.", begins), touched)
+                touched, called[0] = tuple(between), phrase("{} ({})", between[0], called[0])
+            yield Step(active.began, "fault", phrase("{}.", befell(active, called)), touched)
 
     def takeovers(self, since: int, last: int) -> list[Step]:
         """Who took over meanwhile, and whether the player had asked for it."""

@@ -21,15 +21,18 @@ if TYPE_CHECKING:
     from capgame.strategies.quorum import Quorum
 
 
-def held(service: Service, name: str) -> str:
-    """What a copy holds of all keys together, in the level's own things; nothing, where these are only values."""
+def held(service: Service, name: str) -> tuple[str, str]:
+    """What a copy holds of all keys together, in the level's own things, and the figure alone; nothing, where these
+    are only values."""
     node, words = service.cluster.machines[name].node, service.workload.words
     if not words.held or name not in service.cluster.copies or not isinstance(node, Strategy):
-        return ""
+        return "", ""
     if _divides(node) and words.free:
         free = sum(node.holdings.of_all())
-        return say(words.free, amount=free) if free >= 0 else say("things.over-share", amount=-free)
-    return say(words.held, amount=sum(map(_size, _copies(service, node))))
+        id_, amount = words.free if free >= 0 else "things.over-share", abs(free)
+    else:
+        id_, amount = words.held, sum(map(_size, _copies(service, node)))
+    return say(id_, amount=amount), say(words.held, amount=amount) if words.money else f"{amount:,}"
 
 
 def things(service: Service) -> Things | None:
@@ -122,7 +125,7 @@ def _locks(service: Service) -> Iterable[Thing]:
         holder = next((worker for worker in believe if worker not in late), None)
         said = _holder(holder, left_us) if lock.worker else say("things.free")
         others = (say("things.holds-too", holder=_holder(worker, 0)) for worker in late)
-        yield Thing(key, "; ".join((said, *others)), wrong=bool(late))
+        yield Thing(key, "; ".join((said, *others)), wrong=bool(late), free=not lock.worker)
 
 
 def _holder(worker: Worker | None, left_us: int) -> str:

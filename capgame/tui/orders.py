@@ -18,8 +18,7 @@ from capgame.errors import BadInput
 from capgame.game.console import TOO_SOON
 from capgame.moves import VERBS, Argument, Board, Move, complete, parse_now, spelt
 from capgame.telling.evidence import is_for_good, told
-from capgame.telling.preview import Fact
-from capgame.telling.shift_view import ShiftView
+from capgame.telling.shift_view import Fact, ShiftView
 from capgame.tui.attempt import Attempt
 from capgame.tui.clock import READ_US
 from capgame.tui.code_screen import paste

@@ -22,8 +22,7 @@ from capgame.draw.look import GhostRoad, Target
 from capgame.errors import BadInput
 from capgame.game.console import Record
 from capgame.moves import HOME, VERBS, Argument, Board, Move, MoveFate, Verb, is_written, spelt, suggest
-from capgame.telling.preview import Fact
-from capgame.telling.shift_view import ShiftView
+from capgame.telling.shift_view import Fact, ShiftView
 from capgame.words import say
 
 ASK_FROM = 3  # attention: from here on a move is asked for once more
@@ -314,8 +313,8 @@ class Console:
         picking = self.picking
         if picking is None or picking.argument is not Argument.WAY or picking.guess not in self.board.nodes:
             return None
-        fact = self.targets[picking.guess].consequence
-        return GhostRoad(picking.args[-1], picking.guess, " ".join(fact.split()[:2]) if "ms" in fact else "")
+        fact = self._facts[picking.guess]
+        return GhostRoad(picking.args[-1], picking.guess, fact.takes if fact else "")
 
     # ── typing, leaving, and back to nothing
 

@@ -9,7 +9,7 @@ Rules:
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from string import ascii_letters
 from typing import Any, NamedTuple
@@ -117,7 +117,7 @@ class Settings:
 
     # ── keys
 
-    def move(self, key: str, own: str, uses: Mapping[str, str]) -> str:
+    def move(self, key: str, own: str, uses: Mapping[str, Sequence[str]]) -> str:
         """Put one of the game's keys on another of the player's; why not, where something is there. `uses` tells what
         every key of the game does."""
         keyboard = self.options.keyboard
@@ -125,16 +125,16 @@ class Settings:
         if not movable(own):
             return say("settings.key-fixed", own=cap(own))
         if there != key and there in uses:
-            return say("settings.key-taken", own=cap(own), does=uses[there].partition(" · ")[0], free=self.free(uses))
+            return say("settings.key-taken", own=cap(own), does=uses[there][0], free=self.free(uses))
         self._keep_keys({**keyboard.moved, key: own})
         return ""
 
-    def free(self, uses: Mapping[str, str]) -> str:
+    def free(self, uses: Mapping[str, Sequence[str]]) -> str:
         """The letters on which there is nothing."""
         meant = self.options.keyboard.meant
         return say("settings.keys-free", keys=" ".join(own for own in ascii_letters if meant(own) not in uses))
 
-    def put_back(self, key: str, uses: Mapping[str, str]) -> str:
+    def put_back(self, key: str, uses: Mapping[str, Sequence[str]]) -> str:
         """The key as the game has it."""
         return self.move(key, key, uses)
 

@@ -93,7 +93,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
         keys = ASKING if self._asking else ON_A_KEY if lines[self._here].key else KEYS
         said = self._said
         if self._asking:
-            does = lines[self._here].row.title.partition(" · ")[0]
+            does = key_uses()[lines[self._here].key][0]
             said = say("settings.press-key", does=does, free=self._settings.free(key_uses()))
         return draw_settings(size, [line.row for line in lines], self._here, said, self.look(keys))
 
@@ -174,8 +174,9 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
         self.action_mark(-1)
 
 
-def _key_row(key: str, does: str, own: str) -> SettingRow:
-    whole = does if " · " in does else ""  # the row may be too short for it
+def _key_row(key: str, uses: tuple[str, ...], own: str) -> SettingRow:
+    does = " · ".join(uses)
+    whole = does if len(uses) > 1 else ""  # the row may be too short for it
     return SettingRow(
         does, cap(own), whole if key == own else say("settings.key-was", key=cap(key), whole=whole), key=True
     )
@@ -184,14 +185,14 @@ def _key_row(key: str, does: str, own: str) -> SettingRow:
 # ── What every key does, on whichever screen: asked of the screens themselves, so that no list of it can go stale.
 
 
-def key_uses() -> dict[str, str]:
+def key_uses() -> dict[str, tuple[str, ...]]:
     """What each key that may be moved does, by its name; those of a running shift first, all others with their
     screen."""
     return _key_uses(spoken())
 
 
 @cache
-def _key_uses(_language: str) -> dict[str, str]:
+def _key_uses(_language: str) -> dict[str, tuple[str, ...]]:
     for module in pkgutil.iter_modules(capgame.tui.__path__, "capgame.tui."):
         if module.name.endswith("screen"):
             import_module(module.name)
@@ -205,7 +206,7 @@ def _key_uses(_language: str) -> dict[str, str]:
             if movable(key):
                 screen_id = str(binding.id).partition(".")[0]
                 uses.setdefault(key, {}).setdefault(str(binding.description), []).append(screen_id)
-    return {key: " · ".join(starmap(_said, does.items())) for key, does in uses.items()}
+    return {key: tuple(starmap(_said, does.items())) for key, does in uses.items()}
 
 
 def _said(does: str, screens: list[str]) -> str:

@@ -54,7 +54,7 @@ def test_too_small_says_so() -> None:
 
 def test_what_a_stranger_made_reaches_no_terminal() -> None:
     """A level that came with a code may be called anything."""
-    view = verdict(1, None, "not verified\n  level: the replay claims \x1b[31mred, the run has it not")
+    view = verdict(1, None, "  level: the replay claims \x1b[31mred, the run has it not")
     text = screen((80, 24), view, Look()).text()
     assert "\x1b" not in text
     assert view.sentences == ("level: the replay claims \x1b[31mred, the run has it not",)

@@ -88,7 +88,8 @@ def test_a_text_that_is_no_cut_is_refused_at_its_column(text: str, column: int, 
         cuts.parse_cut(text, "cut")
     (problem,) = refused.value.problems
     assert problem.thing == "cut"
-    assert Heard(problem.expected).startswith(quote("faults.at-column", kind=quote("faults.a-cut"), column=column))
+    assert problem.column == column
+    assert Heard(problem.expected).startswith(quote("faults.a-cut"))
     assert complaint in Heard(problem.expected)
     assert problem.advice
     assert "\x1b" not in str(problem)
@@ -101,13 +102,13 @@ def test_single_links_go_one_way_or_both() -> None:
 
 @pytest.mark.parametrize("text", ["n1", "n1 | n3", "n1 -/> n3", "n1 <-> n3 <-> n4", "n1 <->"])
 def test_a_cut_is_not_a_link(text: str) -> None:
-    with refusal("faults.at-column", kind=quote("faults.a-link")):
+    with refusal("faults.a-link"):
         cuts.parse_link(text)
 
 
 def test_machines_are_a_list_of_names() -> None:
     assert cuts.parse_machines("[ap1 aa]", "crash") == cuts.parse_machines("ap1 aa", "crash") == side("ap1 aa")
-    with refusal("faults.at-column", kind=quote("faults.nodes"), column=4):
+    with refusal("faults.column", column=4):
         cuts.parse_machines("n1 | n2", "crash")
 
 
@@ -138,7 +139,7 @@ def test_any_text_is_a_cut_or_is_refused(text: str) -> None:
         try:
             parse(text)
         except BadInput as refused:
-            column = int(refused.problems[0].expected.split("column ")[1].split(":")[0])
+            column = refused.problems[0].column
         else:
             column = 1
         assert 1 <= column <= len(text) + 1

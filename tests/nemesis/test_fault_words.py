@@ -93,7 +93,7 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
         ({"at": "1s", "slow": "n1", "factor": "20x"}, "factor", quote("moves.for-example", example=20)),
         ({"at": "1s", "clock": "n1", "drift": "-95%"}, "drift", quote("faults.slowest", slowest="-80%")),
         ({"at": "1s", "slow": "holder", "factor": "2"}, "slow", "a node or region (column 1)"),
-        ({"at": "1s", "crash": "n1, n2"}, "crash", "column 3: , has no meaning"),
+        ({"at": "1s", "crash": "n1, n2"}, "crash", quote("faults.column", column=3)),
         ({"at": "1s", "load": "n1"}, "load", "add rate"),
         ({"at": "1s", "load": "n1", "rate": "72"}, "rate", quote("moves.write-usage", usage="72/s")),
         ({"at": "1s", "transfer": "n1 n2"}, "transfer", "one node alone (column 4)"),

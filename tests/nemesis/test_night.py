@@ -111,4 +111,4 @@ def test_every_alternative_is_looked_at() -> None:
     assert [(problem.thing, problem.value) for problem in refused.value.problems] == [
         ("at", "16"), ("for", "0s..3s"), ("cut", "n9"), ("cut", "n3 | n1 n2"),
     ]  # fmt: skip
-    assert "(column 23)" in refused.value.problems[2].expected
+    assert [problem.column for problem in refused.value.problems[2:]] == [23, 29]

@@ -12,8 +12,9 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.sim.monitor import Monitor
-from capgame.telling.preview import Fact, preview
+from capgame.telling.preview import preview
 from capgame.telling.scene import view
+from capgame.telling.shift_view import Fact
 from capgame.words import say
 
 S = 1_000_000

@@ -13,9 +13,9 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.sim.stepped import step
-from capgame.telling.preview import Fact, preview
+from capgame.telling.preview import preview
 from capgame.telling.scene import view
-from capgame.telling.shift_view import ShiftView
+from capgame.telling.shift_view import Fact, ShiftView
 from capgame.words import say
 
 S = 1_000_000
@@ -171,11 +171,13 @@ def test_facts_about_targets_are_of_the_present() -> None:
             "112 ms ✓",
             True,
             say("preview.served", group="eu", pace=say("plan.detour", time="112 ms", operation="read", usual=84)),
+            takes="112 ms",
         ),
         "n2": Fact(
             "114 ms ✓",
             True,
             say("preview.served", group="eu", pace=say("plan.detour", time="114 ms", operation="read", usual=84)),
+            takes="114 ms",
         ),
         "n3": Fact("refused ╱", False, "eu already uses n3.", moot=True),
         "home": Fact(say("preview.tag-home"), False, "eu already uses its own nodes.", moot=True),

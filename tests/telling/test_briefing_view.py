@@ -129,7 +129,7 @@ def test_a_card_fails_as_its_own_values_do() -> None:
     cards = {card.name: card for card in briefing_view(ROOMS).offers}
     assert [risk.sin for risk in cards["pb-async"].fails] == [Sin.WRONG, Sin.WRONG]
     assert [risk.sin for risk in cards["pb-sync"].fails] == [Sin.UNANSWERED, Sin.WRONG]
-    assert cards["pb-sync"].values == "primary n1, replication sync, reads nearest"
+    assert cards["pb-sync"].values == ("primary n1", "replication sync", "reads nearest")
     raft = briefing_view(FIRST).card
     assert [(risk.sin, risk.text) for risk in raft.fails] == [(Sin.UNANSWERED, say("strategies.raft-fails"))]
 

@@ -33,13 +33,11 @@ DONE = (
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
 IDS = {
     " esc ",
-    " of ",
     "LETTER SMALL",
     "list change",
     "list changes",
     "conditional write",
     "conditional writes",
-    "not verified",
     "reads {} stale",
     "takes over",
     "in time",
