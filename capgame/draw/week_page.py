@@ -191,6 +191,8 @@ def dawn_page(
     sheet.y += timeline.height
     sheet.air(always=True)
     book = zip(_ways(sheet, len(ways)), ways, strict=True)
+    in_debt = bool(ways) and not night.won and not any(cost.within(night.par) for _, cost in ways)
+    offer_coffee = record.coffee is None and not night.won and bool(ways) and (not in_debt or night.cost.split)
     rows = (
         (say("week.label.cause"), weeks.causes(night), paint.text),
         (say("week.label.helped"), " ".join(say(f"week.acts.{name}") for name in night.helped), paint.ok),
@@ -201,10 +203,11 @@ def dawn_page(
             (label, say("week.would", cost=weeks.cost_told(cost), moves=moves), hue)
             for (label, hue), (moves, cost) in book
         ),
+        (" ", say("week.out-of-reach") if in_debt else "", paint.muted),
         (say("week.label.never"), night.loss and say("week.order-gone", sentence=night.loss), paint.wrong),
         (say("week.label.budgets"), "" if night.holds or week.over else say("week.half"), paint.unanswered),
         (say("week.label.debts"), "" if week.over else _debts(night.debts) or say("week.no-debts"), paint.data),
-        (say("week.coffee"), say("week.coffee-offer") if record.coffee is None and not night.won else "", paint.you),
+        (say("week.coffee"), say("week.coffee-offer") if offer_coffee else "", paint.you),
     )
     for label, text, hue in rows:
         sheet.text(text, hue, label=label)
@@ -364,7 +367,7 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
     left = [Span(say("week.top.week" if wide else "week.top.left"), paint.muted)]
-    for mark, count in ((say("week.top.unserved"), night.left.uptime), (say("week.top.wrong"), night.left.truth)):
+    for mark, count in ((say("week.top.uptime"), night.left.uptime), (say("week.top.truth"), night.left.truth)):
         left += [
             Span(f" {max(0, count)}", paint.text if count > 0 else paint.wrong, True),
             Span(f" {mark}", paint.muted),

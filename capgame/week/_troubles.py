@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
-from itertools import product
+from itertools import pairwise, product
 from typing import NamedTuple, TypeVar
 
 from capgame.game.setting import topology
@@ -154,7 +154,8 @@ _TABLE = (
 )  # fmt: skip
 TROUBLES = {trouble.id: trouble for trouble in _TABLE}
 ANSWERS = ("promote", "restart", "fail-over", "route", "offload", "drain", "detour")
-FIRST_ANSWERS = ("restart", "fail-over")  # Monday is a choice
+# These share their safe play, so no two come in a row. Monday is one of the first two.
+RESTARTS = ("restart", "fail-over", "offload")
 SECONDS = ("clock", "tune")  # on Sunday
 
 
@@ -215,8 +216,9 @@ class Night(NamedTuple):
 @cache
 def nights_of(seed: str) -> tuple[Night, ...]:
     draw, half = dice(seed, "nights"), SECOND_US // 2
-    first = pick(draw, FIRST_ANSWERS)
-    order = [first, *shuffled(draw, [answer for answer in ANSWERS if answer != first])]
+    order = shuffled(draw, ANSWERS)
+    while order[0] not in RESTARTS[:2] or any({*pair} <= {*RESTARTS} for pair in pairwise(order)):
+        order = shuffled(draw, ANSWERS)
     second = pick(draw, SECONDS if order[-1] in ("offload", "restart") else SECONDS[:1])  # `other` is not needed
     foggy, nights = shuffled(draw, range(1, NIGHTS))[:FOGGY], []
     for day, needed in enumerate([*((answer,) for answer in order[:-1]), (order[-1], second)]):

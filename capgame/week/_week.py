@@ -40,13 +40,14 @@ from capgame.week._troubles import (
     Night,
     Par,
     dusk_of,
+    machines,
     nights_of,
 )
 from capgame.words import say
 
 WRONG = 3  # unserved requests that a wrong answer counts for where two costs are compared
 BORROW, LOAN = "borrow", 2  # what is written for it among the moves; the attention that it brings
-ASKED_US = 100_000  # until every node has heard of a repair
+DELIVERED_US = 300_000  # until hints are home
 MOVES_MOST = 60  # a night; some cost nothing
 
 
@@ -269,8 +270,8 @@ class Week:
 
     def _day_shift(self) -> None:
         session = self.session
-        machines, seen = session.orders.cluster.machines, session.orders.snapshots()
-        for move in (SEMI_SYNC, "route us home", "route eu home", *(f"undrain {name}" for name in machines)):
+        seen = session.orders.snapshots()
+        for move in (SEMI_SYNC, "route us home", "route eu home", *(f"undrain {name}" for name in machines())):
             session.do(move)
         if not any(view.leads for view in seen.values()):
             session.do(f"promote {max(seen, key=lambda name: (seen[name].epoch, seen[name].newest))}")
@@ -282,10 +283,11 @@ class Week:
             self.tonight.tell("handoff")
 
     def _pay(self, debts: Sequence[Debt]) -> None:
-        for debt in debts:
-            self.session.do(debt.fix)
-        self._run_to(self.session.now + ASKED_US)
-        deliver(self.session.profiles, [debt.node for debt in debts])
+        """Hints first, then all replicas: one may be behind only what a hint brings to another."""
+        deliver(self.session.profiles, machines())
+        self._run_to(self.session.now + DELIVERED_US)
+        for move in dict.fromkeys((*(debt.fix for debt in debts), *(f"repair {name}" for name in machines()))):
+            self.session.do(move)
 
     def _run_to(self, at: int) -> None:
         self.session.duration = at

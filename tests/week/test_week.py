@@ -4,6 +4,7 @@ import json
 import shutil
 from dataclasses import replace
 from datetime import date, timedelta
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -58,6 +59,7 @@ def test_every_night_needs_a_new_answer_and_sunday_two():
         needed = [[trouble.answer for _, trouble in one.troubles] for one in nights_of(seed)]
         assert [len(answers) for answers in needed] == [1] * 6 + [2]
         assert sorted(answers[0] for answers in needed) == sorted(ANSWERS)
+        assert not [pair for pair in pairwise(nights_of(seed)) if len({one.troubles[0][1].safe for one in pair}) == 1]
         assert sum(len(one.par) > 1 for one in nights_of(seed)) == 4
 
 
