@@ -1,6 +1,6 @@
 """Lint: does a level teach what it says? It is played, by its own plays and by people who did not get it.
 
-`criteria.py` has the rules, and `tries.py` what is tried. Here the runs are made, and kept for the next time.
+`_criteria.py` has the rules, and `tries.py` what is tried. Here the runs are made, and kept for the next time.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ from capgame.levels.chair_key import Chair, fills
 from capgame.levels.expect import Failed
 from capgame.levels.level import Level
 from capgame.levels.open_file import Line, flow
-from capgame.lint.criteria import ENOUGH_SEEDS, RULES, Nights, evenness, slow
+from capgame.lint._criteria import ENOUGH_SEEDS, RULES, Nights, evenness, slow
 from capgame.lint.tries import (
     SCHEMA,
     Finding,

@@ -20,7 +20,7 @@ from capgame.words import later, listed, say
 # 3. An undoing verb has the key of the verb it undoes; on a screen that key toggles.
 # 4. What an operator does to a machine every strategy suffers; the other verbs are for strategies that list them.
 # 5. `help` is one plain sentence, for whoever has never seen the verb. What follows of it here and now is told by
-#    `telling/preview.py`, where there is more to say.
+#    `telling/_preview.py`, where there is more to say.
 
 
 class Argument(Enum):

@@ -36,9 +36,8 @@ from capgame.site._image import FOLDERS
 from capgame.tui.campaign import FIRST
 from capgame.tui.events import CodePasted, Edit, Follow, GoHome
 from capgame.tui.game import CapgameApp
-from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
-from capgame.tui.terminal import crash_report
+from capgame.tui.terminal import Platform, crash_report
 from capgame.words import language_of_locale, say, speak
 
 T = TypeVar("T")

@@ -30,8 +30,8 @@ from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
 from capgame.strategies.knob import Sin
+from capgame.telling._things import spare
 from capgame.telling.causes import Impact, called
-from capgame.telling.things import spare
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock
 from capgame.words import joined, listed, say

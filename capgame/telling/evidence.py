@@ -1,7 +1,7 @@
 """What a console may say of a move before it is made: what is known of its target, and what it would lose for good.
 
 Rules:
-1. In act 1 a preview tells what would follow (`preview.py`). After that it tells what was last heard of a machine, and
+1. In act 1 a preview tells what would follow (`_preview.py`). After that it tells what was last heard of a machine, and
    how old that is: to draw the conclusion is the game.
 2. A move that cannot be undone, and may lose acknowledged updates, is asked for once more, with what they would cost.
    Only then is that told, and in fog only as the monitor last saw it.
@@ -17,7 +17,7 @@ from capgame.game.result import amounts
 from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.moves import FREE, VERBS
-from capgame.telling.preview import preview
+from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
 from capgame.words import joined, phrase, say

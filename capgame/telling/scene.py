@@ -30,7 +30,9 @@ from capgame.sim.requests import MONITOR
 from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
-from capgame.telling.headline import headline
+from capgame.telling._headline import headline
+from capgame.telling._things import held, things, untold
+from capgame.telling._veil import Veil
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import (
     AttentionView,
@@ -49,9 +51,7 @@ from capgame.telling.shift_view import (
     ShiftView,
     VerbView,
 )
-from capgame.telling.things import held, things, untold
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
-from capgame.telling.veil import Veil
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
 from capgame.words import joined, listed, prose, say, term

@@ -18,8 +18,8 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.nemesis.script import Active
 from capgame.strategies.knob import NodeName, Sin
+from capgame.telling._veil import Veil
 from capgame.telling.shift_view import GroupView, NodeView
-from capgame.telling.veil import Veil
 from capgame.values.sequential import WRITE
 from capgame.words import each, listed, phrase, say, term
 

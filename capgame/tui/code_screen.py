@@ -35,8 +35,8 @@ from capgame.tui.clock import Stops
 from capgame.tui.events import GoOn, TryOut
 from capgame.tui.game_screen import Game, GameScreen, LongPageScreen
 from capgame.tui.past_screen import Played
-from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
+from capgame.tui.terminal import Platform
 from capgame.words import later, say
 
 SHARED, PASTED = "shared code", "pasted code"  # the screens' names

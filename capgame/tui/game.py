@@ -39,10 +39,9 @@ from capgame.tui.events import Brief, CodePasted, Edit, Follow, GoOn, Play, Play
 from capgame.tui.game_screen import Game, GameScreen
 from capgame.tui.navigation import Navigation
 from capgame.tui.painting import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_in, ink_of, themes
-from capgame.tui.platform import Platform
 from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.tui.terminal import Failure, crashed
+from capgame.tui.terminal import Failure, Platform, crashed
 from capgame.words import ENGLISH, joined, later, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys

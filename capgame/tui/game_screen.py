@@ -23,8 +23,8 @@ from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.campaign import Campaign
 from capgame.tui.clock import Bridge, FrameClock
 from capgame.tui.painting import Appearance, Painting, hit_of
-from capgame.tui.platform import Platform
 from capgame.tui.settings import BACK_KEY, Keys, Options, named
+from capgame.tui.terminal import Platform
 from capgame.words import later, say
 
 

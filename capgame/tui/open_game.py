@@ -21,9 +21,8 @@ from capgame.records.progress import Progress, saves_folder
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
 from capgame.tui.game_screen import Game
-from capgame.tui.platform import Platform, site_of
 from capgame.tui.settings import options_of, set_outside
-from capgame.tui.terminal import crashed, end_soon, heard
+from capgame.tui.terminal import Platform, crashed, end_soon, heard, site_of
 
 if TYPE_CHECKING:
     from capgame.levels.open_file import OpenFile

@@ -1,4 +1,4 @@
-"""Textual's terminal, where that (8.2.8) falls over what one sends, or does not give it back as it was."""
+"""The place where the game is played: what it can do, and what Textual (8.2.8) gets wrong about a terminal."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import codecs
 import dataclasses
 import gc
 import os
+import re
 import selectors
 import signal
 import tempfile
@@ -13,8 +14,10 @@ import threading
 import time
 import traceback
 from asyncio import AbstractEventLoop
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from threading import Event, Thread
 from types import FrameType, SimpleNamespace
@@ -22,9 +25,10 @@ from types import FrameType, SimpleNamespace
 from textual.drivers import linux_driver
 
 from capgame import __version__
-from capgame.errors import Crashed, shorten
+from capgame.errors import BadInput, Crashed, Problem, shorten
 from capgame.files import replace
 from capgame.game.session import Session
+from capgame.pool import Pool, Processes
 from capgame.words import say
 
 REST_S = 0.1
@@ -198,3 +202,28 @@ def _last_resort(over: Event, code: int) -> None:
 
 def _deadly() -> list[signal.Signals]:
     return [getattr(signal, name) for name in DEADLY if hasattr(signal, name)]
+
+
+# ── What the place where the game is played can do. Screens ask this, and never where they are.
+
+VARIABLE = "CAPGAME_SITE"
+_ADDRESS = re.compile(r"https?://[\w.:\[\]-]+(/[\w./~%+@=-]*)?", re.ASCII)  # nothing in it that a shell would obey
+
+
+@dataclass(frozen=True, slots=True)
+class Platform:
+    """As it stands, that of a terminal."""
+
+    # Another process, which does one task after the other. It begins with the first, and ends when it is closed.
+    worker: Callable[[], Pool] = partial(Processes, 1)  # noqa: RUF009 (it is called, never changed)
+    desktop: bool = True  # this machine's files, shell, editor and clipboard are the player's
+    patience_s: float = 20  # with a stranger's code; a shift of a shipped level takes less than one
+    site: str = ""  # the address of a page that plays, for links to lead to
+
+
+def site_of(environment: Mapping[str, str] = os.environ) -> str:
+    """The address that is set for links, or nothing. Raises BadInput."""
+    address = environment.get(VARIABLE, "").strip().partition("#")[0]
+    if address and not _ADDRESS.fullmatch(address):
+        raise BadInput(Problem(f"${VARIABLE}", address, say("site.address"), say("site.address-example")))
+    return address

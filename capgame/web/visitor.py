@@ -35,9 +35,8 @@ from capgame.pool import Lost, Pool, answer, read
 from capgame.records.progress import Progress
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
-from capgame.tui.platform import Platform
 from capgame.tui.settings import Options
-from capgame.tui.terminal import crashed, heard
+from capgame.tui.terminal import Platform, crashed, heard
 from capgame.words import say
 
 OPTIONS = Options(map_fps=12, rest_fps=3, prepares=False, kernel="stepped")  # what ten at once on two cores can have

@@ -5,9 +5,8 @@ from __future__ import annotations
 from capgame.workloads.bank import BankWorkload
 from capgame.workloads.cart import CartWorkload
 from capgame.workloads.counter import CounterWorkload
-from capgame.workloads.feed import FeedWorkload
 from capgame.workloads.lock import LockWorkload
-from capgame.workloads.register import ConfigWorkload, RegisterWorkload
+from capgame.workloads.register import ConfigWorkload, FeedWorkload, RegisterWorkload
 from capgame.workloads.tickets import TicketsWorkload
 from capgame.workloads.workload import Workload
 

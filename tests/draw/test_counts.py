@@ -8,7 +8,7 @@ from quotes import Heard, quote
 from shift_views import first_cut, look
 
 from capgame.draw.shift import draw_moves
-from capgame.telling.headline import requests
+from capgame.telling._headline import requests
 from capgame.telling.shift_view import AttentionView
 
 

@@ -12,7 +12,7 @@ from capgame.cli.app import run
 from capgame.levels.catalogue import load_text
 from capgame.levels.expect import Expectation
 from capgame.levels.playtest import load_playtest
-from capgame.lint.criteria import RULES
+from capgame.lint._criteria import RULES
 from capgame.lint.linter import fast
 from capgame.lint.tries import try_play
 from capgame.nemesis.cuts import parse_cut, parse_link, parse_machines

@@ -8,7 +8,7 @@ from quotes import Heard, quote
 from results import made
 
 from capgame.levels.catalogue import find
-from capgame.lint.criteria import evenness, robust
+from capgame.lint._criteria import evenness, robust
 from capgame.lint.linter import Lint, Remembered
 from capgame.lint.tries import Found, Trial, TrialOutcome, elsewhere, reference, trial_of
 from capgame.pool import ThisProcess

@@ -8,7 +8,7 @@ import pytest
 from results import made
 
 from capgame.levels.catalogue import find
-from capgame.lint.criteria import RULES
+from capgame.lint._criteria import RULES
 from capgame.lint.tries import TrialOutcome
 from capgame.words import say
 

@@ -14,7 +14,7 @@ from results import made
 from capgame.errors import BadInput, Undecided
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Lesson, Level, Page, Play, night, rings
-from capgame.lint.criteria import RULES
+from capgame.lint._criteria import RULES
 from capgame.lint.linter import Remembered, lint
 from capgame.lint.tries import (
     Trial,

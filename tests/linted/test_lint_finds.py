@@ -109,7 +109,7 @@ def test_the_right_rule_speaks(name: str, monkeypatch: pytest.MonkeyPatch, repor
     changes, rules = SABOTAGE[name]
     if "robust" not in rules:
         monkeypatch.setattr("capgame.lint.tries.SEEDS", 1)
-        monkeypatch.setattr("capgame.lint.criteria.ENOUGH_SEEDS", 1)
+        monkeypatch.setattr("capgame.lint._criteria.ENOUGH_SEEDS", 1)
     spoken = [finding.rule for finding in report(*changes).findings if not finding.note]
     assert list(dict.fromkeys(spoken)) == rules
 

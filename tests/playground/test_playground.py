@@ -32,8 +32,8 @@ from capgame.playground.drafts import Drafts, Stage, only_adds, sees_from
 from capgame.playground.promises import finished, name_of, proven, told
 from capgame.sim.stepped import step
 from capgame.strategies import STRATEGIES
-from capgame.tui.platform import Platform
 from capgame.tui.playground_forms import FaultForm, SetupForm, Sheet, said_of
+from capgame.tui.terminal import Platform
 from capgame.tui.workshop import SaveForm, Saving, taken_out
 from capgame.values.units import SECOND_US
 

@@ -12,7 +12,7 @@ from capgame.errors import BadInput
 from capgame.records.code import encode
 from capgame.records.sharing import Link, link_in, read_link, told
 from capgame.records.verification import recordings
-from capgame.tui.platform import site_of
+from capgame.tui.terminal import site_of
 
 SITE = "https://example.org/capgame/"
 

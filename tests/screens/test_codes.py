@@ -25,8 +25,8 @@ from capgame.tui import code_screen
 from capgame.tui.code_screen import PASTED
 from capgame.tui.events import ShiftOver
 from capgame.tui.home_screen import HomeScreen
-from capgame.tui.platform import Platform
 from capgame.tui.postmortem_screen import PostmortemScreen
+from capgame.tui.terminal import Platform
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

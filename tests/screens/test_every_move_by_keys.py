@@ -17,7 +17,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
 from capgame.moves import VERBS, Move, parse_move
 from capgame.sim.stepped import step
-from capgame.telling.preview import preview
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.tui.picking import Console
 from capgame.tui.shift_picture import picked

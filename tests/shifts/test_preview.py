@@ -12,7 +12,7 @@ from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.moves import VERBS, Verb, suggest
 from capgame.strategies import STRATEGIES
-from capgame.telling.preview import FOLLOWS, preview
+from capgame.telling._preview import FOLLOWS, preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact
 from capgame.words import say

@@ -12,7 +12,7 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.sim.monitor import Monitor
-from capgame.telling.preview import preview
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact
 from capgame.words import say

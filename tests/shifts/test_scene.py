@@ -13,7 +13,7 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.sim.stepped import step
-from capgame.telling.preview import preview
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact, ShiftView
 from capgame.words import say

@@ -14,7 +14,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import load_file, load_text
 from capgame.levels.level import Level
 from capgame.sim.stepped import step
-from capgame.telling.preview import preview
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.workloads import WORKLOADS
 
