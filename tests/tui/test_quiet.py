@@ -1,4 +1,4 @@
-"""A night whose script is over goes by quickly."""
+"""The quiet stretches of a night go by quickly."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from capgame.tui.shift_screen import is_quiet
 S = 1_000_000
 
 
-def test_a_night_is_quiet_once_nothing_is_to_come_and_nobody_is_in_trouble() -> None:
+def test_a_night_is_quiet_while_nothing_has_happened_lately_and_nobody_is_in_trouble() -> None:
     """The cable is cut from 12 s to 42 s, eu is sent to n1 in between, and more customers come at 45 s."""
     level = find_edition("first-cut", "f25640f5f9c6d2d7")
     assert level is not None
     text = level.source.replace("clients: 10/s", "clients: {0s: 10/s, 45s: 12/s}")
     session = Session(choose(load_text(text)))
     quiet = {}
-    for second in (10, 16, 30, 47, 50):
+    for second in (10, 16, 19, 30, 43, 47, 50):
         step(session.advance(second * S))
         if second == 16:
             assert session.submit("route eu n1").accepted
         quiet[second] = is_quiet(session)
-    assert quiet == {10: False, 16: False, 30: False, 47: False, 50: True}
+    assert quiet == {10: False, 16: False, 19: False, 30: True, 43: False, 47: False, 50: True}
