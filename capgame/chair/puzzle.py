@@ -148,7 +148,7 @@ def crashed(error: Exception, at: int) -> Violation:
     return Violation(CRASH, f"{type(error).__name__} {error} at {place.name}, line {place.lineno}", at)
 
 
-# ── puzzle
+# ── The puzzle.
 
 Script = tuple[Fault, ...]
 

@@ -256,7 +256,7 @@ REENTRANT_FENCED_MODEL = Model(
 )
 
 
-# ── lock referee
+# ── Locks with leases, and their live referee.
 
 LOCK = "lock"  # the workload
 ACQUIRE, RELEASE, JOB = "acquire", "release", "job"

@@ -136,7 +136,7 @@ SESSIONS = Model(
 )
 
 
-# ── models
+# ── All models, by their names.
 
 __all__ = ["MODELS", "Model"]
 

@@ -202,7 +202,6 @@ PLAYGROUND_COMMAND = Command(PLAYGROUND_ARGUMENTS, PLAYGROUND_EXAMPLES, playgrou
 
 # ── A lint's report as plain text: a line a rule, and under each finding the command that shows it again.
 
-LINT_WIDTH = 80
 INDENT = 20  # of what was found, behind the rule's name and the verdict
 
 

@@ -37,7 +37,7 @@ def slice_lines(view: Slice, width: int, ink: Ink = Ink.LINE) -> list[str]:
     return canvas.text().split("\n")
 
 
-# ── check report
+# ── The page of one history.
 
 ANOMALIES_MAX = 10
 PARTS_MAX = 10

@@ -493,7 +493,7 @@ def _deed(canvas: Canvas, y: int, deed: DeedView) -> None:
 
 TAGLINE = (later("screens.tagline-1"), later("screens.tagline-2"))
 SHORT_TAGLINE = later("screens.tagline-short")
-LOGO_ROWS, WIDTH = 4, 30
+WIDTH = 30
 _LETTERS = ("█▀▀ ▄▀█ █▀█ █▀▀ ▄▀█ █▀▄▀█ █▀▀", "█▄▄ █▀█ █▀▀ █▄█ █▀█ █ ▀ █ ██▄")
 _SPELLED = ("", "C A P     G A M E")  # half blocks have no shape in ascii
 _CUT = "╲╱╲╱"

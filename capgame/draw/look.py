@@ -1,7 +1,7 @@
 """What the player's screen adds to a view: what is focused, picked, typed and still moving.
 
 A `ShiftView` says what the shift is; a `Look` says how this player looks at it just now. Both are frozen, and a
-picture is a function of the two. Shares of a movement are 0.0 to 1.0; `look.py` makes them.
+picture is a function of the two. Shares of a movement are 0.0 to 1.0.
 """
 
 from __future__ import annotations

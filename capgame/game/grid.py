@@ -11,7 +11,7 @@ from functools import lru_cache, partial
 from itertools import product
 
 from capgame.errors import BadInput, Problem, SimulationError, nearest
-from capgame.game.headless import run_level, script_of
+from capgame.game.headless import Choices, script_of
 from capgame.game.result import Result, brief
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
@@ -39,6 +39,10 @@ class Point:
     @property
     def chosen(self) -> dict[str, str]:
         return {name: value for name, value in self.knobs if value}
+
+    @property
+    def choices(self) -> Choices:
+        return Choices(self.offer, self.seed, tuple(self.chosen.items()), self.moves)
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +113,7 @@ def _knobs_of(level: Level, offer: str) -> dict[str, Knob]:
 
 def sweep(wanted: Sequence[Point], pool: Pool) -> Iterator[Swept]:
     """In their order, each as soon as it and those before it are known."""
-    runs = in_order(pool, (partial(_run, one.level.source, one.level.path, *_rest(one)) for one in wanted))
+    runs = in_order(pool, (partial(_run, one.level.source, one.level.path, one.choices, one.loads) for one in wanted))
     for point in wanted:
         with speaking(ENGLISH):  # why there is no result goes into a table for scripts
             try:
@@ -119,17 +123,11 @@ def sweep(wanted: Sequence[Point], pool: Pool) -> Iterator[Swept]:
         yield swept
 
 
-def _rest(point: Point) -> tuple[str, dict[str, str], str, tuple[str, ...], tuple[str, ...]]:
-    return point.offer, point.chosen, point.seed, point.moves, point.loads
-
-
-def _run(
-    source: str, path: str, offer: str, knobs: dict[str, str], seed: str, moves: tuple[str, ...], loads: tuple[str, ...]
-) -> Result:
+def _run(source: str, path: str, choices: Choices, loads: tuple[str, ...]) -> Result:
     for file in loads:  # a worker of Dask's is no child of ours
         load_once(file)
-    level = _open(_level(source, path), tuple(knobs))
-    return brief(run_level(level, strategy=offer, knobs=knobs, seed=seed, moves=moves).result)
+    level = _open(_level(source, path), tuple(dict(choices.knobs)))
+    return brief(choices.run(level).result)
 
 
 def _open(level: Level, knobs: tuple[str, ...]) -> Level:

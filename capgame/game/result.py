@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, fields, is_dataclass, replace
 from decimal import ROUND_FLOOR, ROUND_HALF_EVEN, Context, Decimal, DivisionByZero, InvalidOperation, Overflow
 from enum import Enum, StrEnum
 from functools import cache, lru_cache
+from itertools import accumulate
 from typing import Any, TypeAlias, TypeVar, cast, get_args, get_origin, get_type_hints
 
 from capgame.checkers.verdict import Kind
@@ -226,7 +227,7 @@ def _rounded(value: Decimal) -> int:
     return int(value.to_integral_value(ROUND_HALF_EVEN))
 
 
-# ── result
+# ── The result.
 
 FORMAT = "capgame-result-1"
 RULES = 6  # the version of everything that decides a score; a change makes older replays undecidable
@@ -408,6 +409,21 @@ class Result:
 def brief(result: Result) -> Result:
     """Without its lists, for whoever keeps many."""
     return replace(result, products=(), anomalies=(), refusals=(), timeline=(), digests=())
+
+
+def budgets_spent(result: Result) -> tuple[list[float], list[float]]:
+    """Which share of its budget uptime, and truth, had spent at the end of each second. What was not served in time
+    counts alike."""
+    prices: list[Number] = [0] * len(result.timeline)
+    for wrong in result.anomalies if prices else ():
+        prices[min(wrong.at_us // SECOND_US, len(prices) - 1)] += wrong.price
+    unserved = [row.offered - row.in_time for row in result.timeline]
+    return _shares(result.uptime, unserved), _shares(result.truth, prices)
+
+
+def _shares(half: Half, costs: Sequence[Number]) -> list[float]:
+    each = half.spent / half.budget / sum(costs) if half.budget and sum(costs) else 0
+    return [min(1000.0, each * so_far) for so_far in accumulate(costs)]  # 2^1000 is near the end of what a float holds
 
 
 def worst_of(products: Sequence[ProductResult]) -> int:

@@ -1,6 +1,6 @@
 """A recorded history from a file of any of the formats, recognized by what is in it.
 
-A format is one file in `formats/`, and one row here. What an unknown result means is the format's to say, and so is
+A format is one file beside this, and one row here. What an unknown result means is the format's to say, and so is
 what keys begin with: both differ between sources.
 """
 
@@ -77,7 +77,7 @@ def read(
 ) -> Recorded:
     """The history in a file. `name` is what messages call it. Raises BadInput.
 
-    `format_` is recognized, and all else is the source's own way (`source.py`, `values.py`, `_pair.py`)
+    `format_` is recognized, and all else is the source's own way (`source.py`, `values.py`, pairing below)
     unless the caller knows better: what keys begin with, whether values are [key value], whether a failed cas found
     another value, whether the lines are in order whatever they say, and what it means by its `operations`.
     """

@@ -308,7 +308,7 @@ def _option(option: Option) -> Shape:
     return {**shapes[option.kind], "description": option.help}
 
 
-# ── key
+# ── A key, and the types of its values.
 
 T = TypeVar("T")
 

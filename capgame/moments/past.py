@@ -7,12 +7,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from enum import Enum
 from functools import partial
-from itertools import accumulate, zip_longest
+from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from capgame.errors import BadInput
-from capgame.game.headless import run_level, script_of
-from capgame.game.result import LOST_SCORE_MOST, Half, Number, Result
+from capgame.game.headless import Choices, script_of
+from capgame.game.result import LOST_SCORE_MOST, Result, budgets_spent
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import Setting, choose
@@ -203,25 +203,15 @@ def _parted(old: Moves, new: Moves, now: int) -> int:
 
 
 def course_of(result: Result) -> list[Sample]:
-    """That of a run which nobody watched, at the end of each second. What was not served in time counts alike."""
-    prices: list[Number] = [0] * len(result.timeline)
-    for wrong in result.anomalies:
-        prices[min(wrong.at_us // SECOND_US, len(prices) - 1)] += wrong.price
-    unserved = _shares(result.uptime, [row.offered - row.in_time for row in result.timeline])
+    """That of a run which nobody watched, at the end of each second."""
     course = []
-    for row, uptime, truth in zip(result.timeline, unserved, _shares(result.truth, prices), strict=True):
+    for row, uptime, truth in zip(result.timeline, *budgets_spent(result), strict=True):
         score = round(2000 / (2**uptime + 2**truth))
         if max(uptime, truth) > 1:
             score = min(score, LOST_SCORE_MOST)
         left = round(1_000_000 * (1 - uptime)), round(1_000_000 * (1 - truth))
         course.append(Sample((row.second + 1) * SECOND_US, left[0], left[1], score))
     return course
-
-
-def _shares(half: Half, costs: Sequence[Number]) -> list[float]:
-    """Of its budget, how much was spent after each of these."""
-    each = half.spent / half.budget / sum(costs) if half.budget and sum(costs) else 0
-    return [min(1000.0, each * so_far) for so_far in accumulate(costs)]  # 2^1000 is near the end of what a float holds
 
 
 def show(course: Sequence[Sample]) -> str:
@@ -283,15 +273,12 @@ class Opponent(NamedTuple):
 # ── The best run of a level as a save keeps it: not its result, but all that it takes to play it again.
 
 
-class BestRun(NamedTuple):
+class KeptRun(NamedTuple):
     score: int
-    offer: str
-    night: str
-    knobs: tuple[tuple[str, str], ...]
-    moves: tuple[str, ...]  # "16s route eu n1"
+    choices: Choices
 
 
-def read_run(kept: dict[str, Any]) -> BestRun | None:
+def read_run(kept: dict[str, Any]) -> KeptRun | None:
     """What a save kept beside a course; None where something is missing, or is something else."""
     run, moves = kept.get("run"), read_moves(kept.get("moves"))
     if not isinstance(run, dict) or moves is None:
@@ -300,9 +287,4 @@ def read_run(kept: dict[str, Any]) -> BestRun | None:
     if not (isinstance(score, int) and isinstance(offer, str) and isinstance(night, str) and isinstance(knobs, dict)):
         return None
     lines = tuple(replace(move, at=at).line for at, move in moves)
-    return BestRun(score, offer, night, tuple((name, str(value)) for name, value in knobs.items()), lines)
-
-
-def play_again(level: Level, run: BestRun) -> Result:
-    """What it comes to today. Raises BadInput where the level has no such plan or moves any more."""
-    return run_level(level, strategy=run.offer, knobs=dict(run.knobs), seed=run.night, moves=run.moves).result
+    return KeptRun(score, Choices(offer, night, tuple((name, str(value)) for name, value in knobs.items()), lines))

@@ -307,7 +307,7 @@ def _rate(text: str, thing: str) -> int:
 # ── A fault of a script that may leave things to the night: the texts of its keys, to a `Fault` with its `Chance`.
 #
 # Theory: whatever a night may make of the texts is a plain fault, and has to be a sound one. So the reader of plain
-# faults (`fault.py`) is shown each alternative at its earliest and shortest, and its complaints are the author's to
+# faults is shown each alternative at its earliest and shortest, and its complaints are the author's to
 # hear.
 
 Plain = dict[str, str | Mapping[str, str]]

@@ -2,7 +2,7 @@
 
 Rules:
 1. A fault holds in [at, at + for); without `for`, until `end_all` (settle). Ends come before beginnings in an instant.
-2. Faults overlap: a link is down while any of them downs it; what they do to machines together is in `script.py`.
+2. Faults overlap: a link is down while any of them downs it; what they do to machines together is told further down.
 3. `leader`, `primary`, `holder`, `halves` and `majority` are answered once, when the fault begins, and the answer is
    recorded. Where nobody is the answer, the fault befalls nobody and is over.
 4. What only the strategy can do, a transfer or an old plan, is tried, and a refusal is recorded with its reason.

@@ -132,7 +132,7 @@ def _alone(text: str, thing: str, parse: Parse) -> int:
 
 # ── A fault as a script states it: when, what, and how it is announced.
 #
-# The words and their arguments are declared in `words.py`; what a cut's text means is in `cuts.py`.
+# The words and their arguments are declared in this file; what a cut's text means is in `cuts.py`.
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
     cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474RB6EG44PJAQ94003068T03HCWKFENT6A835EMG6WC800FEGCSBEJEJHZEF14CB51C2P
 
-    rules · length · how it is packed · what was played and what came of it (`code.py`) · checksum
+    rules · length · how it is packed · what was played and what came of it · checksum
 
 Rules:
 1. Crockford's base32, as in seeds: what looks alike is alike, case does not matter, and there is nothing in it that a

@@ -14,22 +14,22 @@ The last one is there if an address is known. Where that of a page that plays is
 from __future__ import annotations
 
 import json
+import math
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import accumulate
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import parse_qsl, unquote, urlencode, urlsplit
 
 from capgame.errors import BadInput, NotVerified, Problem, nearest, plain
-from capgame.game.result import Half, Number, Outcome, Result
+from capgame.game.result import Outcome, Result, budgets_spent
 from capgame.levels.level import Level
 from capgame.levels.value_types import read_slug
 from capgame.records.capreplay import Replay
 from capgame.records.code import TEXT_MAX, encode, is_code
-from capgame.values.units import SECOND_US, canonical
+from capgame.values.units import canonical
 from capgame.words import ENGLISH, later, say, speaking
 
 if TYPE_CHECKING:
@@ -56,9 +56,8 @@ _HEAD = re.compile(
 def told(result: Result, level: Level, home: str = "", site: str = "", went_back: bool | None = None) -> str:
     """`home` is where others get the game, and `site` where they can play it. Raises BadInput where the level is too
     large for a code."""
-    uptime, truth, seconds = result.uptime, result.truth, len(result.timeline)
-    unserved = _spark(uptime, ((row.second, row.offered - row.in_time) for row in result.timeline), seconds)
-    wrong = _spark(truth, ((one.at_us // SECOND_US, one.price) for one in result.anomalies), seconds)
+    uptime, truth = result.uptime, result.truth
+    unserved, wrong = map(_spark, budgets_spent(result))
     with speaking(ENGLISH):  # it is read back, by a game in any language
         ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back))
     code = encode(result, level, went_back)
@@ -96,13 +95,10 @@ def stars(won: int) -> str:
     return "★" * won + "☆" * (STARS_MOST - won)
 
 
-def _spark(half: Half, costs: Iterable[tuple[int, Number]], seconds: int) -> str:
+def _spark(spent: Sequence[float]) -> str:
     """What was left of a budget, from the first second to the last."""
-    spent = [0.0] * SPARKS
-    for second, cost in costs:
-        spent[min(SPARKS - 1, second * SPARKS // max(1, seconds))] += cost
-    share = half.spent / half.budget / (sum(spent) or 1) if half.budget else 0
-    left = (max(0.0, 1 - share * so_far) for so_far in accumulate(spent))
+    seconds = (math.ceil(len(spent) * step / SPARKS) for step in range(1, SPARKS + 1))  # that have passed at each
+    left = (max(0.0, 1 - spent[second - 1]) if second else 1 for second in seconds)
     return "".join(SPARK[round(each * (len(SPARK) - 1))] for each in left)
 
 

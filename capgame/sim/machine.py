@@ -263,7 +263,7 @@ def _hand_in(item: Item) -> None:
         home.node.receive(envelope)
 
 
-# ── machine
+# ── The machine.
 
 SYNC_US = 1_000  # a write to an SSD, forced out
 

@@ -20,8 +20,7 @@ its number, so it is one seat, and one right stays unused for ever. So do the ri
 or lied.
 And a "no" is as old as the answers that it rests on: what was added elsewhere while they travelled is not in it.
 
-Read `escrow.py` (the state of a stock), `escrow.py` (what a replica holds, and how it gets more), `escrow.py`
-(seats that are given back), then `escrow.py`.
+Its parts: the state of a stock; what a replica holds, and how it gets more; seats that are given back; the node.
 """
 
 from __future__ import annotations

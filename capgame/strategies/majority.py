@@ -4,7 +4,7 @@ After Attiya, Bar-Noy & Dolev 1995 (Sharing Memory Robustly in Message-Passing S
 Lynch & Shvartsman 1997: a version is a number and the name of the node that wrote it. How a wiped node comes back is
 after Michael, Ports, Sharma & Szekeres 2017 (Recovering Shared Objects Without Stable Storage).
 
-`majority.py` is the protocol, `majority.py` is rule 6.
+The protocol comes first, and rule 6 has the last part of this file.
 
 Rules:
 1. Any two majorities share a node, so whoever asks one hears of the newest version that another has stored.

@@ -24,7 +24,7 @@ from capgame.words import prose
 if TYPE_CHECKING:
     from capgame.game.result import Result
     from capgame.levels.acts import Career, Novelty
-    from capgame.moments.past import BestRun, Opponent
+    from capgame.moments.past import KeptRun, Opponent
     from capgame.records.deeds import Deed
     from capgame.telling.briefing_view import BriefingView
     from capgame.telling.home_view import DeedView, HomeView, LevelRecord
@@ -149,7 +149,7 @@ class Campaign:
         return _kept_course(self.progress, self.level.id)
 
     @property
-    def best_run(self) -> BestRun | None:
+    def best_run(self) -> KeptRun | None:
         """The one that is shown as the best of the level, if it can be played again."""
         return _kept_run(self.progress, self.level.id)
 
@@ -289,12 +289,12 @@ def _kept_course(progress: Progress, level: str) -> dict[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def _kept_run(progress: Progress, level: str) -> BestRun | None:
+def _kept_run(progress: Progress, level: str) -> KeptRun | None:
     """A course may be that of another run, where an older game played the best one."""
     from capgame.moments.past import read_run
 
     run, best = read_run(_kept_course(progress, level)), progress.best_run(level)
-    same = run and best and run[:3] == (best.score, best.offer, best.night)
+    same = run and best and (run.score, run.choices.offer, run.choices.seed) == (best.score, best.offer, best.night)
     return run if same else None
 
 

@@ -23,7 +23,7 @@ from capgame.game.headless import script_of
 from capgame.game.result import Result
 from capgame.game.setting import choose
 from capgame.levels.level import Level
-from capgame.moments.past import Past, Race, course_of, play_again
+from capgame.moments.past import Past, Race, course_of
 from capgame.records.capreplay import Replay
 from capgame.records.code import read
 from capgame.records.sharing import came
@@ -83,7 +83,7 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
 
     async def play_it(page: LongPageScreen) -> None:
         try:  # in a thread: the postmortems' process may be busy for long, and no frames wait here
-            result = await asyncio.to_thread(play_again, level, best)
+            result = (await asyncio.to_thread(best.choices.run, level)).result
         except BadInput:
             result = None
         if result is not None and result.score == best.score:
@@ -97,7 +97,9 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
 
     title = say("game.share-best")
     begins = CodeView(
-        title, CodeState.PLAYING, (say("game.best-was", score=best.score, offer=best.offer, night=best.night),)
+        title,
+        CodeState.PLAYING,
+        (say("game.best-was", score=best.score, offer=best.choices.offer, night=best.choices.seed),),
     )
     screen.app.push_screen(LongPageScreen(SHARED, title, partial(_page, begins), play_it))
 

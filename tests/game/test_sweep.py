@@ -90,7 +90,7 @@ def test_a_run_without_a_result_is_named(monkeypatch: pytest.MonkeyPatch, capsys
     def lose(*_: object, **__: object) -> None:
         raise Lost
 
-    monkeypatch.setattr("capgame.game.grid.run_level", lose)
+    monkeypatch.setattr("capgame.game.headless.run_level", lose)
     asked = ("--strategies", "raft", "--seeds", "1", "--jobs", "1", "--knob", "pre-vote=off")
     assert run(["sweep", str(SMALL), *asked]) == 3
     assert quote(

@@ -65,7 +65,7 @@ def test_every_folder_says_what_belongs_in_it() -> None:
 
 
 def test_what_a_readme_names_is_there() -> None:
-    """`score.py` stands in its folder or below, `sim/node.py` beside that, in the package or at the top."""
+    """`result.py` stands in its folder or below, `sim/node.py` beside that, in the package or at the top."""
     missing = []
     for readme in (path for path in tracked() if path.name == "README.md"):
         folder = readme.parent

@@ -17,7 +17,6 @@ from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.result import RULES, as_json
 from capgame.levels.catalogue import EARLIER, find, find_edition, shipped_folder
-from capgame.moments.past import play_again
 from capgame.playground.drafts import Drafts
 from capgame.records import progress as road
 from capgame.records.calendar import Kept, kept
@@ -158,7 +157,7 @@ def test_a_best_run_can_still_be_played_again() -> None:
     campaign = Campaign(find("two-rooms"), Progress(Path(__file__).parent / "85a7d0d" / "save"), tuple)
     best = campaign.best_run
     assert best is not None
-    assert play_again(campaign.level, best).score == best.score == 355
+    assert best.choices.run(campaign.level).result.score == best.score == 355
 
 
 def test_hollow_stars_and_puzzles_are_still_known() -> None:

@@ -103,7 +103,7 @@ class Time(NamedTuple):
     wall: int
 
 
-# ── store
+# ── The store.
 
 
 class Store(States):

@@ -183,7 +183,7 @@ class Noted(NamedTuple):
     turn: tuple[int, int]
 
 
-# ── shipping
+# ── Shipping.
 
 BATCH = 64  # entries in one message
 PACED = 8  # by how many entries a backup that catches up comes nearer at a beat, where work costs something

@@ -96,7 +96,7 @@ class Swap(NamedTuple):
     first: bool
 
 
-# ── store
+# ── The store.
 
 
 class Store(Part):

@@ -1,7 +1,6 @@
 """The leader: what it answers to clients, handing over (dissertation 3.10), and bringing back whose disk was wiped.
 
-Whom it sends what, and what is committed, is in `leader.py`; whether it still leads in `leader.py`; another set
-of voters in `leader.py`.
+Further down: whom it sends what and what is committed, whether it still leads, and another set of voters.
 """
 
 from __future__ import annotations
