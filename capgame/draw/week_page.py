@@ -223,6 +223,10 @@ def _against_par(night: Booking) -> str:
     return joined(say("week.par", cost=weeks.cost_told(night.cost), par=par), lost)
 
 
+def _told(debt: Debt, *, due: bool) -> str:
+    return say("week.due", debt=debt.told) if due else debt.told
+
+
 def _debts(debts: Sequence[Debt]) -> str:
     return "; ".join(phrase("{} ({})", debt.told, debt.fix) for debt in debts)
 
@@ -237,7 +241,10 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     _standing(sheet, week, record)
     sheet.air()
     sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
-    sheet.text("; ".join(debt.told for debt in week.debts), paint.fault, label=say("week.label.debts"))
+    sheet.text(
+        "; ".join(_told(debt, due=week.is_due(debt)) for debt in week.debts), paint.fault, label=say("week.label.debts")
+    )
+    sheet.text(say("week.ahead", count=week.choices_ahead), paint.text, label=say("week.label.ahead"))
     sheet.head(say("week.choose"), say("week.nights-left", count=weeks.NIGHTS - week.day))
     for place, name in enumerate(week.offers):
         top, marked = sheet.y, place == here
@@ -353,7 +360,7 @@ class NightTop(NamedTuple):
     """What a night has beside the view of a shift."""
 
     left: Cost  # of the two budgets
-    debts: tuple[Debt, ...]
+    debts: tuple[tuple[Debt, bool], ...]  # with whether each is due tonight
     weather: str
 
 
@@ -386,7 +393,11 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     weather = Span(night.weather, paint.unanswered)
     room = canvas.width - x - measure([weather]) - 4
     label = f"{say('week.top.debts')} "
-    ways = (_debts(night.debts), ", ".join(debt.fix for debt in night.debts))
+    debts = sorted(night.debts, key=lambda it: not it[1])
+    ways = (
+        "; ".join(phrase("{} ({})", _told(debt, due=due), debt.fix) for debt, due in debts),
+        ", ".join(say("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts),
+    )
     told = next((way for way in ways if width_of(label + way) <= room), ways[-1])
     if told:
         canvas.spans(x, y, Span(label, paint.fault, True), Span(clip(told, max(1, room - width_of(label))), paint.text))

@@ -25,7 +25,7 @@ from capgame.values.units import SECOND_US
 from capgame.week import Cost, Week, day_name
 from capgame.words import later, say
 
-CALM_US = 3 * SECOND_US  # for so long nothing has rung or been done: the night may hurry
+CALM_US = 6 * SECOND_US  # for so long nothing has rung or been done: one has seen what came of it
 
 
 class NightAttempt(Attempt):
@@ -80,7 +80,7 @@ class NightView(LiveView):
         seen = weeks.from_dusk(super()._whole(session), week.day)
         tally = standing(session, unprojected).live[weeks.ORDERS]
         left = Cost(int(tally.uptime.left), int(tally.truth.left))
-        self.top = NightTop(left, week.debts, " · ".join(_weather(week)))
+        self.top = NightTop(left, tuple((debt, week.is_due(debt)) for debt in week.debts), " · ".join(_weather(week)))
         return replace(seen, headline=self._headline(seen))
 
     def _headline(self, seen: ShiftView) -> Headline:
@@ -88,10 +88,15 @@ class NightView(LiveView):
         if not seen.now:
             told = (
                 say("week.dusk.primary", primary=week.tonight.aim.primary, seconds=_restart_s(week)),
+                *(say("week.dusk.async"),) * (week.night.troubles[0][1].sets == "async"),
                 *(say("week.dusk.fog"),) * week.tonight.fog,
                 *(say("week.dusk.sunday"),) * week.night.is_last,
             )
             return Headline(say("week.dusk", day=day_name(week.day).upper()), "you", " ".join(told))
+        node, until = week.tonight.booting
+        if until > seen.now and node == week.session.primary:
+            left = say("week.booting-is", node=node, seconds=-((seen.now - until) // SECOND_US))
+            return Headline(say("week.booting"), "you", left)
         if seen.headline.hopeless:
             return Headline(say("week.spent"), "calm", say("week.half"))
         return seen.headline
@@ -114,7 +119,7 @@ def _last_turn(session: Session) -> int:
 
 
 class NightPlayback(Playback):
-    """Between two pages a night hurries, once all is well again."""
+    """Between two pages a night hurries, once the last move has had its time. Any key slows it down."""
 
     def start(self) -> None:
         if not self._seen.view.now and self._attempt.live.paused:
@@ -122,10 +127,7 @@ class NightPlayback(Playback):
 
     def hurry(self) -> None:
         session = self._attempt.live.session
-        judges = [service.judge for service in session.services]
-        turns = [_last_turn(session), *(at for judge in judges for at in judge.meters.missed_at.values())]
-        turns += [charge.anomaly.at for judge in judges for charge in judge.charges[-1:]]
-        calm = session.now > max(turns) + CALM_US and not is_probed(session)
+        calm = session.now > _last_turn(session) + CALM_US and not is_probed(session)
         self._awake = self._awake and calm
         self._state.quiet = calm and not self._awake
         self._set_speed()

@@ -481,15 +481,15 @@ class NightScreen(ShiftScreen):
         self.app.push_screen(_runbook(rung[-1] if rung else ""))
 
     def action_loan(self) -> None:
-        """Asked for once, it says what it costs; twice, it is taken."""
+        """Asked for once, it says what it costs; twice, it is taken. With GPS clocks it costs nothing."""
         week = self.go.week
         if why := week.no_loan:
             self.orders.say(why, refused=True)
-        elif self._offered is not None and self._state.told is self._offered:
+        elif "time" in week.owned or (self._offered is not None and self._state.told is self._offered):
             week.submit(weeks.BORROW)
             self.go.save()
             self._state.told = None
-            self.orders.say(say("week.loan-taken"))
+            self.orders.say(say("week.loan-free" if "time" in week.owned else "week.loan-taken"))
         else:
             self.attempt.go(False)
             caps = (Suggestion("l", say("week.loan-yes")), Suggestion("esc", say("week.loan-no")))

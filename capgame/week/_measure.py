@@ -13,12 +13,24 @@ from functools import partial
 from statistics import mean
 from typing import Any
 
+from capgame import garbage
 from capgame.values.units import SECOND_US, sayable
 from capgame.week._desk import SHIPPED, aside, load_policy, play_week
 from capgame.week._mornings import IMPROVEMENTS, PAY
 from capgame.week._night import Moves
-from capgame.week._troubles import NEAREST, NIGHT_US, NIGHTS, SEMI_SYNC, SLOPPY, TROUBLES, Aim, dice, shuffled
-from capgame.week._week import Week
+from capgame.week._troubles import (
+    NEAREST,
+    NIGHT_US,
+    NIGHTS,
+    SEMI_SYNC,
+    SLOPPY,
+    TROUBLES,
+    Aim,
+    dice,
+    nights_of,
+    shuffled,
+)
+from capgame.week._week import Cost, Week
 
 Row = dict[str, Any]  # of one seed, as JSON has it
 
@@ -51,6 +63,7 @@ def measure(part: str, seed: str) -> Row:
     return {"part": part, "seed": seed, **{"worth": _worth, "check": _checked, "policies": _played}[part](seed)}
 
 
+@garbage.ignored()
 def _checked(seed: str) -> Row:
     week, nights = Week(seed), []
     while not week.over:
@@ -63,12 +76,12 @@ def _checked(seed: str) -> Row:
             timed[AGAIN] = tuple(
                 (at - week.booked[-1].paged + tonight.paged, move) for at, move in week.booked[-1].moves
             )
-        tried = {name: aside(week, partial(_wins, moves)) for name, moves in timed.items()}
+        tried = {name: aside(week, partial(_cost, moves)) for name, moves in timed.items()}
         safe, *others = tonight.plays
-        ways = [aside(week, partial(_wins, moves)) for moves in others]
+        ways = [aside(week, partial(_cost, moves)) for moves in others]
         week.play(safe)
         night = week.end()
-        nights.append({"troubles": night.troubles, "ways": [night.won, *ways], "cost": night.cost, "tried": tried})
+        nights.append({"troubles": night.troubles, "ways": [night.cost, *ways], "tried": tried})
     return {"nights": nights}
 
 
@@ -99,22 +112,33 @@ def _told(week: Week) -> Row:
     }
 
 
-def _wins(moves: Moves, week: Week) -> bool:
+def _cost(moves: Moves, week: Week) -> Cost:
     for second in range(week.tonight.now, NIGHT_US, SECOND_US):  # most are lost early, and given up then
         week.play(tuple(move for move in moves if second <= move[0] < second + SECOND_US), second + SECOND_US)
         if not week.cost().within(week.night.par):
-            return False
-    return week.end().won
+            return week.cost()
+    return week.end().cost
+
+
+def _verdicts(row: Row) -> list[Row]:
+    """The nights of a check, with whether each cost is within par."""
+    return [
+        {
+            "ways": [Cost(*cost).within(night.par) for cost in found["ways"]],
+            "tried": {name: Cost(*cost).within(night.par) for name, cost in found["tried"].items()},
+        }
+        for found, night in zip(row["nights"], nights_of(row["seed"]), strict=False)
+    ]
 
 
 def is_fit(row: Row) -> bool:
     """For a date: every night can be won without an improvement, and none by doing nothing."""
-    return len(row["nights"]) == NIGHTS and all(any(it["ways"]) and not it["tried"][ALONE] for it in row["nights"])
+    return len(row["nights"]) == NIGHTS and all(any(it["ways"]) and not it["tried"][ALONE] for it in _verdicts(row))
 
 
 def summary(rows: Sequence[Row]) -> Row:
     checks, played, weighed = ([row for row in rows if row["part"] == part] for part in ("check", "policies", "worth"))
-    nights = [night for row in checks for night in row["nights"]]
+    nights = [night for row in checks for night in _verdicts(row)]
     tried = Counter(name for night in nights for name in night["tried"])
     won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
     return {

@@ -52,6 +52,7 @@ NOTICE_US, PAGER_US = 3 * SECOND_US, 3 * SECOND_US // 2  # until the pager rings
 ENDED_US = 10 * SECOND_US  # until an improvement has ended a trouble
 ROUND_US = SECOND_US // 2  # between two looks of whatever works by itself
 FIBER, SNAPSHOTS = 4, 3  # times less lag, and less of the log to replay
+EXCUSED = 6  # wrong answers that par allows for each clock that is off at dusk: the budget pays for them, not the night
 CRAWL = "500"  # times slower is a machine whose repair is overdue
 
 Moves = tuple[tuple[int, str], ...]  # as they are written, with their instants from dusk
@@ -149,6 +150,9 @@ class Tonight:
         self._missing: tuple[str, ...] = ()
         self._query: Fault | None = None  # a runaway one, which slows whoever is primary
         self._standing = [debt.fix for debt in debts_of(session.profiles)]
+        excused = EXCUSED * sum(fix.startswith(CLOCK) for fix in self._standing)
+        self.par = tuple((uptime, truth + excused) for uptime, truth in night.par)
+        self.booting = ("", 0)  # the machine that was restarted last, and until when it replays its log
         self._due: dict[str, Fault] = {}  # what a debt has broken, by the move that ends it
         session.open_night(more=MORE * (night.is_last + ("colleague" in owned)), fog=self.fog)
         session.orders.cluster.turn("failover", "auto" if "robot" in owned else "manual")
@@ -283,6 +287,7 @@ class Tonight:
 
     def _done(self, move: Move) -> None:
         if move.verb == "restart" and self.now < NIGHT_US:
+            self.booting = move.args[0], self.now + self.boot_us
             self._add({"pause": move.args[0]}, self.now + 1, min(self.boot_us, NIGHT_US + MORNING_US - self.now))
         if self._query and move.text == f"restart {self._query.target}":
             self._session.nemesis.lift(self._query)

@@ -154,8 +154,7 @@ _TABLE = (
 )  # fmt: skip
 TROUBLES = {trouble.id: trouble for trouble in _TABLE}
 ANSWERS = ("promote", "restart", "fail-over", "route", "offload", "drain", "detour")
-# These share their safe play, so no two come in a row. Monday is one of the first two.
-RESTARTS = ("restart", "fail-over", "offload")
+RESTARTS = ("restart", "fail-over", "offload")  # share their safe play
 SECONDS = ("clock", "tune")  # on Sunday
 
 
@@ -217,7 +216,7 @@ class Night(NamedTuple):
 def nights_of(seed: str) -> tuple[Night, ...]:
     draw, half = dice(seed, "nights"), SECOND_US // 2
     order = shuffled(draw, ANSWERS)
-    while order[0] not in RESTARTS[:2] or any({*pair} <= {*RESTARTS} for pair in pairwise(order)):
+    while not _is_a_week(order):
         order = shuffled(draw, ANSWERS)
     second = pick(draw, SECONDS if order[-1] in ("offload", "restart") else SECONDS[:1])  # `other` is not needed
     foggy, nights = shuffled(draw, range(1, NIGHTS))[:FOGGY], []
@@ -238,6 +237,13 @@ def nights_of(seed: str) -> tuple[Night, ...]:
             )
         )
     return tuple(nights)
+
+
+def _is_a_week(answers: Sequence[str]) -> bool:
+    """It opens with the plainest choice, and ends with one, when one knows what is left. No safe play comes twice
+    in a row."""
+    apart = not any({*pair} <= {*RESTARTS} for pair in pairwise(answers))
+    return apart and answers[0] in RESTARTS[:2] and answers[-1] in (*RESTARTS, "route")
 
 
 def machines() -> list[str]:

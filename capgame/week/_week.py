@@ -150,6 +150,15 @@ class Week:
     def debts(self) -> tuple[Debt, ...]:
         return self.tonight.debts if self.by_night else self.booked[-1].debts if self.booked else ()
 
+    def is_due(self, debt: Debt) -> bool:
+        """Whether it may be called in on the night that is on, or comes next."""
+        return not self.over and debt.kind != CLOCK and debt.node in self.night.calls
+
+    @property
+    def choices_ahead(self) -> int:
+        """How many of the nights to come have a safe and a fast play."""
+        return sum(len(night.par) > 1 for night in nights_of(self.seed)[self.day :])
+
     @property
     def moves(self) -> Moves:
         """Tonight's."""
@@ -254,7 +263,7 @@ class Week:
             paged=tonight.paged,
             moves=moves,
             cost=self.cost()._replace(split=len(split)),
-            par=tonight.night.par,
+            par=tonight.par,
             served=sum(rightly),
             offered=len(rightly),
             holds=session.tally.holds,
