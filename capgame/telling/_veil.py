@@ -51,7 +51,7 @@ class Veil:
     def group(self, group: GroupView) -> GroupView:
         """Customers know whether they were answered, but not why not; in fog, nor whether the answer was right."""
         if self.fog:
-            group = replace(group, ok=group.ok + group.wrong, wrong=0)
+            group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
         return replace(group, why="", cut_off=False) if self.hides_reasons else group
 
     def line(self, line: LogLine, told_at: int) -> LogLine | None:
