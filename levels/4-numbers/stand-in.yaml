@@ -37,7 +37,7 @@ causes:
     clients: {hub: 2.8/s, valley: 7.7/s}
   sagging:
     was: The line was just slow. The money the valley had requested was still on its way.
-    clients: {valley: 9.6/s}
+    clients: {valley: 9/s}
 
 faults:
   - at: 13s..15s
@@ -62,7 +62,7 @@ score:
   truth: 97%
   prices: {stale-read: 0.01, overdraft: 12}
   contracts: [money-conserved]
-  stars: [700, 800]
+  stars: [700, 825]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth >= 99%, counts.overdraft is 0]}
@@ -90,12 +90,12 @@ plays:
     strategy: escrow
     moves:
       - page 1 + 2s probe b1 if landslide or early or payday
-      - page 1 + 4s tune stand-in-limit 675 if landslide
-      - page 1 + 4s tune stand-in-limit 425 if early
-      - page 1 + 4s tune stand-in-limit 325 if payday
+      - page 1 + 2s tune stand-in-limit 675 if landslide
+      - page 1 + 2s tune stand-in-limit 475 if early
+      - page 1 + 2s tune stand-in-limit 350 if payday
       - page 1 + 2s rebalance n1 b1 200 if sagging
-      - page 1 + 3s rebalance n2 b1 200 if sagging
-      - page 1 + 4s rebalance n3 b1 200 if sagging
+      - page 1 + 2s rebalance n2 b1 200 if sagging
+      - page 1 + 2s rebalance n3 b1 200 if sagging
     expect: [stars is 3, counts.overdraft < 5]
 lesson: {without: [tune]}
 
@@ -105,7 +105,7 @@ hints:
     The limit is per account. Add up the shares on n1 through n3 and halve the total. Then subtract the town's
     withdrawals: about 100 times the hub's customers per second.
   - >
-    Line cut: `tune stand-in-limit 675` (425 if the hub's shares are already low, 325 if the town is busy). Just slow:
+    Line cut: `tune stand-in-limit 675` (475 if the hub's shares are already low, 350 if the town is busy). Just slow:
     skip the limit, `rebalance n1 b1 200`, and repeat for n2 and n3.
 
 debrief:

@@ -8,14 +8,14 @@ teaches: >
   Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
   own.
 story: >
-  There are 330 seats for a band's latest farewell tour, and each continent has 110 to sell. Tickets go on sale at 0:30,
-  and nobody knows where the fans will show up. What do you say to two people who bought the same seat?
+  There are 330 seats for a band's latest farewell tour, and each continent has 110 to sell. The rush runs from 0:30 to
+  0:55, wherever it hits, and one fan club has its own sale. What do you say to two people who bought the same seat?
 
 cluster:
   regions:
-    us: {nodes: n1, clients: 1.2/s}
-    eu: {nodes: n2, clients: {0s: 0.4/s, 30s: 7/s, 65s: 0.4/s}}
-    ap: {nodes: n3, clients: 0.3/s}
+    us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 7/s}}
+    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 6/s, 55s: 0.3/s, 72s: 7/s}}
+    ap: {nodes: n3, clients: {0s: 0.3/s, 72s: 7/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -25,34 +25,47 @@ strategies:
 
 workload: {kind: tickets, seats: 330, reserve: 100%}
 deadline: 300ms
-duration: 70s
+duration: 77s
 seed: BAND
 
 causes:
-  europe: {was: The fans were in Europe.}
+  europe: {was: "The rush was in Europe, and America's fan club needed more than its share too."}
   asia:
-    was: The fans were in Asia.
-    clients: {us: 0.3/s, eu: 1.2/s, ap: {0s: 0.4/s, 30s: 7/s, 65s: 0.4/s}}
+    was: The rush was in Asia, and Europe's small fan club had seats to spare.
+    clients:
+      us: {0s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 50s: 2/s, 70s: 0.3/s, 72s: 7/s}
+      ap: {0s: 0.3/s, 30s: 9.4/s, 55s: 0.3/s, 72s: 7/s}
   america:
-    was: The fans were in America.
-    clients: {us: {0s: 0.4/s, 30s: 6.8/s, 65s: 0.4/s}, eu: 0.3/s, ap: 0.7/s}
+    was: The rush was in America, but Asia's fan club was even bigger.
+    clients:
+      us: {0s: 0.3/s, 30s: 3.6/s, 55s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 72s: 7/s}
+      ap: {0s: 0.3/s, 50s: 7.5/s, 70s: 0.3/s, 72s: 7/s}
   both:
-    was: The fans were split between Europe and Asia. America barely noticed.
-    clients: {us: 0.1/s, eu: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}, ap: {0s: 0.4/s, 30s: 4.6/s, 65s: 0.4/s}}
+    was: The rush was split between Europe and Asia, and America's small fan club had seats to spare.
+    clients:
+      us: {0s: 0.3/s, 50s: 1/s, 70s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 30s: 5.2/s, 55s: 0.3/s, 72s: 7/s}
+      ap: {0s: 0.3/s, 30s: 5.2/s, 55s: 0.3/s, 72s: 7/s}
 
 pages:
   - {at: 19s..21s, say: "Storm warning: in 20 s, every cable could go down for half a minute."}
-  - {at: 31s, say: "Tickets are on sale, and fans are pouring in. The storm hits in ten seconds."}
+  - {at: 31s, if: europe, say: "Tickets are on sale. The storm hits in ten seconds, and America's fan club wants 120 seats from 0:50 on."}
+  - {at: 31s, if: asia, say: "Tickets are on sale. The storm hits in ten seconds, and Europe's fan club wants 40 seats from 0:50 on."}
+  - {at: 31s, if: america, say: "Tickets are on sale. The storm hits in ten seconds, and Asia's fan club wants 150 seats from 0:50 on."}
+  - {at: 31s, if: both, say: "Tickets are on sale. The storm hits in ten seconds, and America's fan club wants 20 seats from 0:50 on."}
+  - {at: 72s, say: "The cables are back, and the whole world wants the last few seats."}
 faults:
-  - {at: 41s..44s, for: 28s..30s, cut: us | eu | ap, say: Each continent is on its own now.}
+  - {at: 41s..42s, for: 28s..29s, cut: us | eu | ap, say: Each continent is on its own now.}
 
-moves: {budget: 3, allow: [rebalance], from: page}
+moves: {budget: 2, allow: [rebalance], from: page}
 
 score:
-  uptime: 76%
+  uptime: 91%
   prices: {oversold: 40}
   contracts: [no-oversell]
-  stars: [700, 800]
+  stars: [750, 890]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
@@ -61,7 +74,11 @@ plays:
     strategy: crdt
     expect: [outcome is lost, uptime >= 99%, counts.oversold >= 5, contracts.no-oversell is broken]
   - {name: when the storm is there, strategy: escrow, moves: [page 3 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
-  - {name: from one only, strategy: escrow, moves: [page 2 + 3s rebalance n3 n2 85], expect: [stars < 3]}
+  - {name: everything to the rush, strategy: escrow, moves: [page 2 + 2s rebalance n3 n2 90], expect: [stars < 3]}
+  - name: and the fan club's seats too
+    strategy: escrow
+    moves: [page 2 + 2s rebalance n3 n2 80, page 2 + 3s rebalance n1 n2 70]
+    expect: [outcome is lost]
   - name: bet on Europe before the sale opens
     strategy: escrow
     cause: asia
@@ -70,31 +87,31 @@ plays:
   - name: reference
     strategy: escrow
     moves:
-      - page 2 + 3s rebalance n3 n2 85 if europe
-      - page 2 + 4s rebalance n1 n2 30 if europe
-      - page 2 + 3s rebalance n1 n3 85 if asia
-      - page 2 + 4s rebalance n2 n3 30 if asia
-      - page 2 + 3s rebalance n2 n1 85 if america
-      - page 2 + 4s rebalance n3 n1 65 if america
-      - page 2 + 3s rebalance n1 n2 50 if both
-      - page 2 + 4s rebalance n1 n3 50 if both
+      - page 2 + 3s rebalance n3 n2 60 if europe
+      - page 2 + 4s rebalance n3 n1 28 if europe
+      - page 2 + 3s rebalance n1 n3 88 if asia
+      - page 2 + 4s rebalance n2 n3 50 if asia
+      - page 2 + 3s rebalance n2 n3 68 if america
+      - page 2 + 4s rebalance n2 n1 18 if america
+      - page 2 + 3s rebalance n1 n2 36 if both
+      - page 2 + 4s rebalance n1 n3 36 if both
     expect: [stars is 3, truth is 100%]
 lesson: {without: [rebalance]}
 
 hints:
   - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
   - >
-    Once the sale starts, compare customers per second on the map and see whose share is shrinking. You can't move seats
-    after the cables go down.
+    The rush needs its customers per second times the seconds left until 0:55. The fan club needs what it asked for.
+    Everyone needs a dozen more for walk-ins. You can't move seats after the cables go down.
   - >
-    Move seats to the crowd. If the fans are in eu, `rebalance n3 n2 85` and `rebalance n1 n2 30`. Same idea for us or
-    ap. If two continents are busy, give each 50 from the third.
+    Rush in eu, club in us: `rebalance n3 n2 60` and `rebalance n3 n1 28`. If the club is small, take the seats it won't
+    need. If it's bigger than the rush, give it the most.
 
 debrief:
   aha: >
     No machine can count to 330 alone, but each can count to 110. Selling only its own seats kept each one within the
     limit, cable or no cable. You just had to decide who got how many, after you knew where the buyers were but before
-    the cables went down.
+    the cables went down. The crowd you can see isn't the only one coming.
   ask: Which of your limits could be split into shares? If one ran low, who would notice in time?
   sources:
     - "O'Neil 1986: The escrow transactional method"

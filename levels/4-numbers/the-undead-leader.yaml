@@ -9,8 +9,8 @@ teaches: >
   short leases are safe.
 story: >
   Robots pay the bills overnight. Each drawer has a lock so nothing gets paid twice, and the ledger records whatever
-  it's told. A lock is released 8 s after its holder dies. But some holders are only napping. What happens when they
-  wake up?
+  it's told. A job takes 300 ms, and a lock is released 8 s after its holder dies. But some holders are only napping.
+  What happens when they wake up?
 
 cluster:
   regions:
@@ -22,37 +22,44 @@ strategies:
   raft: {leader: n1, ttl: 8s}
 
 workload: {kind: lock, work: 100%, locks: 4, hold: 300ms}
-deadline: 2s
+deadline: 1500ms
 duration: 72s
 seed: OWL
 
 causes:
-  robots: {was: "It was the robots every time: two dozed off, and two died."}
+  robots:
+    was: "It was the robots every time: two dozed off, and a whole batch died."
+    clients: {dc: 8.5/s}
   leader: {was: "The second quiet robot was waiting on n1, which was too slow to lead but kept sending heartbeats."}
   ledger:
     was: The second quiet robot was waiting on the ledger, which was hung.
-    clients: {dc: {0s: 7/s, 36s: 5/s, 52s: 8/s}}
+    clients: {dc: 5/s}
   successor: {was: "The second quiet robot was waiting on n2, which had taken over as leader and then slowed down."}
 
 faults:
   - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}
   - {at: fault 1 + 19s..20s, crash: holder, say: A robot just died. It was holding a lock.}
   - {at: fault 1 + 28s..30s, for: 12s..13s, pause: holder, if: robots, say: Another one has gone quiet while holding a lock.}
-  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot just died.}
+  - {at: fault 1 + 46s..47s, crash: holder, say: Another robot just died. More of them may have the same bad battery.}
   - {at: fault 3 + 0s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another one has gone quiet while holding a lock.}
-  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another one has gone quiet while holding a lock.}
+  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 100ms, say: Another one has gone quiet while holding a lock.}
   - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
   - {at: fault 3 + 0s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: Another one has gone quiet while holding a lock.}
+  - {at: fault 4 + 3s, crash: holder, unseen: 1s, if: robots or leader or successor}
+  - {at: fault 4 + 6s, crash: holder, unseen: 1s, if: robots or leader or successor}
+  - {at: fault 4 + 9s, crash: holder, unseen: 1s, if: robots or leader or successor}
+  - {at: fault 4 + 11s, crash: holder, unseen: 1s, if: robots}
+  - {at: fault 3 + 14s, crash: holder, unseen: 1s, if: robots}
 pages:
   - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks its bill, but not the clock."}
 
-moves: {budget: 5, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
+moves: {budget: 3, refill: 8s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
 score:
-  uptime: 80%
+  uptime: 79%
   truth: 98%
   prices: {double-execution: 12}
-  stars: [700, 800]
+  stars: [700, 812]
 
 plays:
   - {name: idle, expect: [outcome is lost, counts.double-execution >= 2]}
@@ -71,10 +78,14 @@ plays:
     cause: ledger
     moves: [page 1 + 4s tune fencing on, page 1 + 6s tune ttl 1s, page 4 + 3s transfer n2]
     expect: [outcome is lost]
+  - name: a lease with room to spare
+    cause: leader
+    moves: [page 1 + 2s tune fencing on, page 1 + 2s tune ttl 1s, page 4 + 2s transfer n2, page 4 + 5s drain n1]
+    expect: [stars is 2]
   - name: reference
     moves:
-      - page 1 + 3s tune fencing on
-      - page 1 + 4s tune ttl 1s
+      - page 1 + 2s tune fencing on
+      - page 1 + 2s tune ttl 300ms
       - page 4 + 2s probe n1 if leader
       - page 4 + 3s transfer n2 if leader
       - page 4 + 3s drain n1 if leader
@@ -90,8 +101,8 @@ hints:
     an old key from a new one?
   - When a robot goes quiet, look at the locks. Is it asleep, or is it waiting on a machine? Probe the leader.
   - >
-    `tune fencing on` makes the ledger reject old tokens, so `tune ttl 1s` is safe. If the ledger hangs, `restart r1`.
-    If the leader is slow, `transfer n3` and drain the old one.
+    `tune fencing on` makes the ledger reject old tokens, so a lease as short as one job is safe: `tune ttl 300ms`. If
+    the ledger hangs, `restart r1`. If the leader is slow, `transfer n3` and drain the old one.
 
 debrief:
   aha: >

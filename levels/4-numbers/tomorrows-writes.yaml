@@ -29,7 +29,9 @@ seed: OWL
 causes:
   ahead: {was: "n2's clock jumped 45 s ahead. Later, n3's fell behind."}
   server: {was: "n2's time server was 30 s behind, so resetting the clock didn't help. Later, n3 jumped ahead."}
-  behind: {was: "n1's clock fell behind, which left nothing to clean up. Later, n3's jumped ahead."}
+  behind:
+    was: "n1's clock fell behind, which left nothing to clean up. Later, n3's jumped ahead."
+    clients: {us: 7/s}
   outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later, n1 fell behind."}
 
 faults:
@@ -41,13 +43,13 @@ faults:
   - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: 'Another customer: "My new address disappears as soon as I save it."'}
 
-moves: {budget: 4, allow: [probe, clock, reconcile, repair, fence, route], from: page}
+moves: {budget: 3, refill: 14s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
 
 score:
   uptime: 90%
   truth: 95%
   prices: {lost-write: 1, stale-read: 0.4}
-  stars: [700, 800]
+  stars: [700, 855]
 
 plays:
   - {name: idle, expect: [outcome is lost, uptime is 100%, counts.lost-write >= 10]}
@@ -68,27 +70,28 @@ plays:
     cause: server
     moves: [page 1 + 4s clock n2, page 2 + 4s clock n3, page 2 + 6s reconcile all lww]
     expect: [stars < 3]
+  - name: probe everything, clean up later
+    moves: [page 1 + 2s probe n1, page 1 + 3s probe n2, page 1 + 4s clock n2, page 1 + 16s reconcile all lww, page 2 + 3s clock n3]
+    expect: [stars < 3]
   - name: reference
     moves:
-      - page 1 + 2s probe n2 if ahead or server
-      - page 1 + 2s probe n1 if behind or outvoted
-      - page 2 + 2s probe n3 if ahead or server or behind
-      - page 1 + 3s clock n2 if ahead or server
-      - page 1 + 3s clock n1 if behind or outvoted
-      - page 1 + 4s clock n3 if outvoted
-      - page 1 + 4s route eu n1 if server
-      - page 1 + 5s reconcile all lww if ahead or outvoted
-      - page 2 + 3s clock n3 if ahead or server or behind
-      - page 2 + 3s clock n1 if outvoted
-      - page 2 + 5s reconcile all lww if server or behind
+      - page 1 + 2s probe n2 if server
+      - page 1 + 2s clock n2 if ahead
+      - page 1 + 2s clock n1 if behind or outvoted
+      - page 1 + 2s clock n3 if outvoted
+      - page 1 + 3s route eu n1 if server
+      - page 1 + 3s reconcile all lww if ahead or outvoted
+      - page 2 + 2s clock n3 if ahead or server or behind
+      - page 2 + 2s clock n1 if outvoted
+      - page 2 + 3s reconcile all lww if server or behind
     expect: [stars is 3]
 lesson: {without: [reconcile]}
 
 hints:
   - Everyone gets a response, but a lot of them are wrong. How does a replica decide which of two versions to keep?
   - >
-    See whose customers are losing writes, and check clocks with `probe`. If a fast clock stamps a 0:16 write as 1:01,
-    nothing can beat it until then.
+    See whose customers are losing writes before you spend a `probe`. A slow clock hurts its own customers, and a fast
+    one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then.
   - >
     Fix each bad clock, e.g., `clock n2`. If it was ahead, follow up with `reconcile all lww` to restamp its writes. If
     the time server is to blame, send that node's customers elsewhere: `route eu n1`.

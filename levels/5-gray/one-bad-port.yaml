@@ -9,7 +9,8 @@ teaches: >
   Check-quorum forces out a leader that can't lead. Each covers the other's blind spot.
 story: >
   Five machines hold the config for everything else. A port on their switch fails, but only partly. Traffic still gets
-  through, and all five lights are green, yet nobody can get their config. Who do you blame when nothing is down?
+  through, and all five lights are green, yet nobody can get their config. You have time for two moves. Who do you blame when nothing
+  is down?
 
 cluster:
   regions:
@@ -43,18 +44,17 @@ faults:
   - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. The maintenance crew made n4 the leader.}
   - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", unseen: 12s, if: flapping or slow, say: The complaints are back. So much for the new port.}
   - {at: fault 1 + 45s, for: 28s, crash: n5, unseen: 12s, if: flapping or slow}
-  - {at: fault 1 + 5s, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 1s, say: "Config is arriving late or not at all, but all five lights are green."}
-  - {at: fault 1 + 4s, for: 38s, link: "n3 <-> *", delay: 40ms, unseen: 12s, if: slow, say: "Config is arriving late or not at all, but all five lights are green."}
+  - {at: fault 1 + 5500ms, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
+  - {at: fault 1 + 5500ms, for: 36s, link: "n3 <-> *", delay: 70ms, unseen: 12s, if: slow, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, but all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n2 -/- [n4 n5]", unseen: 14s, if: restless, page: 4s}
-  - {at: fault 1 + 45s, link: "n4 <-> *", delay: 35ms, unseen: 12s, if: deaf or restless, say: The complaints are back. So much for the new port.}
+  - {at: fault 1 + 45s, link: "n4 <-> *", delay: 70ms, unseen: 12s, if: deaf or restless, page: 500ms, say: The complaints are back. So much for the new port.}
 
-moves: {budget: 5, allow: [probe, tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
+moves: {budget: 2, refill: 14s, allow: [probe, tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
 
 score:
-  uptime: 81%
+  uptime: 77%
   prices: {stale-read: 3, lost-write: 10}
-  stars: [700, 800]
+  stars: [720, 846]
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 99%]}
@@ -66,8 +66,8 @@ plays:
   - {name: "tempting, somebody else", moves: [page 1 + 4s transfer n2], expect: [outcome is lost]}
   - {name: off and on again, moves: [page 1 + 4s restart n4], expect: [outcome is lost]}
   - name: one hole at a time
-    moves: [page 1 + 4s tune pre-vote on, page 1 + 6s transfer n3, page 3 + 4s tune check-quorum on]
-    expect: [outcome is won]
+    moves: [page 1 + 4s tune pre-vote on, page 3 + 2s tune check-quorum on]
+    expect: [stars is 2]
   - name: both knobs against a slow port
     cause: slow
     moves: [page 1 + 4s tune pre-vote on, page 1 + 5s tune check-quorum on]
@@ -75,31 +75,25 @@ plays:
   - {name: pre-vote against a deaf leader, cause: deaf, moves: [page 1 + 4s tune pre-vote on], expect: [outcome is lost]}
   - name: reference
     moves:
-      - page 1 + 2s probe n4 if flapping
-      - page 1 + 2s probe n1 if restless
-      - page 1 + 2s probe n3 if slow
-      - page 3 + 2s probe n4 if flapping or slow or restless
-      - page 1 + 4s tune pre-vote on if flapping
-      - page 1 + 3s tune pre-vote on if restless
-      - page 1 + 5s tune check-quorum on if flapping
-      - page 1 + 4s drain n1 if restless
-      - page 1 + 7s transfer n3 if flapping or restless
+      - page 1 + 2s tune pre-vote on if flapping or restless
       - page 1 + 2s tune check-quorum on if deaf
-      - page 1 + 3s drain n3 if deaf
-      - page 1 + 3s transfer n1 if slow
-      - page 3 + 3s tune check-quorum on if slow
-      - page 3 + 3s transfer n2 if deaf or restless
+      - page 1 + 2s transfer n1 if slow
+      - page 1 + 2s drain n1 if restless
+      - page 1 + 2s drain n3 if deaf or slow
+      - page 1 + 18s tune check-quorum on if flapping or slow
+      - page 3 + 2s transfer n2 if deaf or restless
+      - page 3 + 2s drain n4 if deaf or restless
     expect: [stars is 3, "page 3 + 25s served(dc, 12s) >= 99%"]
 lesson: {without: [tune]}
 
 hints:
   - Watch the terms. If they're climbing, who keeps calling elections, and can it win? If not, look at the leader's links.
   - >-
-    Probe the leader to see who it can hear. If it can't hear a majority, it should step down. If it hears everyone
-    late, it never will.
+    A leader that can't hear a majority answers nobody. A slow one answers late. Read the symptoms and you can skip the
+    probe, which leaves you a move for the customers stuck on the bad port.
   - >
-    Terms climbing: `tune pre-vote on`. Leader has no majority: `tune check-quorum on`. Leader is slow or poorly
-    connected: hand off, e.g., `transfer n2`. Drain any node that keeps rejecting requests.
+    Terms climbing: `tune pre-vote on`. No answers: `tune check-quorum on`. Late answers: hand off, e.g., `transfer n2`.
+    Then drain the bad node. While it's quiet, turn on check-quorum if it's still off.
 
 debrief:
   aha: >

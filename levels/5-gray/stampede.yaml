@@ -13,7 +13,7 @@ story: >
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 n4 n5, clients: 30/s}
+    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 44s: 65/s, 52s: 30/s}}
   rtt: {inside: 2ms}
   capacity: 60/s
   queue: 1s
@@ -24,7 +24,7 @@ strategies:
 
 workload: {kind: bank, deposit: 40%, withdraw: 30%, balance: 30%, accounts: 50, retry: 3}
 deadline: {read: 150ms, write: 200ms}
-duration: 56s
+duration: 62s
 seed: OWL
 
 causes:
@@ -49,21 +49,22 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
-  - {at: fault 1 + 16s, say: "Support wants to know if it's over. For every customer, that is."}
+  - {at: 40s, say: "Marketing just emailed everyone an apology. Expect 65 requests a second from 0:44 to 0:52. A primary can handle 60."}
+  - {at: 52s, say: "The rush is over. Support wants to know if the outage is too. For every customer, that is."}
 
-moves: {budget: 6, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 6, refill: 15s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 60%
+  uptime: 45%
   prices: {lost-write: 8}
   contracts: [money-conserved]
-  stars: [700, 800]
+  stars: [700, 833]
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
   - name: tempting, a part for everybody
     strategy: escrow
-    expect: [outcome is lost, uptime >= 95%, contracts.money-conserved is broken]
+    expect: [outcome is lost, uptime >= 70%, contracts.money-conserved is broken]
   - {name: "tempting, off and on again", moves: [page 1 + 4s restart n1], expect: [outcome is lost]}
   - {name: only fewer customers, moves: [page 1 + 4s shed dc 80, page 1 + 10s shed dc 0], expect: [outcome is lost]}
   - {name: only one copy at a time, moves: [page 1 + 4s tune resync-slots 1], expect: [outcome is lost]}
@@ -73,20 +74,27 @@ plays:
     cause: hot
     moves: [page 1 + 4s tune resync-slots 1, page 1 + 5s shed dc 80, page 1 + 10s shed dc 0]
     expect: [outcome is lost]
+  - name: let the rush in
+    moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0]
+    expect: [stars < 3]
+  - name: shed just enough on paper
+    moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0, page 2 + 3s shed dc 10, page 3 + 2s shed dc 0]
+    expect: [stars < 3]
   - name: reference
     moves:
-      - page 1 + 2s probe n1
-      - page 1 + 4s tune resync-slots 1 if copies
-      - page 1 + 5s shed dc 80 if copies
-      - page 1 + 10s shed dc 0 if copies
-      - page 1 + 3s restart n1 if hung
-      - page 1 + 2s shed dc 100 if hot or rack
+      - page 1 + 2s probe n1 if hot
+      - page 1 + 2s shed dc 100
+      - page 1 + 2s tune resync-slots 1 if copies
+      - page 1 + 2s restart n1 if hung
       - page 1 + 3s promote n2 if hot
-      - page 1 + 3s promote n3 if rack
-      - page 1 + 4s drain n1 if hot or rack
-      - page 1 + 5s drain n2 if rack
-      - page 1 + 6s shed dc 0 if hot or rack
-    expect: [stars is 3, "page 1 + 30s served(dc, 5s) >= 95%"]
+      - page 1 + 2s promote n3 if rack
+      - page 1 + 3s drain n1 if hot or rack
+      - page 1 + 3s drain n2 if rack
+      - page 1 + 5s shed dc 0 if copies or rack
+      - page 1 + 6s shed dc 0 if hot or hung
+      - page 2 + 3s shed dc 40
+      - page 3 + 2s shed dc 0
+    expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
 
 hints:
@@ -94,17 +102,17 @@ hints:
     Before the shift: you can rebuild a replica, but what about a share that exists nowhere else? During it: is
     something still wrong with n1, or is it just swamped?
   - >-
-    Probe n1, and inspect the replicas with `i`. Empty replicas ask n1 for everything, and customers retry when they
-    have to wait.
+    Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
+    Customers retry when they have to wait, so a primary needs headroom.
   - >
-    Empty replicas: `tune resync-slots 1`, `shed dc 80` until n1 recovers, then `shed dc 0`. n1 hung: `restart n1`. n1
-    slow: shed while you promote a fast replica, and drain the slow ones.
+    `shed dc 100` while you fix it, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
+    slow: promote a fast replica and drain the slow ones. Just before the rush, `shed dc 40`.
 
 debrief:
   aha: >
     The robot finished in no time. The outage didn't. If the cause is still there, fix it; shedding load only hides it.
     If it's gone, retries and resyncs are what's keeping the system down. To recover, cut back on work and requests,
-    then let the traffic back in. Shares wouldn't need a resync, but a share dies with its disk.
+    then let the traffic back in. It's cheaper to shed before the queue fills. Shares wouldn't need a resync, but a share dies with its disk.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"

@@ -70,7 +70,7 @@ score:
   prices: {stale-read: 0.01, lost-write: 15, diverged-write: 10}
   weights: {write: 4}
   contracts: [no-split-brain, no-lost-writes]
-  stars: [700, 800]
+  stars: [700, 812]
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, "page 2 + 50s leader is not none"]}
@@ -92,15 +92,13 @@ plays:
     expect: [stars < 3]
   - name: reference
     moves:
-      - page 2 + 3s reads c3 stale if apart or asia
-      - page 2 + 4s reads c4 stale if apart
-      - page 2 + 5s reads c5 stale if apart
-      - page 2 + 4s route ap c3 if asia
-      - page 2 + 5s reads c4 stale if asia
-      - page 2 + 6s route us c3 if apart or asia
-      - page 2 + 2s reads c5 stale if europe or blackout
-      - page 2 + 3s route eu c5 if europe or blackout
-      - page 2 + 4s route us c5 if europe or blackout
+      - page 2 + 2s reads c3 stale if apart or asia
+      - page 2 + 2s reads c4 stale if apart or asia
+      - page 2 + 2s reads c5 stale if apart or europe or blackout
+      - page 2 + 2s route ap c3 if asia
+      - page 2 + 2s route us c3 if apart or asia
+      - page 2 + 2s route eu c5 if europe or blackout
+      - page 2 + 2s route us c5 if europe or blackout
       - page 4 + 2s force c3 c4 if asia
       - page 4 + 2s force c5 if europe
     expect: [stars is 3, counts.diverged-write is 0]

@@ -14,7 +14,7 @@ story: >
 cluster:
   regions:
     us: {nodes: n1 n2, clients: 5/s}
-    eu: {nodes: n3 n4, clients: {0s: 5/s, 86s: 12/s}}
+    eu: {nodes: n3 n4, clients: {0s: 4/s, 86s: 12/s}}
     ap: {nodes: n5, clients: 3/s}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
@@ -26,7 +26,7 @@ products:
       raft: {leader: n1}
       crdt: {gossip: 10s}
     deadline: 300ms
-    score: {uptime: 90%, truth: 98%, prices: {stale-read: 0.001, lost-add: 4}, stars: [700, 800]}
+    score: {uptime: 90%, truth: 98%, prices: {stale-read: 0.001, lost-add: 4}, stars: [700, 835]}
   bank:
     share: 40%
     workload: {kind: bank, accounts: 1, opening: 5400, sums: 5..25, withdraw: 70%, deposit: 10%, balance: 20%}
@@ -35,7 +35,7 @@ products:
       crdt: {}
       escrow: {shares: "us:50 eu:30 ap:20", gossip: 2s}
     deadline: 300ms
-    score: {uptime: 89%, truth: 97%, prices: {stale-read: 0.001, overdraft: 10}, contracts: [money-conserved], stars: [700, 800]}
+    score: {uptime: 92.5%, truth: 97%, prices: {stale-read: 0.001, overdraft: 10}, contracts: [money-conserved], stars: [700, 835]}
 
 duration: 112s
 seed: OWL
@@ -44,13 +44,13 @@ causes:
   europe: {was: "n5 lost its disk, and Europe came to collect during the storm."}
   america:
     was: n5 lost its disk, and America came to collect during the storm.
-    clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
+    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 3.3/s}
   asia:
     was: n2 lost its disk, and Asia came to collect during the storm.
-    clients: {eu: 5/s, ap: {0s: 3/s, 86s: 9/s}}
+    clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
   westward:
     was: n3 lost its disk, and America came to collect during the storm.
-    clients: {us: {0s: 5/s, 86s: 19/s}, eu: 2.5/s}
+    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 2.5/s}
 
 faults:
   - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic has gone quiet.}
@@ -81,7 +81,7 @@ faults:
     if: westward
     say: n3 is back with an empty disk. A storm is brewing, and America could be cut off in 15 s.
 
-moves: {budget: 6, allow: [route, tune, rebalance, repair, clock, mend], knobs: [bank.stand-in-limit, cart.gossip], from: page}
+moves: {budget: 3, refill: 14s, allow: [route, tune, rebalance, repair, clock], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
 plays:
   - {name: idle, strategy: "cart=crdt,bank=escrow", expect: [outcome is lost]}
@@ -102,20 +102,20 @@ plays:
   - name: reference
     strategy: cart=crdt,bank=escrow
     moves:
-      - page 3 + 3s route ap n1 if europe or america
-      - page 3 + 3s route us n1 if asia
-      - page 3 + 3s route eu n4 if westward
+      - page 3 + 2s route ap n1 if europe or america
+      - page 3 + 2s route us n1 if asia
+      - page 3 + 2s route eu n4 if westward
       - page 3 + 4s tune cart.gossip 1s
       - page 3 + 5s rebalance n5 n3 2000 if europe
       - page 3 + 5s rebalance n5 n1 2000 if america
       - page 3 + 5s rebalance n2 n5 2000 if asia
       - page 3 + 5s rebalance n3 n1 2000 if westward
-      - page 5 + 4s rebalance n1 n3 600 if europe
-      - page 5 + 5s rebalance n2 n4 600 if europe
+      - page 5 + 4s rebalance n1 n3 500 if europe
+      - page 5 + 5s rebalance n2 n4 500 if europe
       - page 5 + 4s rebalance n5 n1 600 if westward
       - page 5 + 4s route ap home if america
-      - page 5 + 5s rebalance n3 n1 300 if america
-      - page 5 + 6s rebalance n4 n2 300 if america or westward
+      - page 5 + 5s rebalance n3 n1 450 if america
+      - page 5 + 6s rebalance n4 n2 300 if westward
       - page 5 + 4s rebalance n1 n5 400 if asia
     expect: [stars is 3]
 lesson: {without: [rebalance, tune]}
@@ -125,7 +125,7 @@ hints:
   - Not every page needs action. Each time, ask yourself what exists in only one place and how long the link will stay up.
   - >
     When a disk is dying, `tune cart.gossip 1s`, route that machine's customers elsewhere, and `rebalance` its money to
-    another. When the storm warning comes, move the money to that continent.
+    another. When the storm warning comes, move the money to that continent, and bring back anyone you routed there.
 
 debrief:
   aha: >

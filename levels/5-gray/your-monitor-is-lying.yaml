@@ -26,7 +26,7 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 80s
+duration: 78s
 seed: OWL
 
 causes:
@@ -52,18 +52,18 @@ faults:
   - {at: fault 2 + 0s, slow: n3, factor: 200, if: dead, say: "Dashboard: all green. The phones keep ringing."}
   - {at: fault 2 + 0s, disk-full: [n1, n2], if: twins, say: "Dashboard: all green. The phones keep ringing."}
 
-moves: {budget: 7, allow: [probe, promote, fence, route, restart], from: page}
+moves: {budget: 6, allow: [probe, promote, fence, route, restart], from: page}
 
 score:
   uptime: 77%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
-  stars: [700, 800]
+  stars: [700, 850]
 
 plays:
   - name: idle
     strategy: by-hand
-    expect: [outcome is lost, truth is 100%, "page 1 + 20s served(hall, 15s) >= 99%", "page 2 + 30s served(hall, 15s) < 50%"]
+    expect: [outcome is lost, truth is 100%, "page 1 + 20s served(hall, 15s) >= 99%", "page 2 + 28s served(hall, 15s) < 50%"]
   - name: the robot believes the tower
     strategy: robot
     expect: [outcome is lost, page 1 + 15s primary is not n1, counts.lost-write >= 3]
@@ -89,18 +89,17 @@ plays:
     strategy: by-hand
     moves:
       - page 1 + 2s probe n1
-      - page 1 + 4s route tower n2 if blind or twins
-      - page 1 + 4s restart n1 if hung
-      - page 1 + 4s promote n2 if dead
-      - page 1 + 5s route hall n2 if dead
+      - page 1 + 2s route tower n2 if blind or twins
+      - page 1 + 3s restart n1 if hung
+      - page 1 + 3s promote n2 if dead
+      - page 1 + 3s route hall n2 if dead
       - page 2 + 2s probe n2 if blind or twins
-      - page 2 + 2s probe n3 if hung or dead
-      - page 2 + 4s promote n2 if blind
-      - page 2 + 5s route hall n2 if blind
-      - page 2 + 4s route tower n2 if hung or dead
-      - page 2 + 4s promote n3 if twins
-      - page 2 + 5s route hall n3 if twins
-      - page 2 + 6s route tower n3 if twins
+      - page 2 + 3s promote n2 if blind
+      - page 2 + 3s route hall n2 if blind
+      - page 2 + 2s route tower n2 if hung or dead
+      - page 2 + 3s promote n3 if twins
+      - page 2 + 3s route hall n3 if twins
+      - page 2 + 3s route tower n3 if twins
     expect: [stars is 3, truth is 100%]
 lesson: {without: [promote]}
 
