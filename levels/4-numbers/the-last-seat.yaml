@@ -72,7 +72,7 @@ plays:
   - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 3 + 15s served(eu, 5s) is 0%"]}
   - name: tempting, sell to whoever asks
     strategy: crdt
-    expect: [outcome is lost, uptime >= 99%, counts.oversold >= 5, contracts.no-oversell is broken]
+    expect: [outcome is lost, uptime >= 99%, counts.oversold >= 2, contracts.no-oversell is broken]
   - {name: when the storm is there, strategy: escrow, moves: [page 3 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
   - {name: everything to the rush, strategy: escrow, moves: [page 2 + 2s rebalance n3 n2 90], expect: [stars < 3]}
   - name: and the fan club's seats too

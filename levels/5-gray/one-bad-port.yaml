@@ -35,7 +35,7 @@ faults:
   - at: 11s..14s
     for: 40s
     cut: "n4 -/- [n1 n3 n5]"
-    flap: {down: 5s, every: 7s}
+    flap: {down: 6s, every: 7s}
     unseen: 16s
     if: flapping
     page: 6s  # by then a few leaders have come and gone
@@ -49,12 +49,12 @@ faults:
   - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 45s, link: "n4 <-> *", delay: 70ms, unseen: 12s, if: deaf or restless, page: 500ms, say: The complaints are back. So much for the new port.}
 
-moves: {budget: 2, refill: 14s, allow: [probe, tune, transfer, restart, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
+moves: {budget: 2, refill: 14s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
 
 score:
-  uptime: 77%
+  uptime: 76.5%
   prices: {stale-read: 3, lost-write: 10}
-  stars: [720, 846]
+  stars: [730, 849]
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 99%]}
@@ -64,7 +64,7 @@ plays:
   - {name: only check-quorum, moves: [page 1 + 4s tune check-quorum on], expect: [stars < 3]}
   - {name: more patience, moves: [page 1 + 4s tune election-timeout 5s], expect: [outcome is lost]}
   - {name: "tempting, somebody else", moves: [page 1 + 4s transfer n2], expect: [outcome is lost]}
-  - {name: off and on again, moves: [page 1 + 4s restart n4], expect: [outcome is lost]}
+  - {name: only move the customers, moves: [page 1 + 4s drain n4], expect: [outcome is lost]}
   - name: one hole at a time
     moves: [page 1 + 4s tune pre-vote on, page 3 + 2s tune check-quorum on]
     expect: [stars is 2]

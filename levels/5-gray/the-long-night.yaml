@@ -26,7 +26,7 @@ products:
       raft: {leader: n1}
       crdt: {gossip: 10s}
     deadline: 300ms
-    score: {uptime: 90%, truth: 98%, prices: {stale-read: 0.001, lost-add: 4}, stars: [700, 835]}
+    score: {uptime: 90%, truth: 98%, prices: {stale-read: 0.001, lost-add: 4}, stars: [700, 830]}
   bank:
     share: 40%
     workload: {kind: bank, accounts: 1, opening: 5400, sums: 5..25, withdraw: 70%, deposit: 10%, balance: 20%}
@@ -35,7 +35,7 @@ products:
       crdt: {}
       escrow: {shares: "us:50 eu:30 ap:20", gossip: 2s}
     deadline: 300ms
-    score: {uptime: 92.5%, truth: 97%, prices: {stale-read: 0.001, overdraft: 10}, contracts: [money-conserved], stars: [700, 835]}
+    score: {uptime: 92.5%, truth: 97%, prices: {stale-read: 0.001, overdraft: 10}, contracts: [money-conserved], stars: [700, 830]}
 
 duration: 112s
 seed: OWL
@@ -44,7 +44,7 @@ causes:
   europe: {was: "n5 lost its disk, and Europe came to collect during the storm."}
   america:
     was: n5 lost its disk, and America came to collect during the storm.
-    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 3.3/s}
+    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 2.8/s}
   asia:
     was: n2 lost its disk, and Asia came to collect during the storm.
     clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
@@ -105,11 +105,11 @@ plays:
       - page 3 + 2s route ap n1 if europe or america
       - page 3 + 2s route us n1 if asia
       - page 3 + 2s route eu n4 if westward
-      - page 3 + 4s tune cart.gossip 1s
-      - page 3 + 5s rebalance n5 n3 2000 if europe
-      - page 3 + 5s rebalance n5 n1 2000 if america
-      - page 3 + 5s rebalance n2 n5 2000 if asia
-      - page 3 + 5s rebalance n3 n1 2000 if westward
+      - page 3 + 2s tune cart.gossip 1s
+      - page 3 + 3s rebalance n5 n3 2000 if europe
+      - page 3 + 3s rebalance n5 n1 2000 if america
+      - page 3 + 3s rebalance n2 n5 2000 if asia
+      - page 3 + 3s rebalance n3 n1 2000 if westward
       - page 5 + 4s rebalance n1 n3 500 if europe
       - page 5 + 5s rebalance n2 n4 500 if europe
       - page 5 + 4s rebalance n5 n1 600 if westward
