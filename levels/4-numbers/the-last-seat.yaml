@@ -13,9 +13,9 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 7/s}}
-    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 6/s, 55s: 0.3/s, 72s: 7/s}}
-    ap: {nodes: n3, clients: {0s: 0.3/s, 72s: 7/s}}
+    us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
+    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 6/s, 55s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
+    ap: {nodes: n3, clients: {0s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:

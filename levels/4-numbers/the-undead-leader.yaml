@@ -14,7 +14,7 @@ story: >
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 r1, clients: 7/s}
+    dc: {nodes: n1 n2 n3 r1, clients: 8.5/s}
   rtt: {inside: 2ms}
   resource: [r1]  # the ledger
 
@@ -27,14 +27,16 @@ duration: 72s
 seed: OWL
 
 causes:
-  robots:
-    was: "It was the robots every time: two dozed off, and a whole batch died."
-    clients: {dc: 8.5/s}
-  leader: {was: "The second quiet robot was waiting on n1, which was too slow to lead but kept sending heartbeats."}
+  robots: {was: "It was the robots every time: two dozed off, and a whole batch died."}
+  leader:
+    was: "The second quiet robot was waiting on n1, which was too slow to lead but kept sending heartbeats."
+    clients: {dc: 7/s}
   ledger:
     was: The second quiet robot was waiting on the ledger, which was hung.
     clients: {dc: 5/s}
-  successor: {was: "The second quiet robot was waiting on n2, which had taken over as leader and then slowed down."}
+  successor:
+    was: "The second quiet robot was waiting on n2, which had taken over as leader and then slowed down."
+    clients: {dc: 7/s}
 
 faults:
   - {at: 11s..13s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}

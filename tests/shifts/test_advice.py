@@ -47,7 +47,7 @@ def test_a_disk_that_was_wiped_is_told_with_the_crash() -> None:
 def test_a_move_that_winners_make_too_is_not_what_went_wrong() -> None:
     """Pre-vote alone makes the night of One Bad Port worse, and no play wins without it."""
     level = find("one-bad-port")
-    run = run_level(level, moves=["page 1 + 4s tune pre-vote on", "page 1 + 6s restart n4"], until_us=29 * S)
+    run = run_level(level, moves=["page 1 + 4s tune pre-vote on", "page 1 + 6s drain n2"], until_us=29 * S)
     assert [move.text for move in right_moves(level, run)] == ["tune pre-vote on"]
     assert [place for _, place in _without_each(level, run, impacts(run), Reruns(9, 1))] == [1]
 
