@@ -8,15 +8,18 @@ teaches: >
   A majority waits for its fastest members; a chain waits for its slowest. Nobody votes out a machine that says it's
   fine.
 story: >
-  Four machines pass every write down a chain, and all four serve reads. It's fast, and it never lies. At 0:38 the big
-  game ends and everyone reaches for their phone. Until then, it should be a quiet evening. Any weak links?
+  Four machines pass every write down a chain, and each serves reads for its own zone. It's fast, and it never lies. At
+  0:28 the big game ends and everyone reaches for their phone. Until then, it should be a quiet evening. Any weak links?
 
 cluster:
   regions:
-    hall: {nodes: n1 n2 n3 n4, clients: {0s: 9/s, 38s: 62/s, 46s: 9/s}}
-  rtt: {inside: 2ms}
+    a: {nodes: n1, clients: {0s: 1/s, 28s: 4/s}}
+    b: {nodes: n2, clients: {0s: 4/s, 28s: 24/s}}
+    c: {nodes: n3, clients: {0s: 4/s, 28s: 24/s}}
+    d: {nodes: n4, clients: {0s: 4/s, 28s: 24/s}}
+  rtt: {inside: 2ms, a~b: 3ms, a~c: 3ms, a~d: 3ms, b~c: 3ms, b~d: 3ms, c~d: 3ms}
   chain: [n1, n2, n3, n4]
-  capacity: 45/s
+  capacity: 52/s
 
 strategies:
   craq: {is: chain, reads: clean}
@@ -25,7 +28,7 @@ strategies:
 
 workload: {kind: register, keys: 60, reads: 80%}
 deadline: {read: 250ms, write: 600ms}
-duration: 60s
+duration: 44s
 seed: CHAIN
 
 causes:
@@ -36,61 +39,68 @@ causes:
 
 faults:
   - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
-  - {at: fault 1 + 0s, for: 20s, load: n2, rate: 15/s, unseen: 14s}
+  - {at: fault 1 + 0s, for: 12s, load: n2, rate: 15/s, unseen: 14s}
   - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, unseen: 14s, if: busy, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
 pages:
-  - {at: 37s..38s, say: The game just ended.}
+  - {at: 26s, say: "The game is ending. Zones b, c, and d are about to get six times as busy."}
 
-moves: {budget: 4, allow: [probe, reconfigure, drain, restart], from: page}
+moves: {budget: 4, allow: [probe, reconfigure, route, restart], from: page}
 
 score:
-  uptime: 84%
+  uptime: 69%
   truth: 99%
+  weights: {write: 3}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 800]
+  stars: [700, 935]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
   - {name: one door for all readers, strategy: chain, expect: [outcome is lost]}
   - {name: one leader for everything, strategy: raft, expect: [outcome is lost]}
   - {name: "tempting, turned off and on again", strategy: craq, moves: [page 1 + 4s restart n3], expect: [outcome is lost]}
-  - {name: no customers for the tired one, strategy: craq, moves: [page 1 + 4s drain n3], expect: [outcome is lost]}
+  - {name: no customers for the tired one, strategy: craq, moves: [page 1 + 4s route c n1], expect: [outcome is lost]}
   - {name: the one that looks busy, strategy: craq, moves: [page 1 + 4s reconfigure n1 n3 n4], expect: [outcome is lost]}
   - {name: last night's culprit, strategy: craq, cause: full, moves: [page 1 + 4s reconfigure n1 n2 n4], expect: [outcome is lost]}
+  - {name: out of the chain and still at the counter, strategy: craq, moves: [page 1 + 1s reconfigure n1 n2 n4], expect: [stars < 3]}
+  - name: its customers go next door
+    strategy: craq
+    moves: [page 1 + 2s reconfigure n1 n2 n4, page 1 + 3s route c n2]
+    expect: [outcome is lost]
   - name: reference
     strategy: craq
     moves:
       - page 1 + 2s probe n3 if tired
       - page 1 + 2s probe n2 if busy or cable
       - page 1 + 2s probe n4 if full
-      - page 1 + 4s reconfigure n1 n2 n4 if tired
-      - page 1 + 4s reconfigure n1 n3 n4 if busy
-      - page 1 + 4s reconfigure n1 n2 n3 if full
-      - page 1 + 4s reconfigure n2 n3 n4 if cable
-    expect: [stars is 3]
-  - name: out of the chain, and away from the counter
-    strategy: craq
-    moves: [page 1 + 4s reconfigure n1 n2 n4, page 1 + 4.5s drain n3]
+      - page 1 + 3s reconfigure n1 n2 n4 if tired
+      - page 1 + 3s reconfigure n1 n3 n4 if busy
+      - page 1 + 3s reconfigure n1 n2 n3 if full
+      - page 1 + 3s reconfigure n2 n3 n4 if cable
+      - page 1 + 3.5s route c n1 if tired
+      - page 1 + 3.5s route b n1 if busy
+      - page 1 + 3.5s route d n1 if full
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 
 hints:
-  - Reads are working, but writes aren't. A write goes through every machine. Where is it getting stuck?
   - >
-    The chain only drops machines that go silent, and this one never misses a heartbeat. See which replica falls behind
+    A write goes through every machine, and the chain only drops the ones that go silent. See which replica falls behind
     first, and probe it. Busy isn't the same as stuck.
   - >
-    List the three to keep. n3 is slow: `reconfigure n1 n2 n4`. n2 is slow: n1 n3 n4. n4's disk is full: n1 n2 n3. The
-    n1-n2 cable is slow: n2 n3 n4.
+    A machine outside the chain still has customers, and it forwards all their reads to the tail. Who will have room for
+    them when the game ends?
+  - >
+    Drop the bad one, as in `reconfigure n1 n2 n4`, and send its zone to the quiet machine: `route c n1`. If it's the
+    n1-n2 cable, drop n1, which has the fewest customers.
 
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
     Heartbeats are cheap; real work isn't. You had to watch the work, then get the others to drop the weak link, since
-    no machine can make that call alone.
+    no machine can make that call alone. Its customers still had to go somewhere, and only one machine had room.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"

@@ -12,9 +12,9 @@ story: >
 
 cluster:
   regions:
-    a: {nodes: n1, clients: 24/s}
-    b: {nodes: n2, clients: 12/s}
-    c: {nodes: n3, clients: 14/s}
+    a: {nodes: n1, clients: {0s: 24/s, 55s: 40/s}}
+    b: {nodes: n2, clients: {0s: 12/s, 55s: 30/s}}
+    c: {nodes: n3, clients: {0s: 14/s, 55s: 10/s}}
   rtt: {inside: 2ms, a~b: 12ms, a~c: 14ms, b~c: 10ms}
   jitter: 10%
 
@@ -26,18 +26,19 @@ strategies:
 
 workload: {kind: register, keys: 30, reads: 60%}
 deadline: {read: 80ms, write: 120ms}
-duration: 90s
+duration: 72s
 seed: PEACH
 
 causes:
-  machine: {was: "n1 was cut off from the other machines, but its customers weren't."}
+  machine: {was: "n1 was cut off, but its customers weren't. Later the b-c cable went, and then all of zone c."}
   street:
-    was: n1 was cut off, and zone a had lost its link to c as well. Only n2 was reachable.
-    clients: {a: 24/s, b: 12/s, c: 10/s}
-  zone: {was: "Zone a went dark, customers and all. There was no one you could rescue until later, when only n1 was cut off."}
+    was: n1 was cut off, and zone a could only reach n2. Later the b-c cable went, and then all of zone b.
+    clients: {b: {0s: 12/s, 55s: 10/s}, c: {0s: 10/s, 55s: 30/s}}
+  zone:
+    was: Zone a went dark, customers and all, so there was no one to rescue. Later the a-c cable went, and then all of zone c.
   across:
-    was: The backhoe was in zone c, along with most of the customers. n3 was cut off; n1 stayed leader.
-    clients: {a: 12/s, b: 12/s, c: 26/s}
+    was: n3 was cut off, with most of the customers in its zone. Later the a-b cable went, and then all of zone a.
+    clients: {a: {0s: 12/s, 55s: 10/s}, c: {0s: 26/s, 55s: 40/s}}
 
 faults:
   - at: 17s..23s
@@ -50,35 +51,26 @@ faults:
     for: 5s
     crash: n1
     if: machine or street
-  - at: 58s..63s
-    for: 9s..11.5s
-    cut: b | a c or c | a b
-    if: machine or street
-    say: A whole zone has gone dark, customers and all.
+  - {at: 60s..63s, for: 7s, cut: c | a b, if: machine or zone, say: "A whole zone has gone dark, customers and all."}
+  - {at: fault 3 + 0s, for: 7s, cut: b | a c, if: street, say: "A whole zone has gone dark, customers and all."}
+  - {at: fault 3 + 0s, for: 7s, cut: a | b c, if: across, say: "A whole zone has gone dark, customers and all."}
   - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
-  - at: fault 1 + 0s
-    for: 6s
-    cut: a | b c
-    unseen: 10s
-    if: zone
-    say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
-  - {at: fault 3 + 0s, for: 26s, cut: n1 | *, unseen: 10s, if: zone, say: The backhoe is back from lunch.}
-  - at: fault 1 + 0s
-    for: 25s
-    cut: n3 | *
-    unseen: 10s
-    if: across
-    say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
-  - {at: fault 3 + 0s, for: 9s, cut: b | a c, if: across, say: "A whole zone has gone dark, customers and all."}
+  - {at: fault 1 + 0s, for: 5s, cut: a | b c, unseen: 10s, if: zone, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
+  - {at: fault 1 + 0s, for: 25s, cut: n3 | *, unseen: 10s, if: across, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
+  - {at: 48.5s, transfer: n3, if: machine or zone, page: 1500ms, say: The rebalancer has picked n3 as leader.}
+  - {at: 48.5s, transfer: n2, if: street, page: 1500ms, say: The rebalancer has picked n2 as leader.}
+  - {at: 49s, cut: b | c, unseen: 20s, page: 1s, if: machine or street, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
+  - {at: 49s, cut: a | c, unseen: 20s, page: 1s, if: zone, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
+  - {at: 49s, cut: a | b, unseen: 20s, page: 1s, if: across, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
 
-moves: {budget: 5, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
+moves: {budget: 3, refill: 12s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 
 score:
   uptime: 86%
   truth: 99%
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 800]
+  stars: [700, 810]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 96%]}
@@ -86,43 +78,46 @@ plays:
   - {name: the lie, strategy: pb-async, expect: [outcome is lost, counts.stale-read >= 100]}
   - {name: one backup will do, strategy: pb-semi, expect: [outcome is lost, truth is 100%]}
   - {name: after the old leader, strategy: raft, moves: [page 1 + 3s route b n1, page 1 + 3s route c n1], expect: [outcome is lost]}
-  - name: into the next hole
+  - name: everybody is served, and the leader is left in the backhoe's way
     strategy: raft
-    moves: [page 1 + 3s route a n2]
-    expect: ["page 1 + 13s served(a, 2s) >= 99%", "page 3 + 6s served(a, 2s) is 0%", stars < 3]
+    moves: [page 1 + 1s route a n3, page 3 + 1s route b n1, page 4 + 0s route a home]
+    expect: [stars is 2, "page 1 + 13s served(a, 2s) >= 99%"]
   - name: rescue who cannot be
     strategy: raft
-    moves: [page 3 + 2s route b n3]
-    expect: [outcome is lost, "page 3 + 7s served(b, 2s) is 0%"]
-  - {name: no leader to wait for, strategy: majority, moves: [page 1 + 2.5s route a n3], expect: [stars is 3]}
+    moves: [page 4 + 1s route c n1]
+    expect: [outcome is lost, "page 4 + 4s served(c, 2s) is 0%"]
+  - {name: no leader to wait for, strategy: majority, moves: [page 1 + 2.5s route a n3, page 3 + 2s route a home], expect: [stars is 3]}
   - {name: last night's road, strategy: raft, cause: street, moves: [page 1 + 2.5s route a n3], expect: [outcome is lost]}
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 2s probe n1 if machine or street or zone
-      - page 1 + 2s probe n3 if across
-      - page 1 + 3s route a n3 if machine
-      - page 1 + 3s route a n2 if street
-      - page 2 + 5s route a home if machine or street
-      - page 2 + 2.5s route a n3 if zone
-      - page 1 + 3s route c n1 if across
+      - page 1 + 2s route a n3 if machine
+      - page 1 + 2s route a n2 if street
+      - page 1 + 2s route c n1 if across
+      - page 3 + 2s transfer n1 if machine or street
+      - page 3 + 2.5s route a home if machine or street
+      - page 2 + 2s transfer n2 if zone
+      - page 2 + 2s transfer n3 if across
+      - page 2 + 2.5s route c home if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
 lesson: {without: [route]}
 
 hints:
   - >
     Find the zone that's getting no responses and `probe` its machine. Are its customers cut off too, or is a link still
-    up?
-  - The other two keep going on their own, and they'll serve any customer who can reach them.
+    up? The other two will serve anyone who can reach them.
   - >
-    n1 isolated: `route a n3` (n2 if the link to c is cut), then `route a home` once n1 is back. n3 isolated:
-    `route c n1`. If a whole zone is cut off, nothing helps.
+    Later the backhoe hits a cable, and the zone at one end of it goes dark. You can't tell which end, but you can tell
+    which zone is safe. Where is your leader? Where did you send people?
+  - >
+    n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. When the cable goes, send them
+    `home` and `transfer` to the machine that isn't on that cable.
 
 debrief:
   aha: >
     Downtime from bad routing is on you. Requests that no one could have served aren't. When only the machine was cut
-    off, you could rescue its customers. When they were cut off with it, you couldn't. Before you blame the protocol,
-    check who was reachable.
+    off, you could rescue its customers. When they were cut off with it, you couldn't. But you could make sure that
+    the zone didn't take your leader, or anyone else's customers, down with it.
   ask: When one of your zones goes dark, who moves its traffic, and how do they know where the majority is?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm"

@@ -11,9 +11,9 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: n1 n2, clients: {0s: 18/s, 18s: 15/s, 25s: 0.5/s}}
-    eu: {nodes: n3 n4, clients: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}}
-    ap: {nodes: n5, clients: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}}
+    us: {nodes: n1 n2, clients: {0s: 18/s, 25s: 0.5/s}}
+    eu: {nodes: n3 n4, clients: {0s: 0.5/s, 14s: 3/s, 21s: 7/s, 25s: 18/s, 50s: 0.5/s}}
+    ap: {nodes: n5, clients: {0s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
   lag: {n3: 400ms, n4: 400ms, n5: 600ms}  # of copies that nobody waits for
 
@@ -25,7 +25,7 @@ strategies:
 
 workload: {kind: register, keys: 8, reads: 80%}
 deadline: {read: 70ms, write: 220ms}
-duration: 75s
+duration: 70s
 seed: SKY
 
 causes:
@@ -33,31 +33,31 @@ causes:
   launch:
     was: A new game launched in Tokyo. Traffic peaked in Asia first, then in Europe.
     clients:
-      ap: {0s: 0.5/s, 18s: 3/s, 25s: 18/s, 43s: 15/s, 50s: 0.5/s}
-      eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
+      ap: {0s: 0.5/s, 14s: 3/s, 21s: 7/s, 25s: 18/s, 50s: 0.5/s}
+      eu: {0s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
   holiday:
     was: It was a holiday in Asia. Traffic moved from Europe back to America.
     clients:
-      us: {0s: 18/s, 18s: 15/s, 25s: 0.5/s, 43s: 3/s, 50s: 18/s}
+      us: {0s: 18/s, 25s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
       ap: 0.5/s
   overtime:
-    was: The big game went into overtime, and America stayed up. Europe didn't get busy until the second page.
+    was: The big game went into overtime, and America stayed up. Europe stirred early but only got busy after the second page.
     clients:
-      us: {0s: 18/s, 43s: 15/s, 50s: 0.5/s}
-      eu: {0s: 0.5/s, 43s: 3/s, 50s: 18/s}
+      us: {0s: 18/s, 50s: 0.5/s}
+      eu: {0s: 0.5/s, 14s: 3/s, 25s: 1/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
       ap: 0.5/s
 
 pages:
-  - {at: 19s..21s, say: "It's getting late in America. Who's still up, and who's just waking up?"}
-  - {at: 44s..46s, say: "The world keeps turning, and the crowd has moved on."}
+  - {at: 18s..19s, say: "It's getting late in America. Who's still up, and who's just waking up?"}
+  - {at: 43s..44s, say: "The world keeps turning. Someone else is starting to wake up."}
 
-moves: {budget: 4, allow: [transfer, tune], knobs: [reads], from: page}
+moves: {budget: 2, refill: 40s, allow: [transfer, tune], knobs: [reads], from: page}
 
 score:
-  uptime: 78%
+  uptime: 74%
   truth: 99%
   prices: {stale-read: 3, lost-write: 8}
-  stars: [700, 820]
+  stars: [700, 810]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "page 1 + 1s served(us, 2s) >= 95%", "page 2 + 1s served(eu, 2s) < 40%"]}
@@ -66,25 +66,26 @@ plays:
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, uptime >= 99%, counts.stale-read >= 100]}
   - name: the right place and too many questions
     strategy: raft-asks
-    moves: [page 1 + 4s transfer n3, page 2 + 4s transfer n5]
+    moves: [page 1 + 7s transfer n3, page 2 + 7s transfer n5]
     expect: [outcome is lost]
   - name: only half round
     strategy: raft
-    moves: [page 1 + 4s transfer n3]
+    moves: [page 1 + 7s transfer n3]
     expect: [outcome is lost, "page 2 + 20s served(ap, 2s) < 40%"]
+  - {name: ahead of the crowd, strategy: raft, moves: [page 1 + 0s transfer n3, page 2 + 0s transfer n5], expect: [stars is 2]}
   - name: by the forecast
     strategy: raft
     cause: launch
-    moves: [page 1 + 4s transfer n3, page 2 + 4s transfer n5]
+    moves: [page 1 + 7s transfer n3, page 2 + 7s transfer n5]
     expect: [outcome is lost]
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 4s transfer n3 if sun or holiday
-      - page 1 + 4s transfer n5 if launch
-      - page 2 + 4s transfer n5 if sun
-      - page 2 + 4s transfer n3 if launch or overtime
-      - page 2 + 4s transfer n1 if holiday
+      - page 1 + 7s transfer n3 if sun or holiday
+      - page 1 + 7s transfer n5 if launch
+      - page 2 + 7s transfer n5 if sun
+      - page 2 + 7s transfer n3 if launch or overtime
+      - page 2 + 7s transfer n1 if holiday
     expect: [stars is 3, "page 2 + 1s served(eu, 2s) >= 95%", "page 2 + 20s served(ap, 2s) >= 95%"]
 lesson: {without: [transfer]}
 
@@ -97,7 +98,7 @@ hints:
     first.
   - >
     Keep the leader near the crowd: `transfer n3` when Europe gets busy, `transfer n5` for Asia, `transfer n1` for
-    America. If traffic isn't shifting, stay put.
+    America. Don't move at the page: wait until the new crowd is bigger than the old one.
 
 debrief:
   aha: >

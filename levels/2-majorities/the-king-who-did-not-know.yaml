@@ -8,8 +8,8 @@ teaches: >
   A deposed leader is always the last to know. It can safely respond on its own only while no one can replace it.
 story: >
   A service directory spans three zones, with one leader and 20 ms per lookup. The switches are cheap, and whichever one
-  serves the leader tends to overheat. Your SLA promises a response to three out of five requests. The dashboard says
-  100%. But what's it counting?
+  serves the leader tends to overheat. Your SLA promises a response to three out of five requests. Customers move between
+  zones, so check where they are tonight. The dashboard says 100%. But what's it counting?
 
 cluster:
   regions:
@@ -57,7 +57,7 @@ faults:
   - {at: fault 1 + 31s, for: 11s, cut: leader | *, unseen: 8s, if: last or deaf, say: There goes another switch. Someone's out buying fans.}
   - {at: 28s..29s, link: n1 <-> *, delay: 15ms, unseen: 10s, if: spare, say: Zone a is back on a spare switch. Its customers say everything is slow.}
 
-moves: {budget: 4, allow: [probe, tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
+moves: {budget: 3, refill: 15s, allow: [probe, tune, transfer], knobs: [election-timeout, check-quorum, reads], from: page}
 
 score:
   uptime: 60%

@@ -34,7 +34,7 @@ causes:
   alone: {was: "n4 stayed down. That left one machine on the right, not enough for a quorum of two."}
   window:
     was: The cable only held for a few seconds. The data center took its machines back during the second outage.
-    clients: {left: 10/s, right: 5/s}
+    clients: {left: 13/s, right: 2.5/s}
 
 faults:
   - at: 8s..11s
@@ -49,7 +49,8 @@ faults:
     if: n4-wiped
     say: n4 is down. It'll be back with a new disk.
   - at: fault 1 + 40s..42s
-    for: 4s
+    for: 7s
+    page: 6s
     crash: [n4, n5]
     disk: wipe
     say: The data center just replaced n4 and n5. The new machines are empty.
@@ -58,16 +59,16 @@ faults:
   - {at: fault 1 + 0s, for: 13s, cut: left | right, if: window, say: The cable between the two sides is cut.}
   - {at: fault 1 + 26s, for: 18s, cut: left | right, if: window, say: The cable's been cut again.}
 pages:
-  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back up. Customers on both sides are being served.}
+  - {at: fault 1 + 27s, if: n4-wiped or n5-wiped or alone, say: The cable is back up. The owner of the data center is checking his watch again.}
   - {at: fault 1 + 14s, if: window, say: "The cable is patched, but the backhoe isn't done. The data center wants its machines back within 30 s."}
 
-moves: {budget: 3, allow: [repair, replace, tune], knobs: [sloppy, r, w], from: page}
+moves: {budget: 3, allow: [repair, replace, route, tune], knobs: [sloppy, r, w], from: page}
 
 score:
   uptime: 78%
   truth: 99%
   prices: {lost-write: 6, stale-read: 0.005}
-  stars: [700, 800]
+  stars: [700, 865]
 
 plays:
   - {name: idle and strict, strategy: strict, expect: [outcome is lost, truth is 100%, "page 1 + 12s served(right, 5s) is 0%"]}
@@ -85,17 +86,19 @@ plays:
     strategy: strict
     moves: [page 1 + 3s tune sloppy on, page 3 + 3s repair n5]
     expect: [outcome is won, counts.lost-write is 0]
+  - {name: the data is home and the customers are not, strategy: sloppy, moves: [page 3 + 0s repair n5], expect: [stars is 2]}
   - {name: last night's keeper, strategy: sloppy, cause: n5-wiped, moves: [page 3 + 3s repair n5], expect: [outcome is lost]}
   - {name: saved once and lent again, strategy: sloppy, cause: window, moves: [page 2 + 3s repair n5], expect: [outcome is lost]}
   - name: reference
     strategy: sloppy
     moves:
-      - page 3 + 3s repair n5 if n4-wiped or alone
-      - page 3 + 3s repair n4 if n5-wiped
       - page 2 + 2s tune r 1 if alone
       - page 2 + 2.5s tune w 1 if alone
       - page 2 + 3s repair n5 if window
       - page 2 + 4s tune sloppy off if window
+      - page 3 + 2s repair n5 if n4-wiped or alone
+      - page 3 + 2s repair n4 if n5-wiped
+      - page 3 + 3s route right n1 if n4-wiped or n5-wiped or alone
     expect: [stars is 3, counts.lost-write is 0]
 lesson: {without: [repair]}
 
@@ -105,14 +108,14 @@ hints:
     Look at the hints n4 and n5 are holding. Which node has all of them, and when can it hand them off? Are there still
     two nodes to ask?
   - >
-    Choose `sloppy`. Once the cable is back, `repair` the node that kept its disk. If n4 stays down: `tune r 1`,
-    `tune w 1`. If the backhoe is coming back, add `tune sloppy off`.
+    Choose `sloppy`. Once the cable is back, `repair` the node that kept its disk and `route right n1`. If n4 stays down:
+    `tune r 1`, `tune w 1`. If the backhoe is coming back, `tune sloppy off` instead of routing.
 
 debrief:
   aha: >
     Writes on the right were acknowledged by stand-ins, not their home replicas. That's a sloppy quorum: it's always
     available, but R + W guarantees nothing once stand-ins count. The real danger came after the outage, when everything
-    was green and the only copies were still sitting in somebody else's data center.
+    was green and the only copies were still sitting in somebody else's data center. So were your customers.
   ask: How long do your hints sit around after an outage? Who gets a heads-up before a machine holding them is replaced?
   sources:
     - "DeCandia et al. 2007: Dynamo, sections 4.6 and 4.7, on hints, and on hinted replicas that become unavailable before they are returned"

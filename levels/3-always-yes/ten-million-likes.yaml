@@ -9,13 +9,13 @@ teaches: >-
   count.
 story: >
   A cat falls off a piano, and three continents hit "like." One of the undersea cables keeps cutting out, and anyone who
-  gets no response clicks again. Advertisers pay by the like. How hard can it be to store a number?
+  gets no response clicks again. Advertisers pay by the like, and traffic doubles at 0:44. How hard can it be to store a number?
 
 cluster:
   regions:
-    us: {nodes: n1, clients: 9/s}
-    eu: {nodes: n2, clients: 11/s}
-    ap: {nodes: n3, clients: 5/s}
+    us: {nodes: n1, clients: {0s: 9/s, 44s: 18/s}}
+    eu: {nodes: n2, clients: {0s: 11/s, 44s: 22/s}}
+    ap: {nodes: n3, clients: {0s: 5/s, 44s: 10/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -26,20 +26,20 @@ strategies:
 
 workload: {kind: counter, keys: 3, add: 80%, read: 20%, retry: 2}
 deadline: {read: 250ms, write: 300ms}
-duration: 75s
+duration: 66s
 seed: CAT
 
 causes:
   atlantic: {was: "The eu-us cable kept cutting out, so when n2 died, eu traffic had to go to ap."}
   suez:
     was: The eu-ap cable kept cutting out, so when n2 died, eu had to use the us region.
-    clients: {us: 5/s, eu: 11/s, ap: 9/s}
+    clients: {us: {0s: 5/s, 44s: 10/s}, eu: {0s: 11/s, 44s: 22/s}, ap: {0s: 9/s, 44s: 18/s}}
   america:
     was: n1 died. Its region's cable to eu kept cutting out, so traffic had to go to ap.
-    clients: {us: 11/s, eu: 9/s}
+    clients: {us: {0s: 11/s, 44s: 22/s}, eu: {0s: 9/s, 44s: 18/s}}
   pacific:
     was: n3 died. The ap-us cable kept cutting out, so ap traffic had to go to eu.
-    clients: {us: 10/s, eu: 5/s, ap: 10/s}
+    clients: {us: {0s: 10/s, 44s: 20/s}, eu: {0s: 5/s, 44s: 10/s}, ap: {0s: 10/s, 44s: 20/s}}
 
 faults:
   - at: 5s..7s
@@ -56,12 +56,13 @@ faults:
     duplicate: 15%
     say: Messages between n1 and n3 are being lost or duplicated.
   - at: fault 1 + 8s..10s
-    for: 29s
+    for: 26s
     crash: n2
     if: atlantic or suez
     say: n2 is down. Region eu has no other machine.
   - at: fault 1 + 41s..42s
-    for: 23s
+    for: 20s
+    page: 4s
     cut: ap | us eu
     if: atlantic or america
     say: Region ap is cut off, along with its customers.
@@ -79,18 +80,18 @@ faults:
     unseen: 40s
     if: pacific
     say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
-  - {at: fault 3 + 0s, for: 29s, crash: n1, if: america, say: n1 is down. Region us has no other machine.}
-  - {at: fault 3 + 0s, for: 29s, crash: n3, if: pacific, say: n3 is down. Region ap has no other machine.}
-  - {at: fault 4 + 0s, for: 23s, cut: us | eu ap, if: suez, say: "Region us is cut off, along with its customers."}
-  - {at: fault 4 + 0s, for: 23s, cut: eu | us ap, if: pacific, say: "Region eu is cut off, along with its customers."}
+  - {at: fault 3 + 0s, for: 26s, crash: n1, if: america, say: n1 is down. Region us has no other machine.}
+  - {at: fault 3 + 0s, for: 26s, crash: n3, if: pacific, say: n3 is down. Region ap has no other machine.}
+  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: us | eu ap, if: suez, say: "Region us is cut off, along with its customers."}
+  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: eu | us ap, if: pacific, say: "Region eu is cut off, along with its customers."}
 
-moves: {budget: 4, allow: [probe, route, repair], from: page}
+moves: {budget: 3, allow: [probe, route, repair], from: page}
 
 score:
-  uptime: 86%
+  uptime: 91%
   truth: 99%
   prices: {lost-add: 1, double-add: 1, stale-read: 0.001}  # a like may be seen late; zero is not a price
-  stars: [700, 800]
+  stars: [700, 875]
 
 plays:
   - {name: ask the majority, strategy: raft, expect: [outcome is lost, truth is 100%, uptime < 80%]}
@@ -99,11 +100,15 @@ plays:
   - name: tempting, every like is a message
     strategy: send-each-like
     moves: [page 2 + 3s route eu n3, page 3 + 3s route eu home]
-    expect: [outcome is lost, uptime >= 90%, counts.double-add >= 20]
+    expect: [outcome is lost, uptime >= 85%, counts.double-add >= 20]
   - name: moved once, and forgotten
     strategy: one-slot-each
     moves: [page 2 + 3s route eu n3]
     expect: [outcome is lost, "page 2 + 8s served(eu, 3s) >= 99%", "page 3 + 6s served(eu, 3s) is 0%"]
+  - name: home only when the pager says so
+    strategy: one-slot-each
+    moves: [page 2 + 0s route eu n3, page 3 + 0s route eu home]
+    expect: [stars is 2]
   - name: to the nearer coast
     strategy: one-slot-each
     moves: [page 2 + 3s route eu n1, page 3 + 3s route eu home]
@@ -117,13 +122,13 @@ plays:
     strategy: one-slot-each
     moves:
       - page 1 + 2s probe n2
-      - page 2 + 3s route eu n3 if atlantic
-      - page 2 + 3s route eu n1 if suez
-      - page 2 + 3s route us n3 if america
-      - page 2 + 3s route ap n2 if pacific
-      - page 3 + 3s route eu home if atlantic or suez
-      - page 3 + 3s route us home if america
-      - page 3 + 3s route ap home if pacific
+      - page 2 + 2s route eu n3 if atlantic
+      - page 2 + 2s route eu n1 if suez
+      - page 2 + 2s route us n3 if america
+      - page 2 + 2s route ap n2 if pacific
+      - page 2 + 25s route eu home if atlantic or suez
+      - page 2 + 25s route us home if america
+      - page 2 + 25s route ap home if pacific
     expect: [stars is 3, counts.double-add <= 3]
 lesson: {without: [route]}
 
@@ -133,7 +138,7 @@ hints:
   - Probe a node to find the flaky cable. When a machine dies, which of the others can its customers reliably reach?
   - >
     Choose `one-slot-each`. Send stranded customers over the good cable: `route eu n3` or n1, `route us n3`,
-    `route ap n2`. Send them `home` if their new region gets cut off.
+    `route ap n2`. Send them `home` as soon as their own machine is back. No page will tell you.
 
 debrief:
   aha: >

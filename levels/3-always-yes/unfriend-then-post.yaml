@@ -25,48 +25,54 @@ strategies:
 
 workload: {kind: feed, users: 2, hot: 90%, own: on, read: 64%, post: 18%, set-acl: 18%}
 deadline: {read: 700ms, write: 700ms}
-duration: 60s
+duration: 62s
 seed: FEED
 
 causes:
-  blip: {was: The spinner was a GC pause on eu-lists. It recovered on its own.}
-  lists:
-    was: Customers were waiting on eu-lists, which had frozen.
-    clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
   posts:
-    was: Customers were waiting on eu-posts, which had frozen.
-    clients: {us: 20/s, eu: {0s: 16/s, 38s: 7/s, 50s: 16/s}}
+    was: The first spinner was a GC pause on eu-lists. The second was eu-posts, which had frozen.
+    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
+  lists:
+    was: The first spinner was eu-lists, which had frozen. The second was a GC pause on us-lists.
+    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
   america:
-    was: The spinner had nothing to do with the move. us-lists was hung.
-    clients: {eu: 20/s, us: {0s: 16/s, 38s: 6/s, 50s: 16/s}}
+    was: The first spinner was a GC pause on eu-posts. The second was us-lists, which had frozen.
+    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
+  again:
+    was: The first spinner was a GC pause on us-lists. The second was eu-lists, which had frozen.
+    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
 
 faults:
   - {at: 5s..7s, for: 9s, cut: us | eu, say: The us-eu cable has been cut.}
   - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now arrive late.}
   - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: "On the us-eu link, posts are lagging behind lists."}
-  - {at: fault 1 + 33s, for: 1500ms, pause: eu-lists, unseen: 6s, if: blip, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: eu-lists, unseen: 6s, if: lists, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: eu-posts, unseen: 6s, if: posts, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 33s, pause: us-lists, unseen: 6s, if: america, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 30s, for: 2s, pause: eu-lists, unseen: 6s, if: posts, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
+  - {at: fault 1 + 30s, pause: eu-lists, unseen: 6s, if: lists, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
+  - {at: fault 1 + 30s, for: 2s, pause: eu-posts, unseen: 6s, if: america, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
+  - {at: fault 1 + 30s, for: 2s, pause: us-lists, unseen: 6s, if: again, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
+  - {at: fault 1 + 37s, pause: eu-posts, unseen: 6s, if: posts, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 37s, for: 2s, pause: us-lists, unseen: 6s, if: lists, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 37s, pause: us-lists, unseen: 6s, if: america, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 37s, pause: eu-lists, unseen: 6s, if: again, page: 1s, say: The spinner is back.}
 pages:
   - at: fault 1 + 11s
     say: >-
       The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
 
-moves: {budget: 3, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
+moves: {budget: 3, refill: 14s, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
-  uptime: 95%
+  uptime: 92%
   truth: 99%
   prices: {leak: 15}
   contracts: [no-leaks]
-  stars: [700, 800]
+  stars: [700, 830]
 
 plays:
-  - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost, uptime >= 99%]}
+  - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost, uptime >= 95%]}
   - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 5s served(us, 2s) is 0%"]}
-  - {name: idle, strategy: causal, expect: [outcome is lost, uptime >= 99%, "page 1 + 6s served(eu, 3s) >= 99%", counts.leak >= 1]}
+  - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 6s served(eu, 3s) >= 99%", counts.leak >= 1]}
   - name: tempting, fresher must be safer
     strategy: causal
     moves: [page 2 + 0s tune replication 50ms]
@@ -75,15 +81,20 @@ plays:
   - name: last night's machine
     strategy: causal
     cause: america
-    moves: [page 2 + 3s tune get-transactions on, page 4 + 3s restart eu-lists]
+    moves: [page 2 + 3s tune get-transactions on, page 5 + 2s restart eu-posts]
     expect: [outcome is lost, counts.leak is 0]
+  - name: a restart for a hiccup, and no attention left for the hang
+    strategy: causal
+    moves: [page 2 + 0s tune get-transactions on, page 4 + 0s restart eu-lists, page 4 + 14s restart eu-posts]
+    expect: [stars is 2]
   - name: reference
     strategy: causal
     moves:
       - page 2 + 3s tune get-transactions on
-      - page 4 + 3s restart eu-lists if lists
-      - page 4 + 3s restart eu-posts if posts
-      - page 4 + 3s restart us-lists if america
+      - page 4 + 2s restart eu-lists if lists
+      - page 5 + 2s restart eu-posts if posts
+      - page 5 + 2s restart us-lists if america
+      - page 5 + 2s restart eu-lists if again
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune]}
 
@@ -93,8 +104,8 @@ hints:
     A reader fetches the post, then the list a fifth of a second later. What could Alice do in between? Reading both at
     once means waiting on both machines.
   - >
-    Choose `causal`, then `tune get-transactions on` before eu-door moves. When the spinner appears, find the machine
-    that stays silent and `restart` it.
+    Choose `causal`, then `tune get-transactions on` before eu-door moves. At a spinner, wait two seconds: a GC
+    pause ends on its own, and you can only afford one `restart`. Use it on the machine that stays silent.
 
 debrief:
   aha: >
