@@ -8,7 +8,8 @@ teaches: >-
   The majority keeps going without the minority. Rerouting can save customers, but not if their whole zone is cut off.
 story: >
   You have three zones in one town, with a replica in each. One is the leader. The town is tearing up its streets, and
-  every backhoe is working from last year's map. The manual says two out of three is enough. Enough for whom?
+  every backhoe is working from last year's map. The lunch rush starts at 0:55. The manual says two out of three is
+  enough. Enough for whom?
 
 cluster:
   regions:
@@ -57,11 +58,11 @@ faults:
   - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
   - {at: fault 1 + 0s, for: 5s, cut: a | b c, unseen: 10s, if: zone, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
   - {at: fault 1 + 0s, for: 25s, cut: n3 | *, unseen: 10s, if: across, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
-  - {at: 48.5s, transfer: n3, if: machine or zone, page: 1500ms, say: The rebalancer has picked n3 as leader.}
-  - {at: 48.5s, transfer: n2, if: street, page: 1500ms, say: The rebalancer has picked n2 as leader.}
-  - {at: 49s, cut: b | c, unseen: 20s, page: 1s, if: machine or street, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
-  - {at: 49s, cut: a | c, unseen: 20s, page: 1s, if: zone, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
-  - {at: 49s, cut: a | b, unseen: 20s, page: 1s, if: across, say: "The backhoe has hit a cable between two zones and is digging toward one of them. The lunch rush starts at 0:55."}
+  - {at: 48.5s, transfer: n3, if: machine or zone, page: 1500ms, say: The rebalancer made n3 leader.}
+  - {at: 48.5s, transfer: n2, if: street, page: 1500ms, say: The rebalancer made n2 leader.}
+  - {at: 49s, cut: b | c, unseen: 20s, page: 1s, if: machine or street, say: The backhoe cut a cable between two zones and is headed for one of them.}
+  - {at: 49s, cut: a | c, unseen: 20s, page: 1s, if: zone, say: The backhoe cut a cable between two zones and is headed for one of them.}
+  - {at: 49s, cut: a | b, unseen: 20s, page: 1s, if: across, say: The backhoe cut a cable between two zones and is headed for one of them.}
 
 moves: {budget: 3, refill: 12s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 

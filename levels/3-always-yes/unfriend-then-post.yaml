@@ -13,8 +13,8 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: us-lists us-posts, clients: 16/s}
-    eu: {nodes: eu-door eu-lists eu-posts, clients: 16/s}
+    us: {nodes: us-lists us-posts, clients: {0s: 20/s, 34s: 8/s}}
+    eu: {nodes: eu-door eu-lists eu-posts, clients: {0s: 16/s, 34s: 8/s}}
   rtt: {inside: 2ms, us~eu: 80ms}
   shards: {acl: [us-lists, eu-lists], posts: [us-posts, eu-posts]}
 
@@ -31,16 +31,12 @@ seed: FEED
 causes:
   posts:
     was: The first spinner was a GC pause on eu-lists. The second was eu-posts, which had frozen.
-    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
   lists:
     was: The first spinner was eu-lists, which had frozen. The second was a GC pause on us-lists.
-    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
   america:
     was: The first spinner was a GC pause on eu-posts. The second was us-lists, which had frozen.
-    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
   again:
     was: The first spinner was a GC pause on us-lists. The second was eu-lists, which had frozen.
-    clients: {us: {0s: 20/s, 34s: 8/s}, eu: {0s: 16/s, 34s: 8/s}}
 
 faults:
   - {at: 5s..7s, for: 9s, cut: us | eu, say: The us-eu cable has been cut.}

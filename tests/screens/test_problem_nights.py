@@ -114,7 +114,7 @@ def test_a_run_that_went_back_is_known_as_one(tmp_path):
             await player.press("backspace")
             await player.burst(":promote n2\r:route north n2\r")
             await player.until_it_is_over()
-            assert "✧✧✧" in player.text
+            await player.until(lambda: "✧✧✧" in player.text)
             assert player.app.progress.hollow(LEVEL.id) == 3
 
     asyncio.run(play())

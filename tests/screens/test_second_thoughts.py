@@ -129,10 +129,10 @@ def test_a_page_is_read_whole(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path, size=(80, 24), level=find("odd-one-out"), won=True, at_once=True) as player:
             await player.press("enter")
-            for page in player.shift.live.session.pages[:2]:
+            for page in player.shift.live.session.pages[:3]:
                 await until(player, page.at)
                 shown = " ".join(player.text.split())
-                assert all(word in shown for says in page.says for word in says.split())
+                assert all(word in shown for says in page.says for word in says.split()), player.text
                 assert " PAGE " in player.text
 
     asyncio.run(main())

@@ -160,8 +160,8 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
 
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
-    lines = told("odd-one-out", "25s route a n2")
-    assert lines.next.startswith("★★★ takes 800 points: serving 163 more requests in time would do it. You are 96")
+    lines = told("odd-one-out", "23s route a n3", "51s route b n1", "63s route a home")
+    assert lines.next.startswith("★★★ takes 810 points: serving 49 more requests in time would do it. You are 49")
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
