@@ -114,6 +114,7 @@ class Player:
             if shift.live.over:
                 await self.pilot.pause()
         assert self.app.screen is not shift, shift.live.session.now
+        await self.until(lambda: self.text.strip())  # on a busy machine the next screen is not painted yet
 
     async def end_with(self, result: Result, **how: bool) -> None:
         """The end of a shift, without playing it here."""

@@ -88,11 +88,12 @@ def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
             lost = player.app.screen
             assert isinstance(lost, PostmortemScreen)
             assert not lost._result.won
-            await player.press("left", "end")
+            await player.press("left")
             await player.until(lambda: quote("game.looking-back") in player.text)
-            assert quote("keys.play-on-from-here") not in player.text
+            await player.press("end")
+            await player.until(lambda: quote("keys.play-on-from-here") not in player.text)
+            await player.until(lambda: quote("game.lost-from-here") in player.text)
             assert quote("headline.tag-lost") not in player.text
-            assert quote("game.lost-from-here") in player.text
             await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
             await player.until(lambda: quote("headline.tag-refused", group="EU") in player.text)
             await player.press("r", "escape")
