@@ -8,6 +8,7 @@ from functools import cache
 
 import pytest
 from chair.clusters import LEASE, script
+from quotes import Heard, quote
 
 from capgame.chair.puzzle import SHORT, attack, defence, first_lie, price, puzzle_of, shipped_puzzle
 from capgame.cli.app import run
@@ -86,7 +87,9 @@ def test_a_script_that_was_tampered_with_is_refused(old, new, error):
 def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
     assert run(["replay", code(PAR)]) == 0
     said = capsys.readouterr()
-    assert "An attack on The Slow Watch for 5 ◆.\nThe claim broke: " in said.out
+    assert quote("chair.attack-told", puzzle="The Slow Watch", price=5) + " " + quote("chair.attack-broke") in Heard(
+        said.out
+    )
     assert said.err == ""
 
 

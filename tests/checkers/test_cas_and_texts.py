@@ -206,7 +206,16 @@ def test_texts_are_appended_in_one_order():
     both = [op(1, "append", "a", 0, 5), op(2, "append", "b", 1, 6)]
     result = got(*both, op(3, "get", "ab", 7, 8), op(4, "get", "ba", 9, 10))
     assert sentences(result) == [
-        (Kind.NEW_OLD_INVERSION, (4, 3), 'process 4 got x="ba" at 10.0 s, although process 3 had got "ab" at 8.0 s')
+        (
+            Kind.NEW_OLD_INVERSION,
+            (4, 3),
+            quote(
+                "checkers.did-although",
+                did=quote("checkers.text-got", who="…4", key="x=", value='"ba"'),
+                when="at 10.0 s",
+                reason=quote("checkers.text-had-got", who="…3", value='"ab"', when="at 8.0 s"),
+            ),
+        )
     ]
 
 

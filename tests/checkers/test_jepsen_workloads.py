@@ -9,6 +9,7 @@ from functools import partial
 import pytest
 from jepsen_definitions import DEFINITIONS, linearizable, set_
 from many import seeds
+from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -186,11 +187,11 @@ def test_a_stranger_in_a_set_is_charged_once():
     operations = [add, view(2, 3, (3, 98, 99)), view(3, 5, (3, 98, 99))]
     (anomaly,) = judged("set-full", operations).anomalies
     assert anomaly.operations == (2,)
-    assert "read 98" in anomaly.sentence
-    assert "although nobody had tried to add it, and 1 other like it" in anomaly.sentence
+    assert quote("checkers.set-strange", strange=98) in Heard(anomaly.sentence)
+    assert quote("checkers.set-strange", more=quote("checkers.others-like-it", count=1)) in Heard(anomaly.sentence)
     assert MODELS["set-full"].check(Recorded(operations, (98, 99)), Budget()).verdict.value == "valid"
 
 
 def test_an_answer_of_nil_is_told_as_nil():
     given = [Operation(n, n, "", "generate", "", None, n, n, 0, Completion.OK, n + 2, n + 2) for n in (1, 2)]
-    assert "was given nil" in judged("unique-ids", given).anomalies[0].sentence
+    assert quote("checkers.same-id", value="nil") in Heard(judged("unique-ids", given).anomalies[0].sentence)

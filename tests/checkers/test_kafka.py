@@ -14,6 +14,7 @@ from command import capgame
 from jepsen_definitions import kafka
 from log_store import FAULTS, LogStore
 from many import seeds
+from quotes import quote
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -174,7 +175,7 @@ def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
     )
     found = judged(text)
     assert (found.verdict.value, found.facts) == ("valid", {"allowed": {"int-send-skip": 1}, "unseen": 0})
-    assert found.lines == ("1 int-send-skip, which is no fault here",)
+    assert found.lines == ("""1 int-send-skip, which is allowed here""",)
 
 
 def test_a_message_that_was_not_polled_yet_is_told() -> None:
@@ -224,12 +225,14 @@ def test_a_charge_names_all_that_one_looks_for(tmp_path) -> None:
         said.stdout
     )
     assert "line 3: process 1 polled x: 1=2 2=3, answered at event 3" in said.stdout
-    assert "fits --model kafka" in capgame("check", str(path)).stderr
+    assert quote("check.fitting", fitting="kafka") in capgame("check", str(path)).stderr
 
 
 def test_steps_of_another_form_are_refused() -> None:
     refused = history('0 send [[:send "x" 1]]', '1 poll [[:poll]] [[:poll {"x" [1 2]}]]')
-    with pytest.raises(Exception, match=r"the argument of poll, operation 2.*\[offset message\]"):
+    with pytest.raises(
+        Exception, match=(quote("checkers.argument-of", f="poll", id=2) + "…" + quote("models.log-steps")).pattern
+    ):
         judged(refused)
 
 

@@ -78,7 +78,7 @@ def test_a_sum_where_nobody_had_added_is_a_phantom():
 
 def test_a_counter_adds_numbers():
     shift = Recording(CounterReferee())
-    with pytest.raises(Undecided, match="counter: add x is no operation of it"):
+    with pytest.raises(Undecided, match=quote("checkers.counter-foreign", f="add", value="x").pattern):
         shift.begin("add", "x")
 
 
@@ -86,7 +86,9 @@ def test_the_referee_says_what_the_world_knows_about_the_node():
     shift = Recording(CounterReferee(lambda node, _: f"{node} had been cut off since 0.0 s"))
     shift.did("add", 7)
     shift.did("read", 3, node="n3")
-    assert shift.said.endswith("made it 7 at least; n3 had been cut off since 0.0 s")
+    assert shift.said.endswith(
+        """even though the acknowledged adds total at least 7; n3 had been cut off since 0.0 s"""
+    )
 
 
 # ── set
@@ -184,7 +186,9 @@ def test_an_element_that_is_there_twice_was_added_twice():
     shift.did("add", 7)
     shift.did("view", (7, 7))
     assert shift.kinds == ["double-add"]
-    assert shift.said == "eu1 viewed k2 at 0.3 s from n1 with 7 twice"
+    assert shift.said == quote(
+        "judge.twice", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.3 s…n1"), element=7
+    )
 
 
 def test_a_removal_under_way_excuses_both():
@@ -352,10 +356,15 @@ def test_snapshots_sum_to_one_total():
     shift.did("read", (("a", 12), ("b", -2)))
     assert shift.kinds == ["money-made", "money-lost", "overdraft"]
     assert [anomaly.amount for anomaly in shift.charges] == [3, 3, 2]
-    assert shift.charges[0].sentence == (
-        "eu2 read the balances at 0.5 s from n1, which come to 13, although eu0 had found 10 in all"
+    assert shift.charges[0].sentence == quote(
+        "judge.read-balances",
+        who="eu2",
+        when="at 0.5 s…n1",
+        why=quote("judge.total-changed", total=13, who="eu0", expected=10),
     )
-    assert shift.said == "eu4 read the balances at 0.9 s from n1, in which b holds -2, less than nothing"
+    assert shift.said == quote(
+        "judge.read-balances", who="eu4", when="at 0.9 s…n1", why=quote("judge.holds-less", account="b", balance=-2)
+    )
 
 
 def test_a_total_that_is_given_binds_the_first_snapshot_too():
@@ -471,7 +480,12 @@ def test_a_list_is_no_longer_than_there_are_seats():
     shift.begin("reserve", 2)
     shift.did("list", (1, 2))
     assert shift.kinds == ["oversold"]
-    assert shift.said == "eu2 listed e1 at 0.3 s from n1 with 2 tickets for 1 seat"
+    assert shift.said == quote(
+        "judge.too-many-listed",
+        answer=quote("judge.listed", who="eu2", key="e1", when="at 0.3 s…n1"),
+        count=2,
+        seats=quote("judge.seats", count=1),
+    )
 
 
 def test_a_sold_out_that_was_never_true_is_a_phantom_and_one_that_is_true_no_longer_is_stale():
@@ -578,7 +592,9 @@ def test_nobody_is_told_that_a_free_lock_is_held():
     shift.did("release", process=1)
     shift.did("acquire", process=2, no="held")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == "eu2 was told held by l1 at 0.7 s from n1, although nobody can have held it"
+    assert shift.said == quote(
+        "judge.was-told", who="eu2", no="held", key="l1", when="at 0.7 s…n1", why=quote("judge.lock-free")
+    )
 
 
 def test_who_asks_again_in_vain_holds_the_lock_still():
@@ -606,7 +622,7 @@ def test_a_mutex_that_others_may_release_is_not_judged():
     shift.did("acquire", process=3)
     assert shift.kinds == []
     assert shift.referee.unjudged == {
-        "l1": "l1 is not judged any more: eu2 released it at 0.3 s by n1, and had not acquired it"
+        "l1": """stopped checking l1: eu2 released it at 0.3 s by n1 without having acquired it"""
     }
 
 
@@ -615,4 +631,6 @@ def test_tokens_grow():
     shift.did("acquire", 7, process=1)
     shift.did("acquire", 7, process=2)
     assert shift.kinds == ["stale-read"]
-    assert shift.said == ("eu2 acquired l1 at 0.3 s by n1 with token 7, although eu1 had been given 7 at 0.1 s by n1")
+    assert shift.said == (
+        """eu2 acquired l1 at 0.3 s by n1 with token 7, even though eu1 had been issued 7 at 0.1 s by n1"""
+    )

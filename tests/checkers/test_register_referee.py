@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import quote
 from scripted import Scripted
 
 from capgame.checkers.register_referee import RegisterReferee, check
@@ -186,7 +187,7 @@ def test_a_history_without_anomalies_is_valid():
 def test_a_value_written_twice_is_beyond_zones_and_left_to_the_search_afterwards():
     shift = Scripted()
     shift.wrote(1)
-    with pytest.raises(Undecided, match="v1 is written to k3 a second time"):
+    with pytest.raises(Undecided, match=quote("checkers.register-twice", value=1, key="k3").pattern):
         shift.write(1)
     result = check(Recorded(shift.history.operations), Budget())
     assert (result.verdict, result.anomalies, result.decided) == (Verdict.VALID, (), ("k3",))

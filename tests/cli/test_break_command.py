@@ -78,7 +78,7 @@ def test_too_few_runs_decide_nothing(capsys: pytest.CaptureFixture[str]) -> None
     code, said = broken(capsys, "--knob", "reads=log", "--most", "5", "--runs", "4")
     assert (code, said["tried"], said["held"]) == (3, 4, 4)
     assert run(["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5", "--runs", "4"]) == 3
-    assert f"Go on with --from {said['place']}" in capsys.readouterr().out
+    assert quote("cli.break-undecided-from", place=said["place"]) in Heard(capsys.readouterr().out)
 
 
 def test_a_strategy_of_ones_own_is_broken_too(capsys: pytest.CaptureFixture[str]) -> None:

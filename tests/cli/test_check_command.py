@@ -56,8 +56,8 @@ def test_invalid_is_1_with_a_sentence_for_each_anomaly(at, capsys) -> None:
     path = at(STALE)
     assert run(["check", path, "--model", "register"]) == 1
     first, second, *_ = capsys.readouterr().out.splitlines()
-    assert first.startswith("invalid: ")
-    assert first.endswith("(2 operations) breaks register: 1 stale-read")
+    assert Heard(first).startswith(quote("check.headline-invalid"))
+    assert Heard(first).endswith(quote("check.headline-invalid", count=2, model="register") + ": 1 stale-read")
     assert second.startswith("  line 4: ")
 
 
@@ -97,7 +97,7 @@ def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
     fake(monkeypatch, spend)
     assert run(["check", at(VALID), "--model", "register", "--steps", "1000"]) == 3
     lines = capsys.readouterr().out.splitlines()
-    assert lines[0].startswith("unknown: ")
+    assert Heard(lines[0]).startswith(quote("check.headline-unknown"))
     assert lines[1:4] == ["  " + say("checkers.steps-spent"), "  decided: k1", "  undecided: k2"]
 
 
@@ -108,7 +108,7 @@ def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) ->
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].endswith("5,000 stale-read")
     assert lines[11] == say("check.more-anomalies", count=4990)
-    assert lines[12:14] == ["", "The first: number 0"]
+    assert lines[12:14] == ["", """First anomaly: number 0"""]
     assert len(lines) < 30
 
 

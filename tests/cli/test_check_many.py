@@ -49,7 +49,7 @@ def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
     assert "breaks register: 1 phantom-read — line 3: process 1 read 7" in wrong
     assert Heard(refused).startswith(quote("cli.refused"))
     assert quote("checkers.no-clients") in Heard(refused)
-    assert total == "2 histories: 1 refused, 1 invalid"
+    assert total == """2 histories: 1 rejected, 1 invalid"""
 
 
 def test_whoever_is_refused_is_named(files, capsys) -> None:
@@ -117,7 +117,7 @@ def test_what_a_verdict_leans_on_is_said(files, capsys, text, words, said) -> No
 def test_more_steps_are_proposed_where_they_were_spent(files, capsys) -> None:
     text = "".join(f"{n} :invoke :cas [{n % 3} {n % 2}]\n" for n in range(20)) + "0 :ok :cas [0 0]\n"
     assert run(["check", *files(text), "--model", "cas-register", "--steps", "1"]) == 3
-    assert ": --steps 10 may decide it" in capsys.readouterr().out
+    assert """; --steps 10 might settle it""" in capsys.readouterr().out
 
 
 def test_every_model_has_a_row(capsys) -> None:

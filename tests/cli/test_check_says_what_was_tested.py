@@ -110,7 +110,11 @@ def test_jobs_are_what_a_lock_is_judged_by(check) -> None:
 def test_the_reason_says_what_never_succeeded_and_where_to_look(check) -> None:
     failed = ended(REGISTER, "fail", "fail").replace(":fail, :f :read", ":fail, :error :no-leader, :f :read")
     _, said = check(failed, "--model", "register")
-    assert "no read was ever answered with ok; see line 3, whose read failed: no-leader" in said
+    assert quote(
+        "checkers.untested-failed",
+        name="read",
+        look=quote("checkers.see-failed", line=quote("checkers.line", line=3), f="read") + ": no-leader",
+    ) in Heard(said)
     _, said = check(ended(REGISTER[:1], "ok"), "--model", "register")
     assert quote("checkers.untested-none", name="read") in Heard(said)
 
@@ -159,8 +163,18 @@ def test_of_several_histories_each_line_and_case_has_them(tmp_path, capsys) -> N
     names = [str(tmp_path / "1.edn"), str(tmp_path / "2.edn")]
     assert run(["check", *names, "--model", "cas-register", "--junit", str(tmp_path / "j.xml")]) == 0
     one, two, _ = capsys.readouterr().out.splitlines()
-    assert one.endswith("keeps cas-register — 2 ok")
-    assert two.endswith("keeps cas-register — 2 ok, 1 failed; no cas was ever answered with ok: 1 failed")
+    assert Heard(one).endswith(
+        quote("check.headline-valid", model="cas-register") + " — " + quote("checkers.rate-ok", count=2)
+    )
+    assert Heard(two).endswith(
+        quote("check.headline-valid", model="cas-register")
+        + " — "
+        + quote("checkers.rate-ok", count=2)
+        + ", "
+        + quote("checkers.rate-failed", count=1)
+        + "; "
+        + quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-failed", count=1))
+    )
     for case in ElementTree.parse(tmp_path / "j.xml").getroot()[0]:
         assert "operation  ok  failed  unsure" in case.findtext("system-out")
 

@@ -88,7 +88,7 @@ def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch
     assert run(["check", *reversed(histories), "--model", "register"]) == 3
     said = capsys.readouterr()
     first, second, _ = said.out.splitlines()
-    assert "a bug on our side: RecursionError: too deep" in first
+    assert quote("check.crashed", name="RecursionError", error="too deep") in Heard(first)
     assert Heard(second).startswith(quote("check.headline-valid"))
     assert "Traceback" in said.err
 

@@ -28,7 +28,9 @@ def saved(tmp_path_factory: pytest.TempPathFactory) -> str:
 def test_verified_says_what_was_played(saved: str) -> None:
     said = capgame("replay", "-", given=saved)
     assert (said.returncode, said.stderr) == (0, "")
-    assert said.stdout.startswith("verified: first-cut, raft, night KIWI, won with ")
+    assert said.stdout.startswith(
+        quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how=quote("cli.outcome", outcome="won"))
+    )
 
 
 def test_json_is_the_result_and_nothing_else(saved: str) -> None:
@@ -91,7 +93,7 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
     ("code", "exit_code", "says"),
     [
         ("cap1:04XG", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
-        ("cap9:04XG", 3, "code: written in format 9"),
+        ("cap9:04XG", 3, quote("records.newer-form", name="code", version=9)),
         ("cap1:", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
     ],
 )

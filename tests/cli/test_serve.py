@@ -33,10 +33,10 @@ def test_without_its_extra_it_says_how_to_get_it(
         (["--url", "class.example"], quote("cli.address-advice")),
         (["--url", "http://[class/"], quote("cli.address-advice")),
         (["--level", "first-cut", "--seed", "KIWI", "--seed-per"], quote("cli.leave-one-out")),
-        (["--seed-per"], "say which level"),
+        (["--seed-per"], quote("cli.serve-level-advice")),
         (["--level", "-"], quote("cli.an-id-or-file")),
         (["--level", "frist-cut"], quote("errors.did-you-mean", names="first-cut")),
-        (["--level", "first-cut", "--seed", "?"], "a seed"),
+        (["--level", "first-cut", "--seed", "?"], quote("values.seed-letter")),
     ],
 )
 def test_a_wrong_argument_is_told_at_once(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.look import Look
@@ -29,7 +30,7 @@ def test_a_long_line_can_be_scrolled_through(size: tuple[int, int]) -> None:
     for top in range(rows_above(size, code_page(size[0], page(), look)) + 1):
         rows = screen(size, page(), look, top).text().splitlines()[1:-1]
         seen.update({top + place: row for place, row in enumerate(rows) if row.strip()})
-    begins = next(place for place, row in seen.items() if "THE CODE" in row)
+    begins = next(place for place, row in seen.items() if quote("screens.the-line") in Heard(row))
     rest = [row.strip(" ") for place, row in sorted(seen.items()) if place > begins]
     assert "".join(rest).replace("\\", "").replace(" ", "") == LINE.replace(" ", "")
 

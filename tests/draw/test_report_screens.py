@@ -286,7 +286,7 @@ def test_an_unknown_frontier_shows_the_player_alone() -> None:
 def test_another_seed_is_said() -> None:
     """A frontier of another seed is not passed off as the same."""
     view = postmortem_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
-    assert view.frontier_note == "left alone, night MOSS7"
+    assert view.frontier_note == """no moves, night MOSS7"""
 
 
 def test_a_move_that_came_to_nothing_is_not_counted() -> None:

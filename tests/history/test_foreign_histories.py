@@ -188,7 +188,9 @@ REFUSED = {
     ),
     "no process at all": (
         '{"type":"invoke","f":"write","value":1}',
-        'the object has type, f, value — an operation is {"process":0,"type":"invoke","f":"read","value":null}',
+        quote("formats.in-object", known="type, f, value")
+        + " — "
+        + quote("formats.operation-example", example='{"process":0,"type":"invoke","f":"read","value":null}'),
     ),
     "no process": (
         WRITE.replace("process 0", "process nil"),

@@ -140,6 +140,6 @@ def test_a_register_of_pairs_may_be_many_registers() -> None:
     found, model = history(edn(lines)), MODELS["register"]
     told = model.check(found, Budget())
     assert told.verdict.value == "invalid"
-    assert any("--values keyed" in line for line in otherwise(model, found, told, frozenset()))
+    assert any(quote("checkers.other-values") in Heard(line) for line in otherwise(model, found, told, frozenset()))
     assert not any("--values" in line for line in otherwise(model, found, told, frozenset({"--values"})))
     assert judged(history(edn(lines), keyed=True)) == "valid"

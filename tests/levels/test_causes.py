@@ -72,7 +72,7 @@ def test_what_a_cause_decides_is_in_the_hash_and_its_prose_is_not():
         ("page 2 + 2s", "page 3 + 2s", r"plays\[2\].moves\[2\]"),
         ("cause: cut,", "cause: cut, seed: ELK,", quote("cli.with", other="`seed`").pattern),
         ("{south: 1/s}", "{west: 1/s}", is_not("west", "loader.a-region-with-customers").pattern),
-        ("  dead: {was: n1 was dead.}\n", "", "2 to 8 causes"),
+        ("  dead: {was: n1 was dead.}\n", "", quote("loader.some-causes", causes_max=8).pattern),
     ],
 )
 def test_a_mistake_is_told_at_its_place(old, new, said):
@@ -96,7 +96,7 @@ def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
     assert {rule for rule, _ in findings} == {"blind"}
     assert report.nights.blind >= 5  # half of all nights have its own cause
     harmless, _ = found(changed("for: 20s, cut: north | south", "for: 20s, pause: n1"))
-    assert ("causes", "the answer to dead") in harmless
+    assert ("causes", """the fix for dead""") in harmless
 
 
 def test_the_lint_tells_of_a_long_quiet_end():

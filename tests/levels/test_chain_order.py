@@ -44,7 +44,7 @@ def test_the_order_is_part_of_what_a_replay_checks() -> None:
 
 @pytest.mark.parametrize(
     ("said", "complaint"),
-    [("[n1, n1]", "named once"), ("[n1, n99]", quote("loader.a-node-here").pattern)],
+    [("[n1, n1]", quote("loader.named-once").pattern), ("[n1, n99]", quote("loader.a-node-here").pattern)],
     ids=("twice", "unknown"),
 )
 def test_who_cannot_stand_in_it_is_refused(said: str, complaint: str) -> None:

@@ -190,7 +190,7 @@ def test_a_timed_claim_knows_its_instant_and_arguments() -> None:
             "24s served(eu, 2) is 1%",
             "window: " + is_not("2", "values.duration") + " — " + quote("moves.write-usage", usage="2s or 2ms"),
         ),
-        ("24s served(eu", "— quote this"),
+        ("24s served(eu", "— " + quote("loader.quote-this")),
         ("24s alive(n1) is maybe", "value: " + is_not("maybe", "loader.kind-answer")),
     ],
 )

@@ -159,7 +159,7 @@ def test_a_path_that_cannot_be_read_is_bad_input(name: str, tmp_path: Path) -> N
 def test_a_huge_file_is_refused_after_its_first_megabyte(tmp_path: Path) -> None:
     path = tmp_path / "huge.yaml"
     path.write_bytes(b"a: b\n" * 2_000_000)
-    with pytest.raises(BadInput, match="at most 1,000,000 bytes"):
+    with pytest.raises(BadInput, match=quote("records.within-bytes", bytes_max=1000000).pattern):
         catalogue.find(str(path))
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from quotes import quote, refusal
 
 from capgame.errors import BadInput
 from capgame.levels import open_file
@@ -49,7 +50,7 @@ def test_saving_over_somebody_elses_text_keeps_it(tmp_path: Path) -> None:
 def test_a_file_that_cannot_be_written_is_named_and_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = opened(tmp_path)
     file.path.chmod(0o444)
-    with pytest.raises(BadInput, match=r"night.yaml.*read-only.*still here"):
+    with refusal("night.yaml…read-only…" + quote("loader.text-kept")):
         file.save("mine\n")
     file.path.chmod(0o644)
 

@@ -23,7 +23,7 @@ TEXT = (Path(__file__).parent / "two-products.yaml").read_text(encoding="utf-8")
             "deadline: 400ms\n    score: {uptime: 93%}", "deadlin: 400ms\n    score: {uptime: 93%}",
             "level:15:5: products.prices: " + is_not("deadlin", "loader.a-product-key"),
         ),
-        ("seed: KIWI", "seed: KIWI\nworkload: {kind: register}", "below each of products"),
+        ("seed: KIWI", "seed: KIWI\nworkload: {kind: register}", quote("loader.below-each", products="products")),
         (
             "kind: register, keys: 8", "kind: registr, keys: 8",
             "level:13:22: workload.kind: " + is_not("registr", "loader.a-workload"),

@@ -100,7 +100,7 @@ def test_what_cannot_be_read_is_no_finding(
 def test_an_empty_folder_has_no_levels(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Nothing found is not the same as clean."""
     assert run(["lint", str(tmp_path)]) == 2
-    assert "no file in it ends in .yaml" in capsys.readouterr().err
+    assert """a folder of levels: it has no .yaml files""" in capsys.readouterr().err
 
 
 def test_one_document_does_not_go_on(capsys: pytest.CaptureFixture[str]) -> None:
@@ -125,7 +125,7 @@ def test_watching_sees_a_change_and_ends_with_130(tmp_path: Path) -> None:
             assert shell.stdout.readline().startswith("mine (")
             assert shell.stdout.readline() == "  schema      ok\n"
             path.write_text(begin("mine").replace("act: 1", "act: one"), encoding="utf-8")
-            assert "1 finding" in shell.stdout.readline()
+            assert """1 issue""" in shell.stdout.readline()
             time.sleep(0.1)
             shell.send_signal(signal.SIGINT)
             assert shell.wait(timeout=10) == 130

@@ -33,6 +33,7 @@ from capgame.lint.tries import (
     without_lesson,
 )
 from capgame.pool import Lost, ThisProcess
+from capgame.words import say
 
 S = 1_000_000
 FIRST_CUT = find("first-cut")
@@ -184,7 +185,15 @@ def test_an_ending_says_by_what() -> None:
     moves = [{"at_us": 16 * S, "text": "route eu n1", "result": "refused", "why": "nothing is left"}]
     lost = made(outcome="lost", uptime=missed, truth=kept, contracts={"no-lost-writes": "broken"}, moves=moves)
     assert ending(lost) == (
-        "lost: uptime 92.99% of 93% promised, no-lost-writes broken; 16s route eu n1 was refused (nothing is left)"
+        say(
+            "linter.lost",
+            reasons="uptime "
+            + say("linter.of-promised", value="92.99%", slo="93%")
+            + ", "
+            + say("pages.contract-broken", name="no-lost-writes"),
+        )
+        + "; "
+        + say("linter.refused", line="16s route eu n1", why="nothing is left")
     )
 
 

@@ -69,8 +69,16 @@ def test_a_folder_is_a_pack(tmp_path: Path, capsys: pytest.CaptureFixture[str]) 
     for name in ("one", "two"):
         (tmp_path / f"{name}.yaml").write_text(begin(name), encoding="utf-8")
     assert run(["lint", "--fast", str(tmp_path)]) == 0
-    said = capsys.readouterr().out
-    assert "all levels together\n  clash           warning  act 1, number 1 (one, two)" in said
+    said = Heard(capsys.readouterr().out)
+    assert (
+        quote("pages.lint-together")
+        + " "
+        + quote("pages.lint-warning", rule="clash")
+        + " "
+        + quote("linter.place", act=1, number=1)
+        + " (one, two)"
+        in said
+    )
     assert run(["lint", "--fast", "--json", str(tmp_path)]) == 0
     pack = json.loads(capsys.readouterr().out)["pack"]
     assert [warning["rule"] for warning in pack["warnings"]] == ["clash", "nothing-new"]

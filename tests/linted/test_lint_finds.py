@@ -118,7 +118,7 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
     """The command can be pasted."""
     changes, _ = SABOTAGE["eight seconds are too long"]
     (finding,) = [finding for finding in report(*changes).findings if not finding.note]
-    assert finding.tried == "the reference, answering 8s after each page"
+    assert finding.tried == """the reference, responding 8s after each page"""
     assert finding.happened.startswith("lost: uptime 7")
     assert Heard(finding.happened).endswith(
         quote("linter.of-promised", value="72.88%", slo="74%") + " — " + quote("linter.in-time-advice")
@@ -133,7 +133,7 @@ def test_a_level_may_say_that_foresight_is_its_lesson(report: Linted) -> None:
     assert [finding.tried for finding in early] == [
         say("linter.foresight", name=offer, moves="0s route eu n1") for offer in ("raft", "pb-async")
     ]
-    assert all("lesson.foresight" in finding.happened for finding in early)
+    assert all(quote("linter.foresight-advice") in Heard(finding.happened) for finding in early)
     said = LESSON.replace("}", ", foresight: Who plans for the cut has no night shift.}")
     assert report((CALLED, ""), (LESSON, said)).clean
 

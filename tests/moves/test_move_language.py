@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import Heard, is_not, quote
+from quotes import Heard, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.moves import VERBS, Move, parse_move, parse_script, parse_timed
@@ -21,14 +21,14 @@ def test_a_move_may_have_a_time() -> None:
     ("text", "told"),
     [
         ("", quote("moves.empty")),
-        ("16s", "no verb"),
+        ("16s", quote("moves.no-verb")),
         ("-1s route eu n1", is_not("-1s", "values.not-negative", expected=quote("values.instant"))),
         ("rout eu n1", quote("errors.did-you-mean", names="route…")),
         ("ROUTE eu n1", quote("errors.did-you-mean", names="route…")),
         ("zzz", "choose from route, tune"),
         ("route eu", quote("moves.write-usage", usage="route GROUP NODE|home")),
-        ("fence", "fence takes 1, and 0 are given"),
-        ("fence n1 n2", "fence takes 1, and 2 are given"),
+        ("fence", """a complete move: fence takes 1, but got 0"""),
+        ("fence n1 n2", """a complete move: fence takes 1, but got 2"""),
         ("16 route eu n1", quote("moves.write-usage", usage="16s")),
         ("0:16 route eu n1", quote("moves.write-usage", usage="16s")),
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
@@ -42,7 +42,7 @@ def test_what_is_no_move_is_refused_with_the_next_step(text: str, told: str) -> 
 
 
 def test_a_script_needs_times() -> None:
-    with pytest.raises(BadInput, match="write for example 16s route eu n1"):
+    with refusal("moves.for-example", example="16s route eu n1"):
         parse_timed("route eu n1")
 
 

@@ -27,7 +27,11 @@ COUNTER = "-w g-counter --node-count 3 --rate 100 --time-limit 0.8 --recovery 1"
 RAFT = "--node-count 3 --concurrency 2n --rate 60 --time-limit 6 --nemesis partition"
 LOG = "-w kafka --node-count 2 --concurrency 4n --rate 400 --latency 5 --time-limit 1.5 --recovery 0"
 TWINS = {
-    "no-retry": ("broadcast.js", f"-w broadcast {SHORT} --nemesis partition", "lost in the cut. Nobody sent it again."),
+    "no-retry": (
+        "broadcast.js",
+        f"-w broadcast {SHORT} --nemesis partition",
+        quote("nodes.because-lost", how=quote("nodes.how-cut"), count=1),
+    ),
     "from-memory": ("broadcast.js", f"-w g-set {SHORT} --nemesis kill", "It came back without it"),
     "counts-twice": (
         "counter.c",
@@ -123,10 +127,10 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
     for words in (
         quote("nodes.stdout-text"),
         quote("errors.did-you-mean", names="lin-kv"),
-        'type "now"',
+        quote("nodes.service-unknown", type='"now"'),
         "c77",
-        '"in_reply_to": 1',
-        'a field "note"',
+        quote("nodes.reply-to-nothing", id=1),
+        quote("nodes.reply-extra", key='"note"'),
     ):
         assert words in Heard(said.stderr)
         assert words in Heard(said.stdout)
@@ -141,8 +145,12 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
         ("sys.exit('no module named x')", 255, "no module named x"),
         ("print('{\"src\": 1}', end=''); sys.exit()", 255, quote("nodes.no-newline")),
         ("if kind == 'echo': sys.exit(3)", 1, "n0 exited with status 3"),
-        ("if kind == 'echo': reply(); continue", 1, 'Expected something like {"type":"echo_ok","echo"'),
-        ("if kind == 'echo': reply(echo='no'); continue", 1, 'and answered "no"'),
+        (
+            "if kind == 'echo': reply(); continue",
+            1,
+            quote("nodes.reply-malformed", example='{"type":"echo_ok","echo"…'),
+        ),
+        ("if kind == 'echo': reply(echo='no'); continue", 1, quote("nodes.echo-wrong", echoed='"no"')),
     ],
 )
 def test_a_broken_node_is_told_what_was_expected(each: str, code: int, said: str, tmp_path: Path, monkeypatch) -> None:
@@ -160,7 +168,7 @@ def test_floods_cost_neither_the_verdict_nor_the_disk(tmp_path: Path) -> None:
     """
     found = verdict(tmp_path, f"{ECHO} --logs {tmp_path}", script(tmp_path, each))
     assert found["verdict"] == "valid"
-    assert "more than 16 MB" in found["notes"][0]["sentence"]
+    assert quote("nodes.stdout-long", megabytes=16) in Heard(found["notes"][0]["sentence"])
     assert (tmp_path / "run.captest").stat().st_size < 5_000_000
     assert "the end" in (tmp_path / "n0.log").read_text()
 

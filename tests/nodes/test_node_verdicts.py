@@ -20,13 +20,16 @@ def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: P
     """Neither 17 nor a msg_id of 7 is taken for it."""
     report = lost_in_a_cut(tmp_path).end()
     (finding,) = report.findings
-    assert finding.sentence == "n0 acknowledged broadcast 7 at 0.4 s, but n1 didn't have it in its final read at 1.1 s."
+    assert (
+        finding.sentence
+        == """n0 acknowledged broadcast 7 at 0.4 s, but it was missing from the final read on n1 at 1.1 s."""
+    )
     because, steps = nodes.trail(report.recording, finding)
     assert Heard(because).startswith(
         quote("nodes.because-lost", node="n1", element=7, at="0.6", how=quote("nodes.how-cut"), count=1)
     )
     assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
-    assert "n1 is cut off from n0 and n2: meanwhile 1 write (1 acknowledged)" in text(report)
+    assert """n1 is cut off from n0 and n2: 1 write during the fault (1 acknowledged)""" in text(report)
 
 
 @pytest.mark.parametrize(("finals", "differs"), [(([], [1], [1]), True), (([1], [1], []), False)])
@@ -48,7 +51,7 @@ def test_maelstrom_only_looks_at_the_last_final_read(tmp_path: Path, finals: tup
             "invalid",
             quote("nodes.lost", had=quote("nodes.had-shown", node="n0", element=2, at="0.4"), nodes="n1"),
         ),
-        (([1, 1], [1], [1]), "invalid", "n0 had 1 more than once"),
+        (([1, 1], [1], [1]), "invalid", quote("nodes.twice", node="n0", element=1)),
         (([1, "1"], [1], [1]), "invalid", quote("nodes.phantom", node="n0", element='"1"', at="0.4")),
         (([1], [1]), "unknown", quote("nodes.untested-final", nodes="n2")),
     ],
@@ -238,4 +241,4 @@ def test_nodes_that_no_client_asks_leave_a_set_unknown(tmp_path: Path) -> None:
     story = Story(tmp_path, plan=nodes.Plan("g-set", ("./node",), nodes.numbered(3), 1))
     story.op(0, "add", 1)
     story.finals([1])
-    assert story.end().untested.startswith("No client ever asked n1 and n2")
+    assert Heard(story.end().untested).startswith(quote("nodes.untested-unasked", nodes="n1 and n2"))

@@ -271,4 +271,4 @@ def test_whoever_plays_it_has_to_read_the_page_first() -> None:
 
 def test_a_level_is_saved_into_no_folder_where_there_are_none():
     said = {"title": "Mine", "file": "levels/mine.yaml"}
-    assert "call it mine.yaml" in SaveForm(Path.exists, "", folders=False).wrong(said)
+    assert quote("site.no-folders", name="mine.yaml") in Heard(SaveForm(Path.exists, "", folders=False).wrong(said))

@@ -15,7 +15,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from quotes import quote
+from quotes import Heard, quote
 
 from capgame.cache import edition
 from capgame.cli import authoring, hunts, sweep
@@ -54,7 +54,10 @@ def test_what_a_worker_says_is_said_here() -> None:
     ("editions", "complaint"),
     [
         ({}, quote("pool.a-cluster-with-workers").pattern),
-        ({"w1": edition(), "w2": "another"}, "a cluster with this capgame — w2 has"),
+        (
+            {"w1": edition(), "w2": "another"},
+            (quote("pool.a-cluster-with-capgame") + " — " + quote("pool.install-at-worker", worker="w2")).pattern,
+        ),
     ],
     ids=["no worker", "another capgame"],
 )
@@ -189,4 +192,6 @@ def test_a_cluster_that_goes_takes_no_finished_run_with_it(
     assert run(["sweep", SMALL, "--strategies", "raft", "--seeds", "3", "--out", str(table)]) == INTERRUPTED
     with table.open(encoding="utf-8", newline="") as file:
         assert len(list(csv.DictReader(file))) == 1
-    assert capsys.readouterr().err.startswith("--dask: the scheduler is gone\ninterrupted: 1 of 3 runs are done")
+    assert Heard(capsys.readouterr().err).startswith(
+        quote("pool.scheduler-gone") + " " + quote("cli.sweep-interrupted-in", done=1, count=3)
+    )

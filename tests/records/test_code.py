@@ -172,7 +172,7 @@ def test_every_lost_end_is_noticed(code: str) -> None:
 @pytest.mark.parametrize("text", ["", " ", "cap", "first-cut", "recap1:00", "http://example.org/cap1/:"])
 def test_no_code_at_all_is_said(text: str) -> None:
     assert not is_code(text)
-    assert "it begins with cap1:" in bad(text)
+    assert quote("records.code-advice", prefix="cap1:") in bad(text)
 
 
 def test_newer_rules_and_forms_cannot_be_judged(code: str) -> None:

@@ -113,9 +113,9 @@ def test_a_text_that_claims_more_than_its_code_is_refused(blink: Result) -> None
         (
             "night KIWI",
             "night MANGO",
-            "mentions first-cut, night MANGO; its code is for first-cut, night KIWI",
+            quote("records.text-differs", level="first-cut", night="MANGO", its_level="first-cut", seed="KIWI").pattern,
         ),
-        ("first-cut,", "two-rooms,", "the text mentions two-rooms"),
+        ("first-cut,", "two-rooms,", quote("records.text-differs", level="two-rooms").pattern),
     ):
         for way in (str, wrapped):
             (lie,) = recordings(way(f"see:\n> {text.replace(old, new)}"), "chat")

@@ -134,7 +134,7 @@ def test_a_newer_form_is_read_and_left_alone(tmp_path: Path) -> None:
     (tmp_path / FILE).write_text(newer)
     progress = Progress(tmp_path)
     assert progress.won_any
-    assert "newer capgame" in progress.warning
+    assert quote("records.saved-by-newer") in Heard(progress.warning)
     progress.record(ending())
     assert (tmp_path / FILE).read_text() == newer
 
@@ -151,7 +151,7 @@ def test_a_folder_that_cannot_be_written_is_a_warning(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     progress = Progress(tmp_path / "file" / "saves")
     progress.record(ending())
-    assert "not saved" in progress.warning
+    assert quote("records.not-saved") in Heard(progress.warning)
     assert progress.won_any
 
 

@@ -25,6 +25,7 @@ from capgame.records.progress import Progress
 from capgame.records.verification import Unverified, recordings, verify
 from capgame.tui.campaign import Campaign
 from capgame.tui.settings import Options, Settings
+from capgame.words import say
 
 FOLDERS = sorted(path for path in Path(__file__).parent.iterdir() if path.is_dir() and not path.name.startswith("_"))
 REPLAYS = {path.stem: path.read_text(encoding="ascii") for folder in FOLDERS for path in folder.glob("*.capreplay")}
@@ -59,10 +60,20 @@ def test_what_older_rules_judged_otherwise_is_told(
     assert run(["replay", str(path), "--json"]) == 3
     said = capsys.readouterr()
     assert said.err == (
-        f"{path}: not verified, judged by older rules (4; here they are {RULES}). By its own account: "
-        "first-cut, raft, night KIWI, 16s route eu n1: stopped at 25s with 861 of 1000 and 0 stars\n"
-        "  By today's rules the same run: stopped with 861 of 1000 and 3 stars\n"
-        "  That night again, as it is today: capgame play first-cut --seed KIWI\n"
+        say(
+            "records.own-account",
+            name=path,
+            why=say("records.older-rules", theirs=4, ours=RULES),
+            replay="first-cut, raft, "
+            + say("cli.night", seed="KIWI")
+            + ", 16s route eu n1: "
+            + say("records.came", ended=say("records.stopped-at", stop="25s"), score=861, stars=0, count=0),
+        )
+        + "\n  "
+        + say("records.by-today", came=say("records.came", ended="stopped", score=861, stars=3, count=0))
+        + "\n  "
+        + say("records.night-again", command="capgame play first-cut --seed KIWI")
+        + "\n"
     )
     document = json.loads(said.out)
     assert (document["verified"], document["rules"], document["level"]["id"]) == (False, 4, "first-cut")

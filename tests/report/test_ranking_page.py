@@ -25,5 +25,5 @@ def test_everybody_is_seen_and_what_is_double_is_named() -> None:
     assert "<i>" not in written
     for name in ("Ann", "&lt;i&gt;Ben&lt;/i&gt;", "Cem"):
         assert written.count(f"<title>{name}: ") == 2
-    assert "the same run as Ann" in written
+    assert """same run as Ann""" in written
     assert "<li>Zoe: not verified</li>" in written

@@ -30,14 +30,15 @@ def test_what_older_rules_judged_is_written_as_todays_do(tmp_path: Path, capsys:
 
 
 @pytest.mark.parametrize(
-    ("words", "expected"), [(["--out", "{}/a.pdf"], "a file that ends in .html"), (["--format", "pdf"], "html")]
+    ("words", "expected"),
+    [(["--out", "{}/a.pdf"], quote("cli.a-file-ending", endings=".html…")), (["--format", "pdf"], "html")],
 )
 def test_other_formats_are_refused_at_once(
     tmp_path: Path, words: list[str], expected: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     replay = TESTS.parent / "saves/reference/first-cut.capreplay"
     assert run(["report", str(replay), *(word.format(tmp_path) for word in words)]) == 2
-    assert expected in capsys.readouterr().err
+    assert expected in Heard(capsys.readouterr().err)
 
 
 def test_a_file_that_is_there_is_written_over_only_if_asked(

@@ -171,7 +171,7 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
             player.app.notify = lambda words, **_: said.append(words)  # type: ignore[method-assign]
             await paste(player, "first-cut")
             await until(player, lambda: said)
-            assert said[0].endswith("those begin with cap1:")
+            assert Heard(said[0]).endswith(quote("game.no-code", prefix="cap1:"))
             await paste(player, "")
             await until(player, lambda: said[1:])
             assert quote("game.no-clipboard-text") in Heard(said[1])

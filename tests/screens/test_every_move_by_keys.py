@@ -117,11 +117,11 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
 def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
-    assert picked(console, console.picking).note == "the only primary   costs ◆◆◆   takes 8 s"
+    assert picked(console, console.picking).note == """only primary   costs ◆◆◆   takes 8s"""
     assert console.follows is not None
     assert console.follows.says == say("preview.only-primary", node="n1")
     assert press(console, session, ["w", "2"]) is None
-    assert picked(console, console.picking).note == "costs ◆◆◆   takes 8 s"
+    assert picked(console, console.picking).note == """costs ◆◆◆   takes 8s"""
 
 
 def press(console: Console, session: Session, keys: list[str]) -> Move | None:
@@ -227,6 +227,6 @@ def test_a_small_screen_answers_moves_too(tmp_path: Path) -> None:
     async def play() -> None:
         async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True, size=(80, 24)) as player:
             await player.press("enter", "p", "2")
-            assert "promote n2: accepted" in player.text, player.text
+            assert quote("evidence.accepted-standing", move="promote n2") in player.text, player.text
 
     asyncio.run(play())

@@ -40,7 +40,7 @@ def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> N
             assert player.shift.live.session.now == 0
             assert quote("game.on-call") in player.text
             assert "space " + quote("game.coach-start") in player.text
-            assert "r  when it hurts" in player.text
+            assert "r " + quote("game.coach-move") in player.text
             assert "space resume " in player.text.splitlines()[-1]
             await player.press("space")
             await player.frames(2)
@@ -186,7 +186,7 @@ def test_the_command_line_completes_and_runs(tmp_path: Path) -> None:
             assert [move.text for move in (r.move for r in player.shift.live.session.operator.records)] == [
                 "route eu n1"
             ]
-            assert "route eu n1: accepted" in player.text
+            assert quote("game.accepted", move="route eu n1") in player.text
 
     asyncio.run(main())
 
@@ -215,7 +215,10 @@ def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> None:
             for node in ("n1", "n2", "n3"):
                 await player.shift.orders.submit(parse_move(f"route eu {node}"))
             await player.press("r")
-            assert "route costs 1 and you have 0: one more in 20.0 s" in player.text
+            assert (
+                quote("game.too-dear", name="route", cost=1, have=0, wait=quote("game.one-more-in", wait="20.0 s"))
+                in player.text
+            )
 
     asyncio.run(main())
 

@@ -66,7 +66,7 @@ def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> 
             assert (night(player), player.shift.live.running) == ("MANGO", False)
             await player.end_with(left_alone(seed="MANGO"))
             await player.press("p")
-            for words in (quote("screens.new-night"), "night MANGO again"):
+            for words in (quote("screens.new-night"), quote("game.night-again", last="MANGO")):
                 assert words in player.text
             await player.press("s")
             assert (night(player), player.shift.live.running) == ("MANGO", True)  # as after its postmortem

@@ -97,7 +97,7 @@ def test_plays_that_went_with_their_fault_are_told_until_somebody_reads_it(tmp_p
                 await workshop.go_on(less)
                 await player.pilot.pause()
                 screen = await built(player)
-                assert "LESS" in player.text
+                assert quote("sandbox.less") in player.text
                 await player.press("space")
                 assert not screen.live.running
             await player.frames(8)
@@ -238,7 +238,7 @@ def test_a_new_fault_is_drawn_at_once_and_the_clock_waits_for_it(tmp_path: Path)
                 patch.setattr(Rewind, "approach", look)
                 await screen.workshop.go_on(added(screen.workshop.stage.text, {"at": "1s", "crash": "n2"}))
             assert seen[0] == ("WAIT", True)
-            await player.until(lambda: "A FAULT" in player.text)
+            await player.until(lambda: quote("sandbox.fault") in player.text)
             assert "‹ pause ›" in player.text
             await player.press("escape")
             assert (await built(player)).workshop.state.told is None

@@ -76,7 +76,7 @@ def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path
         async with playing(tmp_path, size=(80, 24), won=True, at_once=True) as player:
             await player.end_with(result, left=True)
             await player.until(lambda: quote("report.cost") in player.text)
-            assert "You left at 0:06." in player.text
+            assert quote("report.you-left", left="0:06") in player.text
             assert quote("report.you-left") in Heard(" ".join(player.text.split()))
             first = player.text
             await player.press("d")

@@ -70,7 +70,7 @@ def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
                 await player.frames(1, S)
             records = player.shift.live.session.operator.records
             await player.burst(":promote n2\r\r")
-            assert "for good" in player.text
+            assert quote("evidence.costs-times") in player.text
             assert not records
             await player.frames(1, READ_US)
             await player.press("enter")
@@ -133,7 +133,7 @@ def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are
 
 
 @pytest.mark.parametrize(
-    ("went_back", "said"), [(True, quote("verdict.went-back")), (False, "in one go"), (None, None)]
+    ("went_back", "said"), [(True, quote("verdict.went-back")), (False, quote("verdict.in-one-go")), (None, None)]
 )
 def test_a_shared_code_says_how_it_was_played(went_back, said):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result

@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from players import playing
+from quotes import quote
 
 from capgame.levels.catalogue import find
 
@@ -23,7 +24,7 @@ def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warning_was
             await player.burst("p2\r")
             records = player.shift.live.session.operator.records
             assert not records
-            assert "n1 is still taking writes" in player.text
+            assert quote("preview.two-primaries", nodes="n1", updates="writes", count=1) in player.text
             await player.frames(8)
             await player.press("enter")
             assert [record.move.text for record in records] == ["promote n2"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import Quote, is_not, quote, refusal
+from quotes import Heard, Quote, is_not, quote, refusal
 from world import watched
 
 from capgame.game.headless import run_level
@@ -49,8 +49,8 @@ def test_stepped_and_live_are_one_run(level: Level) -> None:
 
 def test_the_briefing_says_how_many_must_agree() -> None:
     robot, shoots = (briefing_view(level).monitor for level in LEVELS)
-    assert robot.endswith("when 2 of them agree")
-    assert shoots.endswith("when 1 of them agrees")
+    assert Heard(robot).endswith(quote("briefing.monitor-acts", count=2))
+    assert Heard(shoots).endswith(quote("briefing.monitor-acts", count=1))
 
 
 def test_the_monitor_presets_failover_and_an_offer_may_preset_it_otherwise() -> None:

@@ -37,8 +37,10 @@ def test_runs_part_where_one_moves(tmp_path: Path, capsys: pytest.CaptureFixture
     file, code = tmp_path / "a.capreplay", encode(alone, FIRST)
     file.write_text(write(helped, FIRST))
     assert run(["diff", str(file), code]) == 0
-    said = capsys.readouterr().out
-    assert said.startswith("Alike until 0:14. Then:\n  A: 14s route eu n1\n  B: no other move\n")
+    said = Heard(capsys.readouterr().out)
+    assert said.startswith(
+        quote("pages.diff-until", until="0:14") + " A: 14s route eu n1 B: " + quote("pages.diff-no-other") + " "
+    )
     assert max(map(len, said.splitlines())) <= 80
 
 

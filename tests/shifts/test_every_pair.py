@@ -111,4 +111,4 @@ def test_a_pair_that_makes_no_sense_is_refused_where_it_stands(strategy: str, wo
         f"level:{11 + (workload == 'lock')}:14: strategies.{strategy}: "
         + quote("errors.is-not", value=f"'{strategy}'", expected=quote("loader.for-workload", kind=workload))
     )
-    assert complaint.endswith(" — offer another strategy")
+    assert complaint.endswith(" — " + quote("loader.offer-another-strategy"))

@@ -6,6 +6,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.errors import BadInput
 from capgame.game.conclusion import conclude
@@ -59,10 +60,10 @@ def test_what_befell_whom_is_told() -> None:
     """A fault begins and ends in the log; what came to nothing says why."""
     session, _ = played("majority", "stepped", 1)
     told = [line.text for line in session.log.lines]
-    assert "Over: slow n3 n5." in told
-    assert "Over: crash n4 n5." in told
-    assert any(line.startswith("Had no effect: transfer n3: ") for line in told)
-    assert any(line.startswith("Had no effect: stale-plan 18s: ") for line in told)
+    assert """Cleared: slow n3 n5.""" in told
+    assert """Cleared: crash n4 n5.""" in told
+    assert any(Heard(line).startswith(quote("console.fault-failed", fault="transfer n3: …")) for line in told)
+    assert any(Heard(line).startswith(quote("console.fault-failed", fault="stale-plan 18s: …")) for line in told)
 
 
 def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:

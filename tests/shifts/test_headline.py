@@ -120,15 +120,15 @@ def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
 def test_customers_of_a_backup_hear_about_the_primary() -> None:
     """Sent to n2, they read there; their writes go on to a primary that is down."""
     (refused,) = heads("two-rooms", "pb-async", 53, moves=("45.5s route north n2",))
-    assert said(refused) == "NORTH IS UNANSWERED: n1, the primary, is down: N."
+    assert said(refused) == """TIMEOUTS IN NORTH: n1, the primary, is down: N."""
 
 
 def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
     """Every write on one side will be thrown away; they are counted while it can still be stopped."""
     early, late = heads("two-rooms", "pb-async", 22, 28, moves=("19s promote n2",))
     assert early.tag == late.tag == "TWO PRIMARIES"
-    assert early.sentence.startswith(
-        "n1 and n2 are both taking writes. When the cut heals, one side’s are thrown away: "
+    assert Heard(early.sentence).startswith(
+        quote("headline.both-take", nodes="n1 and n2", updates="writes", fate=quote("headline.thrown-away"))
     )
     counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in (early, late)]
     assert 0 < counts[0] < counts[1]
@@ -171,8 +171,8 @@ def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain()
 def test_all_is_well_only_when_the_last_seconds_were() -> None:
     """The link is back, and what it kept from an answer still stands under the headline."""
     nearly, well = heads("two-rooms", "pb-sync", 30.5, 31.5)
-    assert said(nearly) == "MOSTLY FINE: n1 is primary. Not served in time: N."
-    assert said(well) == "ALL GOOD: n1 is primary. 24 requests a second, all served."
+    assert said(nearly) == """MOSTLY FINE: n1 is the primary. Not served on time: N."""
+    assert said(well) == """ALL GOOD: n1 is the primary. 24 requests per second, all served."""
 
 
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
@@ -285,7 +285,7 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert said(refused) == "A IS REFUSED: n1 is alone and may not answer: N."
+    assert said(refused) == """A REFUSED: n1 is isolated and can't serve requests: N."""
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
@@ -320,7 +320,7 @@ def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:
     """The same machine twice: before customers ask more of it than it can, and after."""
     slow, refused = heads(GRAY, "raft", 5.1, 7)
-    assert said(slow) == "N3 IS SLOW: n3 is slow. Everybody is served."
+    assert said(slow) == """N3 IS SLOW: n3 is slow. All requests are being served."""
     assert said(refused).startswith(
         quote("headline.tag-refused", group="EU") + ": " + quote("trouble.is-slow", who="n3") + ": N."
     )
@@ -414,7 +414,7 @@ def test_of_several_products_one_is_well_while_another_is_not() -> None:
     """All is not well then."""
     (well,) = heads(load_text(TWO, "two.yaml"), "", 8)
     assert well.tag == "BANK IS FINE"
-    assert well.sentence.endswith("There is trouble in cart.")
+    assert well.sentence.endswith("""There's trouble in cart.""")
 
 
 def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
-from quotes import quote
+from quotes import Heard, quote
 
 from capgame.cli.app import run as run_command
 from capgame.errors import BadInput
@@ -135,7 +135,7 @@ def test_the_choice_for_one_product_does_not_shift_the_customers_of_the_other() 
     ("choice", "complaint"),
     [
         ({"offer": "prices"}, quote("console.an-offer-each").pattern),
-        ({"offer": "bank=pb-async"}, "offered by two-products"),
+        ({"offer": "bank=pb-async"}, quote("console.offered-by", id="two-products").pattern),
         ({"knobs": {"reads": "lease"}}, quote("console.a-products-knob").pattern),
         ({"knobs": {"bank.reads": "lease"}}, quote("console.open-in-plan").pattern),
     ],
@@ -146,9 +146,9 @@ def test_what_is_no_choice_is_refused(choice: dict[str, object], complaint: str)
 
 
 def test_the_page_names_the_other_product_too() -> None:
-    page = postmortem(played().result, LEVEL)
+    page = Heard(postmortem(played().result, LEVEL))
     prices, bank = played().result.products
-    assert f"the worst of: prices lost {prices.score} · bank {bank.outcome} {bank.score}" in page
+    assert quote("pages.worst-of", shown=f"prices lost {prices.score} · bank {bank.outcome} {bank.score}") in page
 
 
 def test_each_product_has_its_own_knobs() -> None:

@@ -146,9 +146,13 @@ def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
         ),
     )
     assert (
-        served == f"{new.uptime.in_time - old.uptime.in_time} more requests served in time, just as many wrong answers."
+        served
+        == say("comparison.more-served", count=new.uptime.in_time - old.uptime.in_time)
+        + ", "
+        + say("comparison.as-many-wrong")
+        + "."
     )
-    assert points == f"+{new.score - old.score} points: from {old.score} to {new.score}."
+    assert points == say("comparison.points", gain=new.score - old.score, old=old.score, new=new.score)
 
 
 def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> None:
@@ -165,6 +169,12 @@ def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> 
 
     mine = run_level(level).result
     both = both_view(theirs, mine, level, THEIRS)
-    assert both.changed[0] == (
-        "pb-async in their run, raft in this one. Moves: route eu n1 at 0:16 in their run, no move in this one."
+    assert both.changed[0] == say(
+        "comparison.other-plan",
+        old="pb-async",
+        name=say("console.their-run"),
+        new="raft",
+        moves=say(
+            "comparison.moves", old="route eu n1 at 0:16", name=say("console.their-run"), new=say("comparison.no-move")
+        ),
     )

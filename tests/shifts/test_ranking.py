@@ -67,10 +67,12 @@ def test_an_evening_is_ranked(evening: Path, tmp_path: Path, capsys: pytest.Capt
         (1, "Ben", ""),
         (1, "Cem", say("records.same-run", other="Ann")),
         (1, "eve", say("records.same-run", other="Ben")),
-        (1, "=cmd()", "the same moves as Ann"),
+        (1, "=cmd()", """same moves as Ann"""),
     ]
     assert runs[-1]["who"] == "Dan"
-    assert ": not verified; score: the replay claims 31" in runs[-1]["note"]
+    assert quote("records.not-verified") + "; " + quote("records.claim-differs", key="score", claimed=31) in Heard(
+        runs[-1]["note"]
+    )
     rows = list(csv.DictReader(table.read_text(encoding="utf-8").splitlines()))
     assert [row["who"] for row in rows][4:] == ["'=cmd()", "Dan"]
     assert quote("pages.rank-verified", good=5, count=6) in Heard(page.read_text(encoding="utf-8"))
@@ -179,14 +181,14 @@ def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(
     (tmp_path / "a.txt").write_text(f"{encode(easy, own)} {encode(short(us=20_000), FIRST)}")
     assert run(["rank", str(tmp_path), "--json", "--jobs", "1"]) == 0
     levels = [one["level"] for one in json.loads(capsys.readouterr().out)["runs"]]
-    assert levels == [f"first-cut (their own, {own.hash[:4]})", "first-cut"]
+    assert levels == [say("records.their-own", id="first-cut", hash=own.hash[:4]), "first-cut"]
 
 
 def test_a_run_of_an_earlier_edition_says_so() -> None:
     """Its scores are not those of today's level."""
     sample = Path(__file__).parents[1] / "released/bfe882b/two-rooms-won.capreplay"
     (recording,) = recordings(sample.read_text(encoding="ascii"), "old")
-    assert judge(recording).level == "two-rooms (earlier, 97e5)"
+    assert judge(recording).level == """two-rooms (older, 97e5)"""
 
 
 def test_a_level_that_takes_long_does_not_hold_up_an_evening(
@@ -207,7 +209,9 @@ def test_a_run_that_takes_longer_than_it_looks_is_given_up(monkeypatch: pytest.M
     monkeypatch.setattr(verification, "SECONDS_MOST", 0.02)
     late = judge(long)
     assert (late.result, late.exit_code) == (None, 3)
-    assert late.why.startswith("Ann: not judged, a run of first-cut takes too long")
+    assert Heard(late.why).startswith(
+        quote("records.not-judged", name="Ann", why=quote("records.too-long", level="first-cut"))
+    )
     monkeypatch.setattr(verification, "SECONDS_MOST", 60.0)
     assert judge(recordings(encode(short(us=20_000), FIRST), "Ben")[0]).result
 

@@ -261,7 +261,7 @@ def bad(text: str) -> str:
 def test_what_is_no_replay_says_how_one_begins(rubbish: str) -> None:
     said = bad(rubbish)
     assert said.startswith("mine:1: file: ")
-    assert "begins with `capgame replay 1`" in said
+    assert quote("records.replay-advice", magic="capgame replay", format=1) in said
 
 
 def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:

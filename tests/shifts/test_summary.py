@@ -34,14 +34,21 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
         + " "
         + say("summary.split-brain", rival="n2", at="0:21", by="n1", what="writes")
     )
-    assert "acknowledged writes are gone" in lines.cost
-    assert lines.next.startswith(f"Without it you'd have scored {alone} points, which leaves this to solve: ")
+    assert quote("harm.lost-write.became", what="writes") in Heard(lines.cost)
+    assert Heard(lines.next).startswith(
+        quote(
+            "summary.left-to-solve",
+            then=quote(
+                "summary.then-comes-to", without=quote("summary.but-for-it"), points=quote("common.points", count=alone)
+            ),
+        )
+    )
 
 
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
     lines = told("the-leap", "page 2 + 5s force c3 c4", "page 2 + 9s route us c3")
-    assert lines.happened == "Your “force c3 c4” at 0:22 led to this. The replicas never converged."
+    assert lines.happened == """Your “force c3 c4” at 0:22 caused this. The replicas never converged."""
 
 
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
@@ -53,7 +60,9 @@ def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
 def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     """And what to look for, but neither the node to ask nor the move."""
     lines = told("first-cut")
-    assert lines.happened == ("At 0:12 n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader.")
+    assert lines.happened == (
+        """At 0:12, n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader."""
+    )
     assert lines.next == say("advice.others-answered", group="eu")
 
 
@@ -112,7 +121,7 @@ def test_a_win_says_which_moves_it_needed() -> None:
     )
     assert lines.next == say("verdict.even-with-the-best")
     assert lines.prevented.startswith("Without “route north n2”: ")
-    assert "north’s requests got no answer" in lines.prevented
+    assert quote("causes.unanswered", group="north", what="requests") in Heard(lines.prevented)
 
 
 def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
@@ -127,8 +136,12 @@ def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     """Moves that changed nothing are still moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.next == (
-        "You are 11 points short of the best known run for this night. "
-        "It needs 2 fewer moves and serves 6 more requests."
+        say("verdict.behind-the-best", count=11)
+        + " "
+        + say(
+            "verdict.the-best-has",
+            what=say("verdict.fewer-moves", count=2) + " and " + say("verdict.more-served", count=6),
+        )
     )
 
 
@@ -155,7 +168,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     carts = load_text(CARTS)
     cost = Heard(summary(carts, run_level(carts), 0).cost)
     assert quote("workloads.resurrected-item") in cost
-    assert "Each of the adds counts as 2." in cost
+    assert """Missed adds count as 2 each.""" in cost
 
 
 def test_the_next_star_says_how_little_is_missing() -> None:
@@ -179,5 +192,5 @@ def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
     assert (
         Heard(lines.happened).startswith(quote("summary.kept"))
         or "?" in lines.next
-        or Heard(lines.next).startswith(("Try ", quote("summary.but-for-it")))
+        or Heard(lines.next).startswith((quote("advice.same-moves-win"), quote("summary.but-for-it")))
     )

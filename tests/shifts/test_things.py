@@ -53,18 +53,25 @@ def test_more_than_it_has_cannot_be_given_away() -> None:
 
 def test_a_copy_of_carts_counts_the_things_in_them() -> None:
     shown = view(at(level("crdt", "cart"), 6))
-    assert all(node.holds.endswith(" things") and node.holds != "0 things" for node in shown.nodes)
+    assert all(
+        Heard(node.holds).endswith(quote("workloads.cart-held")) and node.holds != "0 things" for node in shown.nodes
+    )
 
 
 def test_a_lock_whose_holder_sleeps_says_for_how_long_it_waits() -> None:
     """The worker falls asleep with its lock at 20 s; once its lease is over somebody else has it."""
     shown = [view(at(SLEEPER, second, offer="raft")).things for second in (21.5, 27.9)]
     early, late = ([row.text for row in each.rows] for each in shown if each is not None)
-    assert any("asleep: " in text and text.endswith(" more") for text in early)
-    assert not any(text.endswith(" more") for text in late)
+    assert any(
+        quote("things.asleep") + ": " in Heard(text) and Heard(text).endswith(quote("things.held-for"))
+        for text in early
+    )
+    assert not any(Heard(text).endswith(" more") for text in late)
 
 
-@pytest.mark.parametrize(("fault", "found"), [("disk-full: n1", quote("console.is-full")), ("crash: n1", "is down")])
+@pytest.mark.parametrize(
+    ("fault", "found"), [("disk-full: n1", quote("console.is-full")), ("crash: n1", quote("console.seen-down"))]
+)
 def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
     foggy = shift.source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}")

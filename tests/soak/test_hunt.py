@@ -87,7 +87,7 @@ def test_a_short_hunt_says_what_is_left_for_a_longer_one() -> None:
     """Strategies that had no turn are named, and a rare state that was not reached is no failure."""
     tally = hunted(runs=2)
     lines = list(told(tally, (), ()))
-    assert lines[0].startswith("raft, majority: 2 runs")
+    assert Heard(lines[0]).startswith(quote("soak.tally", of="raft, majority", runs=2))
     assert say("soak.not-played", waiting=", ".join(list(STRATEGIES)[2:])) in lines
     assert say("soak.rare") in lines
 

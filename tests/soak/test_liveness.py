@@ -106,7 +106,9 @@ def test_who_puts_questions_to_the_core_is_answered_or_it_is_stuck() -> None:
     """Eight updates without an answer are enough; a node that is not of the core is no complaint."""
     setting, recovery = choose(LEVEL), Recovery(5 * SECOND, 15 * SECOND, ("n1", "n2"))
     silent = [asked(number, Completion.INFO) for number in range(8)]
-    assert "us sent 8 updates to n1, n2 from 15.0 s on and got 0 answered" in stuck(setting, recovery, silent)
+    assert quote("soak.starved-updates", group="us", count=8, core="n1, n2", since="15.0 s", answered=0) in Heard(
+        stuck(setting, recovery, silent)
+    )
     assert not stuck(setting, recovery, [asked(number, Completion.INFO, "n3") for number in range(8)])
     assert not stuck(setting, recovery, silent[:7])
 

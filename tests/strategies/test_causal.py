@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from harness import MS, Asked, Lab, S
+from quotes import Heard, quote
 
 from capgame.sim.requests import Ok, Read, Refused, Unsure, Write
 from capgame.values.sequential import Cart, Counter, Feed, Lock
@@ -516,7 +517,7 @@ def test_what_needs_agreement_is_refused() -> None:
     asked = lab.update("n1", "cas", (0, 1))
     lab.advance(100 * MS)
     assert isinstance(asked.reply, Refused)
-    assert "consensus" in lab.strategy.refuses(Lock())
+    assert quote("strategies.causal-no-lock") in Heard(lab.strategy.refuses(Lock()))
 
 
 # ── a full disk

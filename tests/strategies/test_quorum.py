@@ -114,7 +114,7 @@ def test_what_needs_agreement_is_refused() -> None:
 
 
 def test_a_lock_is_refused_and_everything_else_is_kept() -> None:
-    assert "agree" in Quorum.refuses(Lock())
+    assert quote("strategies.quorum-no-lock") in Heard(Quorum.refuses(Lock()))
     assert not any(Quorum.refuses(thing) for thing in (Register(), Counter(), Cart(), Bank(), Tickets(), Feed()))
 
 

@@ -7,8 +7,8 @@ from decimal import Decimal
 
 import pytest
 from many import level_names
+from quotes import Heard, quote, refusal
 
-from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
@@ -103,12 +103,14 @@ def test_an_offer_promises_no_more_than_its_knobs_leave() -> None:
     for name in NAMES:
         for card in briefing_view(find(name)).offers:
             if card.title == STRATEGIES["primary-backup"].title:
-                assert ("single copy" in card.promises) is ("reads nearest" not in card.values)
+                assert (quote("strategies.pb-promises") in Heard(card.promises)) is ("reads nearest" not in card.values)
                 assert ("may be stale" in card.promises) is ("reads nearest" in card.values)
     rooms = find("two-rooms")
     assert paper_page(choose(rooms, offer="pb-async")).promises == briefing_view(rooms).card.promises
     opened_rooms = opened(rooms, "reads")
-    assert "single copy" in paper_page(choose(opened_rooms, knobs={"reads": "primary"})).promises
+    assert quote("strategies.pb-promises") in Heard(
+        paper_page(choose(opened_rooms, knobs={"reads": "primary"})).promises
+    )
 
 
 def test_the_contract_is_the_levels() -> None:
@@ -184,7 +186,7 @@ def test_a_leader_that_moves_is_shown_where_it_stands() -> None:
 
 def test_a_knob_that_the_plan_does_not_open_is_refused() -> None:
     """As everywhere else."""
-    with pytest.raises(BadInput, match="open in the plan of first-cut"):
+    with refusal("console.open-in-plan", id="first-cut"):
         briefing_view(FIRST, knobs={"reads": "local"})
 
 

@@ -24,21 +24,21 @@ SHOWN = {
         "cut off ✕",
         quote("headline.tag-unanswered", group="EU") + " " + quote("trouble.out-of-reach", group="eu", node="n4"),
     ),
-    "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK  The link us <-> eu is bad."),
-    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK  The link n2 <-> n4 is bad."),
+    "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK " + quote("faults.link-say", target="us <-> eu")),
+    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK " + quote("faults.link-say", target="n2 <-> n4")),
     "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "slow: n2, factor: 3": (
         "≈ n2",
         quote("headline.tag-slow", node="N2") + " " + quote("faults.slow-say", target="n2", count=1),
     ),
-    "clock: n2, jump: 5s": ("n2    clock", "CLOCK  n2's clock is wrong."),
+    "clock: n2, jump: 5s": ("n2    clock", "CLOCK " + quote("faults.clock-say", target="n2", count=1)),
     "disk-full: n2": (
         "n2     disk",
         quote("headline.tag-refused", group="US") + " " + quote("trouble.disk-full", node="n2"),
     ),
     "lose-sync: n2": ("n2     disk", "LOSE SYNC " + quote("faults.lose-sync-say", target="n2", count=1)),
-    "load: n2, rate: 1/s": ("n2", "LOAD  n2 has other work to do."),
+    "load: n2, rate: 1/s": ("n2", "LOAD " + quote("faults.load-say", target="n2", count=1)),
 }
 
 

@@ -93,7 +93,8 @@ def test_an_interrupt_is_the_editors_while_it_has_the_terminal(tmp_path: Path) -
 
 
 @pytest.mark.parametrize(
-    ("ended", "why"), [(None, "more than 30 minutes"), (Ended(1, b"", b"Traceback\nMemoryError\n"), "MemoryError")]
+    ("ended", "why"),
+    [(None, quote("editor.too-long", minutes=30)), (Ended(1, b"", b"Traceback\nMemoryError\n"), "MemoryError")],
 )
 def test_a_lint_that_comes_to_nothing_says_why(ended: Ended | None, why: str, monkeypatch: pytest.MonkeyPatch) -> None:
     async def run(*_: Any) -> Ended | None:
@@ -106,7 +107,7 @@ def test_a_lint_that_comes_to_nothing_says_why(ended: Ended | None, why: str, mo
         return lint.view.says
 
     monkeypatch.setattr(author_screen, "run_python", run)
-    assert why in asyncio.run(main())
+    assert why in Heard(asyncio.run(main()))
 
 
 def test_looking_at_another_instant_does_not_begin_the_run_anew(monkeypatch: pytest.MonkeyPatch) -> None:

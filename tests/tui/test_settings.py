@@ -49,10 +49,12 @@ def test_a_setting_that_is_not_understood_is_as_good_as_none_and_stays_in_the_sa
 
 def test_a_key_that_is_taken_is_refused_with_what_is_there(tmp_path):
     player = settings(tmp_path)
-    assert player.move("r", "z", key_uses()).startswith("z is taken: freeze. Free: j ")
+    assert Heard(player.move("r", "z", key_uses())).startswith(
+        quote("settings.key-taken", own="z", does="freeze", free=quote("settings.keys-free", keys="j …"))
+    )
     assert quote("settings.key-fixed") in Heard(player.move("r", "escape", key_uses()))
     assert player.move("z", "f11", key_uses()) == player.move("r", "z", key_uses()) == ""
-    assert player.put_back("z", key_uses()).startswith("z is taken: route")
+    assert Heard(player.put_back("z", key_uses())).startswith(quote("settings.key-taken", own="z", does="route"))
     assert player.put_back("r", key_uses()) == player.put_back("z", key_uses()) == ""
     assert player.options.keyboard.moved == {}
 

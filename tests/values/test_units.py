@@ -41,12 +41,12 @@ def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
         ("2 min", quote("moves.write-usage", usage="2m")),
         ("400 msecs", quote("moves.write-usage", usage="400ms")),
         ("6S", quote("moves.write-usage", usage="6s")),
-        ("soon", "write for example"),
-        ("", "write for example"),
-        ("30s1m", "write for example"),
-        ("1.5m30s", "write for example"),
-        ("9" * 5_000 + "s", "write for example"),
-        ("٣s", "write for example"),
+        ("soon", """for example, 250ms, 6s or 1m30s"""),
+        ("", """for example, 250ms, 6s or 1m30s"""),
+        ("30s1m", """for example, 250ms, 6s or 1m30s"""),
+        ("1.5m30s", """for example, 250ms, 6s or 1m30s"""),
+        ("9" * 5_000 + "s", """for example, 250ms, 6s or 1m30s"""),
+        ("٣s", """for example, 250ms, 6s or 1m30s"""),
     ],
 )
 def test_a_length_without_its_unit_is_refused_with_the_right_spelling(text: str, advice: str) -> None:

@@ -14,9 +14,8 @@ import pytest
 import textual_serve
 from aiohttp import ClientResponse, CookieJar, WSMsgType, WSServerHandshakeError
 from aiohttp.test_utils import TestClient, TestServer
-from quotes import Heard, quote
+from quotes import Heard, quote, refusal
 
-from capgame.errors import BadInput
 from capgame.records.progress import FILE, Progress, text_of
 from capgame.values.units import seed_of_name
 from capgame.web.served_games import TERMINAL, Forks, ServedGames
@@ -210,7 +209,7 @@ def test_a_port_in_use_is_told_with_the_next(tmp_path: Path) -> None:
         other.bind(("127.0.0.1", 0))
         other.listen()
         port = other.getsockname()[1]
-        with pytest.raises(BadInput, match=f"try --port {port + 1}"):
+        with refusal("web.port-advice", port=port + 1):
             asyncio.run(listen(server, "127.0.0.1", port, Mock(side_effect=AssertionError)))
 
 

@@ -12,6 +12,7 @@ from socket import SHUT_RDWR, socket
 from time import sleep
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.draw.shift import too_small
 from capgame.web import served_games
@@ -85,7 +86,7 @@ def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
         games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
         first = await games.begin("ada", visit)
         assert not games.full("ada")
-        assert "1 of 1 places" in games.full("ben")
+        assert """1 of 1 slots are in use""" in games.full("ben")
         second = await games.begin("ada", visit)
         assert first.process.exitcode == -signal.SIGKILL
         await games.end("ada", second)
@@ -149,7 +150,7 @@ def test_who_takes_the_memory_of_the_others_is_ended(tmp_path: Path, monkeypatch
             while "ben" in games.playing:
                 await asyncio.sleep(0)
             assert games.playing == {"ada"}
-            assert "memory" in games.full("cem")
+            assert quote("web.no-memory") in Heard(games.full("cem"))
         assert not games.playing
 
     asyncio.run(run())

@@ -5,6 +5,7 @@ import io
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
 from capgame.history.read import read
+from capgame.words import say
 
 STALE = """\
 {:process 0, :type :invoke, :f :txn, :value [[:append 5 1]]}
@@ -16,16 +17,22 @@ STALE = """\
 {:process 3, :type :invoke, :f :txn, :value [[:r 5 nil]]}
 {:process 3, :type :ok,     :f :txn, :value [[:r 5 [1 2]]]}
 """
-TOLD = """\
-the smallest cycle, G-single-item-realtime, where T5 is what line 5 asked:
-┌─▶ T5  process 2  r 5 [1]
-│    │  rw: T5 read 5 as [1], without the 2 that T3 appended
-│    ▼
-│   T3  process 1  append 5 2, r 7 nil
-│    │  realtime: T3 was answered before T5 was asked
-└────┘
-ruled out: strong-snapshot-isolation, and what is stronger
-not ruled out: strong-session-serializable, strong-read-committed"""
+TOLD = (
+    say("txn.smallest-cycle", kind="G-single-item-realtime", where=say("txn.cycle-line", first="T5", line=5))
+    + "\n┌─▶ T5  "
+    + say("judge.process", number=2)
+    + "  r 5 [1]\n│    │  rw: "
+    + say("txn.without-appended", read=say("txn.read-as", who="T5", key=5, value="[1]"), element=2, after="T3")
+    + "\n│    ▼\n│   T3  "
+    + say("judge.process", number=1)
+    + "  append 5 2, r 7 nil\n│    │  realtime: "
+    + say("txn.realtime-order", one="T3", other="T5")
+    + "\n└────┘\n"
+    + say("txn.ruled-out", out="strong-snapshot-isolation")
+    + "\n"
+    + say("txn.not-ruled-out")
+    + ": strong-session-serializable, strong-read-committed"
+)
 
 
 def test_the_smallest_cycle_is_drawn_with_a_reason_for_every_step() -> None:
