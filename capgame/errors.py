@@ -31,6 +31,7 @@ class Problem:
     expected: str
     advice: str = ""
     where: str = ""  # file:line:column, where there is a file
+    missing: bool = False  # the thing is not there at all, and `expected` is the whole complaint
     column: int = 0  # in the text that was read, from 1, where that is known
 
     @property
@@ -39,6 +40,8 @@ class Problem:
         expected = plain(str(self.expected))
         if self.column:
             expected = say("faults.column", expected=expected, column=self.column)
+        if self.missing:
+            return expected
         if not self.value:
             return say("errors.is-not-at-all", expected=expected)
         return say("errors.is-not", value=repr(shorten(plain(self.value))), expected=expected)

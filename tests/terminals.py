@@ -62,6 +62,10 @@ class Terminal:
         self.shown += got
         return got
 
+    def shows(self, text: str) -> bool:
+        """Whether it does within a minute."""
+        return text.encode() in self.read(60, text.encode())
+
     def ended(self, seconds: float = 20) -> tuple[int, bytes]:
         """Its exit code and its last words. The terminal is as it was, and nothing is left of the game."""
         last = self.read(seconds, ALTERNATE_OFF) + self.read(seconds)

@@ -23,9 +23,8 @@ from capgame.checkers.sentence import (
     acknowledged,
     although,
     by_node,
-    did,
+    did_when,
     explained,
-    from_node,
     had_read,
     named,
     no_context,
@@ -122,7 +121,7 @@ def _refused(op: Operation, before: Iterable[Operation], context: Context) -> An
         return _anomaly(Kind.PHANTOM_READ, op, (), context, _refusal)
     first = min(seen, key=lambda it: it.returned or 0)
     id_ = "judge.write-then-refused" if first.no else "judge.its-write-then-refused"
-    said = although(f"{did(first)} {from_node(first)}", say(id_, value=version(new(op), op), when=by_node(op)))
+    said = although(did_when(first), say(id_, value=version(new(op), op), when=by_node(op)))
     return charge(Kind.PHANTOM_READ, explained(said, first, context), first, op, at=op.ended)
 
 
@@ -147,7 +146,7 @@ def _anomaly(
     because: Callable[[Operation], str],
     otherwise: str = "",
 ) -> Anomaly:
-    answer, reason = f"{did(op)} {from_node(op)}", because(proof[0]) if proof else otherwise
+    answer, reason = did_when(op), because(proof[0]) if proof else otherwise
     if not reason:
         return without_order(kind, answer, op, context)
     return charge(kind, explained(although(answer, reason), op, context), op, *proof)

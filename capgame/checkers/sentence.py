@@ -17,7 +17,7 @@ from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 from capgame.values.units import exact_seconds, told_apart
-from capgame.words import listed, phrase, say
+from capgame.words import listed, phrase, say, term
 
 __all__ = ("Context", "listed", "no_context")  # what others look for here, beside the sentences
 
@@ -92,7 +92,7 @@ def outvoted(read: Operation, rivals: Sequence[Operation], context: Context) -> 
 
 
 def unordered(op: Operation, context: Context) -> Said:
-    return explained(although(f"{did(op)} {from_node(op)}", say("judge.unordered")), op, context)
+    return explained(although(did_when(op), say("judge.unordered")), op, context)
 
 
 def lost(write: Operation, finals: Mapping[str, Any], context: Context) -> Said:
@@ -127,7 +127,9 @@ def _despite(read: Operation, proof: str, context: Context) -> Said:
 
 
 def _write(op: Operation) -> str:
-    return say("judge.update", who=who(op), operation=op.f, value=holding(op, op.value[1] if op.f == CAS else op.value))
+    return say(
+        "judge.update", who=who(op), operation=term(op.f), value=holding(op, op.value[1] if op.f == CAS else op.value)
+    )
 
 
 def _version(op: Operation) -> str:
@@ -285,6 +287,11 @@ def did(op: Operation) -> str:
     if op.no:
         return say("judge.was-told-not", who=who(op), key=named(op.key), old=old)
     return say("judge.changed", who=who(op), key=named(op.key), old=old, new=new)
+
+
+def did_when(op: Operation) -> str:
+    """The same with when it was answered, and by whom."""
+    return say("judge.did-when", did=did(op), when=from_node(op))
 
 
 def act(op: Operation) -> str:

@@ -152,7 +152,7 @@ class TicketsReferee:
             first = event.shelf.flags[op.value].add
             assert first is not None
             why = say("judge.ticket-given", who=phrases.who(first), when=phrases.by_node(first))
-            return self._say(Kind.OVERSOLD, phrase("{} {}, {}", _reserved(op), phrases.by_node(op), why), op, first)
+            return self._say(Kind.OVERSOLD, phrase("{}, {}", _reserved(op), why), op, first)
         self.unjudged[op.key] = say("checkers.tickets-twice", value=op.value, key=op.key or say("judge.the-event"))
         return None
 
@@ -161,7 +161,7 @@ class TicketsReferee:
         if last is not None:
             why += ": " + say("judge.last-seat", who=phrases.who(last), when=phrases.by_node(last))
         proof = phrases.first([last])
-        return self._say(Kind.OVERSOLD, phrase("{} {}, {}", _reserved(op), phrases.by_node(op), why), op, *proof)
+        return self._say(Kind.OVERSOLD, phrase("{}, {}", _reserved(op), why), op, *proof)
 
     def _sold_out(self, op: Operation, possible: int, ever: int, refused: Operation | None = None) -> Anomaly:
         stale = ever >= self._limit
@@ -196,7 +196,7 @@ class TicketsReferee:
             return None
         why = say("judge.cancellation-refused", ticket=op.value, when=phrases.by_node(op))
         guilty = broken[0].op
-        said = phrase("{} {}, {}", _reserved(guilty), phrases.by_node(guilty), why)
+        said = phrase("{}, {}", _reserved(guilty), why)
         return self._say(Kind.OVERSOLD, said, guilty, op, at=op.ended)
 
     def _cancelled(self, op: Operation, event: Event) -> Anomaly | None:
@@ -256,7 +256,8 @@ def _seats(number: int) -> str:
 
 
 def _reserved(op: Operation) -> str:
-    return say("judge.reserved", who=phrases.who(op), ticket=op.value, key=op.key or say("judge.the-event"))
+    key = op.key or say("judge.the-event")
+    return say("judge.reserved", who=phrases.who(op), ticket=op.value, key=key, when=phrases.by_node(op))
 
 
 def _told(op: Operation) -> str:

@@ -127,7 +127,8 @@ def _refuse_nothing(declared: Sequence[Argument], options: argparse.Namespace) -
     for argument in declared:
         given = getattr(options, argument.key)
         if given == "" or (argument.many and "" in given):
-            raise BadInput(Problem(argument.name, "", argument.value or say("cli.given"), say("cli.empty-advice")))
+            expected = argument.value or say("cli.given")
+            raise BadInput(Problem(argument.name, "", expected, say("cli.empty-advice"), missing=not argument.value))
 
 
 def declare(parser: argparse.ArgumentParser, argument: Argument) -> argparse.Action:

@@ -129,7 +129,7 @@ def _look_at(checked: Checked) -> int:
 def judge(options: argparse.Namespace) -> list[Checked]:
     """Every history that is named, by what `ARGUMENTS` say."""
     if not options.history:
-        raise BadInput(Problem("HISTORY", "", say("cli.given"), say("check.see-help")))
+        raise BadInput(Problem("HISTORY", "", say("cli.given"), say("check.see-help"), missing=True))
     asked = _asked(options)
     given = dict(_parameter(pair) for pair in options.parameter)
     if asked is not None:
@@ -263,7 +263,7 @@ def _model_of(recorded: Recorded) -> Model:
         advice = say("check.models-advice")
         raise BadInput(Problem("history", done, say("check.judged-by-any"), advice, recorded.source))
     advice = say("check.fitting", fitting=listed(fitting, "or"))
-    raise BadInput(Problem("--model", "", say("check.model-given"), advice))
+    raise BadInput(Problem("--model", "", say("check.model-given"), advice, missing=True))
 
 
 def _of_workload(workload: str, option: str) -> Model:

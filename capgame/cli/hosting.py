@@ -95,7 +95,9 @@ def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     if options.seed and options.seed_per:
         raise BadInput(Problem("--seed-per", "", say("cli.with", other="--seed"), say("cli.leave-one-out")))
     if not options.level and (options.seed or options.seed_per):
-        raise BadInput(Problem("--level", "", say("cli.serve-level-given"), say("cli.serve-level-advice")))
+        raise BadInput(
+            Problem("--level", "", say("cli.serve-level-given"), say("cli.serve-level-advice"), missing=True)
+        )
     if options.level == STDIN:
         raise BadInput(Problem("--level", STDIN, say("cli.an-id-or-file"), say("cli.serve-stdin")))
     if options.level:

@@ -124,7 +124,7 @@ def named(words: Sequence[str]) -> list[Recording]:
     pasted = [word for word in words if not is_file(word)]
     typed = " ".join(pasted)
     if not words:
-        raise BadInput(Problem("replay", "", say("cli.given"), say("cli.replay-advice")))
+        raise BadInput(Problem("replay", "", say("cli.given"), say("cli.replay-advice"), missing=True))
     if pasted and not is_code(typed):
         read_text(pasted[0], "replay")  # says why it cannot be read
     found = [one for word in words if is_file(word) for one in _in_file(word)]

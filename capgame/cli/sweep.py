@@ -126,7 +126,7 @@ def _row(one: Together) -> tuple[str, ...]:
 
 def _points(options: argparse.Namespace) -> list[Point]:
     if not options.level:
-        raise BadInput(Problem("LEVEL", "", say("cli.given"), say("cli.level-advice")))
+        raise BadInput(Problem("LEVEL", "", say("cli.given"), say("cli.level-advice"), missing=True))
     seeds = _seeds(options.seeds)
     found: list[Point] = []
     own, files = loaded(options), tuple(str(Path(path).resolve()) for path in options.load)

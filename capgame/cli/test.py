@@ -182,7 +182,7 @@ def _wanted(options: argparse.Namespace) -> tuple[Plan, Script | None]:
         names = _names(options)
         plan = Plan(nodes=names, workers=_workers(options.concurrency or "1n", len(names)), **_settings(options))
     if options.bin is None:  # never the one that a recording names: it may be anybody's
-        raise BadInput(Problem("--bin", "", say("cli.given"), say("nodes.bin-wanted")))
+        raise BadInput(Problem("--bin", "", say("cli.given"), say("nodes.bin-wanted"), missing=True))
     if os.name != "posix":
         raise CapgameError(say("nodes.posix"))
     return replace(plan, command=nodes.command_of(options.bin, options.args), seed=options.seed or plan.seed), script

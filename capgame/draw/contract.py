@@ -58,10 +58,11 @@ def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingVie
     left, right = x + _NAMES, x + width
     for word, items, note in _rows(canvas, brief, stars=not tight):
         y += 1
-        canvas.put(x + 1, y, clip(word, _NAMES - 2), canvas.palette.muted)
-        after = left
+        label = clip(word, _NAMES - 2 if word in dict(brief.products) else 2 * _NAMES)
+        canvas.put(x + 1, y, label, canvas.palette.muted)
+        first = after = max(left, x + 2 + width_of(label))  # a longer word of another language makes its own room
         for item in items:
-            if after > left and after + measure(item) > right:
+            if after > first and after + measure(item) > right:
                 y, after = y + 1, left
             after = canvas.spans(after, y, *item) + 3
         if note and after + width_of(note) <= right:

@@ -96,7 +96,7 @@ def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[
 
 
 def nobody_knows(parts: Iterable[Setting], verb: str) -> str:
-    """The refusal of a verb that no strategy has: "Raft has no rebalance: that takes shares of a stock"."""
+    """The refusal of a verb that no strategy has."""
     titles = list(dict.fromkeys(part.strategy.title for part in parts))
     return say("console.no-such-verb", titles=each(titles), verb=verb, needs=VERBS[verb].needs, count=len(titles))
 
@@ -266,7 +266,12 @@ class Effects:
         if word == STALE_PLAN:
             since = parse_instant(target)
             return _first([each.setting.strategy.stale_plan(each.cluster, since) for each in self.services])
-        return self._operate(word, (target,))
+        # These two are worded here: a history keeps them, and what players read in their place may be reworded.
+        titles = list(dict.fromkeys(each.setting.strategy.title for each in self.services))
+        if not any(word in each.setting.strategy.verbs for each in self.services):
+            have = "has" if len(titles) == 1 else "have"
+            return f"{' and '.join(titles)} {have} no {word}: that takes a leader that can hand over"
+        return self._operate(word, (target,)) if self._machine(target).up else f"{target} is not answering"
 
     # ── customers and knobs
 

@@ -19,7 +19,7 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from operator import itemgetter
 from typing import Any, NoReturn
 
-from capgame.errors import shorten
+from capgame.errors import Problem, shorten
 from capgame.history.edn import BLANK, CLOSES, STEPS, Reader, StepReader, order, spell
 from capgame.history.json_lines import Clients
 from capgame.history.operation import TRUE, Literal
@@ -143,9 +143,9 @@ def _whole(reader: Reader, shapes: EdnShapes) -> tuple[Values, int, Refuse]:
         if name in names:
             source.refuse(names[name], f":{name}", spell(values[name]), expected)
         known = " ".join(f":{key}" for key in list(names)[:10]) or say("formats.no-keys")
-        source.refuse(
-            form.place, f":{name}", "", say("formats.in-map", known=known), advice_without(name, names, OPERATION)
-        )
+        advice = advice_without(name, names, OPERATION)
+        problem = Problem(f":{name}", "", say("formats.in-map", known=known), advice, missing=True)
+        source.refuse_at(*source.locate(form.place), problem)
 
     return values, form.place, refuse
 

@@ -126,7 +126,9 @@ def _operation(source: Source, line: int, told: Mapping[str, Any]) -> str:
     if op is None:
         known = ", ".join(told) or say("formats.no-fields")
         source.refuse_at(
-            line, 1, Problem("Op", "", say("formats.in-input", known=known), say("formats.others-exported"))
+            line,
+            1,
+            Problem("Op", "", say("formats.in-input", known=known), say("formats.others-exported"), missing=True),
         )
     advice = say("formats.operation-advice", spelt=spelt)
     return source.refuse_at(line, 1, Problem("Op", spelt, say("formats.an-operation-name"), advice))
@@ -178,7 +180,8 @@ def kv_entries(source: Source) -> Iterator[Entry]:
     """What clients began and learned, in the order of the file. Raises BadInput."""
     for entry in jepsen_edn.entries(source):
         if entry.key is None:
-            source.refuse_entry(entry, ":key", "", say("formats.there"), say("formats.key-advice"))
+            problem = Problem(":key", "", say("formats.there"), say("formats.key-advice"), missing=True)
+            source.refuse_at(entry.line, entry.column, problem)
         if entry.f not in WORDS:
             source.refuse_entry(entry, ":f", entry.f, say("formats.a-kv-operation"))
         yield entry

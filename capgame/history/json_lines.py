@@ -208,7 +208,7 @@ def _entry(source: Source, found: dict[str, Any], line: int, index: int, clients
             source.refuse_at(line, 1, Problem(f'"{name}"', json.dumps(found[name])[:80], expected))
         known = ", ".join(list(found)[:10]) or say("formats.no-keys")
         advice = advice_without(name, found, OPERATION)
-        source.refuse_at(line, 1, Problem(f'"{name}"', "", say("formats.in-object", known=known), advice))
+        source.refuse_at(line, 1, Problem(f'"{name}"', "", say("formats.in-object", known=known), advice, missing=True))
 
     for name in NEEDED:
         if name not in found:

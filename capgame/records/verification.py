@@ -19,7 +19,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 from html import unescape
 from pathlib import PurePath
 from typing import Any
@@ -36,7 +36,7 @@ from capgame.records.capreplay import Replay, claims_of, is_replay, parse
 from capgame.records.code import codes_in, decode, is_code
 from capgame.records.sharing import ENDINGS, with_what_was_said, without_address
 from capgame.values.units import canonical, plain_name, seed_of_name, show_duration
-from capgame.words import listed, say
+from capgame.words import catalogue, languages, listed, say, translation
 
 # ── All recordings in a text: a replay as it was saved, or codes with anything between them: a chat, a mail, a table.
 
@@ -124,9 +124,17 @@ _SAYS = re.compile(rf"{_WHEN}(?P<name>.*?):(?:\s|$)", re.IGNORECASE)  # `[20/12/
 _HEAD = re.compile(  # a line for `Mia  16:05`, `Mia — Today at 4:05 PM` or `Mia, [20.12.2026 16:05]`
     rf"{_NAME}(?:\s\s+|\s[–—-]\s|,\s(?=\[))(?:(?:yester|to)day at )?[\[(]?{_DATE}{_TIME}[\])]?", re.IGNORECASE
 )
-_OURS = re.compile("capgame replay|as a code:")  # the game's own words before a code
+_OURS = ("capgame replay", "as a code:")  # the game's own words before a code, as it has ever said them
 _EXPORTED = re.compile(r'(?:class="from_name">|"from": ")([^"<]+)')  # by Telegram, as HTML or JSON
 _PLAIN = re.compile(rf"{_NAME}:(?:\s|$)")  # `Mia: look`
+
+
+@cache
+def _ours() -> re.Pattern[str]:
+    """In whatever language it was said: a chat has them all."""
+    said = (forms[0] for one in languages()[1:] if (forms := translation(one, "cli").get("cli.as-code")))
+    before = (text.partition("{")[0].strip() for text in (*catalogue("cli")["cli.as-code"], *said))
+    return re.compile("|".join(map(re.escape, filter(None, (*_OURS, *before)))))
 
 
 def last_author(text: str) -> str:
@@ -147,7 +155,7 @@ def whose(before: str, author: str) -> str:
     """Whose the code behind this text is; `author` wrote the message in which it stands, as far as that is known."""
     said, shared, _ = before.rpartition("#capgame ")
     above, _, line = (said if shared else before).rpartition("\n")
-    line = _OURS.sub("", line).lstrip(BEFORE).rstrip(BEHIND)
+    line = _ours().sub("", line).lstrip(BEFORE).rstrip(BEHIND)
     if row := _SAYS.match(f"{line} :"):
         name = row["name"]
     elif author or is_code(line):

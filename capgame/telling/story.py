@@ -212,7 +212,8 @@ def _length(us: int) -> str:
 def _plain(said: str) -> str:
     """Without the instants that stand beside it, and the others in tenths."""
     instant = " ?" + re.escape(say("judge.at", instant="0")).replace("0", r"[\d.]+ s")
-    return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(instant, "", told_apart(said)))
+    closed = rf"(?<=[\u4e00-\u9fff]){instant} (?=[\u4e00-\u9fff])|{instant}"  # no blank stays between Chinese letters
+    return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(closed, "", told_apart(said)))
 
 
 # ── The steps of some operations as a sequence diagram, with what happened beside them.

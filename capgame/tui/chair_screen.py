@@ -61,7 +61,7 @@ HELP: Keys = (
     ("h", later("keys.a-hint")),
     ("H", later("keys.no-script-can-break-it")),
     ("n", later("keys.next-puzzle")),
-    ("mouse", later("keys.drag-a-fault-or-its-end")),
+    (later("keys.mouse"), later("keys.drag-a-fault-or-its-end")),
     ("esc", later("keys.back-to-all-puzzles")),
 )
 KEYS: Keys = (

@@ -47,7 +47,7 @@ KEYS: Keys = (
     ("[]", later("keys.event")),
     ("()", later("keys.page")),
     ("{}", later("keys.wrong-answer")),
-    ("<>", later("keys.move")),
+    ("<>", later("keys.a-move")),
     ("tab", later("keys.messages")),
     ("↵", later("keys.play-on-from-here")),
     BACK_KEY,

@@ -134,7 +134,7 @@ def test_what_was_overwritten_does_not_come_back():
     (anomaly,) = result.anomalies
     assert (str(anomaly.kind), anomaly.operations[0]) == ("stale-read", 3)
     assert quote("judge.read", value="x=71") in Heard(anomaly.sentence)
-    assert begun.notes == ("""inferred initial values: x=71""",)
+    assert begun.notes == ("inferred initial values: x=71",)
 
 
 def test_a_value_may_have_been_there_before_it_was_written():

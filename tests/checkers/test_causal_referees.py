@@ -8,7 +8,7 @@ from dataclasses import replace
 import brute
 import pytest
 from many import seeds
-from quotes import Heard, quote
+from quotes import Heard, Quote, quote
 from random_service import Service, register_question, scrambled
 from recording import Recording
 
@@ -26,6 +26,10 @@ from capgame.words import say
 PLAIN, RUNS = 200, 5_000
 JUDGES = {"causal": (CausalReferee, brute.causal), "sessions": (SessionsReferee, brute.sessions)}
 CHECKS = (causal.check, causal.causal_convergence_check, causal.sessions_check)
+
+
+def although(answer: str, proof: Quote) -> Quote:
+    return quote("judge.although", answer=answer, proof=proof)
 
 
 def history(seed, longest=9):
@@ -216,8 +220,8 @@ def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_e
     assert story.verdicts() == [False, False, True, True]
     ((kind, said),) = story.said("causal-convergence")
     assert kind is Kind.WENT_BACK
-    lost = "although it had lost against another write, as eu3's x=v2 at 0.4 s from n3 shows"
-    assert said == f"eu4 read x=v1 at 0.6 s from n4, {lost}"
+    lost = quote("judge.outvoted", count=1, reads="eu3…x=v2 at 0.4 s from n3")
+    assert said == although("eu4…x=v1 at 0.6 s from n4", lost)
 
 
 def test_a_session_that_keeps_changing_its_mind_about_two_concurrent_writes_is_only_causal():
@@ -228,8 +232,8 @@ def test_a_session_that_keeps_changing_its_mind_about_two_concurrent_writes_is_o
 def test_an_effect_without_its_cause_is_a_leak_and_no_session_lost_anything():
     story = Story()(1, "w acl 1")(1, "w post 2")(3, "r post 2")(3, "r acl 0")
     assert story.verdicts() == [False, False, False, True]
-    knew = "although it had read post=v2 at 0.3 s from n3, whose writer knew acl=v1"
-    assert story.said() == [(Kind.LEAK, f"eu3 read acl=v0 at 0.4 s from n3, {knew}")]
+    knew = quote("judge.leaked", effect="post=v2", when="at 0.3 s from n3", cause="acl=v1")
+    assert story.said() == [(Kind.LEAK, although("eu3…acl=v0 at 0.4 s from n3", knew))]
 
 
 def test_a_cause_may_come_through_a_third_session():
@@ -240,15 +244,15 @@ def test_a_cause_may_come_through_a_third_session():
 def test_not_seeing_what_one_wrote_oneself():
     story = Story()(1, "w x 1")(1, "r x 0")
     assert story.verdicts() == [False, False, False, False]
-    own = "although its own write v1 had been acknowledged at 0.1 s by n1"
-    assert story.said("sessions") == [(Kind.LOST_OWN_WRITE, f"eu1 read x=v0 at 0.2 s from n1, {own}")]
+    own = quote("judge.own-acknowledged", value="v1", when="at 0.1 s by n1")
+    assert story.said("sessions") == [(Kind.LOST_OWN_WRITE, although("eu1…x=v0 at 0.2 s from n1", own))]
 
 
 def test_reading_something_older_than_before():
     story = Story()(1, "w x 1")(1, "w x 2")(2, "r x 2")(2, "r x 1")
     assert story.verdicts() == [False, False, False, False]
-    back = "although it had read the newer v2 at 0.3 s from n2"
-    assert story.said("sessions") == [(Kind.WENT_BACK, f"eu2 read x=v1 at 0.4 s from n2, {back}")]
+    back = quote("judge.it-had-read", value="v2", when="at 0.3 s from n2")
+    assert story.said("sessions") == [(Kind.WENT_BACK, although("eu2…x=v1 at 0.4 s from n2", back))]
 
 
 def test_a_write_that_follows_a_read_is_the_newer_one():
@@ -269,8 +273,8 @@ def test_two_answers_that_are_each_others_cause():
     assert Story()(1, "r x 1")(2, "w x 1").verdicts() == [True, True, True, True]
     story = Story()(1, "r x 2")(1, "w y 1")(2, "r y 1")(2, "w x 2")
     assert story.verdicts() == [False, False, False, True]
-    later = "although v2 was written only at 0.3 s, by one who knew of this answer"
-    assert story.said() == [(Kind.PHANTOM_READ, f"eu1 read x=v2 at 0.1 s from n1, {later}")]
+    later = quote("judge.foreseen", value="v2", at="0.3 s")
+    assert story.said() == [(Kind.PHANTOM_READ, although("eu1…x=v2 at 0.1 s from n1", later))]
 
 
 def test_an_unknown_write_binds_nobody_until_it_is_read():

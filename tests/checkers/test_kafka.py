@@ -14,11 +14,10 @@ from command import capgame
 from jepsen_definitions import kafka
 from log_store import FAULTS, LogStore
 from many import seeds
-from quotes import quote
+from quotes import quote, refusal, verbatim
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
-from capgame.errors import BadInput
 from capgame.history.operation import FAIL, INFO, OK, Operation, Recorded
 from capgame.history.read import read
 from capgame.words import say
@@ -175,7 +174,7 @@ def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
     )
     found = judged(text)
     assert (found.verdict.value, found.facts) == ("valid", {"allowed": {"int-send-skip": 1}, "unseen": 0})
-    assert found.lines == ("""1 int-send-skip, which is allowed here""",)
+    assert found.lines == ("1 int-send-skip, which is allowed here",)
 
 
 def test_a_message_that_was_not_polled_yet_is_told() -> None:
@@ -221,9 +220,7 @@ def test_a_charge_names_all_that_one_looks_for(tmp_path) -> None:
     path.write_text(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[1 2] [2 3]]}]]'))
     said = capgame("check", str(path), "--workload", "kafka")
     assert said.returncode == 1
-    assert "line 1: process 0 sent 1 (key x, offset 0), acknowledged at event 1, and no answered poll shows it" in (
-        said.stdout
-    )
+    assert "line 1: " + quote("checkers.log-lost", said="process 0…1 (key x, offset 0)…event 1") in said.stdout
     assert "line 3: process 1 polled x: 1=2 2=3, answered at event 3" in said.stdout
     assert quote("check.fitting", fitting="kafka") in capgame("check", str(path)).stderr
 
@@ -249,7 +246,7 @@ def test_steps_of_another_form_are_refused() -> None:
     ],
 )
 def test_an_ok_with_other_steps_than_were_asked_is_refused(f: str, told: str) -> None:
-    with pytest.raises(BadInput, match=r"(?s)logs\.edn:2:.*line 1 asked"):
+    with refusal(verbatim("logs.edn:2:…line 1")):
         judged(history(f'0 {f} [[:send "x" 1] [:poll]] {told}'))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from quotes import quote
+from quotes import Heard, quote
 from recording import Recording
 
 from capgame.checkers.bank_referee import BankReferee
@@ -313,16 +313,18 @@ def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_neve
     )
 
 
-AT_MOST = "although all that was paid in and out leaves 70 at most"
-AT_LEAST = "although what had been acknowledged left 130 at least"
+AT_MOST = quote("judge.balance-at-most", sum=70)
+AT_LEAST = quote("judge.balance-at-least", sum=130)
+FOUND = quote("judge.found", value=100, account="a4", when="at 0.4 s from n2") + ", "
+DECLINED = quote("judge.was-called", no="insufficient", when="at 0.4 s from n2") + ", "
 
 
 @pytest.mark.parametrize(
     ("known", "refused", "answer", "said"),
     [
-        ("withdraw", "deposit", ("balance", 100), f"found 100 in a4 at 0.4 s from n2, {AT_MOST}"),
-        ("deposit", "withdraw", ("balance", 100), f"found 100 in a4 at 0.4 s from n2, {AT_LEAST}"),
-        ("deposit", "withdraw", ("withdraw", 101), f"was called insufficient at 0.4 s from n2, {AT_LEAST}"),
+        ("withdraw", "deposit", ("balance", 100), FOUND + AT_MOST),
+        ("deposit", "withdraw", ("balance", 100), FOUND + AT_LEAST),
+        ("deposit", "withdraw", ("withdraw", 101), DECLINED + AT_LEAST),
     ],
 )
 def test_an_answer_that_an_older_state_explains_is_stale_although_it_was_excused_by_what_then_failed(
@@ -335,7 +337,7 @@ def test_an_answer_that_an_older_state_explains_is_stale_although_it_was_excused
     assert shift.kinds == []
     shift.fail(excuse)
     assert shift.kinds == ["stale-read"]
-    assert said in shift.said
+    assert said in Heard(shift.said)
 
 
 def test_an_insufficient_that_only_a_withdrawal_explains_which_then_failed_is_a_phantom():
@@ -387,8 +389,8 @@ def test_one_reservation_too_many_is_oversold():
     assert shift.kinds == ["oversold"]
     assert shift.charges[0].operations == (1, 0)
     assert shift.said == (
-        say("judge.reserved", who="eu1", ticket=2, key="e1")
-        + " at 0.3 s by n3, "
+        say("judge.reserved", who="eu1", ticket=2, key="e1", when="at 0.3 s by n3")
+        + ", "
         + say("judge.no-seat", seats=1)
         + ": "
         + say("judge.last-seat", who="eu0", when="at 0.1 s by n1")
@@ -434,8 +436,8 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     shift.fail(cancel)
     assert shift.kinds == ["oversold"]
     assert shift.said == (
-        say("judge.reserved", who="eu2", ticket=2, key="e1")
-        + " at 0.4 s by n1, "
+        say("judge.reserved", who="eu2", ticket=2, key="e1", when="at 0.4 s by n1")
+        + ", "
         + say("judge.cancellation-refused", ticket=1, when="at 0.5 s by n1")
     )
 
@@ -445,7 +447,7 @@ def test_a_ticket_is_reserved_once():
     shift.did("reserve", 12)
     shift.did("reserve", 12, node="n2")
     assert shift.kinds == ["oversold"]
-    assert shift.said == say("judge.reserved", who="eu1", ticket=12, key="e1") + " at 0.3 s by n2, " + say(
+    assert shift.said == say("judge.reserved", who="eu1", ticket=12, key="e1", when="at 0.3 s by n2") + ", " + say(
         "judge.ticket-given", who="eu0", when="at 0.1 s by n1"
     )
 

@@ -30,8 +30,8 @@ def test_what_came_right_before_is_told_to_be_before():
     """Both at 0.0 s, they would be in no order."""
     shift = Scripted(step_us=6_000)
     shift.wrote(57, node="n1")
-    assert shift.saw(0, node="n3").sentence == (
-        "eu1 read k3=v0 at 0.01 s from n3, although v57 had been acknowledged at 0.00 s by n1"
+    assert shift.saw(0, node="n3").sentence == quote(
+        "judge.although", answer="eu1…k3=v0 at 0.01 s from n3", proof="v57…at 0.00 s by n1"
     )
 
 
@@ -126,7 +126,7 @@ def test_a_lost_write_says_what_was_there_instead():
     shift.wrote(57, node="n1")
     [anomaly] = durability.losses(Ending(shift.history.operations, {"k3": {"n1": 0, "n2": 0, "n3": 41}}))
     assert anomaly.sentence == quote(
-        "judge.write-gone", write="us0's write k3=v57", when="at 0.1 s by n1", copies="n1 and n2…v0, n3…v41"
+        "judge.write-gone", write="us0…k3=v57", when="at 0.1 s by n1", copies="n1 and n2…v0, n3…v41"
     )
 
 
@@ -139,7 +139,7 @@ def test_a_diverged_write_names_the_promotion():
     assert anomaly.sentence == (
         quote(
             "judge.write-diverged",
-            write="us0's write k3=v57",
+            write="us0…k3=v57",
             when="at 0.1 s by n3",
             node="n2",
             at="0.0 s",

@@ -92,7 +92,7 @@ def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
     def spend(recorded: Recorded, budget: Budget) -> Result:
         with pytest.raises(Spent):
             budget.step(1_001)
-        return Result(Verdict.UNKNOWN, (), "the budget of steps is spent", ("k1",), ("k2",))
+        return Result(Verdict.UNKNOWN, (), say("checkers.steps-spent"), ("k1",), ("k2",))
 
     fake(monkeypatch, spend)
     assert run(["check", at(VALID), "--model", "register", "--steps", "1000"]) == 3
@@ -108,7 +108,7 @@ def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) ->
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].endswith("5,000 stale-read")
     assert lines[11] == say("check.more-anomalies", count=4990)
-    assert lines[12:14] == ["", """First anomaly: number 0"""]
+    assert lines[12:14] == ["", "First anomaly: number 0"]
     assert len(lines) < 30
 
 
@@ -234,10 +234,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         ),
         (
             [],
-            "--model: "
-            + quote("errors.is-not-at-all", expected=quote("check.model-given"))
-            + " — "
-            + quote("check.fitting"),
+            "--model: " + quote("check.model-given") + " — " + quote("check.fitting"),
         ),
         (["--model", "register", "--workload", "bank"], "--workload: " + is_not("bank", "cli.with", other="--model")),
         (

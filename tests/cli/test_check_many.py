@@ -46,10 +46,10 @@ def test_the_exit_code_is_that_of_the_worst(files, capsys, texts, code) -> None:
 def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
     run(["check", *files(INVALID, EMPTY), "--model", "register"])
     wrong, refused, total = capsys.readouterr().out.splitlines()
-    assert "breaks register: 1 phantom-read — line 3: process 1 read 7" in wrong
+    assert " register: 1 phantom-read — line 3: " + quote("judge.read", who="process 1", value=7) in Heard(wrong)
     assert Heard(refused).startswith(quote("cli.refused"))
     assert quote("checkers.no-clients") in Heard(refused)
-    assert total == """2 histories: 1 rejected, 1 invalid"""
+    assert total == "2 histories: 1 rejected, 1 invalid"
 
 
 def test_whoever_is_refused_is_named(files, capsys) -> None:
@@ -103,7 +103,7 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
         (
             VALID.replace(":read 5", ':read "5"'),
             ["--model", "register"],
-            'the text "5" was answered, and the number 5 was written (line 1)',
+            quote("checkers.look-alike", value='…"5"', written="… 5", where=" (line 1)"),
         ),
     ],
 )
@@ -117,7 +117,7 @@ def test_what_a_verdict_leans_on_is_said(files, capsys, text, words, said) -> No
 def test_more_steps_are_proposed_where_they_were_spent(files, capsys) -> None:
     text = "".join(f"{n} :invoke :cas [{n % 3} {n % 2}]\n" for n in range(20)) + "0 :ok :cas [0 0]\n"
     assert run(["check", *files(text), "--model", "cas-register", "--steps", "1"]) == 3
-    assert """; --steps 10 might settle it""" in capsys.readouterr().out
+    assert "; --steps 10 might settle it" in capsys.readouterr().out
 
 
 def test_every_model_has_a_row(capsys) -> None:

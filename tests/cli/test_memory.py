@@ -102,4 +102,6 @@ def test_no_command_crashes_with_the_exit_code_of_an_answer(error, code: int, mo
     assert run(["levels"]) == code
     said = capsys.readouterr().err
     assert ("Traceback" in said) == (code == 70)
-    assert Heard(said.splitlines()[-1]).startswith(quote("cli.no-memory") if code == 3 else "capgame has crashed")
+    assert Heard(said.splitlines()[-1]).startswith(
+        quote("cli.no-memory") if code == 3 else quote("cli.crashed", traceback="")
+    )

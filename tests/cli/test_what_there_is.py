@@ -76,7 +76,7 @@ def test_a_move_says_in_words_too_which_strategies_know_it(capsys: pytest.Captur
     ("words", "told"),
     [
         ("moves freeze", "undone by thaw NODE"),
-        ("faults cut", """example cut:"""),
+        ("faults cut", "example cut:"),
         ("strategies raft", "election-timeout"),
     ],
 )

@@ -49,7 +49,7 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
         quote("screens.may-fail"),
         quote("screens.room-for"),
         quote("screens.pay-with"),
-        "nobody knows what",
+        quote("screens.unknown-faults"),
         "n1",
     ):
         assert words in shown

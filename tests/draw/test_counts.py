@@ -13,7 +13,7 @@ from capgame.telling.shift_view import AttentionView
 
 
 def test_a_few_in_two_seconds_are_not_none_in_one() -> None:
-    assert requests(1, 28) == """1 of 14 requests per second"""
+    assert requests(1, 28) == "1 of 14 requests per second"
 
 
 def test_who_only_watches_is_shown_no_purse() -> None:

@@ -16,4 +16,4 @@ def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
     missing = lost.uptime.offered - lost.uptime.in_time
     heavy = replace(lost, uptime=replace(lost.uptime, spent=2 * missing + 0.5))
     assert quote("causes.missed-weighed") not in Heard(ending(lost).sentence)
-    assert f"were not served in time, which counts as {2 * missing + 0.5:,}; the budget was " in ending(heavy).sentence
+    assert quote("causes.missed-weighed", spent=f"{2 * missing + 0.5:,}") in Heard(ending(heavy).sentence)

@@ -13,6 +13,7 @@ from capgame.draw.home import draw_deeds, draw_home, draw_own
 from capgame.draw.look import Look
 from capgame.records.deeds import DEEDS
 from capgame.telling.home_view import deed_views
+from capgame.words import say
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
@@ -36,7 +37,7 @@ def test_every_deed_has_room(size: tuple[int, int]) -> None:
     text = draw_deeds(size, deeds, Look(ink=Ink.LINE)).text()
     for deed in DEEDS:
         assert deed.name in text
-        assert f"You {deed.told}." in text
+        assert say("home.deed-done", told=deed.told) in text
     assert "You " not in draw_deeds(size, deed_views({}), Look(ink=Ink.LINE)).text()
 
 

@@ -158,7 +158,7 @@ def test_help_says_that_uptime_is_goodput() -> None:
 # -- parts
 
 
-WHO = {"served": None} | {say(id_): who for who, id_ in COULD.items()}
+WHO = {"served": None} | {id_.removeprefix("causes.could-"): who for who, id_ in COULD.items()}
 
 
 def parts(*shares: tuple[str, int]) -> tuple[CeilingPart, ...]:
@@ -171,7 +171,7 @@ def parts(*shares: tuple[str, int]) -> tuple[CeilingPart, ...]:
 
 def test_the_bar_of_what_was_served_has_one_scale() -> None:
     """A hundredth of all that was asked is a hundredth of the bar, whatever was served."""
-    split = parts(("served", 880_000), ("a majority", 70_000), ("one side", 30_000), ("any copy", 20_000))
+    split = parts(("served", 880_000), ("majority", 70_000), ("one-side", 30_000), ("any-copy", 20_000))
     canvas = Canvas(100, 2, NIGHT, Ink.LINE)
     draw_ceilings(canvas, 0, 0, 100, split)
     bar, legend = canvas.text().split("\n")
@@ -286,7 +286,7 @@ def test_an_unknown_frontier_shows_the_player_alone() -> None:
 def test_another_seed_is_said() -> None:
     """A frontier of another seed is not passed off as the same."""
     view = postmortem_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
-    assert view.frontier_note == """no moves, night MOSS7"""
+    assert view.frontier_note == "no moves, night MOSS7"
 
 
 def test_a_move_that_came_to_nothing_is_not_counted() -> None:

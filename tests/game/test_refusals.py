@@ -48,7 +48,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             20 * S,
             23 * S,
             Ceiling.MAJORITY,
-            """reads and writes failed: no primary in reach.""",
+            "reads and writes failed: no primary in reach.",
         ),
         Cause(
             "late",
@@ -66,7 +66,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             60 * S,
             60 * S,
             Ceiling.NOBODY,
-            """reads failed: no primary in reach.""",
+            "reads failed: no primary in reach.",
         ),
     )
 
@@ -84,7 +84,7 @@ def test_silence_names_whom_was_asked() -> None:
     silent = [op(1, 0, Completion.INFO, f="write"), op(2, 1, Completion.FAIL), op(3, 2, None, asked="n2")]
     (cause,) = causes(silent, [Ceiling.MAJORITY] * 3)
     assert (cause.cause, cause.count) == ("unanswered", 3)
-    assert cause.sentence == """reads and writes got no response from n1 and n2."""
+    assert cause.sentence == "reads and writes got no response from n1 and n2."
     many = [op(number, number, None, asked=f"n{number}") for number in range(1, 4)]
     assert causes(many, [Ceiling.MAJORITY] * 3)[0].sentence == say(
         "refusals.unanswered", subject="reads", nodes=say("refusals.any-replica")

@@ -180,7 +180,7 @@ REFUSED = {
     "another operation": (calls((":write", "1", "1"), (":enqueue", "1", "1")), "h:3: register: operation 2: 'enqueue'"),
     "a test": (
         "{:valid? true, :history [" + WRITE + "]}",
-        "h:1:1: :process: " + quote("errors.is-not-at-all", expected=quote("formats.in-map", known=":valid? :history")),
+        "h:1:1: :process: " + quote("formats.in-map", known=":valid? :history"),
     ),
     "the results of a test": (
         "{:stats {:valid? true}, :valid? false}",

@@ -49,7 +49,7 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
         ),
         (
             b"{:process 3, :type :invoke}",
-            "bad:1:1: :f: " + quote("errors.is-not-at-all", expected=quote("formats.in-map", known=":process :type")),
+            "bad:1:1: :f: " + quote("formats.in-map", known=":process :type"),
         ),
         (b"{:process 3.5, :type :invoke, :f :read}", "bad:1:11: :process: " + is_not("3.5", "formats.a-process")),
         (b"{:process 3, :type :start, :f :read}", "bad:1:20: :type: " + is_not(":start", "formats.a-type")),
@@ -124,7 +124,7 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
             b'{"process":1,"type":"invoke"',
             "bad:1:29: JSON: " + quote("errors.is-not-at-all", expected=quote("formats.objects")),
         ),
-        (b'[{"process":1}]', 'bad:1:1: "type": ' + quote("errors.is-not-at-all", expected=quote("formats.in-object"))),
+        (b'[{"process":1}]', 'bad:1:1: "type": ' + quote("formats.in-object")),
         (b'[{"process":1,\n"type" 3}]', "bad:2:8: JSON: " + is_not("3}]", "formats.objects")),
         (
             b'[{"process":1,"type":"invoke","f":"w"}',
@@ -143,8 +143,7 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
         ),
         (
             b'{"process":1,"f":"w"}',
-            'bad:1:1: "type": '
-            + quote("errors.is-not-at-all", expected=quote("formats.in-object", known="process, f")),
+            'bad:1:1: "type": ' + quote("formats.in-object", known="process, f"),
         ),
         (b"INFO jepsen.util - 3\t:invoke\t:read\n", "bad:1:20: operation:"),
         (b"INFO jepsen.util - x\t:invoke\t:read\tnil\n", "bad:1:20: process: " + is_not("x", "formats.a-process")),
@@ -170,7 +169,7 @@ def test_what_is_wrong_is_said_where_it_stands(content: bytes, message: str) -> 
 
 
 def test_a_key_value_history_needs_its_keys() -> None:
-    assert "bad:1:1: :key: " + quote("errors.is-not-at-all", expected="there") in refused(READ, "porcupine-kv")
+    assert "bad:1:1: :key: " + quote("formats.there") in refused(READ, "porcupine-kv")
 
 
 def test_a_remark_without_an_invocation_is_passed_over() -> None:

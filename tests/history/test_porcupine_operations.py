@@ -101,10 +101,7 @@ def test_requests_of_etcds_robustness_tests_are_reads_and_writes() -> None:
         ),
         (
             {"Input": {}},
-            (
-                "Op: "
-                + quote("errors.is-not-at-all", expected=quote("formats.in-input", known=quote("formats.no-fields")))
-            ).pattern,
+            ("Op: " + quote("formats.in-input", known=quote("formats.no-fields"))).pattern,
         ),
         ({"Input": 5}, ("Input: " + is_not("5", "formats.an-input")).pattern),
     ],

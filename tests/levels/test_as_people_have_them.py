@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from quotes import is_not, quote, refusal
 
-from capgame.errors import BadInput
 from capgame.levels.catalogue import every, find, load_bytes, load_text
 
 FIRST = find("first-cut")
@@ -33,20 +33,20 @@ def test_a_no_break_space_after_a_key_is_named(key: str) -> None:
     """Nobody can see it, and what YAML says of it helps nobody."""
     text = FIRST.source.replace(f"{key}: ", f"{key}:\u00a0", 1)
     line = text.split(f"{key}:\u00a0")[0].count("\n") + 1
-    with pytest.raises(BadInput, match=rf"^mine:{line}:\d+: no-break space: '{key}:' is not followed by a plain space"):
+    with refusal(f"mine:{line}:…: " + quote("loader.no-break-space") + ": " + is_not(f"{key}:", "loader.plain-space")):
         load_text(text, "mine")
 
 
 @pytest.mark.parametrize(
     ("good", "typed", "told"),
     [
-        ("\ntitle: ", "\ntitle\u00a0: ", "'title' is not followed by a plain space"),
-        ("{nodes: ", "{nodes:\u00a0", "'nodes:' is not followed by a plain space"),
-        ("\n  rtt: ", "\n\u00a0 rtt: ", "is not allowed: levels are indented with spaces"),
-        ("\n  - at: ", "\n  -\u00a0at: ", "is not allowed: levels are indented with spaces"),
+        ("\ntitle: ", "\ntitle\u00a0: ", is_not("title", "loader.plain-space")),
+        ("{nodes: ", "{nodes:\u00a0", is_not("nodes:", "loader.plain-space")),
+        ("\n  rtt: ", "\n\u00a0 rtt: ", quote("loader.indent")),
+        ("\n  - at: ", "\n  -\u00a0at: ", quote("loader.indent")),
     ],
 )
 def test_a_no_break_space_is_named_wherever_yaml_wants_a_blank(good: str, typed: str, told: str) -> None:
     assert good in FIRST.source
-    with pytest.raises(BadInput, match=rf"^mine:\d+:\d+: no-break space: ?{told}"):
+    with refusal("mine:…:…: " + quote("loader.no-break-space") + ": …" + told):
         load_text(FIRST.source.replace(good, typed, 1), "mine")

@@ -43,7 +43,7 @@ def test_a_file_spells_the_fields_that_are_keys() -> None:
             + " — "
             + quote("cli.in-digits"),
         ),
-        ("boils-in: 1s", """k.yaml:1:1: kettle: not complete: litres is missing — add `litres: 2`"""),
+        ("boils-in: 1s", "k.yaml:1:1: kettle: not complete: litres is missing — add `litres: 2`"),
         (
             "litres: 1\nowner: me",
             "k.yaml:2:1: key: "

@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from golden import hold
 from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
@@ -17,28 +18,22 @@ HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 GOLDEN = Path(__file__).parent.parent / "golden" / "level-errors.txt"
 
 
-def cases() -> list[tuple[str, str, str]]:
-    """What is replaced, by what, and the complaint."""
-    found = []
-    for case in GOLDEN.read_text(encoding="utf-8").split("\n\n"):
-        change, _, complaint = case.partition("----\n")
-        was = [line[2:] for line in change.splitlines() if line.startswith("- ")]
-        now = [line[2:] for line in change.splitlines() if line.startswith("+ ")]
-        found.append(("\n".join(was), "\n".join(now), complaint.strip()))
-    return found
-
-
 def complaint_of(text: str) -> str:
     with pytest.raises(BadInput) as refused:
         load_text(text, "harbour.yaml")
     return Heard(refused.value)
 
 
-@pytest.mark.parametrize(("was", "now", "complaint"), cases())
-def test_a_sabotaged_level_says_what_where_and_what_instead(was: str, now: str, complaint: str) -> None:
-    assert was in HARBOUR, was
-    # A line that goes, goes with its end.
-    assert complaint_of(HARBOUR.replace(was if now else f"{was}\n", now, 1)) == complaint
+def test_a_sabotaged_level_says_what_where_and_what_instead() -> None:
+    """The golden has the sabotage as well: what is replaced, by what, and below a rule the complaint."""
+    told = []
+    for case in GOLDEN.read_text(encoding="utf-8").split("\n\n"):
+        change = case.partition("----\n")[0]
+        was, now = ("\n".join(line[2:] for line in change.splitlines() if line[:2] == sign) for sign in ("- ", "+ "))
+        assert was in HARBOUR, was
+        sabotaged = HARBOUR.replace(was if now else f"{was}\n", now, 1)  # a line that goes, goes with its end
+        told.append(f"{change}----\n{complaint_of(sabotaged)}")
+    hold(GOLDEN, "\n\n".join(told) + "\n")
 
 
 def test_all_complaints_come_at_once_in_the_order_of_the_file() -> None:

@@ -118,7 +118,7 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
     """The command can be pasted."""
     changes, _ = SABOTAGE["eight seconds are too long"]
     (finding,) = [finding for finding in report(*changes).findings if not finding.note]
-    assert finding.tried == """the reference, responding 8s after each page"""
+    assert finding.tried == "the reference, responding 8s after each page"
     assert finding.happened.startswith("lost: uptime 7")
     assert Heard(finding.happened).endswith(
         quote("linter.of-promised", value="72.88%", slo="74%") + " — " + quote("linter.in-time-advice")

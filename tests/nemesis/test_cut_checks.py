@@ -37,11 +37,11 @@ def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
 @pytest.mark.parametrize(
     ("text", "beside"),
     [
-        ("us | n1", """n1 is already listed as us"""),
-        ("n1 | n2 n1", """n1 is already listed"""),
-        ("* | *", """* is already listed"""),
-        ("us | n3 c:us", """c:us is already listed as us"""),
-        ("[n1] ~n3~ [n3]", """n3 is already listed"""),
+        ("us | n1", "n1 is already listed as us"),
+        ("n1 | n2 n1", "n1 is already listed"),
+        ("* | *", "* is already listed"),
+        ("us | n3 c:us", "c:us is already listed as us"),
+        ("[n1] ~n3~ [n3]", "n3 is already listed"),
     ],
 )
 def test_nothing_stands_on_two_sides(text: str, beside: str) -> None:

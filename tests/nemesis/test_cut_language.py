@@ -45,13 +45,13 @@ def test_every_shape_can_be_written(text: str, cut: Cut) -> None:
     ("text", "told"),
     [
         ("us | eu ap", "us | eu ap"),
-        ("* -/> n1", """n1 can't hear any other machine"""),
+        ("* -/> n1", "n1 can't hear any other machine"),
         ("n1 -/> *", say("faults.nobody-hears", source="n1")),
-        ("n1 -/> [n2 n3]", """n2 n3 can't hear n1"""),
-        ("n1 n2 ~n3~ n4 n5", """only n3 can hear both n1 n2 and n4 n5"""),
+        ("n1 -/> [n2 n3]", "n2 n3 can't hear n1"),
+        ("n1 n2 ~n3~ n4 n5", "only n3 can hear both n1 n2 and n4 n5"),
         ("ring(n1 n2 n3 n4)", say("faults.ring", nodes="n1 n2 n3 n4")),
-        ("c:eu | n4 n5", """eu's customers | n4 n5"""),
-        ("n4 -/> c:eu", """eu's customers can't hear n4"""),
+        ("c:eu | n4 n5", "eu's customers | n4 n5"),
+        ("n4 -/> c:eu", "eu's customers can't hear n4"),
     ],
 )
 def test_a_player_need_not_know_the_marks(text: str, told: str) -> None:
@@ -69,7 +69,7 @@ def test_a_player_need_not_know_the_marks(text: str, told: str) -> None:
         ("n1 n2] | n3", 6, quote("faults.never-opened")),
         ("[] | n3", 1, quote("faults.brackets-empty")),
         ("[[n1] | n3", 1, "never closed"),
-        ("n1 n2", 6, """a cut needs two sides"""),
+        ("n1 n2", 6, "a cut needs two sides"),
         ("n1, n2 | n3", 3, quote("faults.no-meaning", mark=",")),
         ("n1 & n3", 4, quote("faults.no-meaning", mark="&")),
         ("n1 | n2 -/> n3", 9, quote("faults.too-much")),

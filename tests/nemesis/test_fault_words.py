@@ -81,7 +81,7 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
     ("mapping", "thing", "told"),
     [
         ({"at": "1s"}, "fault", quote("faults.no-word")),
-        ({"cut": "n3 | n1"}, "fault", """complete: at is missing"""),
+        ({"cut": "n3 | n1"}, "fault", "complete: at is missing"),
         ({"at": "1s", "cutt": "n3 | n1"}, "cutt", quote("errors.did-you-mean", names="cut")),
         ({"at": "1s", "cut": "n3 | n1", "crash": "n1"}, "crash", quote("faults.only-word")),
         ({"at": "1s", "link": "n1 <-> n3"}, "link", "add one or more of delay, loss"),
@@ -96,7 +96,7 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
         ({"at": "1s", "crash": "n1, n2"}, "crash", quote("faults.column", column=3)),
         ({"at": "1s", "load": "n1"}, "load", "add rate"),
         ({"at": "1s", "load": "n1", "rate": "72"}, "rate", quote("moves.write-usage", usage="72/s")),
-        ({"at": "1s", "transfer": "n1 n2"}, "transfer", """a single node (column 4)"""),
+        ({"at": "1s", "transfer": "n1 n2"}, "transfer", "a single node (column 4)"),
         ({"at": "1s", "transfer": "us"}, "transfer", "a node (column 1)"),
         ({"at": "1s", "transfer": "n3", "for": "2s"}, "for", quote("faults.at-once")),
         ({"at": "1s", "stale-plan": "2s"}, "stale-plan", quote("faults.earlier", at="1s")),

@@ -140,7 +140,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         ("-w echo", quote("nodes.bin-wanted")),
         ("--bin ./nothing", quote("nodes.bin-missing")),
         ("--bin .", quote("nodes.bin-folder")),
-        ("--bin plain.py", """it isn't executable; run chmod +x plain.py"""),
+        ("--bin plain.py", "it isn't executable; run chmod +x plain.py"),
         ("--bin foreign.py", quote("nodes.bin-shebang", named="/nowhere/python")),
         ("--bin dos.py", quote("nodes.bin-crlf")),
         ("--bin bare.py", quote("nodes.bin-no-shebang", interpreter="python3")),

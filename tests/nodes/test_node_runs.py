@@ -19,6 +19,7 @@ from quotes import Heard, quote
 
 from capgame import nodes
 from capgame.nodes import _runner
+from capgame.words import say
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="capgame test needs process groups")
 ECHO = "-w echo --node-count 1 --time-limit 0.2 --rate 50"
@@ -285,11 +286,11 @@ def test_on_a_terminal_it_is_live_and_leaving_prints_the_verdict(tmp_path: Path)
 
     words = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "600", "--out", str(tmp_path / "run.captest")]
     terminal = Terminal(tmp_path, *words, *script(tmp_path))
-    assert b"The load is on" in terminal.read(60, b"The load is on")
+    assert terminal.shows(say("nodes.hint")[:15])
     terminal.type(b"C")
-    assert b"is cut off from" in terminal.read(60, b"is cut off from")
+    assert terminal.shows(say("nodes.fault-cut", count=1, nodes="", others="").strip())
     terminal.type(b"E")
-    assert b"Figures" in terminal.read(60, b"Figures")
+    assert terminal.shows(say("nodes.head-figures"))
     terminal.type(b"q")
     code, said = terminal.ended()
     assert (code, terminal.left_behind()) == (0, [])

@@ -22,14 +22,14 @@ def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: P
     (finding,) = report.findings
     assert (
         finding.sentence
-        == """n0 acknowledged broadcast 7 at 0.4 s, but it was missing from the final read on n1 at 1.1 s."""
+        == "n0 acknowledged broadcast 7 at 0.4 s, but it was missing from the final read on n1 at 1.1 s."
     )
     because, steps = nodes.trail(report.recording, finding)
     assert Heard(because).startswith(
         quote("nodes.because-lost", node="n1", element=7, at="0.6", how=quote("nodes.how-cut"), count=1)
     )
     assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
-    assert """n1 is cut off from n0 and n2: 1 write during the fault (1 acknowledged)""" in text(report)
+    assert "n1 is cut off from n0 and n2: 1 write during the fault (1 acknowledged)" in text(report)
 
 
 @pytest.mark.parametrize(("finals", "differs"), [(([], [1], [1]), True), (([1], [1], []), False)])

@@ -158,7 +158,7 @@ class Dwindling(ThisProcess):
 
 
 def _gone() -> None:
-    raise Gone("--dask: the scheduler is gone")
+    raise Gone(say("pool.scheduler-gone"))
 
 
 def test_a_hunt_tells_what_was_done_before_the_cluster_went(

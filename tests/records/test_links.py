@@ -44,7 +44,7 @@ def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
     [
         ("#level=../secret.yaml", quote("errors.is-not", expected=quote("site.link-id")).pattern),
         ("#level=-", quote("errors.is-not", expected=quote("site.link-id")).pattern),
-        ("#level=two-rooms&seed=%1b[2J", quote("errors.is-not", expected=quote("reference.a-seed") + "…").pattern),
+        ("#level=two-rooms&seed=%1b[2J", quote("errors.is-not", expected=quote("values.seed-letter")).pattern),
         ("#levle=two-rooms", quote("errors.did-you-mean", names="level").pattern),
         ("#seed=KIWI", quote("site.link-one").pattern),
         ("#level=a&puzzle=b", quote("site.link-one").pattern),

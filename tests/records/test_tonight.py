@@ -49,9 +49,9 @@ def test_the_best_of_a_date_stays_and_tries_are_counted(tmp_path):
         keep(progress, DAY, result)
     assert kept(Progress(tmp_path), DAY) == Kept(2, 750, 1, 2)
     assert kept(progress, DAY - timedelta(days=1)) is None
-    assert line(DAY, Kept(2, 750, 1, 2)) == "#capgame tonight --date 2026-12-20: ★★☆ 750 of 1000, " + say(
-        "soak.moves", count=1
-    ) + ", " + say("records.tries", count=2)
+    assert line(DAY, Kept(2, 750, 1, 2)) == "#capgame tonight --date 2026-12-20: ★★☆ " + say(
+        "pages.of-1000", score=750
+    ) + ", 1 move" + ", " + say("records.tries", count=2)
 
 
 @pytest.mark.parametrize("text", ["2026-11-30", "9999-01-01", "20.12.2026", "soon", "2026-02-30", ""])

@@ -142,7 +142,9 @@ def test_a_text_from_a_chat_still_claims_what_it_says() -> None:
     (shared,) = recordings(text, "chat")
     assert str(verify(shared.replay).result.score) == shared.replay.claims["score"] == "1000"
     (lie,) = recordings(text.replace(" 1000 of", " 999 of"), "chat")
-    with pytest.raises(Unverified, match=r"own account: .* with 999 of 1000.*\n.* with 1000 of 1000"):
+    then, today = (quote("records.came", score=score) for score in (999, 1000))
+    both = quote("records.own-account", replay="…" + then) + " " + quote("records.by-today", came=today)
+    with pytest.raises(Unverified, match=both.pattern):
         verify(lie.replay)
 
 

@@ -24,6 +24,7 @@ from capgame.records.code import decode
 from capgame.report.exports import _served, card, cast, markdown, text
 from capgame.report.film import Camera, Shot, shift_page
 from capgame.report.text import page
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -66,7 +67,7 @@ def test_of_each_kind_the_first_wrong_answer_is_told() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
     told = markdown(shot())
-    assert f"The first: {text(first.sentence)}." in told
+    assert say("causes.the-first", sentence=text(first.sentence)) in told
     assert text(last.sentence) not in told
 
 

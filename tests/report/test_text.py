@@ -70,7 +70,14 @@ def anomaly(kind: str) -> dict[str, Any]:
 def test_says_how_it_ended(level: Level) -> None:
     """Outcome, score, both budgets and the counts stand on the first lines."""
     page = Heard(postmortem(result(), level))
-    for shown in ("lost · 412 of 1000", "85.61%", "93%", "258", "125.5", quote("pages.counts", offered=1793)):
+    for shown in (
+        quote("pages.outcome", outcome="lost", score=412),
+        "85.61%",
+        "93%",
+        "258",
+        "125.5",
+        quote("pages.counts", offered=1793),
+    ):
         assert shown in page
 
 

@@ -10,10 +10,9 @@ from pathlib import Path
 import pytest
 from chair.clusters import ASKS, LEASE
 from players import Player, playing
-from quotes import quote
+from quotes import quote, refusal
 from textual import events
 
-from capgame.errors import BadInput
 from capgame.game.setting import topology
 from capgame.levels.catalogue import load_text, puzzles
 from capgame.levels.chair_key import fills
@@ -159,7 +158,7 @@ def test_a_puzzle_that_is_named_is_opened_and_joins_no_campaign(
 
 
 def test_a_puzzle_without_a_price_to_beat_is_refused_before_the_screen_is_taken(tmp_path: Path) -> None:
-    with pytest.raises(BadInput, match="capgame break finds out"):
+    with refusal("chair.unscored-advice"):
         open_game.play(load_text(LEASE), saves=str(tmp_path))
 
 

@@ -27,6 +27,7 @@ from capgame.tui.events import ShiftOver
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.tui.terminal import Platform
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -84,8 +85,8 @@ def kept(sequence: str) -> str:
 
 
 def line_on(text: str) -> str:
-    """What a mouse would mark below THE CODE."""
-    rows = text.split("THE CODE")[1].splitlines()[1:-1]
+    """What a mouse would mark below the heading of the code."""
+    rows = text.split(say("screens.the-line"))[1].splitlines()[1:-1]
     return "\n".join(rows)
 
 
@@ -150,7 +151,7 @@ def test_what_a_clipboard_starts_may_live_on() -> None:
 def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
     """A true one, one with a typo, one of other rules; and what is none at all."""
     cases = [
-        (f"`{encode(result, FIRST)}`\n", "VERIFIED", "won ★★★ 861 of 1000"),
+        (f"`{encode(result, FIRST)}`\n", "VERIFIED", quote("shared.of-1000", outcome="won ★★★ 861")),
         (encode(result, FIRST)[:-9], "NOT A RUN", quote("records.whole")),
         ("cap9:0000", "NOT JUDGED", quote("records.newer-form", version=9)),
     ]

@@ -109,7 +109,8 @@ def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> No
                     stops.append(shift.live.session.now)
                     assert "UPTIME BUDGET GONE" in player.text
                     footer = player.text.splitlines()[-1]
-                    assert all(key in footer for key in ("backspace back", "ctrl+r again", "h hint"))
+                    keys = {"backspace": "keys.back", "ctrl+r": "keys.again", "h": "keys.hint"}
+                    assert all(f"{key} {say(does)}" in footer for key, does in keys.items())
                     await player.press("h")
                     assert quote("screens.hint-of", number=1) in player.text
                     await player.press("h")

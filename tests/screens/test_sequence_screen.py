@@ -33,8 +33,8 @@ def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Path) ->
                 + ": "
                 + quote("report.one-of")
             )
-            said = " ".join(player.text.split())
-            wrong = "eu2 read k2=v91 from n3, although v102 had been acknowledged by n1"
+            said = player.text
+            wrong = quote("judge.although", answer="eu2 read k2=v91 from n3", proof="v102…by n1")
             assert said.index(wrong) > said.index("wrote k2=v102")
             await player.press("right")
             await player.pilot.pause()

@@ -51,7 +51,7 @@ def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, mo
             sent.clear()
             await player.press("y")
             await player.until(lambda: quote("game.rules-changed") in player.text)
-            assert f"not {result.score}" in player.text
+            assert quote("game.other-score", score2=result.score) in player.text
             assert not sent
 
     asyncio.run(main())

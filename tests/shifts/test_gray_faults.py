@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, Quote, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.conclusion import conclude
@@ -94,25 +94,34 @@ def test_a_slow_machine_is_seen() -> None:
     [
         ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: is not complete: it does nothing — add factor"),
         ("factor: 20}", "factor: 20x}", "32:42: faults[0].factor: '20x' is not a whole number from 2 to 1000"),
-        ("slow: [n3, n5]", "slow: [n3, n9]", "33:36: faults[1].slow: 'n9' is not a node or region — choose from n1"),
-        ("slow: [n3, n5]", "slow: [[n3], n5]", "33:31: faults[1].slow: '[...]' is not a text"),
-        ("slow: [n3, n5]", "slow: []", "33:31: faults[1].slow: '[]' is not a text"),
-        ("bandwidth: 20/s", "bandwidth: 20", "34:56: faults[2].bandwidth: '20' is not a rate per second — write 20/s"),
-        ("disk-full: n2", "disk-ful: n2", "35:25: faults[3].disk-ful: is not a fault word — did you mean disk-full"),
-        ("rate: 120/s", "rate: 0/s", "38:41: faults[6].rate: '0/s' is not a rate above 0/s, up to 2000/s"),
-        ("skew: 300ms", "skew: 300", "39:42: faults[7].skew: '300' is not a length of time with its unit — write 300s"),
-        ("transfer: n3", "transfer: us", "41:25: faults[9].transfer: 'us' is not a node — choose from n1"),
-        ("transfer: n3", "transfer: n3, for: 3s", "41:29: faults[9].for: is not a key of transfer"),
-        ("stale-plan: 18s", "stale-plan: 58s", "43:27: faults[11].stale-plan: '58s' is not earlier than the fault"),
-        ("capacity: 150/s", "capacity: 0/s", "17:13: cluster.capacity: '0/s' is not a rate above 0/s"),
-        ("capacity: 150/s", "capacity: 150", "17:13: cluster.capacity: '150' is not a rate per second — write 150/s"),
-        ("queue: 300ms", "queue: 0s", "18:10: cluster.queue: '0s' is not a time from 1us to 15m"),
-        ("queue: 300ms", "service: 5ms", "18:3: cluster: is not of one speed: it has both a capacity and a service"),
+        ("slow: [n3, n5]", "slow: [n3, n9]", "33:36: faults[1].slow: " + is_not("n9", "faults.node-or-region") + " — "
+         + quote("errors.choices", names="n1…")),
+        ("slow: [n3, n5]", "slow: [[n3], n5]", "33:31: faults[1].slow: " + is_not("[...]", "faults.a-text")),
+        ("slow: [n3, n5]", "slow: []", "33:31: faults[1].slow: " + is_not("[]", "faults.a-text")),
+        ("bandwidth: 20/s", "bandwidth: 20", "34:56: faults[2].bandwidth: " + is_not("20", "values.rate") + " — "
+         + quote("moves.write-usage", usage="20/s")),
+        ("disk-full: n2", "disk-ful: n2", "35:25: faults[3].disk-ful: " + quote("errors.is-not-at-all",
+         expected=quote("faults.a-word")) + " — " + quote("errors.did-you-mean", names="disk-full")),
+        ("rate: 120/s", "rate: 0/s", "38:41: faults[6].rate: " + is_not("0/s", "faults.rate", rate_max_milli="2000/s")),
+        ("skew: 300ms", "skew: 300", "39:42: faults[7].skew: " + is_not("300", "values.duration") + " — "
+         + quote("moves.write-usage", usage="300s")),
+        ("transfer: n3", "transfer: us", "41:25: faults[9].transfer: " + is_not("us", "faults.a-node") + " — "
+         + quote("errors.choices", names="n1…")),
+        ("transfer: n3", "transfer: n3, for: 3s", "41:29: faults[9].for: "
+         + quote("errors.is-not-at-all", expected="… transfer")),
+        ("stale-plan: 18s", "stale-plan: 58s", "43:27: faults[11].stale-plan: " + is_not("58s", "faults.earlier")),
+        ("capacity: 150/s", "capacity: 0/s", "17:13: cluster.capacity: " + is_not("0/s", "loader.a-positive-rate")),
+        ("capacity: 150/s", "capacity: 150", "17:13: cluster.capacity: " + is_not("150", "values.rate") + " — "
+         + quote("moves.write-usage", usage="150/s")),
+        ("queue: 300ms", "queue: 0s", "18:10: cluster.queue: "
+         + is_not("0s", "loader.a-time-between", low="1us", high="15m")),
+        ("queue: 300ms", "service: 5ms", "18:3: cluster: "
+         + quote("errors.is-not-at-all", expected=quote("loader.one-speed"))),
     ],
 )  # fmt: skip
-def test_a_mistake_is_told_with_its_place(was: str, now: str, told: str) -> None:
+def test_a_mistake_is_told_with_its_place(was: str, now: str, told: Quote) -> None:
     assert was in TEXT
     with pytest.raises(BadInput) as refused:
         load_text(TEXT.replace(was, now, 1), "brown-night.yaml")
     (problem,) = refused.value.problems
-    assert str(problem).startswith(f"brown-night.yaml:{told}")
+    assert Heard(problem).startswith("brown-night.yaml:" + told)

@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
-from quotes import Heard, quote
+from quotes import Heard, Quote, quote
 from world import edition, level, watched
 
 from capgame.game.session import Session
@@ -67,8 +67,21 @@ def heads(name: str | Level, offer: str, *instants: float, moves: tuple[str, ...
 
 def said(headline: Headline) -> str:
     """Tag and sentence, without the numbers of the moment."""
-    sentence = re.sub(r"[0-9]+ of [0-9]+ (requests|answers) a second( is| are)?", "N", headline.sentence)
-    return Heard(f"{headline.tag}: {sentence}")
+    requests = "|".join(re.sub(r"\d+", r"\\d+", say("headline.requests", count=count, total=2)) for count in (1, 2))
+    return Heard(f"{headline.tag}: {re.sub(requests, 'N', headline.sentence)}")
+
+
+def troubled(group: str, how: str, why: str, **named: object) -> Quote:
+    """A group is `refused` or `unanswered`, for a reason of the room `trouble`."""
+    return quote(f"headline.tag-{how}", group=group) + ": " + quote(f"trouble.{why}", **named) + ": N."
+
+
+def misled(group: str, why: Quote, tag: str = "workloads.past") -> Quote:
+    return quote(tag, group=group) + ": " + quote("headline.wrong", why=why)
+
+
+def primary(node: str) -> Quote:
+    return quote("trouble.with-role", node=node, role="primary")
 
 
 def dear() -> Level:
@@ -83,12 +96,8 @@ def dear() -> Level:
 def test_a_room_that_is_cut_off_from_the_writer_is_told_so() -> None:
     """Two copies have no majority to miss: n2 cannot reach n1, and nothing that may be done would help."""
     (refused,) = heads("two-rooms", "pb-async", 20)
-    assert (
-        said(refused)
-        == say("headline.tag-unanswered", group="SOUTH")
-        + ": "
-        + say("trouble.leader-out-of-reach", node="n2", leader="n1", role="primary")
-        + ": N."
+    assert said(refused) == troubled(
+        "SOUTH", "unanswered", "leader-out-of-reach", node="n2", leader="n1", role="primary"
     )
 
 
@@ -96,7 +105,7 @@ def test_what_takes_most_of_its_budget_is_told_first() -> None:
     """A stale price costs a tenth of a request here, and 20 requests elsewhere."""
     (refused,), (wrong,) = heads("two-rooms", "pb-async", 20), heads(dear(), "pb-async", 20)
     assert refused.tag == say("headline.tag-unanswered", group="SOUTH")
-    assert said(wrong) == "SOUTH READS THE PAST: N wrong: n2 cannot hear n1, the primary."
+    assert said(wrong) == misled("SOUTH", quote("trouble.leader-unheard", node="n2", leader="n1", role="primary"))
 
 
 def test_a_crash_is_told_from_a_cut_and_who_could_take_over_is_named() -> None:
@@ -105,22 +114,19 @@ def test_a_crash_is_told_from_a_cut_and_who_could_take_over_is_named() -> None:
     assert said(out) == say("headline.tag-out", node="N1") + ": " + say(
         "headline.out", nodes="n1", count=1
     ) + " " + say("headline.all-served")
-    assert (
-        said(refused)
-        == say("headline.tag-unanswered", group="NORTH") + ": " + say("trouble.silent", node="n1") + ": N."
-    )
+    assert said(refused) == troubled("NORTH", "unanswered", "silent", node="n1")
 
 
 def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
     """East asks n1, n2 and n3; what n1 took as one of two primaries was thrown away, and n4 answers for all."""
     (wrong,) = heads(ROBOT, "pb-async", 30)
-    assert said(wrong) == "EAST READS THE PAST: N wrong: n4 is missing what n1 had acknowledged."
+    assert said(wrong) == misled("EAST", quote("trouble.lack", nodes="n4", other="n1"))
 
 
 def test_customers_of_a_backup_hear_about_the_primary() -> None:
     """Sent to n2, they read there; their writes go on to a primary that is down."""
     (refused,) = heads("two-rooms", "pb-async", 53, moves=("45.5s route north n2",))
-    assert said(refused) == """TIMEOUTS IN NORTH: n1, the primary, is down: N."""
+    assert said(refused) == "TIMEOUTS IN NORTH: n1, the primary, is down: N."
 
 
 def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
@@ -165,14 +171,16 @@ def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain()
     """Above "1 unanswered" there is somebody who feels it, and a cause that will bring more."""
     nobody, first, few = heads("two-rooms", "pb-sync", 15.3, 15.5, 17)
     assert said(nobody) == "CUT: north is cut off from south. Customers haven't noticed yet."
-    assert said(first) == said(few) == "NORTH IS UNANSWERED: writes at n1 are waiting for n2: N."
+    assert (
+        said(first) == said(few) == troubled("NORTH", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2")
+    )
 
 
 def test_all_is_well_only_when_the_last_seconds_were() -> None:
     """The link is back, and what it kept from an answer still stands under the headline."""
     nearly, well = heads("two-rooms", "pb-sync", 30.5, 31.5)
-    assert said(nearly) == """MOSTLY FINE: n1 is the primary. Not served on time: N."""
-    assert said(well) == """ALL GOOD: n1 is the primary. 24 requests per second, all served."""
+    assert said(nearly) == "MOSTLY FINE: n1 is the primary. Not served on time: N."
+    assert said(well) == "ALL GOOD: n1 is the primary. 24 requests per second, all served."
 
 
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
@@ -196,13 +204,7 @@ def test_a_group_sent_to_a_copy_without_a_primary_is_not_served_yet() -> None:
     moves = ("45.5s route north n2", "48.5s promote n2")
     fresh, waiting, served = heads("two-rooms", "pb-async", 46.2, 48.4, 52, moves=moves)
     assert fresh.tag == "N1 IS OUT"
-    assert (
-        said(waiting)
-        == say("headline.tag-unanswered", group="NORTH")
-        + ": "
-        + say("trouble.is-down", who=say("trouble.with-role", node="n1", role="primary"))
-        + ": N."
-    )
+    assert said(waiting) == troubled("NORTH", "unanswered", "is-down", who=primary("n1"))
     assert served.tag == say("headline.tag-served", group="NORTH")
 
 
@@ -238,37 +240,17 @@ def test_next_door_is_not_told_as_a_detour() -> None:
 def test_writes_that_wait_for_a_backup_name_it() -> None:
     """In step: n1 is up and may write, and waits for who cannot answer."""
     (waits,) = heads("two-rooms", "pb-sync", 21)
-    assert (
-        said(waits)
-        == say("headline.tag-unanswered", group="NORTH")
-        + ": "
-        + say("trouble.wait-for", updates="writes", node="n1", nodes="n2")
-        + ": N."
-    )
+    assert said(waits) == troubled("NORTH", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2")
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
-    assert (
-        said(waits)
-        == say("headline.tag-unanswered", group="A")
-        + ": "
-        + say("trouble.wait-for", updates="writes", node="n1", nodes="n2 and n3")
-        + ": N."
-    )
+    assert said(waits) == troubled("A", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2 and n3")
 
 
 def test_a_frozen_primary_is_said_to_be_frozen_at_every_copy() -> None:
     """Whether its customers ask n1 itself, or n2 in its place."""
     (there,) = heads("two-rooms", "pb-async", 39, moves=("19s freeze n1",))
     (sent,) = heads("two-rooms", "pb-async", 39, moves=("19s freeze n1", "20s route north n2"))
-    assert (
-        said(there) == say("headline.tag-refused", group="NORTH") + ": " + say("trouble.is-frozen", who="n1") + ": N."
-    )
-    assert (
-        said(sent)
-        == say("headline.tag-refused", group="NORTH")
-        + ": "
-        + say("trouble.is-frozen", who=say("trouble.with-role", node="n1", role="primary"))
-        + ": N."
-    )
+    assert said(there) == troubled("NORTH", "refused", "is-frozen", who="n1")
+    assert said(sent) == troubled("NORTH", "refused", "is-frozen", who=primary("n1"))
 
 
 def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
@@ -285,45 +267,33 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert said(refused) == """A REFUSED: n1 is isolated and can't serve requests: N."""
+    assert said(refused) == "A REFUSED: n1 is isolated and can't serve requests: N."
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
     (refused,) = heads("odd-one-out", "raft", 65)
-    assert (
-        said(refused)
-        == say("headline.tag-refused", group="B")
-        + ": "
-        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n2"))
-        + ": N."
-    )
+    assert said(refused) == troubled("B", "refused", "may-not-answer", alone=say("trouble.alone", node="n2"))
 
 
 def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None:
     """n2 and n3 hear each other, which is a majority of no use to them."""
     (wrong,) = heads("odd-one-out", "pb-async", 26)
-    assert said(wrong) == "B READS THE PAST: N wrong: n2 cannot hear n1, the primary."
+    assert said(wrong) == misled("B", quote("trouble.leader-unheard", node="n2", leader="n1", role="primary"))
 
 
 def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
     """A second after the cut nobody has been told no, and half of a waits: the clock stops there, and must say why."""
     (felt,) = heads("odd-one-out", "raft", 60.9, moves=("22.3s route a n2",))  # a was refused at 21 s, too
-    assert (
-        said(felt)
-        == say("headline.tag-unanswered", group="A")
-        + ": "
-        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n2"))
-        + ": N."
+    assert said(felt) == troubled(
+        "A", "unanswered", "may-not-answer", alone=say("trouble.alone", node="n2")
     )  # and nobody else leads yet
 
 
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:
     """The same machine twice: before customers ask more of it than it can, and after."""
     slow, refused = heads(GRAY, "raft", 5.1, 7)
-    assert said(slow) == """N3 IS SLOW: n3 is slow. All requests are being served."""
-    assert said(refused).startswith(
-        quote("headline.tag-refused", group="EU") + ": " + quote("trouble.is-slow", who="n3") + ": N."
-    )
+    assert said(slow) == "N3 IS SLOW: n3 is slow. All requests are being served."
+    assert said(refused).startswith(troubled("EU", "refused", "is-slow", who="n3"))
 
 
 # ── the worst, and why
@@ -332,39 +302,39 @@ def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_ca
 def test_a_few_wrong_answers_do_not_hide_an_outage() -> None:
     """North hears nothing at all, while one answer in ten is wrong in the south."""
     (out,) = heads("two-rooms", "pb-async", 54, moves=("19s promote n2",))
-    assert said(out) == say("headline.tag-unanswered", group="NORTH") + ": " + say("trouble.silent", node="n1") + ": N."
+    assert said(out) == troubled("NORTH", "unanswered", "silent", node="n1")
 
 
 def test_what_was_thrown_away_is_missed_wherever_it_had_been_acknowledged() -> None:
     """Nobody is cut off any more: n2 lacks what n1 had taken as the other primary."""
     (cheap,), (missing,) = (heads(each, "pb-async", 43, moves=("19s promote n2",)) for each in ("two-rooms", dear()))
     assert cheap.tag == say("headline.tag-most-well")  # where an old price costs next to nothing
-    assert said(missing) == "SOUTH READS THE PAST: N wrong: n2 is missing what n1 had acknowledged."
+    assert said(missing) == misled("SOUTH", quote("trouble.lack", nodes="n2", other="n1"))
 
 
 def test_a_region_that_hears_itself_and_nobody_else_reads_its_own_past() -> None:
     """Without a leader nobody is alone there, and yet the cut is why."""
     (cut,) = heads(level("crdt", faults=("at: 5s, cut: us | eu",)), "it", 12)
-    assert said(cut) == "US READS THE PAST: N wrong: n1, n2 and n3 cannot hear n4 and n5."
+    assert said(cut) == misled("US", quote("trouble.unheard", nodes="n1, n2 and n3", others="n4 and n5"))
 
 
 def test_where_the_latest_time_wins_the_headline_tells_what_follows_of_a_wrong_clock() -> None:
     """Newer writes lose to those of n4, which are dated in the future. Whose clock it is, its chip says."""
     (wrong,) = heads(level("crdt", faults=("at: 5s, clock: n4, jump: 20s",)), "it", 12)
-    assert said(wrong) == "US READS THE PAST: N wrong: the newest write loses to an older write with a later timestamp."
+    assert said(wrong) == misled("US", quote("trouble.later-date"))
 
 
 def test_more_than_old_answers_say_what_they_are() -> None:
     """Two sides sell the same seats."""
     shift = level("crdt", "tickets", faults=("at: 2s, cut: us | eu",), rates=("40/s", "40/s"))
     (sold,) = heads(shift, "it", 16)
-    assert said(sold).startswith("US GETS WRONG ANSWERS: N wrong: more is reserved than is in stock.")
+    assert said(sold).startswith(misled("US", quote("harm.oversold.means"), "headline.tag-wrong"))
 
 
 def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
     """A disk that is full, and a part that the operator sheds."""
     (full,) = heads(level("chain", faults=("at: 5s, disk-full: n2",)), "it", 12)
-    assert said(full) == say("headline.tag-refused", group="US") + ": " + say("trouble.disk-full", node="n2") + ": N."
+    assert said(full) == troubled("US", "refused", "disk-full", node="n2")
     (shed,) = heads(level("raft"), "it", 8, moves=("4s shed eu 50",))
     assert said(shed) == say("headline.tag-refused", group="EU") + ": " + say("headline.shed", percent=50, requests="N")
 
@@ -372,24 +342,14 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
 def test_a_chain_that_waits_names_its_slow_member() -> None:
     """It may be far behind whoever is asked."""
     (slow,) = heads(level("chain", faults=("at: 5s, slow: n5, factor: 400",)), "it", 9)
-    assert (
-        said(slow)
-        == say("headline.tag-refused", group="US")
-        + ": "
-        + say("trouble.wait-for", updates="writes", node="n1", nodes="n5")
-        + ": N."
-    )
+    assert said(slow) == troubled("US", "refused", "wait-for", updates="writes", node="n1", nodes="n5")
 
 
 def test_workers_wait_for_a_resource_that_stands_still() -> None:
     """They have their locks, and cannot do their jobs."""
     (stuck,) = heads(level("raft", "lock", faults=("at: 5s, pause: r1",), rates=("4/s", "2/s")), "it", 12)
-    assert (
-        said(stuck)
-        == say("headline.tag-unanswered", group="US")
-        + ": "
-        + say("trouble.is-paused", who=say("trouble.with-role", node="r1", role="resource"))
-        + ": N."
+    assert said(stuck) == troubled(
+        "US", "unanswered", "is-paused", who=say("trouble.with-role", node="r1", role="resource")
     )
 
 
@@ -414,20 +374,20 @@ def test_of_several_products_one_is_well_while_another_is_not() -> None:
     """All is not well then."""
     (well,) = heads(load_text(TWO, "two.yaml"), "", 8)
     assert well.tag == "BANK IS FINE"
-    assert well.sentence.endswith("""There's trouble in cart.""")
+    assert well.sentence.endswith("There's trouble in cart.")
 
 
 def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:
     """The window still counts n3's wrong answers; n1 gives none."""
     fresh, served = heads("first-cut", "pb-async", 16.4, 17, moves=("16s route eu n1",))
-    assert said(fresh).startswith("EU READS THE PAST: N wrong: n3 cannot hear n1, the primary.")
+    assert said(fresh).startswith(misled("EU", quote("trouble.leader-unheard", node="n3", leader="n1", role="primary")))
     assert served.tag == say("headline.tag-served", group="EU")
 
 
 def test_a_late_verdict_is_the_headline_when_it_comes() -> None:
     """The worker that slept with its lock did its job long ago; now another one's shows that it was done twice."""
     (twice,) = heads(SLEEPER, "raft", 29)
-    assert said(twice) == "DC GETS WRONG ANSWERS: N wrong: two holders of one lock both ran the job."
+    assert said(twice) == misled("DC", quote("harm.double-execution.means"), "headline.tag-wrong")
 
 
 def test_one_backup_of_two_is_enough_for_semi_sync() -> None:

@@ -124,7 +124,7 @@ def test_a_clock_that_jumped_is_set_right_and_its_fault_takes_nothing_back() -> 
 
 def test_a_clock_whose_time_server_is_wrong_cannot_be_set_right() -> None:
     run = played(level("raft", faults=("at: 3s, for: 10s, clock: n5, skew: 8s",)), "4s clock n5", until_s=6)
-    assert fate(run) == """n5's clock isn't the problem; its time server is off by 8s"""
+    assert fate(run) == "n5's clock isn't the problem; its time server is off by 8s"
 
 
 # ── customers
@@ -239,5 +239,5 @@ def test_a_backup_is_repaired_where_its_primary_can_be_asked_and_reach_it(cut: s
     shift = level("primary-backup", faults=(f"at: 5s, cut: {cut}",))
     assert fate(played(shift, "8s repair n4", until_s=12)) in (
         say("strategies.pb-no-source"),
-        """n1 and n4 can't reach each other""",
+        "n1 and n4 can't reach each other",
     )

@@ -97,7 +97,7 @@ def test_what_only_others_can_do_is_refused_at_once(strategy: str) -> None:
     run = played(level(strategy, of(strategy)), *(f"1s {SPECIAL[verb]}" for verb in foreign), until_s=1)
     title = STRATEGIES[strategy].title
     assert [record.why for record in run.session.operator.records] == [
-        f"{title} has no {verb}: that takes {VERBS[verb].needs}" for verb in foreign
+        say("console.no-such-verb", titles=title, count=1, verb=verb, needs=VERBS[verb].needs) for verb in foreign
     ]
 
 

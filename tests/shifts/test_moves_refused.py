@@ -57,25 +57,25 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
     ("moves", "why"),
     [
         (("2s freeze n1", "4s freeze n1"), "n1 is already frozen"),
-        (("4s thaw n1",), """n1 isn't frozen"""),
+        (("4s thaw n1",), "n1 isn't frozen"),
         (("2s fence n1", "24s fence n1"), "n1 is already fenced"),
-        (("4s unfence n1",), """n1 isn't fenced"""),
+        (("4s unfence n1",), "n1 isn't fenced"),
         (("2s fence n4", "4s transfer n4"), "n4 is fenced"),
         (("2s fence n4", "4s reconfigure n3 n4 n5"), "n4 is fenced"),
         (("2s drain n1", "4s drain n1"), "n1 is already drained"),
-        (("4s undrain n1",), """n1 isn't drained"""),
+        (("4s undrain n1",), "n1 isn't drained"),
         (("2s drain n1", "4s route eu n1"), say("console.drained", node="n1")),
         (("2s route eu n1", "4s route eu n1"), say("console.asks-already", group="eu", node="n1")),
         (("4s route eu home",), say("console.at-home-already", group="eu")),
-        (("2s shed eu 30", "4s shed eu 30"), """you're already shedding 30% of eu's traffic"""),
-        (("4s reads n1 strong",), """n1 is already serving strong reads"""),
-        (("2s reads n1 stale", "4s reads n1 stale"), """n1 is already serving stale reads"""),
+        (("2s shed eu 30", "4s shed eu 30"), "you're already shedding 30% of eu's traffic"),
+        (("4s reads n1 strong",), "n1 is already serving strong reads"),
+        (("2s reads n1 stale", "4s reads n1 stale"), "n1 is already serving stale reads"),
         (("4s tune pre-vote on",), "pre-vote is already on"),
-        (("4s mend us eu",), """the link between us and eu is fine"""),
-        (("4s mend n1 n4",), """the link between n1 and n4 is fine"""),
+        (("4s mend us eu",), "the link between us and eu is fine"),
+        (("4s mend n1 n4",), "the link between n1 and n4 is fine"),
         (("4s clock n1",), say("console.clock-right", node="n1", time_server="")),
         (("4s probe n1",), say("console.no-fog")),
-        (("2s force n1 n2 n3", "8s fence n1"), """fence costs 2, but you only have 0 (ready in 34.0 s)"""),
+        (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2, but you only have 0 (ready in 34.0 s)"),
         (("28s mend us eu",), say("console.too-late", verb="mend", takes="12s")),
         (
             ("4s promote n2",),
@@ -102,7 +102,7 @@ def test_who_has_one_node_is_not_sent_there() -> None:
 
 def test_the_player_hears_why_a_move_came_to_nothing() -> None:
     run = played(level("raft", faults=("at: 5s, cut: us | eu",)), "4.8s freeze n4", until_s=6)
-    assert any("""freeze n4 failed: the console can't reach n4.""" in line.text for line in run.session.log.lines)
+    assert any("freeze n4 failed: the console can't reach n4." in line.text for line in run.session.log.lines)
 
 
 def test_a_move_that_failed_has_done_nothing() -> None:
@@ -203,7 +203,7 @@ def test_moves_whose_effects_fall_together_apply_in_the_order_they_were_given() 
     """A fence takes a second, a drain half of one."""
     run = played(level("raft"), "4s fence n2", "4.5s freeze n2", until_s=5)
     texts = [entry.text for entry in run.session.log.lines if Heard(entry.text).endswith(quote("console.move-done"))]
-    assert [text.split(".")[0] for text in texts] == ["fence n2", "freeze n2"]
+    assert texts == [say("console.move-done", text=move) for move in ("fence n2", "freeze n2")]
 
 
 def test_an_effect_at_the_very_end_of_the_shift_still_happens() -> None:

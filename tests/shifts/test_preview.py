@@ -79,7 +79,7 @@ def test_every_move_on_offer_has_a_sentence_that_fits_into_a_row(strategy: str) 
 def test_whoever_asks_a_primary_that_is_stopped_is_named() -> None:
     """Another one leads: its customers are well, those of this one are not."""
     (fence,) = facts("two-rooms", "pb-async", 24, "fence n1", moves=("19s promote n2",))
-    assert fence.says == """n1 will stop serving, leaving only n2 to take writes. north is still using it."""
+    assert fence.says == "n1 will stop serving, leaving only n2 to take writes. north is still using it."
 
 
 def test_a_promotion_beside_a_primary_that_lives_is_known_to_do_harm() -> None:

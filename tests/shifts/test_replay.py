@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
-from quotes import Heard, is_not, quote, verbatim
+from quotes import Heard, is_not, quote, refusal, verbatim
 
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import Run, run_level
@@ -17,6 +17,7 @@ from capgame.levels.catalogue import find, load_text
 from capgame.records import capreplay
 from capgame.records.capreplay import BYTES_MAX, Replay, claims_of, parse, write
 from capgame.records.verification import Unverified, verify
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 MOVES = ("16s route eu n1", "30.000001s route us n2", "30.000001s route us home")
@@ -206,7 +207,7 @@ def test_a_level_under_anothers_name_is_refused() -> None:
 def test_a_broken_level_is_bad_input() -> None:
     played = own()
     text = write(played.result, played.setting.level).replace("|deadline: 400ms", "|deadline: soon")
-    with pytest.raises(BadInput, match=r"mine \(its level\):\d+:\d+: .*soon"):
+    with refusal(quote("records.its-level", name="mine") + ":…:…: deadline: 'soon'"):
         verify(parse(text, "mine"))
 
 
@@ -275,7 +276,9 @@ def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:
 
 
 def test_ten_megabytes_are_refused_unread() -> None:
-    assert f"at most {BYTES_MAX:,} bytes" in bad(f"capgame replay 1\nrules: {RULES}\n" + "x" * 10_000_000)
+    assert quote("records.within-bytes", bytes_max=BYTES_MAX) in bad(
+        f"capgame replay 1\nrules: {RULES}\n" + "x" * 10_000_000
+    )
 
 
 def test_a_million_bad_lines_are_refused_in_a_few(text: str) -> None:
@@ -285,7 +288,7 @@ def test_a_million_bad_lines_are_refused_in_a_few(text: str) -> None:
 @pytest.mark.parametrize("character", ["\0", "\x1b", "\t", "\x85", "\u202e", "é", "\ud800", "\r"])
 def test_strange_characters_are_named_with_their_line(text: str, character: str) -> None:
     said = bad(text.replace("seed: KIWI", f"seed: KI{character}WI"))
-    assert said == f"mine:6: character: 'U+{ord(character):04X}' is not printable ASCII — copy the file as it is"
+    assert said == f"mine:6: character: 'U+{ord(character):04X}' is not printable ASCII — " + say("records.copy-advice")
 
 
 @pytest.mark.parametrize(
@@ -326,8 +329,7 @@ def test_strange_characters_are_named_with_their_line(text: str, character: str)
         (
             "score: ",
             "a line without\nscore: ",
-            "mine:12: line: "
-            + quote("errors.is-not", value="'" + quote("reference.a-line") + " without'", expected="`key: value`"),
+            "mine:12: line: " + quote("errors.is-not", value="'a line without'", expected="`key: value`"),
         ),
     ],
 )

@@ -60,7 +60,7 @@ def test_a_group_that_is_served_elsewhere_is_said_to_be_served() -> None:
 
 def test_stale_answers_are_worse_than_refused_ones() -> None:
     (wrong,) = seen(25 * S, strategy="pb-async")
-    assert wrong.headline.tag == """EU SEES OLD DATA"""
+    assert wrong.headline.tag == "EU SEES OLD DATA"
     assert wrong.truth.left_ppm < 0
     assert wrong.truth.gone_in_us is None or wrong.truth.gone_in_us == 0
 
@@ -91,7 +91,7 @@ def test_a_loss_has_the_same_word_in_the_shift_and_after_it(
     hooks = [(at * S, lambda session: views.append(view(session)))]
     run = run_level(find(level), strategy=offer, hooks=hooks, until_us=at * S)
     customers = next(each for each in views[0].groups if each.name == group)
-    assert views[0].headline.tag == f"{group.upper()} IS {word.upper()}"
+    assert views[0].headline.tag == say(f"headline.tag-{word}", group=group.upper())
     assert getattr(customers, word) > customers.not_answered // 2
     assert run.result.refusals[0].cause.split(":")[0] == word
 
@@ -179,8 +179,8 @@ def test_facts_about_targets_are_of_the_present() -> None:
             say("preview.served", group="eu", pace=say("plan.detour", time="114 ms", operation="read", usual=84)),
             takes="114 ms",
         ),
-        "n3": Fact("refused ╱", False, """eu is already using n3.""", moot=True),
-        "home": Fact(say("preview.tag-home"), False, """eu is already using its local nodes.""", moot=True),
+        "n3": Fact("refused ╱", False, "eu is already using n3.", moot=True),
+        "home": Fact(say("preview.tag-home"), False, "eu is already using its local nodes.", moot=True),
     }
 
 
@@ -202,5 +202,5 @@ def test_verbs_that_the_strategy_does_not_know_are_not_offered() -> None:
     assert "transfer" not in shown["pb-async"][0]
     assert (
         shown["pb-async"][1]
-        == """Primary-backup doesn't support transfer, which needs a leader that can hand off its role"""
+        == "Primary-backup doesn't support transfer, which needs a leader that can hand off its role"
     )

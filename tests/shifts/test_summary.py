@@ -48,7 +48,7 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
     lines = told("the-leap", "page 2 + 5s force c3 c4", "page 2 + 9s route us c3")
-    assert lines.happened == """Your “force c3 c4” at 0:22 caused this. The replicas never converged."""
+    assert lines.happened == "Your “force c3 c4” at 0:22 caused this. The replicas never converged."
 
 
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
@@ -60,9 +60,7 @@ def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
 def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     """And what to look for, but neither the node to ask nor the move."""
     lines = told("first-cut")
-    assert lines.happened == (
-        """At 0:12, n3 was cut off from n1 and n2. eu’s requests were refused: n3 hears no leader."""
-    )
+    assert lines.happened == ("At 0:12, n3 was cut off from n1 and n2. eu's requests were refused: n3 hears no leader.")
     assert lines.next == say("advice.others-answered", group="eu")
 
 
@@ -103,7 +101,7 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
     assert Heard(told("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-befell", target="n1"))
         + " "
-        + quote("refusals.unanswered", subject="north’s requests")
+        + quote("refusals.unanswered", subject="north's requests")
     )
 
 
@@ -168,13 +166,13 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     carts = load_text(CARTS)
     cost = Heard(summary(carts, run_level(carts), 0).cost)
     assert quote("workloads.resurrected-item") in cost
-    assert """Missed adds count as 2 each.""" in cost
+    assert "Missed adds count as 2 each." in cost
 
 
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "23s route a n3", "51s route b n1", "63s route a home")
-    assert lines.next.startswith("★★★ takes 810 points: serving 49 more requests in time would do it. You are 49")
+    assert Heard(lines.next).startswith(quote("summary.star-served", wanted=810, stars="★★★", fewer=49) + " …49")
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}

@@ -35,7 +35,7 @@ def test_a_diverged_write_is_told_from_the_promotion_to_its_end(told: SequencesV
     assert story.steps[0].sentence == say("faults.cut-off-from", side="north", other="south", count=1) + "."
     assert story.steps[1].sentence == say("story.ordered-takeover", move="promote n2", node="n2")
     assert Heard(story.steps[2].sentence).endswith("acknowledged by n1. " + quote("story.message-was-lost", nodes="n2"))
-    assert "although" in story.steps[3].sentence
+    assert story.steps[3].sentence == quote("judge.although")
     assert story.steps[4].sentence == say("story.give-up", nodes="n1", count=1)
     assert story.steps[4].at_us - story.steps[0].at_us > 14_000_000  # it spans the cut, and not the write's 3 ms
     had = {line.name: line.has for line in story.lines if line.node}
@@ -50,7 +50,7 @@ def test_what_was_not_served_is_told_until_it_was_again(told: SequencesView) -> 
         "n1 went down.",
         "north3 asks n1: r f89.",
         say("story.gives-up", took="1.0 s"),
-        """north's reads are being served again, this time by n1.""",
+        "north's reads are being served again, this time by n1.",
     ]
 
 
@@ -77,7 +77,7 @@ def test_a_stale_read_is_one_that_the_blamed_cut_explains(night: str) -> None:
     story = sequences(level, run.result, lines.since).wrong["stale-read"]
     assert [step.kind for step in story.steps] == ["fault", "ok", "wrong"]
     assert story.steps[0].at_us == lines.since
-    assert story.steps[1].sentence.endswith("""acknowledged by n1. n2 has it too. Its message to n3 was dropped.""")
+    assert story.steps[1].sentence.endswith("acknowledged by n1. n2 has it too. Its message to n3 was dropped.")
     assert {line.name: line.has[-1] for line in story.lines if line.node} == {"n1": True, "n2": True, "n3": False}
 
 

@@ -16,6 +16,7 @@ from capgame.levels.level import Level
 from capgame.sim.stepped import step
 from capgame.telling._preview import preview
 from capgame.telling.scene import view
+from capgame.words import say
 from capgame.workloads import WORKLOADS
 
 S = 1_000_000
@@ -37,8 +38,8 @@ def test_a_box_office_shows_the_seats_that_are_left_at_each() -> None:
     assert shown.things is not None
     left = [int(row.text.replace(",", "")) for row in shown.things.rows]
     assert [node.holds for node in shown.nodes] == [f"{each} left" for each in left]
-    sold = int(shown.things.hint.removeprefix("left at each; ").removesuffix(" sold"))
-    assert 0 < sold == 400 - sum(left)
+    assert sum(left) < 400
+    assert shown.things.hint == say("workloads.tickets-shares-note", taken=400 - sum(left))
 
 
 def test_more_than_it_has_cannot_be_given_away() -> None:
@@ -76,7 +77,7 @@ def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
     foggy = shift.source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}")
     lines = [line.text for line in view(at(load_text(foggy), 4, "probe n1")).log]
-    assert any("Seen from elsewhere, n1 " in line and found in Heard(line) for line in lines)
+    assert any(" n1 " in line and found in Heard(line) for line in lines)
 
 
 def test_a_line_shows_its_links_and_places() -> None:

@@ -303,7 +303,7 @@ def test_a_chain_needs_a_majority_of_all_nodes() -> None:
         lab.crash(name)
     lab.advance(4 * S)
     assert chain(lab, "n1") == tuple(FIVE)
-    assert lab.operate("reconfigure", "n1", "n2") == """n1 can reach 1 of 4 peers but needs a majority"""
+    assert lab.operate("reconfigure", "n1", "n2") == "n1 can reach 1 of 4 peers but needs a majority"
     asked = lab.write("n1", 7)
     lab.advance(S)
     assert isinstance(asked.reply, Refused)

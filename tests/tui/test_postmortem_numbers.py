@@ -29,6 +29,7 @@ from capgame.game.result import Result, as_json
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
 from capgame.telling.postmortem_view import postmortem_view
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -129,24 +130,23 @@ def test_a_small_screen_has_the_same_shares_and_points(case: Case) -> None:
 def test_the_sentence_counts_what_decided(case: Case) -> None:
     """Every number in it is of the document."""
     document = case.document
-    text = " ".join(case.screen(120, 40).split())
+    text = Heard(case.screen(120, 40))
     uptime, truth = document["uptime"], document["truth"]
-    if served := re.search(r"([\d,]+) of ([\d,]+) were not served in time; the budget was ([\d,]+(?:\.\d+)?)", text):
-        assert number(served[1]) == uptime["offered"] - uptime["in_time"]
-        assert (number(served[2]), served[3]) == (uptime["offered"], amount(uptime["budget"]))
-    if wrong := re.search(r"([\d,]+) answers? w\w+ wrong and costs? ([\d,.]+) of a truth budget of ([\d,.]*\d)", text):
-        assert number(wrong[1]) == len(document["anomalies"])
-        assert (wrong[2], wrong[3]) == (amount(truth["spent"]), amount(truth["budget"]))
+    missing, offered = uptime["offered"] - uptime["in_time"], uptime["offered"]
+    served = quote("causes.missed", missing=missing, offered=offered, budget=amount(uptime["budget"])) in text
+    spent, budget = amount(truth["spent"]), amount(truth["budget"])
+    wrong = quote("causes.cost", count=len(document["anomalies"]), spent=spent, budget=budget) in text
     lost = {"uptime": uptime["spent"] > uptime["budget"], "truth": truth["spent"] > truth["budget"]}
     assert (document["outcome"] == "lost") == any(lost.values()) or "broken" in document["contracts"].values()
-    assert bool(served) == lost["uptime"]
-    assert bool(wrong) == lost["truth"]
+    assert served == lost["uptime"]
+    assert wrong == lost["truth"]
 
 
 # ── who could have served it
 
-COULD = {"served": "served", "yours": "a majority", "hindsight": "one side", "theorem": "any copy", "nobody": "nobody"}
-REACH = {"a majority": "majority", "one side": "one_history", "any copy": "any_replica"}
+MAJORITY, SIDE, ANY, NOBODY = (say(f"causes.could-{who}") for who in ("majority", "one-side", "any-copy", "nobody"))
+COULD = {"served": "served", "yours": MAJORITY, "hindsight": SIDE, "theorem": ANY, "nobody": NOBODY}
+REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
 
 
 def test_the_bar_says_of_what_was_not_served_what_the_causes_say(case: Case) -> None:

@@ -41,12 +41,12 @@ def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
         ("2 min", quote("moves.write-usage", usage="2m")),
         ("400 msecs", quote("moves.write-usage", usage="400ms")),
         ("6S", quote("moves.write-usage", usage="6s")),
-        ("soon", """for example, 250ms, 6s or 1m30s"""),
-        ("", """for example, 250ms, 6s or 1m30s"""),
-        ("30s1m", """for example, 250ms, 6s or 1m30s"""),
-        ("1.5m30s", """for example, 250ms, 6s or 1m30s"""),
-        ("9" * 5_000 + "s", """for example, 250ms, 6s or 1m30s"""),
-        ("٣s", """for example, 250ms, 6s or 1m30s"""),
+        ("soon", "for example, 250ms, 6s or 1m30s"),
+        ("", "for example, 250ms, 6s or 1m30s"),
+        ("30s1m", "for example, 250ms, 6s or 1m30s"),
+        ("1.5m30s", "for example, 250ms, 6s or 1m30s"),
+        ("9" * 5_000 + "s", "for example, 250ms, 6s or 1m30s"),
+        ("٣s", "for example, 250ms, 6s or 1m30s"),
     ],
 )
 def test_a_length_without_its_unit_is_refused_with_the_right_spelling(text: str, advice: str) -> None:
@@ -78,7 +78,7 @@ def test_a_rate_is_operations_per_thousand_seconds(text: str, milli: int) -> Non
 
 @pytest.mark.parametrize(("text", "example"), [("20", "20/s"), ("0.5", "0.5/s"), ("20/m", "20/s"), ("-1/s", "20/s")])
 def test_a_rate_without_its_unit_is_refused(text: str, example: str) -> None:
-    with pytest.raises(BadInput, match=f"write (for example )?{example}"):
+    with pytest.raises(BadInput, match=f" — .* {example}$"):
         units.parse_rate(text)
 
 

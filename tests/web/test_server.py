@@ -6,6 +6,7 @@ import asyncio
 import errno
 import json
 from collections.abc import Awaitable, Callable
+from html import unescape
 from pathlib import Path
 from socket import socket
 from unittest.mock import Mock
@@ -235,7 +236,7 @@ def test_a_full_disk_is_no_crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
         monkeypatch.setattr("capgame.web.server.replace", full)
         came = await join(client, players.keys.play)
         assert came.status == 503
-        assert quote("web.no-more-players") in Heard(await came.text())
+        assert quote("web.no-more-players") in Heard(unescape(await came.text()))
         assert not [*(tmp_path / "players").iterdir()]
 
     serve(tmp_path, act)

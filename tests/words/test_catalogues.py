@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import re
+import zlib
 from functools import cache
 from pathlib import Path
 
@@ -70,3 +71,15 @@ def test_a_number_chooses_its_form(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_what_came_from_outside_is_put_in_as_it_is(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_speech, "catalogue", lambda room: {f"{room}.named": ("It is called {name}.",)})
     assert say("any.named", name="{0.__class__} %s") == "It is called {0.__class__} %s."
+
+
+def test_an_apostrophe_is_the_one_of_the_keyboard() -> None:
+    """As a search for a message finds it, and as the ascii ink shows it."""
+    assert [id_ for room in ROOMS for id_, forms in catalogue(room).items() if re.search("[‘’]", "".join(forms))] == []
+
+
+def test_sentences_that_go_into_digests_stay_as_they_are() -> None:
+    """Why a script's `transfer` or `stale-plan` was refused is in the history: reworded, old replays would fail."""
+    entries = (entry for room in ROOMS for entry in polib.pofile(str(words.FOLDER / f"{room}.po")))
+    frozen = [entry.msgid + entry.msgid_plural for entry in entries if "goes into digests" in entry.comment]
+    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (12, 2054869172)

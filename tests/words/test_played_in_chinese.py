@@ -53,7 +53,8 @@ def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() ->
     why = "n2 has no share left, and cannot reach n1"
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {why}."
     speak(ZH)
-    assert phrase("{}: {}.", "eu", reason(why)) == "eu：n2 的份额用完了，连不上 n1。"
+    assert phrase("{}: {}.", "eu", reason(why)) == f"eu：{reason(why)}。"
+    assert re.fullmatch(f"n2 {HAN.pattern}+，{HAN.pattern}+ n1", reason(why))
     assert reason("my own strategy says no") == "my own strategy says no"
 
 

@@ -39,7 +39,7 @@ def test_the_smallest_cycle_is_drawn_with_a_reason_for_every_step() -> None:
     found = MODELS["list-append"].check(read(io.BytesIO(STALE.encode()), "h"), Budget())
     assert "\n".join(found.lines) == TOLD
     reasons = [step["sentence"] for step in found.facts["cycle"]["steps"]]
-    assert found.anomalies[0].sentence == f"{'; '.join(reasons)}: so T5 would have to come before itself"
+    assert found.anomalies[0].sentence == say("txn.cycle", told="; ".join(reasons), first="T5")
     assert found.anomalies[0].operations == (3, 2)  # the stale read is charged, not the write that it missed
     assert [op["line"] for op in found.facts["cycle"]["transactions"]] == [5, 3]
 
