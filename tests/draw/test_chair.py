@@ -21,6 +21,7 @@ from capgame.telling.chair_view import (
     TrackView,
     WordView,
 )
+from capgame.words import say
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZES = ((80, 24), (120, 40))
@@ -44,7 +45,7 @@ VIEW = ChairView(
     purse=5,
     stars=2,
     duration=14 * S,
-    outcome=Outcome("BROKEN", "wrong", ("a3 read v1 from n1.", "3 ◆ is par.")),
+    outcome=Outcome(say("chair.tag-broken"), "wrong", ("a3 read v1 from n1.", "3 ◆ is par.")),
     course=Course(LANES, "n1"),
     wrong_at=4_900_000,
 )
@@ -62,7 +63,7 @@ def test_all_that_matters_is_there_in_every_ink(size: tuple[int, int], ink: Ink)
     """The claim, the chosen fault, the wrong answer and what it is worth, however many faults there are."""
     tracks = (*[VIEW.tracks[0]] * 12, VIEW.tracks[1])
     text = draw_chair(size, VIEW._replace(tracks=tracks), Look(ink=ink)).text()
-    assert all(said in text for said in ("No confirmed write", "pause n1", "BROKEN", "is par", "0:04.9"))
+    assert all(said in text for said in ("No confirmed write", "pause n1", say("chair.tag-broken"), "is par", "0:04.9"))
     assert ink is not Ink.ASCII or text.isascii()
 
 

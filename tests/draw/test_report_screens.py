@@ -192,7 +192,7 @@ def test_the_bar_of_what_was_served_has_one_scale() -> None:
 def test_nothing_that_is_there_gets_less_than_a_cell(cuts: list[int], width: int) -> None:
     """The bar is full at any split, and the legend's numbers add up to 100."""
     a, b, c = sorted(cuts)
-    split = parts(("served", a), ("a majority", b - a), ("one side", c - b), ("nobody", 1_000_000 - c))
+    split = parts(("served", a), ("majority", b - a), ("one-side", c - b), ("nobody", 1_000_000 - c))
     canvas = Canvas(width, 2, NIGHT, Ink.LINE)
     draw_ceilings(canvas, 0, 0, width, split)
     bar = canvas.text().split("\n")[0]

@@ -90,7 +90,7 @@ def test_whose_link_it_was_is_told() -> None:
     fault = Fault(1 * S, "link", "leader <-> n3", options=(("loss", 300_000),))
     lab, nemesis = staged(fault, leader="n2")
     lab.advance(1 * S)
-    assert befell(nemesis.begun[0]) == "Messages between n2 and n3 were lost"
+    assert befell(nemesis.begun[0]) == "Messages between n2 and n3 were dropped"
 
 
 def test_a_flapping_cut_comes_and_goes_until_its_end() -> None:

@@ -20,6 +20,7 @@ from capgame.tui.clock import HandClock
 from capgame.tui.game import CapgameApp
 from capgame.tui.level_text import LevelText
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 
 @asynccontextmanager
@@ -46,7 +47,7 @@ def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Pat
     async def main() -> None:
         async with writing(tmp_path) as player:
             await player.until(lambda: quote("editor.valid") in player.text)
-            assert "cut n3 | n1 n2" in player.text.split("WHAT HAPPENS")[1]
+            assert "cut n3 | n1 n2" in player.text.split(say("screens.what-happens"))[1]
             row = editor(player).document.lines.index("    cut: n3 | n1 n2")
             editor(player).go_to(row + 1, len("    cut: n3") + 1)
             await player.press("3")

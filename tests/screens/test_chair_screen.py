@@ -27,6 +27,7 @@ from capgame.tui.home_screen import HomeScreen
 from capgame.tui.playground_screen import PlaygroundScreen
 from capgame.tui.postmortem_screen import SequenceScreen
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 BREAKS = load_text(f"{LEASE}  par: 5\n  afterwards: By its own watch.\n")
 HOLDS = load_text(f"{ASKS}  holds: 3\n".replace("id: small", "id: sound"))
@@ -76,7 +77,7 @@ def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
         await player.press("escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, RoadScreen) and "★★★" in player.text)
         await player.press("enter")
-        await player.until(lambda: "BROKEN" in player.text)
+        await player.until(lambda: say("chair.tag-broken") in player.text)
         await player.press("escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
 
@@ -194,7 +195,7 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
         await player.until(lambda: sent)
         assert sent[0].startswith("#capgame I broke Small for 5 ◆. Can you defend it?\ncapgame try cap1:")
         player.app.post_message(CodePasted(sent[0]))
-        await player.until(lambda: "defend it" in player.text and "VERIFIED" in player.text)
+        await player.until(lambda: "defend it" in player.text and say("shared.tag-verified") in player.text)
         assert "clock n1" not in player.text
         await player.press("v")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))

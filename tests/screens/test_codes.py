@@ -104,10 +104,10 @@ def test_y_shares_the_run_as_one_line(
             await player.press("y")
             await until(player, lambda: quote("game.sent") in player.text)
             line = kept(*sent())
-            assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000 #uptime ")
+            assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000\n#uptime ")
             assert decode(line) == decode(line_on(player.text))
             assert verify(decode(line)).result == result
-            assert quote("game.copied") not in player.text
+            assert "copied" not in player.text.lower()  # no terminal says whether it has
             await player.press("escape")
             assert isinstance(player.app.screen, PostmortemScreen)
 

@@ -13,6 +13,7 @@ from quotes import quote
 from capgame.draw.canvas import Ink
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.settings import Options
+from capgame.words import say
 
 KEYS = (
     "space", "space", "minus", "plus", "full_stop", "tab", "shift+tab", "colon", "i", "g", "r", "e", "u", "1", "2", "3",
@@ -40,7 +41,7 @@ def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
                 "┃",
             ):
                 assert words in text, words
-            assert "PAGER" not in text
+            assert say("screens.pager") not in text
             await player.press("g")
             assert quote("screens.pager") in player.text
             await player.press("escape", "tab", "i")

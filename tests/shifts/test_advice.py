@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
@@ -59,4 +60,4 @@ def test_what_had_other_reasons_later_did_not_go_on_by_itself() -> None:
     level = find("the-last-two-seconds")
     down = replace(level.faults[1], at=S, for_us=10 * S, chance=None)
     run = run_level(replace(level, faults=(down,), pages=(), duration_us=24 * S), strategy="pb-sync")
-    assert "What kept it going?" not in advice(run, impacts(run)[0], run.judged.nemesis.begun)
+    assert quote("advice.outlived") not in Heard(advice(run, impacts(run)[0], run.judged.nemesis.begun))

@@ -92,7 +92,8 @@ def test_a_slow_machine_is_seen() -> None:
 @pytest.mark.parametrize(
     ("was", "now", "told"),
     [
-        ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: is not complete: it does nothing — add factor"),
+        ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: "
+         + quote("errors.is-not-at-all", expected=quote("faults.does-nothing")) + " — add factor"),
         ("factor: 20}", "factor: 20x}", "32:42: faults[0].factor: '20x' is not a whole number from 2 to 1000"),
         ("slow: [n3, n5]", "slow: [n3, n9]", "33:36: faults[1].slow: " + is_not("n9", "faults.node-or-region") + " — "
          + quote("errors.choices", names="n1…")),
@@ -101,7 +102,7 @@ def test_a_slow_machine_is_seen() -> None:
         ("bandwidth: 20/s", "bandwidth: 20", "34:56: faults[2].bandwidth: " + is_not("20", "values.rate") + " — "
          + quote("moves.write-usage", usage="20/s")),
         ("disk-full: n2", "disk-ful: n2", "35:25: faults[3].disk-ful: " + quote("errors.is-not-at-all",
-         expected=quote("faults.a-word")) + " — " + quote("errors.did-you-mean", names="disk-full")),
+         expected=quote("faults.a-word")) + " — " + quote("errors.did-you-mean", names="disk-full…")),
         ("rate: 120/s", "rate: 0/s", "38:41: faults[6].rate: " + is_not("0/s", "faults.rate", rate_max_milli="2000/s")),
         ("skew: 300ms", "skew: 300", "39:42: faults[7].skew: " + is_not("300", "values.duration") + " — "
          + quote("moves.write-usage", usage="300s")),

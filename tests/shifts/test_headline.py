@@ -132,7 +132,7 @@ def test_customers_of_a_backup_hear_about_the_primary() -> None:
 def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
     """Every write on one side will be thrown away; they are counted while it can still be stopped."""
     early, late = heads("two-rooms", "pb-async", 22, 28, moves=("19s promote n2",))
-    assert early.tag == late.tag == "TWO PRIMARIES"
+    assert early.tag == late.tag == say("headline.tag-two-primaries")
     assert Heard(early.sentence).startswith(
         quote("headline.both-take", nodes="n1 and n2", updates="writes", fate=quote("headline.thrown-away"))
     )
@@ -144,7 +144,7 @@ def test_a_long_split_stays_the_headline_until_it_is_over() -> None:
     """However much there is to throw away: all of it is counted."""
     long_cut = load_text(Path(ROBOT).read_text(encoding="utf-8").replace("for: 6s", "for: 30s"), "robot-awake.yaml")
     found = heads(long_cut, "pb-async", *range(25, 50))
-    assert {headline.tag for headline in found} == {"TWO PRIMARIES"}
+    assert {headline.tag for headline in found} == {say("headline.tag-two-primaries")}
     counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in found]
     assert counts == sorted(counts)
     assert counts[-1] > 200

@@ -166,7 +166,7 @@ def test_what_is_no_move_is_refused_with_the_reason() -> None:
         ("route mars n1", "a valid GROUP for route here"),
         ("route eu", quote("moves.whole-move", least=2, count=1)),
         ("promote n1", "allowed: route"),
-        ("16s route eu n1", "an immediate move (one with no time) — usage: route eu n1"),
+        ("16s route eu n1", quote("moves.without-time") + " — " + quote("moves.write-usage", usage="route eu n1")),
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ):
         answer = session.submit(text)

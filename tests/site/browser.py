@@ -14,6 +14,8 @@ from threading import Thread
 
 from playwright.sync_api import BrowserContext, sync_playwright
 
+from capgame.words import say
+
 NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 CHROMIUM = os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, NAMES)), None)
 # It talks to nobody by itself. Without WebGL the terminal is elements of the page, whose text can be read.
@@ -83,11 +85,11 @@ class Visitor:
 
     def to_the_postmortem(self) -> None:
         """Whatever stops the clock."""
-        while self.until("Postmortem", *STANDS) != "Postmortem":
+        while self.until(say("screens.postmortem"), *STANDS) != say("screens.postmortem"):
             self.press("Space")
             self.page.wait_for_timeout(500)
 
     def shared(self) -> str:
         self.press("y")
-        self.until("on your clipboard")
+        self.until(say("site.link-sent")[:20])
         return self.page.evaluate("navigator.clipboard.readText()")

@@ -53,7 +53,7 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
         context.on("console", lambda message: said.append(message.text))
         with served(site) as address:
             player = Visitor(context, address)
-            player.until("YOU'RE ON CALL")
+            player.until(say("game.on-call"))
             widths = dict(zip(glyphs(), player.page.evaluate(WIDTHS, glyphs()), strict=True))
             assert {glyph for glyph, width in widths.items() if width != 60} == set()
             player.press("Space", "+", "+", "+", "+")
@@ -61,7 +61,7 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
             player.move("route eu n1")
             player.until("◆◆◇")
             player.to_the_postmortem()
-            player.until("You kept both promises")
+            player.until(say("summary.kept"))
             link = player.shared()
             assert player.page.evaluate(KEPT)
             player.page.close()
@@ -71,7 +71,9 @@ def test_a_shift_is_won_and_its_link_is_verified_here_and_without_a_network(site
         assert "digest" in here.stdout
 
         later = Visitor(context, link)  # the server is gone
-        assert later.until("NOT VERIFIED", "NOT JUDGED", "verified replay") == "verified replay", later.text
+        assert later.until(say("shared.tag-refused"), say("shared.tag-undecided"), say("site.verified-replay")) == say(
+            "site.verified-replay"
+        ), later.text
         later.press("Escape", "Escape")
         later.until("★ 3 of")
     assert [url for url in asked if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
@@ -93,13 +95,18 @@ def test_every_reference_has_the_same_digest_there(site: Path) -> None:
     """A replay claims the digest of every second."""
     with profile() as context, served(site) as address:
         player = Visitor(context, address)
-        player.until("YOU'RE ON CALL")
+        player.until(say("game.on-call"))
         for reference in sorted((ROOT / "saves" / "reference").glob("*.capreplay")):
             player.page.set_input_files("#drawer input", reference)
-            assert player.until("NOT VERIFIED", "NOT JUDGED", "NOT A RUN", "VERIFIED") == "VERIFIED", player.text
+            assert player.until(
+                say("shared.tag-refused"),
+                say("shared.tag-undecided"),
+                say("shared.tag-none"),
+                say("shared.tag-verified"),
+            ) == say("shared.tag-verified"), player.text
             assert f"({reference.stem})" in player.text
             player.press("Escape")
-            player.until("YOU'RE ON CALL")
+            player.until(say("game.on-call"))
 
 
 @pytest.mark.soak
@@ -109,10 +116,10 @@ def test_a_level_is_added_and_found_again_without_a_network(site: Path, tmp_path
     with profile() as context:
         with served(site) as address:
             player = Visitor(context, address)
-            player.until("YOU'RE ON CALL")
+            player.until(say("game.on-call"))
             assert player.page.evaluate(KEPT)
         player.page.reload()
-        player.until("YOU'RE ON CALL")
+        player.until(say("game.on-call"))
         player.page.set_input_files("#drawer input", tmp_path / "my-night.yaml")
         player.until("My night")
         player.page.wait_for_function("() => localStorage.getItem('capgame/my-night.yaml')")

@@ -33,6 +33,7 @@ DONE = (
 # Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
 IDS = {
     " esc ",
+    "as a code:",
     "LETTER SMALL",
     "list change",
     "list changes",
