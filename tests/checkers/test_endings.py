@@ -295,7 +295,9 @@ def test_a_reservation_that_nobody_knows_of_any_more_is_a_lost_seat():
     shift.did("reserve", 1, node="n3")
     (lost,) = tickets_referee.finish(Ending(shift.operations, {"e1": {"n1": (), "n2": ()}}), seats=5)
     assert (str(lost.kind), lost.operations) == ("lost-seat", (0,))
-    assert lost.sentence == quote("judge.gone", update="eu0…1…e1…at 0.1 s…n3", copies="n1 and n2…nothing")
+    assert lost.sentence == quote(
+        "judge.gone", update="eu0…1…e1…at 0.1 s…n3", copies="n1 and n2…" + quote("judge.nothing")
+    )
 
 
 def test_seats_that_were_charged_in_the_run_are_not_charged_again():

@@ -158,7 +158,7 @@ def test_a_disagreement_names_every_replica():
 
 def test_a_replica_with_an_empty_text_had_nothing():
     assert phrases.shown({"n1": "a", "n2": ""}) == say("judge.had", nodes="n1", value="a") + ", " + say(
-        "judge.had", nodes="n2", value="nothing"
+        "judge.had", nodes="n2", value=say("judge.nothing")
     )
 
 

@@ -29,7 +29,7 @@ def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | N
 @pytest.mark.parametrize(
     ("said", "told"),
     [
-        ("first-cutt", "did you mean first-cut?; filenames must end in .yaml"),
+        ("first-cutt", quote("errors.did-you-mean", names="first-cut") + "; ….yaml"),
         ("My Night.yaml", quote("loader.slug-advice")),
         ("night.yaml", quote("cli.no-terminal")),
     ],
