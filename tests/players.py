@@ -42,6 +42,17 @@ PATIENT_S = 20.0  # with what will never come
 _wait.SLEEP_GRANULARITY = 0.004
 _wait.SLEEP_IDLE = 0.000_5
 
+
+async def _sleep_and_catch_up(seconds: float) -> None:
+    """Textual takes a game that got no processor for one that is idle. Here it is idle once nothing is ready to run."""
+    await asyncio.sleep(seconds)
+    end = time.process_time() + _wait.SLEEP_GRANULARITY  # that much work makes Textual look again
+    while asyncio.get_running_loop()._ready and time.process_time() < end:
+        await asyncio.sleep(0)
+
+
+_wait.sleep = _sleep_and_catch_up
+
 # Every game parses the same style sheets, once more for each screen that it opens.
 _parse_rules = Stylesheet._parse_rules
 _parsed: dict[object, Any] = {}
