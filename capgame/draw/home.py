@@ -310,7 +310,7 @@ def _about(things: Sequence[T], here: int, most: int) -> Sequence[T]:
 def _head(canvas: Canvas, rect: Rect, column: Sequence[StationView], *, large: bool) -> None:
     """Its name, the stars, and what kind of trouble it is."""
     paint, act = canvas.palette, act_of(column[0].act)
-    name = clip(str(act.name).upper(), rect.width - len(act.numeral) - 1)
+    name = clip(str(act.name).upper(), rect.width - len(act.numeral) - 2)
     won, most = sum(station.stars for station in column), STARS_MOST * len(column)
     hue = paint.ok if won == most else paint.text
     after = canvas.spans(
