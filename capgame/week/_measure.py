@@ -1,8 +1,9 @@
 """Whether weeks are problems, and whether mornings matter: each seed is played many times, and the runs are summed up.
 
-A week is checked without any improvement, along the way of somebody who knows every cause, makes the runbook's
-safe play, and pays the debts each morning. At each night's first page copies go on to dawn: with the fast play, left
-alone, with last night's moves, and with some of the blind scripts.
+A week is checked without any improvement, along the way of somebody who knows every cause, makes the runbook's safe
+play, and pays the debts each morning. At each night's first page copies go on to dawn: with the fast play, left alone,
+with last night's moves, and with some of the blind scripts. Where the fast play fails, the safe one is also tried with
+one more move.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ _SHOTGUNS = (
 BLIND = {", ".join(moves): moves for moves in (*_PLAYS, *_SHOTGUNS)}
 DRAWN = 4  # of them are tried on each night
 SIMPLE = ("serve", "spare")
-PLAYED, WEIGHED = 100, 8  # weeks
+PLAYED, WEIGHED = 100, 5  # weeks
 ALONE, AGAIN = "left alone", "last night"
 
 
@@ -79,9 +80,11 @@ def _checked(seed: str) -> Row:
         tried = {name: aside(week, partial(_cost, moves)) for name, moves in timed.items()}
         safe, *others = tonight.plays
         ways = [aside(week, partial(_cost, moves)) for moves in others]
+        more = (f"drain {tonight.aim.primary}", NEAREST) if ways and not ways[0].within(tonight.par) else ()
+        mixed = [aside(week, partial(_cost, (*safe, (tonight.paged, move)))) for move in more]
         week.play(safe)
         night = week.end()
-        nights.append({"troubles": night.troubles, "ways": [night.cost, *ways], "tried": tried})
+        nights.append({"troubles": night.troubles, "ways": [night.cost, *ways], "mixed": mixed, "tried": tried})
     return {"nights": nights}
 
 
@@ -125,6 +128,7 @@ def _verdicts(row: Row) -> list[Row]:
     return [
         {
             "ways": [Cost(*cost).within(night.par) for cost in found["ways"]],
+            "winnable": any(Cost(*cost).within(night.par) for cost in (*found["ways"], *found["mixed"])),
             "tried": {name: Cost(*cost).within(night.par) for name, cost in found["tried"].items()},
         }
         for found, night in zip(row["nights"], nights_of(row["seed"]), strict=False)
@@ -143,7 +147,7 @@ def summary(rows: Sequence[Row]) -> Row:
     won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
     return {
         "nights": len(nights),
-        "can_be_won": sum(any(night["ways"]) for night in nights),
+        "can_be_won": sum(night["winnable"] for night in nights),
         "choices": sum(len(night["ways"]) > 1 for night in nights),
         "won_both_ways": sum(sum(night["ways"]) > 1 for night in nights),
         "won_by": {name: {"won": won[name], "of": tried[name]} for name in (ALONE, AGAIN, *BLIND)},
