@@ -327,7 +327,7 @@ def test_a_crash_in_a_week_advises_a_command_that_exists():
 
 @pytest.mark.soak
 def test_the_policy_that_searches_wins_a_week_that_the_simple_ones_lose():
-    assert [play_week(Week("SEEDX"), load_policy(name)).won for name in weeks.SHIPPED] == [False, False, True]
+    assert [play_week(Week("VIJE7"), load_policy(name)).won for name in weeks.SHIPPED] == [False, False, True]
 
 
 def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp_path, capsys):
