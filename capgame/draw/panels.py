@@ -141,10 +141,13 @@ def _ahead(view: ShiftView, look: Look) -> list[Span]:
     if not points:
         return [Span(say("screens.even-with", name=look.rival.name) + "  ", look.palette.muted)]
     hue = look.palette.ok if points > 0 else look.palette.unanswered
-    where = say("screens.ahead-of" if points > 0 else "screens.behind", name=look.rival.name)
+    lead = say("screens.count-points", count=abs(points))
+    told = say("screens.ahead-of" if points > 0 else "screens.behind", points=lead, name=look.rival.name)
+    before, _, after = told.partition(lead)
     return [
-        Span(say("screens.count-points", count=abs(points)), hue, bold=True),
-        Span(f" {where}  ", look.palette.muted),
+        *([Span(before, look.palette.muted)] if before else []),
+        Span(lead, hue, bold=True),
+        Span(f"{after}  ", look.palette.muted),
     ]  # fmt: skip
 
 

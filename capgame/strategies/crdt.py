@@ -60,7 +60,6 @@ from capgame.values.sequential import (
     State,
     Tickets,
 )
-from capgame.values.units import show_count
 from capgame.words import later, say
 
 LWW = "lww"
@@ -203,7 +202,7 @@ class Crdt(GossipStrategy):
             epoch=len(self.log),
             newest=self.log.learned + heard,
             own_count=states.joins,
-            meter=show_count(len(states.keys), "key") if states.joins else "",
+            meter=say("strategies.keys", count=len(states.keys)) if states.joins else "",
             notes=tuple(filter(None, notes)),
         )
 

@@ -34,7 +34,7 @@ from capgame.strategies.knob import ANY, Duration, Risk, Sin, Switch, declare
 from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, majority_us
 from capgame.values.crdt import UNSEEN, Vector, count_of, join
 from capgame.values.sequential import CAS, Lock, Register, Sequential, State
-from capgame.values.units import SECOND_US, show_count
+from capgame.values.units import SECOND_US
 from capgame.values.version import NEVER, Version
 from capgame.words import later, say
 
@@ -241,7 +241,7 @@ class Majority(Strategy):
             newest=max((one.value if type(one.value) is int else one.version.number for one in told), default=0),
             log_from=sum(one.version.number for one in told),
             notes=(
-                show_count(len(told), "key"),
+                say("strategies.keys", count=len(told)),
                 *(() if self.recovery.remembers else (str(FORGETFUL),)),
             ),
         )

@@ -247,7 +247,7 @@ class _Scene:
             return None
         if active.began < self.session.now - PAST_US and not self._felt():
             return None
-        tag = active.fault.word.replace("-", " ").upper()
+        tag = term(active.fault.word.replace("-", " ")).upper()
         return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
 
     def calm(self, tally: Tally, charged: Tally) -> Headline:

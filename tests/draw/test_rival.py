@@ -39,7 +39,7 @@ def test_why_the_clock_stands_is_said_whole_before_who_is_ahead(view: ShiftView,
 def test_of_several_products_only_points_are_compared() -> None:
     """The other run may have shown another one."""
     title, *rows = top(two_products(), 40)
-    assert quote("screens.count-points", count=40) + " " + quote(
-        "screens.ahead-of", name=quote("console.old-run")
+    assert quote(
+        "screens.ahead-of", points=quote("screens.count-points", count=40), name=quote("console.old-run")
     ) in Heard(title)
     assert not any("│" in row for row in rows)

@@ -105,7 +105,7 @@ def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
             await player.frames(2)
             await play_until(player, 6 * S)
             assert (
-                quote("screens.count-points") + " " + quote("screens.ahead-of", name=quote("console.old-run"))
+                quote("screens.ahead-of", points=quote("screens.count-points"), name=quote("console.old-run"))
                 in player.text
             )
             await player.until_it_is_over()

@@ -83,7 +83,7 @@ from capgame.strategies.quorum.store import (
 from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, between_us, mean
 from capgame.values.quorum import LEAVES, Tree
 from capgame.values.sequential import Feed, Lock, Register, Sequential, State
-from capgame.values.units import SECOND_US, show_count
+from capgame.values.units import SECOND_US
 from capgame.values.version import NOTHING, Cell
 from capgame.words import later, say
 
@@ -169,7 +169,7 @@ class Quorum(Strategy):
 
     def view(self) -> Snapshot:
         store, kept, partial = self.store, self.handoff.hints, self.placement.is_partial
-        keys, homes = show_count(store.count, "key"), dict.fromkeys(home for home, _ in kept)
+        keys, homes = say("strategies.keys", count=store.count), dict.fromkeys(home for home, _ in kept)
         hints = say("strategies.quorum-hints", count=len(kept)) if kept else ""
         notes = (
             keys,
