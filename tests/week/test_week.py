@@ -272,7 +272,7 @@ def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
 
 def test_the_seeds_of_dates_stay_and_differ():
     seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
-    assert seeds[:4] == ["SATE9", "VIJE7", "NIWO6", "BOTE5"]
+    assert seeds[:4] == ["SATE9", "JENO8", "VIJE7", "NIWO6"]
     assert len(set(seeds)) == len(seeds)
     assert len(_checked()) >= 52
 

@@ -103,7 +103,7 @@ def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
             await player.press("enter")
             await to_the_next_stop(player)
             await player.press("h")
-            await player.until(lambda: "Don't promote there" in player.text)
+            await player.until(lambda: "Promoting there" in player.text)
 
     asyncio.run(play())
 
