@@ -22,7 +22,8 @@ def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *
     `tight` leaves the axis out.
     """
     paint = canvas.palette
-    canvas.rule(x, y, width, say("screens.the-shift"), clock(brief.duration, tenths=False))
+    title = say("screens.the-shift-forecast") if brief.forecast else say("screens.the-shift")
+    canvas.rule(x, y, width, title, clock(brief.duration, tenths=False))
     y += 1
     left, span = x + _NAMES, max(1, width - _NAMES - 7)
     groups = [region for region in brief.regions if region.load]

@@ -326,8 +326,9 @@ def _seconds_of(report: PostmortemView, width: int, x: int) -> tuple[SecondView,
 
 def _course_faults(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) -> None:
     canvas.put(rect.x, y, "·" * rect.width, canvas.palette.faint)
-    for place, fault in enumerate(report.faults):
-        following = report.faults[place + 1].begins if place + 1 < len(report.faults) else report.duration
+    faults = sorted(report.faults, key=lambda f: (f.begins, f.ends or report.duration))  # the longer one is named
+    for place, fault in enumerate(faults):
+        following = faults[place + 1].begins if place + 1 < len(faults) else report.duration
         _course_fault(canvas, rect, y, report, fault, following)
 
 

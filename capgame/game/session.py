@@ -31,7 +31,7 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.values.units import canonical, exact_seconds
-from capgame.words import phrase, prose, reason, say, term
+from capgame.words import joined, phrase, prose, reason, say, term
 
 
 class Session:
@@ -140,8 +140,8 @@ class Session:
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
             self.ledger.note(self.now)
-        for at, active in self.diagnosis.by_monitoring(self._read_until, self.now):
-            self.log.say(at, "fault", found(active))
+        for at, faults in self.diagnosis.by_monitoring(self._read_until, self.now).items():
+            self.log.say(at, "fault", found(faults))
         unread, self._read_until = self.pages_between(self._read_until, self.now), self.now
         for page in unread:
             for says in self.read(page):
@@ -398,20 +398,22 @@ class Diagnosis:
     def unseen(self, now: int) -> list[Active]:
         return [active for active in self.nemesis.active if now < self._found_at(active)]
 
-    def by_monitoring(self, since: int, until: int) -> list[tuple[int, Active]]:
+    def by_monitoring(self, since: int, until: int) -> dict[int, list[Active]]:
         """Those that last, and that nobody has looked for, until their time is up between two instants."""
-        due = ((one.began + one.fault.unseen_us, one) for one in self.nemesis.begun if one.fault.unseen_us)
-        return [
-            (at, one)
-            for at, one in due
-            if since < at <= until and self._found_at(one) == at and (one.ended is None or one.ended > at)
-        ]
+        due: dict[int, list[Active]] = {}
+        for one in (one for one in self.nemesis.begun if one.fault.unseen_us):
+            at = one.began + (one.fault.unseen_us or 0)
+            if since < at <= until and self._found_at(one) == at and (one.ended is None or one.ended > at):
+                due.setdefault(at, []).append(one)
+        return due
 
     def reports(self, since: int, until: int) -> list[int]:
         """When something is found, or a probe comes back, between two instants."""
         probes = (record for record in self.operator.records if record.accepted and record.move.row.in_fog)
         back = [at for record in probes if since < (at := record.at + record.move.row.takes_us) <= until]
-        return back + [at for at, _ in self.by_monitoring(since, until)]
+        nodes = self.nemesis.cluster.machines  # about a worker nothing can be done: a line of the pager is enough
+        found = self.by_monitoring(since, until).items()
+        return back + [at for at, faults in found if any(one.pairs or nodes.keys() & one.machines for one in faults)]
 
     def _found_at(self, active: Active) -> int:
         """By a probe, by the move that is named for it (`clock n2`), or by waiting."""
@@ -428,8 +430,8 @@ class Diagnosis:
         return min([active.began + active.fault.unseen_us, *(at for at in looks if at >= active.began)])
 
 
-def found(active: Active) -> str:
-    return say("console.found", fault=plainly(active.fault, active.target))
+def found(faults: Sequence[Active]) -> str:
+    return say("console.found", fault=joined(*(plainly(active.fault, active.target) for active in faults)))
 
 
 def _kept(tally: Tally) -> Tally:

@@ -500,6 +500,7 @@ class BriefingView:
     products: tuple[tuple[str, ContractView], ...] = ()  # of several services, what was promised of each
     par: int | None = None  # moves, once it was won
     hopeless: tuple[str, ...] = ()  # offers with which no play of the level wins
+    forecast: bool = False  # on some nights the customers come otherwise than `regions` has it
 
     @property
     def card(self) -> OfferCard:
@@ -520,6 +521,7 @@ def briefing_view(
         title=prose(level.title),
         place=place_of(level),
         story=prose(level.story).strip(),
+        forecast=any(cause.clients for cause in level.causes),
         learnt=prose(level.teaches).strip() if won else "",
         new=() if won else _news(new),
         best=best,

@@ -456,15 +456,19 @@ class Stops:
         pages = [page.at for page in session.pages_between(session.now, until)]
         return min(pages + session.diagnosis.reports(session.now, until), default=None)
 
-    def stop_for_page(self, session: Session) -> Stop:
+    def stop_for_page(self, session: Session) -> Stop | None:
         """It has come. Whose fall has just stopped the clock, or lasts, is no news after it."""
-        pages = session.pages_between(session.now - 1, session.now)
+        pages, findings = session.pages_between(session.now - 1, session.now), _found(session)
+        if not pages and not findings:  # the fault was over just then
+            return None
         just_fell = self.last is not None and self.last.kind == "fall" and session.now - self.last.at < HOLD_OFF_US
         for group in {**self._told, **dict.fromkeys(self._down)}:
             if just_fell or group in self._down:
                 self._told[group] = _turn(session)
         says = [says for page in pages for says in session.read(page)]
-        return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *_found(session))))
+        if pages and _is_about_the_unseen(session):
+            says.append(say("game.not-on-the-map"))
+        return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *findings)))
 
     def stop_for_fall(self, session: Session) -> Stop | None:
         """Whether somebody has fallen who is worth a stop now. To be asked again and again."""
@@ -540,13 +544,19 @@ def under_half(session: Session) -> dict[str, int]:
     return {name: place for name, place, window in lately if window.fallen and window.decided > least}
 
 
+def _is_about_the_unseen(session: Session) -> bool:
+    """Whether a fault that is on no map yet has begun since the page before this one."""
+    before = session.pages_between(-1, session.now - 1)
+    return any(not before or active.began > before[-1].at for active in session.diagnosis.unseen(session.now))
+
+
 def _found(session: Session) -> list[str]:
     """What probes and the monitoring report at this instant."""
     now = session.now
     if not session.diagnosis.reports(now - 1, now):
         return []
     probed = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
-    return probed + [found(active) for _, active in session.diagnosis.by_monitoring(now - 1, now)]
+    return probed + [found(faults) for faults in session.diagnosis.by_monitoring(now - 1, now).values()]
 
 
 def _healing_us(session: Session) -> int:

@@ -90,8 +90,7 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     )
     if stop is not None and stop.kind == "page":
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
-        says = joined(stop.say, say("game.not-on-the-map")) if view.unseen else stop.say
-        return Headline(say("game.page"), "trouble", says + so, caps)
+        return Headline(say("game.page"), "trouble", stop.say + so, caps)
     if stop is not None and stop.kind == "found":
         return Headline(say("game.found"), "you", stop.say, caps)
     if stop is not None and stop.kind == "fall" and told.mood != "trouble":

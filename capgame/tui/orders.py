@@ -209,7 +209,9 @@ class Orders:
             self.say("")
             self._changed()
         if self.console.hear_of(session.operator.records):
-            self._note_us = 0
+            self._note_us, self._stands = 0, False
+            if self._waits() and not self._attempt.watched:  # else it is read half a minute later
+                self._attempt.go(False)
             self._changed()
         if self.console.doing is Doing.NOTHING and self.console.note and not self._attempt.watched:
             self._note_us += real_us

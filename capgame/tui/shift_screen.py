@@ -54,6 +54,7 @@ NORMAL = 2
 KEPT = "speed"  # under this name in the save
 QUICK = 12.0  # times
 BRISK = 4.0  # times, where a page is still to come
+MISSED_US = 2_000_000  # for so long every request was served
 REST_US = 4_000_000  # for so long nothing has begun or ended, and nobody came
 
 
@@ -170,7 +171,8 @@ def is_quiet(session: Session) -> bool:
         return False
     if any(record.pending for record in session.operator.records) or session.diagnosis.unseen(now):
         return False
-    return not any(service.hurt for service in session.services)
+    missed = (at for service in session.services for at in service.judge.meters.missed_at.values())
+    return max(missed, default=-REST_US) <= now - MISSED_US and not any(service.hurt for service in session.services)
 
 
 def is_probed(session: Session) -> bool:

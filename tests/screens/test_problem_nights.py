@@ -19,6 +19,7 @@ from capgame.records.progress import Progress, join
 from capgame.records.sharing import told as in_a_chat
 from capgame.records.verification import recordings, verify
 from capgame.telling.advice import cannot_win
+from capgame.telling.briefing_view import briefing_view
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
 from capgame.telling.shared_code import judged
@@ -176,3 +177,22 @@ def test_the_plan_begins_with_an_offer_that_can_win(tmp_path):
     level = find("r-plus-w")
     assert cannot_win(level, level.offers[0].name)
     assert not cannot_win(level, Campaign(level, Progress(tmp_path), tuple).offer)
+
+
+def test_a_move_that_fails_stops_the_clock(tmp_path):
+    async def play():
+        async with playing(tmp_path, won=True, level=find("tomorrows-writes"), at_once=True) as player:
+            await player.press("enter")
+            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+            await player.press("space")
+            paged = await player.until_it_stops()
+            await player.burst(":clock n1\r")  # it is n2's that is wrong
+            await player.press("space")
+            assert await player.until_it_stops() <= paged + S
+            assert quote("game.came-to-nothing", move="clock n1") in player.text
+
+    asyncio.run(play())
+
+
+def test_a_briefing_says_that_its_traffic_is_a_forecast_where_causes_bring_their_own():
+    assert [briefing_view(find(level)).forecast for level in ("the-long-night", "first-cut")] == [True, False]

@@ -120,3 +120,11 @@ def test_a_clock_that_was_set_right_is_blamed_no_more():
     session = at(9, "clock: n1, jump: 30s", "4s clock n1")
     assert session.explain(session.service, "n1", 3 * S)
     assert not session.explain(session.service, "n1", 8 * S)
+
+
+def test_its_page_says_that_the_map_does_not_show_it():
+    assert say("game.not-on-the-map") in Stops(options_of()).stop_for_page(at(4, "disk-full: n1")).say
+
+
+def test_a_fault_that_ends_as_it_would_be_found_stops_no_clock():
+    assert Stops(options_of()).stop_for_page(at(8, "disk-full: n1, for: 6s")) is None

@@ -27,7 +27,7 @@ class Shift:
         self.services = [SimpleNamespace(clients=fallen, judge=SimpleNamespace(meters=meters))]
         self.nemesis = SimpleNamespace(begun=[])
         self.operator = SimpleNamespace(records=[], attention=Attention.full(3, 20 * S), too_soon=lambda _: "")
-        self.diagnosis = SimpleNamespace(reports=lambda *_: [])
+        self.diagnosis = SimpleNamespace(reports=lambda *_: [], unseen=lambda _: [])
         self.board = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
 
     def pages_between(self, since: int, until: int) -> tuple[PageCall, ...]:
