@@ -1,7 +1,7 @@
 """A run as it is passed on: a text for a chat, a link that plays it, and where others get the game.
 
     #capgame first-cut, night KIWI: won ★★★ 861 of 1000
-    #uptime ████▇▇▆▆▆▆ 756 #truth ██████████ 1000
+    #uptime ████▇▇▆▆▆▆ 755 #truth ██████████ 1000
     capgame replay cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...
     #the game is at https://example.org/capgame
 

@@ -22,7 +22,7 @@ strategies:
 
 workload: {kind: register, keys: 8, reads: 70%}
 deadline: 400ms
-duration: 60s
+duration: 46s
 seed: KIWI
 
 faults:
@@ -34,7 +34,7 @@ faults:
 moves: {budget: 3, allow: [route], from: page}  # you are on call: nobody reroutes a continent before it is cut off
 
 score:
-  uptime: 93%
+  uptime: 91%
   truth: 99%
   prices: {stale-read: 2, lost-write: 8}
   stars: [700, 820]

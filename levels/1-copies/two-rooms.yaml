@@ -24,7 +24,7 @@ strategies:
 
 workload: {kind: register, keys: fresh, reads: 70%}  # with few keys a lost price hides behind the next one
 deadline: {read: 200ms, write: 400ms}
-duration: 80s
+duration: 76s
 seed: MANGO
 
 faults:
@@ -40,7 +40,7 @@ faults:
 moves: {budget: 4, allow: [promote, route, freeze], from: page}
 
 score:
-  uptime: 90%
+  uptime: 89.4%
   truth: 97%
   prices: {stale-read: 0.1, lost-write: 8, diverged-write: 8}
   stars: [700, 800]
