@@ -40,11 +40,11 @@ def test_the_first_cut_is_the_level_that_the_rules_print(first_cut: Level) -> No
     assert first_cut.offers[1].unlock == "first-win"
     assert first_cut.workload.shares == (("read", 700_000), ("write", 300_000))
     assert first_cut.deadline_us == {"read": 400_000, "write": 400_000}
-    assert (first_cut.duration_us, first_cut.seed) == (60_000_000, "KIWI")
+    assert (first_cut.duration_us, first_cut.seed) == (46_000_000, "KIWI")
     (fault,) = first_cut.faults
     assert (fault.at, fault.for_us, fault.word, fault.target) == (12_000_000, 30_000_000, "cut", "n3 | n1 n2")
     assert (first_cut.moves.budget, first_cut.moves.allow) == (3, ("route",))
-    assert (first_cut.score.uptime_ppm, first_cut.score.truth_ppm) == (930_000, 990_000)
+    assert (first_cut.score.uptime_ppm, first_cut.score.truth_ppm) == (910_000, 990_000)
     assert first_cut.lesson.without == ("route",)
     assert first_cut.debrief.aha
     assert first_cut.debrief.sources

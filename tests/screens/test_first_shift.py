@@ -64,15 +64,15 @@ def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
         async with playing(tmp_path, size=(80, 24), level=AWAKE, options=options) as player:
             await player.press("space")
             await player.until_it_stops()
-            assert "/ 1:00  eu under half  " in player.text
+            assert "/ 0:46  eu under half  " in player.text
             await player.press("space", "space")
-            assert "/ 1:00  1×  " in player.text
+            assert "/ 0:46  1×  " in player.text
             await player.press("space")
         options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_falls=False)
         async with playing(tmp_path, size=(80, 24), options=options) as player:
             await player.press("space")
             await player.until_it_stops()
-            assert "/ 1:00  page  " in player.text
+            assert "/ 0:46  page  " in player.text
 
     asyncio.run(main())
 

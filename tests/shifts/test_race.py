@@ -79,9 +79,9 @@ def test_a_recorded_run_stays_beside_the_one_that_leaves_it() -> None:
     race = Race()
     race.course = course_of(result)
     assert race.course[0].score == 1000
-    left = race.part(Past(SETTING, ROUTED, 60 * S), 17 * S)
+    left = race.part(Past(SETTING, ROUTED, 46 * S), 17 * S)
     assert left.course == race.course[:16]  # up to there both are one run
-    beside = left.rival(60 * S)
+    beside = left.rival(46 * S)
     assert beside is not None
     assert (beside.name, beside.sample.score) == (OLD, result.score)
 

@@ -72,8 +72,8 @@ def test_a_stopped_run_is_verified_up_to_there() -> None:
 def test_a_move_that_the_run_never_came_to_is_refused() -> None:
     """It would be told as played; nothing of it is in any digest."""
     stopped = run_level(find("first-cut"), until_us=5_000_000)
-    text = write(stopped.result, stopped.setting.level).replace("until:", "move: 50s route eu n1\nuntil:")
-    with pytest.raises(NotVerified, match=quote("records.move-differs", move="50s route eu n1").pattern):
+    text = write(stopped.result, stopped.setting.level).replace("until:", "move: 40s route eu n1\nuntil:")
+    with pytest.raises(NotVerified, match=quote("records.move-differs", move="40s route eu n1").pattern):
         verify(parse(text, "mine"))
 
 

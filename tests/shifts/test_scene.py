@@ -139,7 +139,7 @@ def test_the_future_is_not_shown() -> None:
 
 
 def test_budgets_only_drain() -> None:
-    views = seen(*range(1 * S, 60 * S, S))
+    views = seen(*range(1 * S, LEVEL.duration_us, S))
     for name in ("uptime", "truth"):
         left = [getattr(view, name).left_ppm for view in views]
         assert left == sorted(left, reverse=True)

@@ -199,7 +199,7 @@ def test_nothing_is_accepted_after_the_shift() -> None:
 
 def test_a_move_that_would_end_after_the_shift_is_refused() -> None:
     """It takes half a second, and there are three tenths left."""
-    run = run_level(find("first-cut"), moves=["59.7s route eu n1"])
+    run = run_level(find("first-cut"), moves=["45.7s route eu n1"])
     move = run.result.moves[0]
     assert (move.result, move.why) == ("refused", say("console.too-late", verb="route", takes="500ms"))
 
