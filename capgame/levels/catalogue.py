@@ -72,6 +72,13 @@ def find_edition(level: str, level_hash: str) -> Level | None:
     return found
 
 
+def editions(level: Level) -> Iterator[Level]:
+    """The level, and then the earlier editions of a shipped one."""
+    yield level
+    for path in sorted((shipped_folder() / EARLIER).glob(f"{level.id}.*.level")) if level.shipped else ():
+        yield load_file(path, shipped=True)
+
+
 def is_earlier(level: Level) -> bool:
     """Whether it is an edition that only recordings ask for."""
     return level.shipped and Path(level.path).parent.name == EARLIER

@@ -8,6 +8,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, cast
@@ -22,8 +23,9 @@ from capgame.errors import BadInput, CapgameError, Undecided, plain
 from capgame.game.headless import script_of
 from capgame.game.result import Result
 from capgame.game.setting import choose
+from capgame.levels.catalogue import editions
 from capgame.levels.level import Level
-from capgame.moments.past import Past, Race, course_of
+from capgame.moments.past import KeptRun, Past, Race, course_of
 from capgame.records.capreplay import Replay
 from capgame.records.code import read
 from capgame.records.sharing import came
@@ -73,6 +75,18 @@ def _sent(platform: Platform) -> str:
     return say("site.link-sent") if platform.site and not platform.desktop else SENT
 
 
+def played_again(best: KeptRun, level: Level) -> tuple[Level, Result | None]:
+    """On the edition on which it scores as it did, for a save names none; else on today's, if that can play it."""
+    today: Result | None = None
+    for edition in editions(level):
+        with suppress(BadInput):
+            result = best.choices.run(edition).result
+            if result.score == best.score:
+                return edition, result
+            today = result if edition is level else today
+    return level, today
+
+
 def share_best(screen: GameScreen, campaign: Campaign) -> None:
     """The best run of the chosen level, played again for its result, which no save keeps."""
     level, best = campaign.level, campaign.best_run
@@ -82,12 +96,10 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
         return
 
     async def play_it(page: LongPageScreen) -> None:
-        try:  # in a thread: the postmortems' process may be busy for long, and no frames wait here
-            result = (await asyncio.to_thread(best.choices.run, level)).result
-        except BadInput:
-            result = None
+        # In a thread: the postmortems' process may be busy for long, and no frames wait here.
+        edition, result = await asyncio.to_thread(played_again, best, level)
         if result is not None and result.score == best.score:
-            await _send(page, level, result, campaign.progress.best_went_back(level.id))
+            await _send(page, edition, result, campaign.progress.best_went_back(level.id))
             return
         today = (
             say("game.unplayable") if result is None else say("game.other-score", score=result.score, score2=best.score)

@@ -24,6 +24,7 @@ from capgame.records.code import read
 from capgame.records.progress import Progress
 from capgame.records.verification import Unverified, recordings, verify
 from capgame.tui.campaign import Campaign
+from capgame.tui.code_screen import played_again
 from capgame.tui.settings import Options, Settings
 from capgame.words import say
 
@@ -170,7 +171,9 @@ def test_a_best_run_can_still_be_played_again() -> None:
     campaign = Campaign(find("two-rooms"), Progress(Path(__file__).parent / "85a7d0d" / "save"), tuple)
     best = campaign.best_run
     assert best is not None
-    assert best.choices.run(campaign.level).result.score == best.score == 355
+    edition, result = played_again(best, campaign.level)
+    assert result.score == best.score == 355
+    assert edition.hash != campaign.level.hash  # the level has been shortened since
 
 
 def test_hollow_stars_and_puzzles_are_still_known() -> None:
