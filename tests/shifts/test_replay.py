@@ -140,7 +140,7 @@ def test_moves_of_one_instant_in_another_order_are_noticed(text: str) -> None:
         verify(parse("\n".join(lines), "mine"))
 
 
-@pytest.mark.parametrize("second", [1, 33, 60])
+@pytest.mark.parametrize("second", [1, 33, 46])
 def test_a_changed_digest_names_its_second(text: str, second: int) -> None:
     with pytest.raises(NotVerified, match=quote("records.second-differs", second=second, one="0" * 16).pattern):
         verify(parse(changed(text, f"second: {second} ", f"second: {second} {'0' * 16}"), "mine"))
@@ -153,8 +153,8 @@ def test_a_changed_sum_is_named(text: str, key: str) -> None:
 
 
 def test_missing_seconds_are_counted(text: str) -> None:
-    cut = re.sub(r"second: (5[1-9]|6.) .*\n", "", text)
-    with pytest.raises(NotVerified, match=quote("records.seconds-differ", claimed=50, found=62).pattern):
+    cut = re.sub(r"second: (4[1-9]|5.) .*\n", "", text)
+    with pytest.raises(NotVerified, match=quote("records.seconds-differ", claimed=40, found=48).pattern):
         verify(parse(cut, "mine"))
 
 

@@ -55,7 +55,7 @@ def test_sums_add_up(name: str) -> None:
         assert row.offered == row.in_time + row.late + row.refused + row.unanswered
     for key in ("offered", "in_time", "late", "refused", "unanswered"):
         assert sum(getattr(row, key) for row in rows) == getattr(uptime, key)
-    assert [row.second for row in rows] == list(range(60))
+    assert [row.second for row in rows] == list(range(46))
     assert sum(row.wrong for row in rows) == sum(result.counts.values()) == len(result.anomalies)
     assert Counter(anomaly.kind for anomaly in result.anomalies) == result.counts
     if result.outcome != "pending":

@@ -134,7 +134,7 @@ def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     """Moves that changed nothing are still moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.next == (
-        say("verdict.behind-the-best", count=11)
+        say("verdict.behind-the-best", count=10)
         + " "
         + say(
             "verdict.the-best-has",

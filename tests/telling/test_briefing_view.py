@@ -11,14 +11,15 @@ from quotes import Heard, quote, refusal
 
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, find_edition
 from capgame.levels.level import Level
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import about, briefing_view, paper_page
 from capgame.words import say
 
-FIRST, ROOMS, ODD = find("first-cut"), find("two-rooms"), find("odd-one-out")
+FIRST = find_edition("first-cut", "03a82c2ada17e0a3")  # of a minute: 1,800 requests are easy to reckon with
+ROOMS, ODD = find("two-rooms"), find("odd-one-out")
 MS = 1_000
 NAMES = [name for name in level_names() if name != "the-long-night"]  # of two products each has promises of its own
 
