@@ -31,14 +31,14 @@ duration: 72s
 seed: PEACH
 
 causes:
-  machine: {was: "n1 was cut off, but its customers weren't. Later the b-c cable went, and then all of zone c."}
+  machine: {was: "n1 was cut off, but its customers weren't. Later the b-c cable failed, then all of zone c."}
   street:
-    was: n1 was cut off, and zone a could only reach n2. Later the b-c cable went, and then all of zone b.
+    was: n1 was cut off, and zone a could only reach n2. Later the b-c cable failed, then all of zone b.
     clients: {b: {0s: 12/s, 55s: 10/s}, c: {0s: 10/s, 55s: 30/s}}
   zone:
-    was: Zone a went dark, customers and all, so there was no one to rescue. Later the a-c cable went, and then all of zone c.
+    was: Zone a went dark, customers and all, so there was no one to rescue. Later the a-c cable failed, then all of zone c.
   across:
-    was: n3 was cut off, with most of the customers in its zone. Later the a-b cable went, and then all of zone a.
+    was: n3 was cut off, and its zone had most of the customers. Later the a-b cable failed, then all of zone a.
     clients: {a: {0s: 12/s, 55s: 10/s}, c: {0s: 26/s, 55s: 40/s}}
 
 faults:
@@ -111,7 +111,7 @@ hints:
     Later the backhoe hits a cable, and the zone at one end of it goes dark. You can't tell which end, but you can tell
     which zone is safe. Where is your leader? Where did you send people?
   - >
-    n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. When the cable goes, send them
+    n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. When the cable goes, send everyone
     `home` and `transfer` to the machine that isn't on that cable.
 
 debrief:

@@ -94,11 +94,11 @@ hints:
     Look at who's getting late responses and how far they are from the leader. The numbers next to the houses show where
     traffic is growing.
   - >
-    A majority always includes another continent. With a lease, the leader can serve a read without checking with it
-    first.
+    A majority always includes another continent. With a lease, the leader can serve a read without making that round
+    trip.
   - >
     Keep the leader near the crowd: `transfer n3` when Europe gets busy, `transfer n5` for Asia, `transfer n1` for
-    America. Don't move at the page: wait until the new crowd is bigger than the old one.
+    America. Don't move when paged: wait until the new crowd is bigger than the old one.
 
 debrief:
   aha: >

@@ -99,7 +99,7 @@ hints:
     long as no one can replace it, it can't be wrong.
   - >
     Two crowns: `tune reads lease`. n1 is just deaf: `tune check-quorum on`. All three isolated: wait for two crowns.
-    Zone a is slow later: `transfer n1`.
+    If zone a slows down: `transfer n1`.
 
 debrief:
   aha: >

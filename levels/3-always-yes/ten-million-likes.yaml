@@ -59,13 +59,13 @@ faults:
     for: 26s
     crash: n2
     if: atlantic or suez
-    say: n2 is down. Region eu has no other machine.
+    say: n2 is down. It's the only machine in eu.
   - at: fault 1 + 41s..42s
     for: 20s
     page: 4s
     cut: ap | us eu
     if: atlantic or america
-    say: Region ap is cut off, along with its customers.
+    say: The ap region is cut off, along with its customers.
   - at: fault 1 + 0s
     for: 62s
     cut: eu | ap
@@ -80,10 +80,10 @@ faults:
     unseen: 40s
     if: pacific
     say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
-  - {at: fault 3 + 0s, for: 26s, crash: n1, if: america, say: n1 is down. Region us has no other machine.}
-  - {at: fault 3 + 0s, for: 26s, crash: n3, if: pacific, say: n3 is down. Region ap has no other machine.}
-  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: us | eu ap, if: suez, say: "Region us is cut off, along with its customers."}
-  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: eu | us ap, if: pacific, say: "Region eu is cut off, along with its customers."}
+  - {at: fault 3 + 0s, for: 26s, crash: n1, if: america, say: n1 is down. It's the us region's only machine.}
+  - {at: fault 3 + 0s, for: 26s, crash: n3, if: pacific, say: n3 is down. It's the only machine in ap.}
+  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: us | eu ap, if: suez, say: "The us region is cut off, along with its customers."}
+  - {at: fault 4 + 0s, for: 20s, page: 4s, cut: eu | us ap, if: pacific, say: "The eu region is cut off, along with its customers."}
 
 moves: {budget: 3, allow: [probe, route, repair], from: page}
 
@@ -138,7 +138,7 @@ hints:
   - Probe a node to find the flaky cable. When a machine dies, which of the others can its customers reliably reach?
   - >
     Choose `one-slot-each`. Send stranded customers over the good cable: `route eu n3` or n1, `route us n3`,
-    `route ap n2`. Send them `home` as soon as their own machine is back. No page will tell you.
+    `route ap n2`. Send them `home` as soon as their own machine is back. You won't be paged for that.
 
 debrief:
   aha: >

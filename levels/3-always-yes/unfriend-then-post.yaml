@@ -100,7 +100,7 @@ hints:
     A reader fetches the post, then the list a fifth of a second later. What could Alice do in between? Reading both at
     once means waiting on both machines.
   - >
-    Choose `causal`, then `tune get-transactions on` before eu-door moves. At a spinner, wait two seconds: a GC
+    Choose `causal`, then `tune get-transactions on` before eu-door moves. If you see a spinner, wait 2 s: a GC
     pause ends on its own, and you can only afford one `restart`. Use it on the machine that stays silent.
 
 debrief:

@@ -101,8 +101,8 @@ lesson: {without: [rebalance]}
 hints:
   - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
   - >
-    The rush needs its customers per second times the seconds left until 0:55. The fan club needs what it asked for.
-    Everyone needs a dozen more for walk-ins. You can't move seats after the cables go down.
+    For the rush, multiply customers per second by the seconds left until 0:55. The fan club needs what it asked for.
+    Add a dozen per continent for walk-ins. You can't move seats after the cables go down.
   - >
     Rush in eu, club in us: `rebalance n3 n2 60` and `rebalance n3 n1 28`. If the club is small, take the seats it won't
     need. If it's bigger than the rush, give it the most.

@@ -53,7 +53,7 @@ faults:
   - {at: fault 4 + 11s, crash: holder, unseen: 1s, if: robots}
   - {at: fault 3 + 14s, crash: holder, unseen: 1s, if: robots}
 pages:
-  - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks its bill, but not the clock."}
+  - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks the bill but not the clock."}
 
 moves: {budget: 3, refill: 8s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 

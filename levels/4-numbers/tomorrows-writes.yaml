@@ -88,7 +88,7 @@ plays:
 lesson: {without: [reconcile]}
 
 hints:
-  - Everyone gets a response, but a lot of them are wrong. How does a replica decide which of two versions to keep?
+  - Everyone gets an answer, but many answers are wrong. How does a replica decide which of two versions to keep?
   - >
     See whose customers are losing writes before you spend a `probe`. A slow clock hurts its own customers, and a fast
     one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then.

@@ -26,7 +26,7 @@ duration: 88s
 seed: PORT
 
 causes:
-  flapping: {was: "n4 kept calling elections it couldn't win. Later, as leader, it could only reach n2."}
+  flapping: {was: "n4 kept calling elections it couldn't win. Later, it was leader but could only reach n2."}
   deaf: {was: "n3 could send heartbeats but not receive. Later, n4 was leader on a slow port."}
   slow: {was: "n3 was leader on a slow port. Its successor, n4, could only reach n2."}
   restless: {was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."}
@@ -89,11 +89,11 @@ lesson: {without: [tune]}
 hints:
   - Watch the terms. If they're climbing, who keeps calling elections, and can it win? If not, look at the leader's links.
   - >-
-    A leader that can't hear a majority answers nobody. A slow one answers late. Read the symptoms and you can skip the
+    A leader that can't hear a majority doesn't answer. A slow one answers late. Read the symptoms and you can skip the
     probe, which leaves you a move for the customers stuck on the bad port.
   - >
     Terms climbing: `tune pre-vote on`. No answers: `tune check-quorum on`. Late answers: hand off, e.g., `transfer n2`.
-    Then drain the bad node. While it's quiet, turn on check-quorum if it's still off.
+    Then drain the bad node. During the lull, turn on check-quorum if it's still off.
 
 debrief:
   aha: >

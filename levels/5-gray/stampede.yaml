@@ -7,7 +7,7 @@ number: 3
 teaches: >
   Recovery is load. If the trigger is gone and the system is still down, something is keeping it down.
 story: >
-  One machine takes the money, and four are replicas. A coworker would rather give all five a share to spread the load.
+  One machine holds the money, and four are replicas. A coworker would rather give each one a share to spread the load.
   Tonight the upgrade robot is replacing n2 through n5. It just learned to do four things at once, and it's very proud
   of itself. What could go wrong?
 
@@ -50,7 +50,7 @@ faults:
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
   - {at: 40s, say: "Marketing just emailed everyone an apology. Expect 65 requests a second from 0:44 to 0:52. A primary can handle 60."}
-  - {at: 52s, say: "The rush is over. Support wants to know if the outage is too. For every customer, that is."}
+  - {at: 52s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
 moves: {budget: 6, refill: 15s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 

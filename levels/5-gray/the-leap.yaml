@@ -57,7 +57,7 @@ faults:
 
 pages:
   - {at: fault 1 + 24s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
-  - {at: fault 1 + 47s, if: apart, say: The eu-ap cable is back up. They have a lot of catching up to do.}
+  - {at: fault 1 + 47s, if: apart, say: The eu-ap cable is back up. Both sides have a lot of catching up to do.}
   - {at: fault 1 + 34s, if: asia, say: "Asia finally called. c5 is underwater, disk and all."}
   - {at: fault 1 + 34s, if: europe, say: "Europe finally called. c3 and c4 are underwater, disks and all."}
   - {at: fault 1 + 36s, if: blackout, say: "Europe finally called. The power's out, and a generator is on the way."}
@@ -110,8 +110,8 @@ hints:
     decide.
   - Nine out of ten customers only read. If nobody can write, how stale can the data get?
   - >
-    Let every survivor serve reads, e.g., `reads c5 stale`, and route stranded customers to one. Then wait. Force the
-    rest only if three or more are destroyed: `force c3 c4` or `force c5`.
+    Let every survivor serve reads, e.g., `reads c5 stale`, and route stranded customers to one. Then wait. Only force
+    a cluster if three or more are destroyed: `force c3 c4` or `force c5`.
 
 debrief:
   aha: >

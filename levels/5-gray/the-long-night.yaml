@@ -125,11 +125,11 @@ hints:
   - Not every page needs action. Each time, ask yourself what exists in only one place and how long the link will stay up.
   - >
     When a disk is dying, `tune cart.gossip 1s`, route that machine's customers elsewhere, and `rebalance` its money to
-    another. When the storm warning comes, move the money to that continent, and bring back anyone you routed there.
+    another node. When the storm warning comes, move the money to that continent, and bring back anyone you routed there.
 
 debrief:
   aha: >
-    The carts never needed consensus, and the fund needed it in advance. One page needed no action at all. The theorem
+    The carts never needed consensus, while the fund needed it in advance. One page needed no action at all. The theorem
     never made the call. You did, product by product and minute by minute.
   ask: Which of your products could keep serving on its own tonight? Which has a limit you can never exceed?
   sources:
