@@ -144,7 +144,7 @@ def _in_time(said: ContractView) -> str:
 
 
 def _may_fail(said: ContractView) -> str:
-    heavier = "".join(say("screens.weighs", weight=weight, kind=f) for f, weight in said.heavier)
+    heavier = "".join(say("screens.weighs", weight=weight, kind=term(f)) for f, weight in said.heavier)
     return say("screens.may-fail", unanswered=said.unanswered, heavier=heavier)
 
 
