@@ -2,7 +2,10 @@
 
 import gc
 import os
+import sys
 from pathlib import Path
+from random import Random
+from types import SimpleNamespace
 
 import pytest
 from hypothesis import settings
@@ -21,6 +24,13 @@ settings.load_profile("capgame")
 def _english() -> None:
     """Whatever the test before has chosen."""
     speak(ENGLISH)
+
+
+@pytest.fixture(autouse=True)
+def _the_same_nights(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A player's nights begin anywhere; a test's are the same in every run."""
+    if campaign := sys.modules.get("capgame.tui.campaign"):
+        monkeypatch.setattr(campaign, "os", SimpleNamespace(urandom=Random(request.node.nodeid).randbytes))
 
 
 def pytest_collection_finish() -> None:

@@ -181,7 +181,7 @@ def test_the_plan_begins_with_an_offer_that_can_win(tmp_path):
 
 def test_a_move_that_fails_stops_the_clock(tmp_path):
     async def play():
-        async with playing(tmp_path, won=True, level=find("tomorrows-writes"), at_once=True) as player:
+        async with playing(tmp_path, won=True, level=find("tomorrows-writes"), at_once=True, seed="OWL") as player:
             await player.press("enter")
             await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
             await player.press("space")
