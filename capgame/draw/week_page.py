@@ -319,7 +319,6 @@ class WeekRow(NamedTuple):
 
     name: str
     record: WeekRecord | None = None
-    practice: WeekRecord | None = None  # one that is under way
 
 
 def list_page(size: tuple[int, int], rows: Sequence[WeekRow], here: int, look: Look) -> tuple[Canvas, int]:

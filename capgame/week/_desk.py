@@ -32,7 +32,7 @@ SHIPPED = ("serve", "spare", "search")
 
 
 class Desk:
-    """What whoever is on call sees and does. Only `trial` tells more than the screen."""
+    """What whoever is on call sees and does. Only `trial`, and in fog `left`, tell more than the screen."""
 
     def __init__(self, week: Week) -> None:
         self._week = week

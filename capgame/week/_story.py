@@ -50,11 +50,12 @@ def ways(seed: str, booked: tuple[Booking, ...]) -> list[tuple[str, Cost]]:
         week.end()
     week.begin(booked[-1].pick)
 
-    def cost(moves: Moves, copy: Week) -> Cost:
+    def way(moves: Moves, copy: Week) -> tuple[str, Cost]:
         copy.play(moves)
-        return copy.end().cost
+        night = copy.end()
+        return ", ".join(move for _, move in night.moves), night.cost  # those that were taken: Sunday lends nothing
 
-    return [(", ".join(move for _, move in moves), aside(week, partial(cost, moves))) for moves in week.tonight.plays]
+    return [aside(week, partial(way, moves)) for moves in week.tonight.plays]
 
 
 def moves_told(moves: Moves) -> str:
