@@ -354,7 +354,8 @@ async def step_on(session: Session) -> None:
 def _news(session: Session, since: int) -> bool:
     """Whether a line has come to the pager, or a fault has begun."""
     begun = () if session.level.cluster.fog else session.nemesis.begun[-1:]
-    return any(news > since for news in (*(line.at for line in session.log.lines[-1:]), *(one.began for one in begun)))
+    seen = (one.began for one in begun if not one.fault.unseen_us)
+    return any(news > since for news in (*(line.at for line in session.log.lines[-1:]), *seen))
 
 
 def _half_way(session: Session, since: int) -> list[int]:
