@@ -70,7 +70,7 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         (("2s shed eu 30", "4s shed eu 30"), "you're already shedding 30% of eu's traffic"),
         (("4s reads n1 strong",), "n1 is already serving strong reads"),
         (("2s reads n1 stale", "4s reads n1 stale"), "n1 is already serving stale reads"),
-        (("4s tune pre-vote on",), "pre-vote is already on"),
+        (("4s tune pre-vote on",), say("console.tuned-already", name="pre-vote", text="on")),
         (("4s mend us eu",), "the link between us and eu is fine"),
         (("4s mend n1 n4",), "the link between n1 and n4 is fine"),
         (("4s clock n1",), say("console.clock-right", node="n1", time_server="")),

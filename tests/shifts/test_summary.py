@@ -166,7 +166,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     carts = load_text(CARTS)
     cost = Heard(summary(carts, run_level(carts), 0).cost)
     assert quote("workloads.resurrected-item") in cost
-    assert "Missed adds count as 2 each." in cost
+    assert say("summary.weight", what="adds", weight=2) in cost
 
 
 def test_the_next_star_says_how_little_is_missing() -> None:
