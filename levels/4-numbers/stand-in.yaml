@@ -9,7 +9,7 @@ teaches: >
   get to set it.
 story: >
   It's market day in the valley. Two co-ops with 1,100 each in the bank pay cash for cattle. The ATM can hand out a
-  quarter of that on its own; for more, it calls the bank. The hill above the line looks shaky. What's a cow worth?
+  quarter of that on its own; for more, it calls the bank. The hill above the line looks unstable. What's a cow worth?
 
 cluster:
   regions:
