@@ -341,6 +341,8 @@ def parse_move(text: str, thing: str = "move") -> Move:
         raise BadInput(Problem(thing, text, say("moves.no-verb"), say("moves.for-example", example=EXAMPLE)))
     verb = _verb(words[0], thing)
     _count(verb, words[1:], text, thing)
+    if verb.arguments[-1:] == (Argument.PERCENT,) and words[-1] != "%":  # as the screen writes it
+        words[-1] = words[-1].removesuffix("%")
     return Move(verb.name, tuple(words[1:]), at)
 
 

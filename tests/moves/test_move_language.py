@@ -90,3 +90,7 @@ def test_the_table_is_whole() -> None:
             assert verb.key == VERBS[verb.undoes].key
     doing = [verb.key for verb in VERBS.values() if not verb.undoes]
     assert len(doing) == len(set(doing))
+
+
+def test_a_percentage_may_have_its_sign() -> None:
+    assert parse_move("shed eu 30%") == parse_move("shed eu 30")
