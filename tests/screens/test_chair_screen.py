@@ -256,7 +256,7 @@ def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
     async def play():
         async with playing(tmp_path, won=True) as player:
             player.app.post_message(TryOut(level))
-            await player.until(lambda: "Nothing goes wrong by itself" in player.text)
+            await player.until(lambda: quote("chair.quiet") in player.text)
             for fault in level.chair.script:
                 await put(player, fault)
             await player.press(*"HH" * bool(level.chair.holds))
