@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Container
 from dataclasses import replace
 
+from capgame.draw.cells import width_of
 from capgame.draw.panels import HOLD_NOTHING
 from capgame.game.session import Session
 from capgame.moments.past import Race
@@ -26,6 +27,7 @@ BACK, AGAIN, HINT = (
     Suggestion("h", later("keys.hint")),
 )
 _MOST_CAPS = 5
+_AROUND_A_CAP, _NARROW_ROW = 5, 71  # cells; the second is what 80 columns leave for answers
 ON_THE_MAP = (Argument.GROUP, Argument.WAY, Argument.NODE, Argument.NODES, Argument.PLACE)  # their caps stand there
 TELLING = (Argument.KNOB, Argument.VALUE, Argument.PERCENT)  # what these are now is worth a word
 
@@ -111,7 +113,7 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
         question = joined(_sentence(picking.meant.help), question)
     if not picking.args and view.products and not picking.verb.protocol and picking.argument is not Argument.KNOB:
         question = joined(question, say("game.all-products"))
-    return Headline(tag, "you", str(question) + _follows(console), _caps(picking, console))
+    return Headline(tag, "you", str(question) + _follows(console), _caps(picking, console, brief=brief))
 
 
 def _spelt(move: Move, console: Console) -> Headline:
@@ -130,13 +132,18 @@ def _follows(console: Console) -> str:
     return f"\n{fact.says}" if fact is not None and fact.says else ""
 
 
-def _caps(picking: Picking, console: Console) -> tuple[Suggestion, ...]:
+def _caps(picking: Picking, console: Console, *, brief: bool) -> tuple[Suggestion, ...]:
     """The keys of answers that stand nowhere on the map: as many as a row has room for, the marked one among them."""
     names = [name for name in picking.names if picking.argument not in ON_THE_MAP or name == HOME]
     marked = names.index(picking.guess) if picking.guess in names else 0
-    first = max(0, min(marked - _MOST_CAPS // 2, len(names) - _MOST_CAPS))
-    keys = picking.keys
-    return tuple(Suggestion(keys[name], _label(name, picking, console)) for name in names[first : first + _MOST_CAPS])
+    caps = [Suggestion(picking.keys[name], _label(name, picking, console)) for name in names]
+    shown = caps
+    for count in range(_MOST_CAPS, 0, -1):
+        first = max(0, min(marked - count // 2, len(caps) - count))
+        shown = caps[first : first + count]
+        if not brief or sum(width_of(cap.key + cap.label) + _AROUND_A_CAP for cap in shown) <= _NARROW_ROW:
+            break
+    return tuple(shown)
 
 
 def _label(name: str, picking: Picking, console: Console) -> str:

@@ -196,3 +196,22 @@ def test_a_move_that_fails_stops_the_clock(tmp_path):
 
 def test_a_briefing_says_that_its_traffic_is_a_forecast_where_causes_bring_their_own():
     assert [briefing_view(find(level)).forecast for level in ("the-long-night", "first-cut")] == [True, False]
+
+
+def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
+    level = find("one-bad-port")
+
+    async def play():
+        async with playing(tmp_path, size=(80, 24), won=True, level=level, at_once=True, seed="PORT") as player:
+            await player.press("enter")
+            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+            await player.press("space")
+            await player.until_it_stops()
+            await player.press("t")
+            knobs = {knob.name: knob.value for knob in player.shift.view.knobs}
+            for _ in level.moves.knobs:
+                marked = player.shift.orders.console.picking.guess
+                assert f"{marked}: {knobs[marked]}" in player.text
+                await player.press("tab")
+
+    asyncio.run(play())
