@@ -10,7 +10,7 @@ Rules:
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -436,6 +436,11 @@ class Record:
     why: str = ""  # it was refused, or failed
 
     @property
+    def due(self) -> int:
+        """When it takes effect, or fails."""
+        return self.at + self.move.row.takes_us
+
+    @property
     def accepted(self) -> bool:
         """It was taken on, whatever came of it."""
         return self.fate is not MoveFate.REFUSED
@@ -468,6 +473,11 @@ class Operator:
         self.attention = Attention.full(rules.budget, rules.refill_us)
         self.effects = Effects(self.services, self.nemesis)
         self._timeline = self.services[0].timeline
+
+    def done_at(self, verb: str, nodes: Container[str], since: int) -> int | None:
+        """When a verb first took effect at one of some machines, from an instant on."""
+        done = (one for one in self.records if one.done and one.move.verb == verb and one.move.args[0] in nodes)
+        return min((one.due for one in done if one.due >= since), default=None)
 
     def submit(self, move: Move) -> Answer:
         """Ask for a move now, between two advances. A refused one costs nothing."""

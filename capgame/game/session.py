@@ -238,8 +238,8 @@ class Session:
         """A clock that has jumped, and was set since; a skew is the time server's, and stays."""
         if active.fault.word != "clock" or active.fault.option("skew", 0) or active.fault.option("drift", 0):
             return False
-        sets = (record for record in self.operator.records if record.done and record.move.text == f"clock {node}")
-        return any(active.began < record.at + record.move.row.takes_us <= at for record in sets)
+        set_at = self.operator.done_at("clock", (node,), active.began)
+        return set_at is not None and set_at <= at
 
     def round_trip_us(self, group: str, node: str) -> int:
         """From a group's customers to a node and back, as the level has it."""
@@ -410,7 +410,7 @@ class Diagnosis:
     def reports(self, since: int, until: int) -> list[int]:
         """When something is found, or a probe comes back, between two instants."""
         probes = (record for record in self.operator.records if record.accepted and record.move.row.in_fog)
-        back = [at for record in probes if since < (at := record.at + record.move.row.takes_us) <= until]
+        back = [record.due for record in probes if since < record.due <= until]
         nodes = self.nemesis.cluster.machines  # about a worker nothing can be done: a line of the pager is enough
         found = self.by_monitoring(since, until).items()
         return back + [at for at, faults in found if any(one.pairs or nodes.keys() & one.machines for one in faults)]
@@ -420,14 +420,8 @@ class Diagnosis:
         if not active.fault.unseen_us:
             return active.began
         touched = {*active.machines, *(end for pair in active.pairs for end in pair)}  # only asked for membership
-        looks = (
-            record.at + record.move.row.takes_us
-            for record in self.operator.records
-            if record.done
-            and (record.move.row.in_fog or record.move.verb == active.fault.word)
-            and record.move.args[0] in touched
-        )
-        return min([active.began + active.fault.unseen_us, *(at for at in looks if at >= active.began)])
+        looks = (self.operator.done_at(verb, touched, active.began) for verb in ("probe", active.fault.word))
+        return min(at for at in (active.began + active.fault.unseen_us, *looks) if at is not None)
 
 
 def found(faults: Sequence[Active]) -> str:

@@ -21,7 +21,7 @@ from typing import Any, NoReturn
 
 from capgame.errors import Problem, shorten
 from capgame.history.edn import BLANK, CLOSES, STEPS, Reader, StepReader, order, spell
-from capgame.history.json_lines import Clients
+from capgame.history.json_lines import NEEDED, Clients
 from capgame.history.operation import TRUE, Literal
 from capgame.history.source import (
     ABOUT,
@@ -40,7 +40,6 @@ from capgame.history.source import (
 from capgame.history.values import REBALANCES, SEEK, with_what_stands_beside
 from capgame.words import later, say
 
-NEEDED = ("process", "type", "f")
 TYPE_OF: dict[Any, str] = {Literal(f":{name}"): name for name in TYPES} | {name: name for name in TYPES}
 OURS, OWN = re.compile(rf":process\s+:{ABOUT}\b"), re.compile(rf"{BLANK.pattern}[\[(]?{BLANK.pattern}\{{\s*:process\s")
 INDEXED, TIMED = re.compile(r":index\s"), re.compile(r":time\s")

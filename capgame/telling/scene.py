@@ -357,12 +357,8 @@ def faults_of(session: Session, shown: Callable[[Active], bool] = lambda _: True
 
 def _ended(session: Session, active: Active) -> int | None:
     """When a fault ended; a wrong clock is none any more once it has been set right."""
-    mended = [
-        record.at + record.move.row.takes_us
-        for record in session.operator.records
-        if record.done and record.move.verb == active.fault.word and (*record.move.args,) == active.machines
-    ]
-    return next((at for at in mended if at > active.began), active.ended)
+    alone = active.machines if len(active.machines) == 1 else ()
+    return session.operator.done_at(active.fault.word, alone, active.began + 1) or active.ended
 
 
 # ── what can be done

@@ -115,7 +115,7 @@ def _restart_s(week: Week) -> int:
 def _last_turn(session: Session) -> int:
     """When the pager rang last, or a move takes effect; before the first page, now."""
     turns = [page.at for page in session.pages_between(-1, session.now)] or [session.now]
-    return max(*turns, 0, *(one.at + one.move.row.takes_us for one in session.operator.records if one.accepted))
+    return max(*turns, 0, *(one.due for one in session.operator.records if one.accepted))
 
 
 class NightPlayback(Playback):
