@@ -184,11 +184,13 @@ def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
     level, play = PLAYS[name]
     lines = told(level, *play.moves, strategy=play.strategy)
     for line in (lines.happened, lines.cost, lines.next):
-        assert line.endswith(".")
+        assert line.endswith((".", "?"))
         assert len(line) < 4 * 72, line
         assert "  " not in line
     assert (
         Heard(lines.happened).startswith(quote("summary.kept"))
         or "?" in lines.next
-        or Heard(lines.next).startswith((quote("advice.same-moves-win"), quote("summary.but-for-it")))
+        or Heard(lines.next).startswith(
+            tuple(map(quote, ("advice.same-moves-win", "advice.another-wins", "summary.but-for-it")))
+        )
     )

@@ -5,11 +5,15 @@ from dataclasses import replace
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.session import Session
+from capgame.game.setting import choose
 from capgame.levels.catalogue import load_bytes
 from capgame.levels.level import pages
+from capgame.sim.stepped import step
 from capgame.telling.scene import view
-from capgame.tui.clock import Stops
+from capgame.tui.clock import Stops, _news
 from capgame.tui.settings import options_of
+from capgame.tui.shift_screen import is_quiet
 from capgame.words import say
 
 S = 1_000_000
@@ -128,3 +132,35 @@ def test_its_page_says_that_the_map_does_not_show_it():
 
 def test_a_fault_that_ends_as_it_would_be_found_stops_no_clock():
     assert Stops(options_of()).stop_for_page(at(8, "disk-full: n1, for: 6s")) is None
+
+
+def watched(text, seconds):
+    session = Session(choose(load_bytes(text.encode(), "unseen.yaml")), watched=True)
+    step(session.advance(int(seconds * S)))
+    return session
+
+
+def test_no_lost_message_and_no_list_of_peers_gives_a_cut_away():
+    early, late = (view(watched(LEVEL % "cut: n1 | *", seconds)) for seconds in (7, 9))
+    assert [any(flight.lost for flight in seen.flights) for seen in (early, late)] == [False, True]
+    assert [seen.nodes[0].hears for seen in (early, late)] == [("n2", "n3"), ()]
+
+
+def test_a_wrong_answer_is_told_without_its_reason():
+    text = (LEVEL % "cut: n1 | *").replace(
+        "raft: {leader: n2}", "pb: {is: primary-backup, primary: n2, reads: nearest}"
+    )
+    text = text.replace("reads: nearest", "reads: nearest, replication: async")
+    early, late = ([line.anomaly for line in view(watched(text, seconds)).log if line.anomaly] for seconds in (7, 9))
+    assert [any(wrong.because for wrong in lines) for lines in (early, late)] == [False, True]
+    assert early
+
+
+def test_a_step_does_not_stop_where_it_begins():
+    texts = LEVEL % "slow: n1, factor: 2", (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s, ", "")
+    assert [_news(watched(text, 2.1), 19 * S // 10) for text in texts] == [False, True]
+
+
+def test_the_clock_does_not_hurry_while_there_is_something_to_find():
+    text = (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s", "unseen: 8s")
+    assert [is_quiet(watched(text, seconds)) for seconds in (9, 11)] == [False, True]
