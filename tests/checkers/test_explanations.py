@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import hold
+from golden import hold_worded
 from recording import Recording
 from wrong_histories import WRONG
 
@@ -38,9 +38,7 @@ def page(kind):
 
 @pytest.mark.parametrize("kind", Kind)
 def test_a_kind_is_explained_as_it_was(kind):
-    path = GOLDEN / f"{kind}.txt"
-    said = page(kind)
-    hold(path, said)
+    hold_worded(GOLDEN / f"{kind}.txt", lambda: page(kind))
 
 
 @pytest.mark.parametrize("kind", Kind)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from golden import hold
+from golden import hold_worded
 from shift_views import first_cut, look
 
 from capgame.draw.author import Alone, AuthorView, LintView, draw_author
@@ -30,7 +30,7 @@ VIEW = AuthorView(
 
 
 def test_the_panel_reads_as_it_did() -> None:
-    hold(GOLDEN, draw_author((53, 44), VIEW, look()).text() + "\n")
+    hold_worded(GOLDEN, lambda: draw_author((53, 44), VIEW, look()).text() + "\n")
 
 
 @pytest.mark.parametrize("ink", Ink)

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from golden import hold
+from golden import hold_worded
 
 from capgame.draw.canvas import Ink
 from capgame.draw.chair import column_at, draw_chair, draw_road, instant_at, survivors_page
@@ -21,7 +21,7 @@ from capgame.telling.chair_view import (
     TrackView,
     WordView,
 )
-from capgame.words import say
+from capgame.words import later, say
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZES = ((80, 24), (120, 40))
@@ -45,16 +45,16 @@ VIEW = ChairView(
     purse=5,
     stars=2,
     duration=14 * S,
-    outcome=Outcome(say("chair.tag-broken"), "wrong", ("a3 read v1 from n1.", "3 ◆ is par.")),
+    outcome=Outcome(later("chair.tag-broken"), "wrong", ("a3 read v1 from n1.", "3 ◆ is par.")),
     course=Course(LANES, "n1"),
     wrong_at=4_900_000,
 )
 PUZZLES = tuple(PuzzleView(f"Puzzle {n}", f"Claim {n}.", n % 4, f"Story {n}.") for n in range(30))
 
 
-def test_it_looks_as_it_did() -> None:
-    for name, size in (("chair_small", SIZES[0]), ("chair_wide", SIZES[1])):
-        hold(GOLDEN / f"{name}.txt", draw_chair(size, VIEW, Look()).text() + "\n")
+@pytest.mark.parametrize(("name", "size"), [("chair_small", SIZES[0]), ("chair_wide", SIZES[1])])
+def test_it_looks_as_it_did(name: str, size: tuple[int, int]) -> None:
+    hold_worded(GOLDEN / f"{name}.txt", lambda: draw_chair(size, VIEW, Look()).text() + "\n")
 
 
 @pytest.mark.parametrize("ink", Ink)

@@ -13,7 +13,7 @@ from pathlib import Path
 import briefing_views
 import pytest
 import report_views
-from golden import hold
+from golden import hold_worded
 from shift_views import VIEWS, first_cut, fork, look, picking
 
 from capgame.draw.canvas import Canvas, Ink
@@ -43,4 +43,4 @@ SCREENS: dict[str, Callable[[], Canvas]] = {
 
 @pytest.mark.parametrize("name", SCREENS)
 def test_a_screen_looks_as_it_did(name: str) -> None:
-    hold(GOLDEN / f"{name}.txt", SCREENS[name]().text() + "\n")
+    hold_worded(GOLDEN / f"{name}.txt", lambda: SCREENS[name]().text() + "\n")

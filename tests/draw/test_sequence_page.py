@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import hold
+from golden import hold_worded
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from quotes import Heard, quote
@@ -46,7 +46,9 @@ def report() -> PostmortemView:
 
 
 def test_the_page_looks_as_it_did() -> None:
-    hold(GOLDEN / "sequence.txt", draw_sequence_page((120, 40), report(), 0, VIEW, Look(keys=KEYS)).text() + "\n")
+    hold_worded(
+        GOLDEN / "sequence.txt", lambda: draw_sequence_page((120, 40), report(), 0, VIEW, Look(keys=KEYS)).text() + "\n"
+    )
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])

@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import hold
+from golden import FOOT, hold_worded
 from quotes import Heard, is_not, quote
 
 from capgame.errors import BadInput
@@ -24,16 +24,20 @@ def complaint_of(text: str) -> str:
     return Heard(refused.value)
 
 
-def test_a_sabotaged_level_says_what_where_and_what_instead() -> None:
+def complaints() -> str:
     """The golden has the sabotage as well: what is replaced, by what, and below a rule the complaint."""
     told = []
-    for case in GOLDEN.read_text(encoding="utf-8").split("\n\n"):
+    for case in GOLDEN.read_text(encoding="utf-8").partition(FOOT)[0].split("\n\n"):
         change = case.partition("----\n")[0]
         was, now = ("\n".join(line[2:] for line in change.splitlines() if line[:2] == sign) for sign in ("- ", "+ "))
         assert was in HARBOUR, was
         sabotaged = HARBOUR.replace(was if now else f"{was}\n", now, 1)  # a line that goes, goes with its end
         told.append(f"{change}----\n{complaint_of(sabotaged)}")
-    hold(GOLDEN, "\n\n".join(told) + "\n")
+    return "\n\n".join(told) + "\n"
+
+
+def test_a_sabotaged_level_says_what_where_and_what_instead() -> None:
+    hold_worded(GOLDEN, complaints)
 
 
 def test_all_complaints_come_at_once_in_the_order_of_the_file() -> None:
