@@ -20,7 +20,8 @@ from capgame.levels.acts import act_of
 from capgame.levels.catalogue import every, puzzles, shipped_folder
 from capgame.levels.level import Level
 from capgame.moves import VERBS, Verb
-from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultWord, Option
+from capgame.nemesis.sentences import plainly
+from capgame.nemesis.words import COMMON_KEYS, FAULTS, FLAP_KEYS, Fault, FaultWord, Option
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
@@ -218,7 +219,8 @@ def _faults_show(row: FaultWord) -> None:
         (say("cli.head-target"), say(f"cli.target-{row.target.name.lower()}")),
         (say("cli.head-happens"), row.help),
     ]
-    rows += [(say("cli.head-pager"), row.say), (say("cli.head-beside"), ", ".join(_beside(row)))]
+    pager = plainly(Fault(0, row.word, row.example))
+    rows += [(say("cli.head-pager"), pager), (say("cli.head-beside"), ", ".join(_beside(row)))]
     rows += [(say("cli.head-defies"), row.defies)] if row.defies else []
     print_table((row.word, ""), rows)
     if row.options:

@@ -85,3 +85,9 @@ def test_a_name_behind_a_table_tells_more(capsys: pytest.CaptureFixture[str], wo
     assert told in " ".join(said(capsys, words).split())
     assert run([*words.split()[:1], words.split()[1][:-1]]) == 2
     assert words.split()[1] in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("word", FAULTS)
+def test_the_pager_of_a_fault_names_the_target_of_its_example(word, capsys):
+    assert run(["faults", word]) == 0
+    assert quote(f"faults.{word}-say", target=FAULTS[word].example) in Heard(capsys.readouterr().out)
