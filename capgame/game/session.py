@@ -230,16 +230,19 @@ class Session:
         for active in self.nemesis.holding(at):
             leader = service.leader_named()
             how = _bears_on(active, node, service.cluster.members, leader)
-            if how and not self._is_set_right(active, node, at):
+            set_at = self.set_right_at(active, (node,))
+            if how and (set_at is None or set_at > at):
                 return say(f"faults.{how}-bears", node=node, leader=leader, at=exact_seconds(active.began))
         return ""
 
-    def _is_set_right(self, active: Active, node: str, at: int) -> bool:
-        """A clock that has jumped, and was set since; a skew is the time server's, and stays."""
+    def set_right_at(self, active: Active, nodes: Sequence[str]) -> int | None:
+        """When the last of these clocks was set, if a fault made them jump. A skew is the time server's, and stays; so
+        does a drift."""
         if active.fault.word != "clock" or active.fault.option("skew", 0) or active.fault.option("drift", 0):
-            return False
-        set_at = self.operator.done_at("clock", (node,), active.began)
-        return set_at is not None and set_at <= at
+            return None
+        done = (self.operator.done_at("clock", (node,), active.began) for node in nodes)
+        set_at = [at for at in done if at is not None]
+        return max(set_at, default=None) if len(set_at) == len(nodes) else None
 
     def round_trip_us(self, group: str, node: str) -> int:
         """From a group's customers to a node and back, as the level has it."""

@@ -26,7 +26,6 @@ from capgame.telling.trouble import (
     STOPPED,
     Present,
     charged_lately,
-    is_right_again,
     what_is_wrong,
     why_wrong,
     wrongly,
@@ -241,7 +240,8 @@ class _Scene:
                 "trouble",
                 joined(behind, self._felt() or say("headline.all-served")),
             )
-        lasting = (one for one in reversed(self.session.nemesis.active) if not is_right_again(self.present, one))
+        faults = reversed(self.session.nemesis.active)
+        lasting = (one for one in faults if self.session.set_right_at(one, one.machines) is None)
         active = next(filter(self.present.veil.shows, lasting), None)
         if active is None or not FAULTS[active.fault.word].lasts:
             return None

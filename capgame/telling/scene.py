@@ -357,8 +357,7 @@ def faults_of(session: Session, shown: Callable[[Active], bool] = lambda _: True
 
 def _ended(session: Session, active: Active) -> int | None:
     """When a fault ended; a wrong clock is none any more once it has been set right."""
-    alone = active.machines if len(active.machines) == 1 else ()
-    return session.operator.done_at(active.fault.word, alone, active.began + 1) or active.ended
+    return session.set_right_at(active, active.machines) or active.ended
 
 
 # ── what can be done

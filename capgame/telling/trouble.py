@@ -16,7 +16,6 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.judge import GROUP_SPAN_US, Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.nemesis.script import Active
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import GroupView, NodeView
@@ -91,12 +90,6 @@ def bearable(session: Session, charges: Sequence[Charge]) -> bool:
     """Whether wrong answers could come like this all night, and take only a part of the budget."""
     all_night = float(sum(charge.price for charge in charges)) * session.duration / GROUP_SPAN_US
     return all_night < BEARABLE * float(session.judge.meters.tally.truth.size)
-
-
-def is_right_again(present: Present, active: Active) -> bool:
-    """Whether somebody has set right what a fault had made wrong: a clock may be, while its fault lasts."""
-    clocks = [abs(present.nodes[name].clock_us) for name in active.machines if name in present.nodes]
-    return active.fault.word == CLOCK and max(clocks, default=0) < A_WRONG_CLOCK_US
 
 
 def _latest(present: Present, group: GroupView) -> list[Anomaly]:

@@ -164,3 +164,12 @@ def test_a_step_does_not_stop_where_it_begins():
 def test_the_clock_does_not_hurry_while_there_is_something_to_find():
     text = (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s", "unseen: 8s")
     assert [is_quiet(watched(text, seconds)) for seconds in (9, 11)] == [False, True]
+
+
+@pytest.mark.parametrize(("how", "mended"), [("jump: 30s", True), ("drift: -80%", False)])
+def test_headline_timeline_and_blame_agree_whether_a_clock_was_set_right(how, mended):
+    session = at(12, f"clock: n1, {how}", "9s clock n1")
+    seen = view(session)
+    assert (seen.headline.mood == "calm") is mended
+    assert (seen.faults[0].ends is not None) is mended
+    assert (not session.explain(session.service, "n1", session.now)) is mended
