@@ -11,13 +11,16 @@ Rules:
 """
 
 from capgame.words._catalogues import ENGLISH, FOLDER, MADE_UP, PROSE, catalogue, languages, names_in, translation
-from capgame.words._choice import VARIABLE, language_named, language_of_locale, own_name
 from capgame.words._speech import (
+    VARIABLE,
     clauses,
     each,
     joined,
+    language_named,
+    language_of_locale,
     later,
     listed,
+    own_name,
     phrase,
     prose,
     reason,

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import locale
+import os
 import re
-from collections.abc import Iterator, Sequence
+import sys
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache, reduce
 from string import Formatter
 from typing import Any
 
-from capgame.words._catalogues import ENGLISH, MADE_UP, PROSE, catalogue, made_up, plural, translation
+from capgame.words._catalogues import ENGLISH, MADE_UP, PROSE, catalogue, languages, made_up, plural, translation
 
 _language = ENGLISH
 
@@ -171,6 +174,7 @@ def each(names: Sequence[str]) -> str:
 # ── Blanks in Chinese: one between its letters and Latin ones or digits, none between two of its own or beside its
 # punctuation. A translator cannot know which a name will be, so it is settled where the name is put in.
 
+_WITHOUT_BLANKS = ("zh", "ja")
 _HAN = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
 _MARK = re.compile(r"[\u3001-\u3011\uff01-\uff1f“”]")
 
@@ -196,6 +200,8 @@ def _parts(text: str) -> list[tuple[str, str | None, str | None, str | None]] | 
 
 
 def _seam(left: str, right: str) -> str:
+    if not _language.startswith(_WITHOUT_BLANKS):  # others have “these” as well, and a blank before them
+        return left + right
     before, after = left.rstrip(" "), right.lstrip(" ")
     if not before or not after or len(left) + len(right) - len(before) - len(after) > 1:  # several set columns apart
         return left + right
@@ -206,3 +212,38 @@ def _seam(left: str, right: str) -> str:
     if han and any(end.isascii() and (end.isalnum() or end in "%`") for end in ends):
         return f"{before} {after}"
     return left + right
+
+
+# ── Which language a name means, and which one the terminal's locale asks for.
+
+VARIABLE = "CAPGAME_LANG"
+TRADITIONAL = frozenset(("tw", "hk", "mo", "hant"))  # another script: its readers choose zh_CN themselves, if they like
+
+
+def language_named(name: str) -> str | None:
+    """Ours that is meant by `zh`, `zh-CN` or `zh_SG.UTF-8`."""
+    wanted = name.partition(".")[0].partition("@")[0].replace("-", "_").lower()
+    known = {language.lower(): language for language in (*languages(), MADE_UP)}
+    first, *rest = wanted.split("_")
+    if wanted in known or TRADITIONAL.intersection(rest):
+        return known.get(wanted)
+    return next((language for own, language in known.items() if own.partition("_")[0] == first), None)
+
+
+def language_of_locale(environment: Mapping[str, str] = os.environ) -> str:
+    """As gettext chooses: the first of $LANGUAGE that there is, else that of the locale, else English."""
+    named = next((environment[name] for name in ("LC_ALL", "LC_MESSAGES", "LANG") if environment.get(name)), "")
+    if not named and sys.platform == "win32":
+        import ctypes
+
+        named = locale.windows_locale.get(ctypes.windll.kernel32.GetUserDefaultUILanguage(), "")
+    if named in {"C", "POSIX"}:
+        return ENGLISH
+    wishes = (*environment.get("LANGUAGE", "").split(":"), named)
+    return next(filter(None, map(language_named, wishes)), ENGLISH)
+
+
+def own_name(language: str) -> str:
+    """What a language calls itself."""
+    with speaking(language):
+        return say("words.own-name")

@@ -138,6 +138,12 @@ def test_chinese_has_blanks_beside_latin_only() -> None:
     assert joined("断了。", "", "n1 还在。") == "断了。n1 还在。"
 
 
+def test_other_languages_keep_their_blanks_beside_quotation_marks(folder: Path) -> None:
+    write(folder / "pt" / "any.po", ("any.hello", "Hello, {name}.", "“Olá”, diz {name} “alto”."))
+    speak("pt")
+    assert joined("Sim.", say("any.hello", name="n1")) == "Sim. “Olá”, diz n1 “alto”."
+
+
 def test_a_level_is_translated_by_its_text(folder: Path) -> None:
     write(folder / "de" / "prose.po", ("first-cut.story", "One database, three copies.", "Eine Datenbank."))
     speak("de")
