@@ -85,7 +85,8 @@ def _rows(canvas: Canvas, brief: BriefingView, *, stars: bool) -> list[Row]:
     rows = [row for name, each in brief.products for row in _of_product(canvas, name, each)]
     rows = rows or _of_one(canvas, brief.contract)
     if stars:
-        two, three = said.stars_at
+        two, *threes = said.stars_at
+        three = say("screens.by-cause", least=threes[0], most=threes[-1]) if threes[1:] else threes[0]
         takes = say("screens.one-star"), say("screens.two-stars", two=two), f"★★★ {three}"
         rows.append((say("screens.stars"), [[Span(one)] for one in takes], ""))
     if not purse.verbs:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from capgame.game.judge import Judge, Log, Meters
@@ -81,7 +82,7 @@ class Service:
         rules = self.level.score
         weights = amounts(rules.weights)
         asked = [arrival.f for group in self.arrivals.values() for arrival in group]
-        tally = Tally.begin(rules, offered_value(asked, weights))
+        tally = Tally.begin(replace(rules, stars=self.level.stars_at), offered_value(asked, weights))
         meters = Meters(self.arrivals, self.level.duration_us, tally, weights)
         return Judge(self.timeline, self.workload, rules.model, meters, amounts(rules.prices), explain, log)
 

@@ -63,6 +63,16 @@ def _one_night(tree: Mapping) -> Iterator[Found]:
         yield tree["causes"].mark, Problem("causes", "", say("chair.no-causes"), say("chair.no-causes-advice"))
 
 
+def check_third_stars(level: Level, tree: Mapping, name: str) -> None:
+    """Raises BadInput for a cause that asks less for the third star than the level does."""
+    least = max(one.score.stars[1] for one in level.products or (level,))
+    for cause in (one for one in level.causes if 0 < one.third_star < least):
+        path = ("causes", cause.name, "third-star")
+        expected, advice = say("loader.cause-third-star", least=least), say("loader.cause-third-star-advice")
+        problem = Problem(".".join(path), str(cause.third_star), expected, advice)
+        raise BadInput(located(node_at(tree, path).mark, problem, name)[1])
+
+
 def _protected(tree: Mapping, names: Names) -> Iterator[Found]:
     """Locks protect something: the jobs under them are done there."""
     workload = tree.get("workload")

@@ -13,7 +13,7 @@ from capgame.levels.cluster_key import RateStep, read_clients
 from capgame.levels.diagnostics import Notes, not_a_text, refuse
 from capgame.levels.key import RATE, ConvertedFrom, Key, ValueType, steps
 from capgame.levels.names import Mapping, Names, Node, Scalar, Sequence
-from capgame.levels.value_types import Line, choose, named, names_in
+from capgame.levels.value_types import Line, choose, count, named, names_in
 from capgame.nemesis.fault import parse_open_fault
 from capgame.nemesis.words import FAULTS, FLAP_KEYS, Fault, Target
 from capgame.values.units import show_duration
@@ -181,6 +181,11 @@ class RootCause:
             unset=later("reference.as-in-cluster"),
         ),
     ] = ()
+    third_star: Annotated[
+        int,
+        count(1, 1000),
+        Key("third-star", later("reference.cause-third-star"), unset=later("reference.the-level-s")),
+    ] = 0
     name: str = ""
 
 

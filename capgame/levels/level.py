@@ -532,6 +532,18 @@ class Level:
         return self.chair is not None and not self.is_attack
 
     @property
+    def stars_at(self) -> tuple[int, int]:
+        """The scores for the second and the third star on this night: its cause may ask more for the third."""
+        two, three = self.score.stars
+        return two, next((one.third_star for one in self.causes if one.name == self.cause), 0) or three
+
+    @property
+    def stars_on_any_night(self) -> tuple[int, ...]:
+        """The second star's score, then each that a third may take. It does not tell which cause this night has."""
+        two, three = self.score.stars
+        return two, *sorted({one.third_star or three for one in self.causes} or {three})
+
+    @property
     def timeout_us(self) -> dict[str, int]:
         """A client gives up after max(1 s, 2 x deadline)."""
         return {f: max(1_000_000, 2 * deadline) for f, deadline in self.deadline_us.items()}

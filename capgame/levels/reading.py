@@ -9,7 +9,7 @@ from typing import Any
 
 from capgame.errors import BadInput, Problem
 from capgame.files import decoded
-from capgame.levels.checks import check_after_pages
+from capgame.levels.checks import check_after_pages, check_third_stars
 from capgame.levels.diagnostics import located
 from capgame.levels.key import default_of, keys_of
 from capgame.levels.level import Level, as_if, as_written, night, play_on
@@ -43,6 +43,7 @@ def _read(tree: Mapping, data: bytes, name: str) -> Level:
     level = replace(level, source=decoded(data), path=name)
     level = night(replace(level, hash=hash_of(level)))
     check_after_pages(level, level.plays, tree, name)
+    check_third_stars(level, tree, name)
     for each in [as_if(level, cause.name) for cause in level.causes] or [level]:
         check_work(each, tree, name)
     return replace(level, plays=tuple(play_on(level, play) for play in level.plays))

@@ -21,7 +21,6 @@ from capgame.lint.tries import (
     LATE_US,
     PLAN,
     SEEDS,
-    SOON_US,
     Finding,
     Outcomes,
     Trial,
@@ -206,13 +205,8 @@ def _wins_fairly(level: Level, play: Play, outcome: TrialOutcome) -> Iterable[Fi
             level, "winnable", _called(level, play, say("linter.the-reference-play")), outcome, where=play.where
         )
     for at, move in timed(level, play):
-        page = page_of(level, at, play.seed)
-        if page is None:
+        if page_of(level, at, play.seed) is None:  # at the page itself is fair: the clock stops there
             happened = say("linter.before-page")
-            yield Finding("winnable", play.where, say("linter.reference-move", line=move.line), happened)
-        elif at - page < SOON_US:
-            after = say("linter.after-page", at=show_duration(at - page), page=show_seconds(page))
-            happened = say("linter.too-soon", after=after, soon=show_duration(SOON_US))
             yield Finding("winnable", play.where, say("linter.reference-move", line=move.line), happened)
 
 
@@ -383,13 +377,12 @@ def _star_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
 
 
 def _stars(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
-    third = level.score.stars[1]
     for one in left_alone(level):
-        if outcomes[one].score >= third:
+        if outcomes[one].stars == 3:
             yield of_run(level, "stars", say("linter.left-alone", offer=one.offer), outcomes[one], advice=NEEDS_NO_MOVE)
     for play in level.plays:
         claimed = play.name == REFERENCE or set(THIRD) & set(play.expect)
-        if outcomes[trial_of(level, play)].score >= third and not claimed:
+        if outcomes[trial_of(level, play)].stars == 3 and not claimed:
             tried = say("linter.no-third-star", name=play.name)
             yield of_run(level, "stars", tried, outcomes[trial_of(level, play)], where=play.where)
 

@@ -32,7 +32,6 @@ from capgame.words import listed, say
 
 PLAN = ("plan",)
 
-SOON_US = 2 * SECOND_US  # nobody reads a page and answers it sooner
 LATE_US = 8 * SECOND_US  # by then a person has read, decided and typed
 SEEDS = 10
 

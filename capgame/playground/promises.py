@@ -19,14 +19,15 @@ from capgame.levels.level import NOTICE_US, Level, rings
 from capgame.levels.open_file import Line, rewritten
 from capgame.levels.value_types import SLUG_MAX
 from capgame.levels.yaml_reader import read_yaml
-from capgame.lint.tries import SOON_US, Trial, elsewhere, late, left_alone, reference, trial_of
+from capgame.lint.tries import Trial, elsewhere, late, left_alone, reference, trial_of
 from capgame.moves import VERBS, Move, parse_timed
 from capgame.playground.drafts import Stage
-from capgame.values.units import TENTH_US, show_duration
+from capgame.values.units import SECOND_US, TENTH_US, show_duration
 from capgame.words import later, say
 
 IDLE = {"name": "idle", "expect": ["outcome is lost"]}
 OWN_PLAYS = (IDLE["name"], REFERENCE)  # that are written anew each time
+SOON_US = 2 * SECOND_US  # the quickest answer to a page that a new level asks for
 NIGHTS = 3  # others than its own
 ALONE, BOTH = 0.40, 0.23  # of a budget, that three stars allow to be spent
 WINS_ITSELF = later("building.wins-itself")

@@ -10,7 +10,7 @@ from capgame.draw.cells import cells
 from capgame.draw.palette import CAP_NIGHT, NIGHT
 from capgame.draw.postmortem import draw_frontier
 from capgame.game.headless import Frontier
-from capgame.levels.level import Level
+from capgame.levels.level import Level, night
 from capgame.report.text import percent
 from capgame.telling.postmortem_view import FrontierPoint, PointKind
 from capgame.words import prose, say
@@ -34,9 +34,8 @@ def _drawn(level: Level, found: Frontier, height: int, ink: Ink) -> Canvas:
         FrontierPoint(offer.offer, offer.uptime.points, offer.truth.points, PointKind.ALONE) for offer in found.offers
     ]
     promised = tuple(percent(ppm / 1_000_000) for ppm in (level.score.uptime_ppm, level.score.truth_ppm))
-    draw_frontier(
-        canvas, Rect(1, 2, FRONTIER_WIDTH - 2, height - 3), points, level.score.stars, (promised[0], promised[1])
-    )
+    stars_at = night(level, found.seed).stars_at
+    draw_frontier(canvas, Rect(1, 2, FRONTIER_WIDTH - 2, height - 3), points, stars_at, (promised[0], promised[1]))
     return canvas
 
 

@@ -369,7 +369,7 @@ class ContractView:
     truth_ppm: int
     spares: tuple[str, ...]  # "9 stale reads", "2 lost writes": either fits into the budget
     never: tuple[str, ...]  # "lost writes": a single one loses the shift
-    stars_at: tuple[int, int]
+    stars_at: tuple[int, ...]  # the second star's score, then each that the third may take
 
 
 def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
@@ -395,7 +395,7 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
             if count
         ),
         never=(*hard, *(plural(kind, 2) for kind, count in fits.items() if not count)),
-        stars_at=rules.stars,
+        stars_at=level.stars_on_any_night,
     )
 
 

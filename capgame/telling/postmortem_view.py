@@ -212,7 +212,7 @@ def postmortem_view(
         outcome=result.outcome,
         score=result.score,
         stars=result.stars,
-        stars_at=level.score.stars,
+        stars_at=level.stars_at,
         best=best,
         watched=watched,
         left_at=result.stopped_us if left else None,

@@ -490,7 +490,7 @@ def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     result, best = run.result, short_of_the_best(level, run)
     if result.stars >= 3 or worst is None:
         return best or say("verdict.all-stars")
-    wanted, stars = run.service.level.score.stars[result.stars - 1], "★" * (result.stars + 1)
+    wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
         return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)

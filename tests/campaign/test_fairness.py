@@ -7,9 +7,10 @@ from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.levels.level import rings
-from capgame.lint.tries import SOON_US
 from capgame.sim.stepped import run
 from capgame.telling.advice import cannot_win
+
+SOON_US = 2_000_000  # a probe, and a second to think
 
 
 def lost_too_soon(level, offer, seed):

@@ -15,6 +15,7 @@ from capgame.levels.level import NIGHTS, as_if, night, nights_with, pages, play_
 from capgame.lint.linter import Remembered, lint
 from capgame.playground.cluster_form import of_one_night
 from capgame.pool import ThisProcess
+from capgame.telling.briefing_view import contract
 from capgame.words import say
 
 LEVEL = load_file(Path(__file__).parent / "two-causes.yaml")
@@ -101,3 +102,19 @@ def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
 
 def test_the_lint_tells_of_a_long_quiet_end():
     assert ("quiet-end", say("lint.the-end") + " (dead)") in found(changed("duration: 40s", "duration: 50s"))[0]
+
+
+def test_a_cause_may_ask_more_for_the_third_star_and_the_briefing_does_not_tell_which():
+    level = changed("was: n1 was dead.", "was: n1 was dead., third-star: 990")
+    easy, hard = (run_level(one, moves=REFERENCE.moves).result for one in (LEVEL, level))
+    assert (easy.stars, hard.stars, hard.score) == (3, 2, easy.score)
+    assert (level.stars_at, night(level, CUT).stars_at) == ((600, 990), (600, 800))
+    assert contract(level).stars_at == contract(night(level, CUT)).stars_at == (600, 800, 990)
+    assert level.hash != LEVEL.hash
+
+
+def test_a_cause_may_not_ask_less_for_the_third_star_than_its_level():
+    with pytest.raises(BadInput) as refused:
+        changed("was: n1 was dead.", "was: n1 was dead., third-star: 700")
+    assert "causes.dead.third-star" in str(refused.value)
+    assert say("loader.cause-third-star", least=800) in str(refused.value)

@@ -121,6 +121,7 @@ ELSEWHERE: Rows = {
     "cluster.shards": (["{a: [n1, n3]}"], ["{a: n1}", "[n1]"]),
     "causes.cut.was": (["It was cut.", "1"], ['""', LONG]),
     "causes.cut.clients": (["{us: 2/s}", "{us: {0s: 1/s, 9s: 5/s}}"], ["{us: 2}", "2/s"]),
+    "causes.cut.third-star": (["900", "1000"], ["0", "1001", "90%"]),
     "causes.dead.was": (["It was dead.", "Dead."], []),
     "pages[0].if": (["cut", "cut or dead"], ["[cut]"]),
     "plays[0].cause": (["dead"], ["[dead]"]),
