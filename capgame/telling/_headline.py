@@ -157,7 +157,8 @@ class _Scene:
         """Refused is whoever is told no; who hears nothing is unanswered."""
         tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=group.name.upper())
         why = "" if group.why == SHED else self.present.why_refused(group)
-        return Headline(tag, "trouble", phrase("{}: {}.", why, unserved(group)) if why else self._told(group))
+        sentence = say("headline.failing-because", why=why, requests=unserved(group)) if why else self._told(group)
+        return Headline(tag, "trouble", sentence)
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us

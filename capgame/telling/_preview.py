@@ -443,9 +443,9 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     says = risk.text if risk is not None else phrase("{}.", knob.help)
     if service is seen.session.service and not seen.veil.hides_reasons:
         before, after = _unanswered(seen, knobs), _unanswered(seen, {**knobs, name: value})
-        if stops := [f for f in after if f not in before]:
+        if stops := [term(f) for f in after if f not in before]:
             return Fact("", False, say("preview.knob-stops", operations=listed(stops), risk=says), harmful=True)
-        if begins := [f for f in before if f not in after]:
+        if begins := [term(f) for f in before if f not in after]:
             return Fact("", True, say("preview.knob-restores", operations=listed(begins), risk=says))
     return Fact(say("preview.tag-now") if value == knobs[name] else "", value != knobs[name], says)
 

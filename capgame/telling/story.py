@@ -211,8 +211,9 @@ def _length(us: int) -> str:
 
 def _plain(said: str) -> str:
     """Without the instants that stand beside it, and the others in tenths."""
-    instant = " ?" + re.escape(say("judge.at", instant="0")).replace("0", r"[\d.]+ s")
-    closed = rf"(?<=[\u4e00-\u9fff]){instant} (?=[\u4e00-\u9fff])|{instant}"  # no blank stays between Chinese letters
+    instant = re.escape(say("judge.at", instant="0")).replace("0", r"[\d.]+ s")
+    han = r"[\u4e00-\u9fff]"
+    closed = rf"{instant}(?={han})| ?{instant}(?!{han})"  # a blank stays between a name and Chinese letters
     return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(closed, "", told_apart(said)))
 
 

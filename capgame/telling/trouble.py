@@ -135,7 +135,7 @@ def harmed(service: Service, anomaly: Anomaly) -> str:
     said = say(did or own or _old(service), **named)
     if anomaly.because:
         return phrase("{}: {}.", said, anomaly.because)
-    return phrase("{} ({}).", said, operation.node) if operation.node else phrase("{}.", said)
+    return say("trouble.did-at", did=said, node=operation.node) if operation.node else phrase("{}.", said)
 
 
 def _old(service: Service) -> str:
