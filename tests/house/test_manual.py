@@ -40,7 +40,7 @@ def test_the_reference_of_levels_names_every_key() -> None:
 def test_the_page_of_commands_is_in_the_readers_language() -> None:
     english, chinese = (capgame("docs", "commands", "--lang", language).stdout for language in ("en", "zh"))
     assert "## capgame rank\n\nVerify many runs and rank them." in english
-    assert "## capgame rank\n\n验证多局，排出名次。" in chinese
+    assert "## capgame rank\n\n批量验证回放，并按成绩排名。" in chinese
     assert re.findall("- `.+?`", english) == re.findall("- `.+?`", chinese), "what is typed stays"
 
 

@@ -31,7 +31,7 @@ def test_every_line_of_help_is_translated_and_fits(name: str) -> None:
 
 
 def test_an_error_and_its_advice_are_translated() -> None:
-    assert capgame("runn", "--lang", "zh").stderr == "capgame：'runn' 不是命令。是想写 run 吗？\n"
+    assert capgame("runn", "--lang", "zh").stderr == "capgame：'runn' 不是命令。你是不是想输入 run？\n"
 
 
 def test_a_mistake_within_a_cut_has_the_same_column(tmp_path: Path) -> None:
