@@ -17,7 +17,6 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import Setting, choose
 from capgame.history.operation import Operation
-from capgame.levels.catalogue import load_text
 from capgame.levels.expect import Expectation, Failed, Judgement
 from capgame.levels.level import Level, Play, rings
 from capgame.moves import Move, parse_timed
@@ -200,7 +199,7 @@ class Frontier:
     offers: tuple[LeftAlone, ...]
 
 
-def frontier(level: Level, *, seed: str = "", begun: Hook = ignore) -> Frontier:
+def frontier(level: Level, seed: str = "", *, begun: Hook = ignore) -> Frontier:
     """An empty seed is the level's own. `begun` hears of every run. Raises BadInput for a seed that is none."""
     results = [run_level(level, strategy=offer.name, seed=seed, begun=begun).result for offer in level.offers]
     return Frontier(level.id, results[0].seed, tuple(map(left_alone, results)))
@@ -208,14 +207,6 @@ def frontier(level: Level, *, seed: str = "", begun: Hook = ignore) -> Frontier:
 
 def left_alone(run: Result) -> LeftAlone:
     return LeftAlone(run.offer, run.strategy, run.outcome, run.score, run.stars, run.uptime, run.truth)
-
-
-def in_process(source: str, name: str, seed: str) -> Frontier:
-    """The same in a worker process, which is handed the level as text (`level.source`, `level.path`).
-
-    Beside live play this has to be another process: in a thread it took the frames' time.
-    """
-    return frontier(load_text(source, name), seed=seed)
 
 
 # ── A script of moves: what was typed, as moves with their instants.

@@ -23,7 +23,7 @@ from dataclasses import is_dataclass, replace
 from functools import cache
 from importlib import resources
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from platformdirs import user_cache_path
 
@@ -33,6 +33,8 @@ from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX
 from capgame.levels.value_types import read_slug
 from capgame.words import say
+
+T = TypeVar("T")
 
 SUFFIX = ".yaml"
 PLAYTEST = ".playtest.yaml"  # plays for any level, and no level
@@ -230,6 +232,11 @@ def read_file(path: Path, thing: str, advice: str = "") -> bytes:
 def load_text(text: str, name: str = "level") -> Level:
     """The level that a text spells; `name` is how messages call it."""
     return load_bytes(text.encode("utf-8", "surrogatepass"), name)
+
+
+def with_level(job: Callable[..., T], source: str, name: str, *given: object) -> T:
+    """A job in another process, which is handed the level as text (`level.source`, `level.path`)."""
+    return job(load_text(source, name), *given)
 
 
 def load_bytes(data: bytes, name: str, shipped: bool = False) -> Level:

@@ -11,7 +11,7 @@ from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from capgame.errors import BadInput
-from capgame.game.headless import Choices, script_of
+from capgame.game.headless import Choices, knobs_of, script_of
 from capgame.game.result import LOST_SCORE_MOST, Result, budgets_spent
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -19,7 +19,6 @@ from capgame.game.setting import Setting, choose
 from capgame.levels.level import Level
 from capgame.moments.copies import Job, Moves, go_on
 from capgame.moves import parse_move
-from capgame.records.capreplay import knobs_of
 from capgame.records.sharing import ENDINGS, stars
 from capgame.sim.network import Flight
 from capgame.telling.shift_view import ShiftView

@@ -29,7 +29,7 @@ from operator import attrgetter
 from typing import NamedTuple, NoReturn
 
 from capgame.errors import BadInput, Problem, Undecided
-from capgame.game.headless import knobs_of as knobs_of
+from capgame.game.headless import Choices, knobs_of
 from capgame.game.result import RULES, Result
 from capgame.levels.level import Level
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
@@ -105,6 +105,10 @@ class Replay:
     whole: bool = True  # all is claimed that can be; a code (`code.py`) claims a few things, and of digests the last
     rules: int = RULES  # which judged it
     went_back: bool | None = None  # as its player says, in a code; nothing can verify that
+
+    @property
+    def choices(self) -> Choices:
+        return Choices(self.offer, self.seed, tuple(self.knobs.items()), self.moves)
 
 
 # ── writing

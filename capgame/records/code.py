@@ -23,11 +23,12 @@ from dataclasses import dataclass, field, replace
 from typing import NoReturn
 
 from capgame.errors import BadInput, Problem, Undecided
+from capgame.game.headless import knobs_of
 from capgame.game.result import MoveMade, Result
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX as LEVEL_BYTES_MAX
 from capgame.moves import parse_timed
-from capgame.records.capreplay import MOVES_MAX, NEWER, Replay, check_rules, check_value, is_replay, knobs_of, parse
+from capgame.records.capreplay import MOVES_MAX, NEWER, Replay, check_rules, check_value, is_replay, parse
 from capgame.values.units import ALIKE, ALPHABET, show_duration
 from capgame.words import say
 

@@ -27,7 +27,7 @@ from typing import Any
 from capgame import garbage
 from capgame.chair import puzzle as defence
 from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, plain, shorten
-from capgame.game.headless import Hook, ignore, run_level
+from capgame.game.headless import Hook, ignore
 from capgame.game.result import RULES, MoveMade, Outcome, Result
 from capgame.levels.catalogue import find_edition, is_earlier, load_text
 from capgame.levels.level import Level
@@ -197,17 +197,7 @@ def verify(
         why = say("records.other-level", id=level.id, hash=level.hash)
         raise NotVerified(plain(say("records.other-hash", name=replay.name, why=why, level_hash=replay.level_hash)))
     try:
-        run = run_level(
-            level,
-            strategy=replay.offer,
-            knobs=replay.knobs,
-            seed=replay.seed,
-            moves=replay.moves,
-            until_us=replay.until_us,
-            traced=traced,
-            begun=begun,
-            hooks=hooks,
-        )
+        run = replay.choices.run(level, until_us=replay.until_us, traced=traced, begun=begun, hooks=hooks)
     except BadInput:
         if replay.rules < RULES:
             raise _older(replay) from None

@@ -8,10 +8,9 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from capgame.errors import BadInput
-from capgame.game.headless import Choices, Run, run_level
+from capgame.game.headless import Choices, Run
 from capgame.game.result import MoveMade, Result
 from capgame.levels.acts import REFERENCE
-from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
@@ -78,14 +77,9 @@ def _more(count: int, more: str, as_many: str, fewer: str) -> str:
     return say(more if count > 0 else fewer if count else as_many, count=abs(count))
 
 
-def in_process(
-    source: str, path: str, new: Result, name: str, offer: str, knobs: dict[str, str], moves: tuple[str, ...]
-) -> BothView:
-    """The same in a worker process, which plays the old run again by its plan and its moves."""
-    level = load_text(source, path)
-    of_plan = {knob: knobs[knob] for knob in level.plan_knobs if knob in knobs}
-    old = run_level(level, strategy=offer, knobs=of_plan, seed=new.seed, moves=moves).result
-    return both_view(old, new, level, name)
+def beside(level: Level, new: Result, old: Choices, name: str) -> BothView:
+    """The same of an old run that is played again for it."""
+    return both_view(old.run(level).result, new, level, name)
 
 
 # ── Two runs side by side: when they part, by what, and what each has won and lost by it.
@@ -187,10 +181,8 @@ class WithCause(NamedTuple):
     cost: str
 
 
-def with_each_cause(source: str, name: str, result: Result) -> tuple[WithCause, ...]:
-    """For a worker process, which is handed the level as text. The moves come at the same seconds: whoever made them
-    could not tell the causes apart."""
-    level = load_text(source, name)
+def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
+    """The moves come at the same seconds: whoever made them could not tell the causes apart."""
     tonight, choices, found = cause_on(level, result.seed), Choices.of_result(result, level), []
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
         run = choices.run(as_if(level, cause.name), traced=False)

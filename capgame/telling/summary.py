@@ -23,7 +23,6 @@ from capgame.game.refusals import Fate, fate, lateness, told
 from capgame.game.result import MoveMade, Outcome, Result, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level, night, rings
 from capgame.moves import VERBS
 from capgame.nemesis.script import Active
@@ -38,9 +37,9 @@ from capgame.telling.advice import (
     taken_along,
     winning_moves,
 )
-from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts
+from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts, worth
 from capgame.telling.comparison import short_of_the_best
-from capgame.telling.postmortem_view import Summary, worth
+from capgame.telling.postmortem_view import Summary
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say
 
@@ -257,9 +256,8 @@ def summary(level: Level, run: Run, events: int = CHEAP) -> Summary:
     )
 
 
-def in_process(source: str, name: str, result: Result) -> Summary:
-    """In a worker process, which is handed the level as text (`level.source`, `level.path`) and the result."""
-    level = load_text(source, name)
+def of_result(level: Level, result: Result) -> Summary:
+    """That of a run which is played again for it."""
     return summary(level, play_again(level, result))
 
 

@@ -16,8 +16,11 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from capgame.errors import CapgameError
 from capgame.game.conclusion import Projection, project
+from capgame.game.headless import Choices, Frontier, frontier
+from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import Setting
+from capgame.levels.catalogue import with_level
 from capgame.levels.level import Level
 from capgame.moments.copies import Job, Moves
 from capgame.moments.keeper import Question, SpaceTime, answer, picture, space_time
@@ -28,8 +31,6 @@ from capgame.values.units import SECOND_US
 from capgame.words import spoken
 
 if TYPE_CHECKING:
-    from capgame.game.headless import Frontier
-    from capgame.game.result import Result
     from capgame.telling.comparison import BothView
     from capgame.telling.diagram import SequencesView
     from capgame.telling.postmortem_view import Summary
@@ -245,32 +246,27 @@ class PostmortemWorker:
 
     async def frontier(self, level: Level, seed: str) -> Frontier | None:
         """Every offer of the level left alone on this seed."""
-        from capgame.game.headless import in_process
-
-        return await self._answer(("frontier", level.hash, seed), in_process, level.source, level.path, seed)
+        return await self.about(frontier, level, seed)
 
     async def summary(self, level: Level, result: Result) -> Summary | None:
         """The first three lines of a run's postmortem."""
-        from capgame.telling.summary import in_process
+        from capgame.telling.summary import of_result
 
-        return await self._answer(("summary", level.hash, result.digest), in_process, level.source, level.path, result)
+        return await self.about(of_result, level, result)
 
     async def sequences(self, level: Level, result: Result, since: int) -> SequencesView | None:
         """The story of each cause; what the first lines blame began at that instant."""
-        from capgame.telling.story import in_process
+        from capgame.telling.story import sequences
 
-        key = ("sequences", level.hash, result.digest, since)
-        return await self._answer(key, in_process, level.source, level.path, result, since)
+        return await self.about(sequences, level, result, since)
 
     async def both(self, level: Level, result: Result, old: Past, name: str) -> BothView | None:
         """A run beside the one that it left, or another one, played to its end."""
-        from capgame.telling.comparison import in_process
+        from capgame.telling.comparison import beside
 
-        moves = tuple(replace(move, at=at).line for at, move in old.moves)
-        how = name, old.setting.offer.name, old.setting.told_knobs, moves
-        return await self._answer(
-            ("both", level.hash, result.digest, repr(how)), in_process, level.source, level.path, result, *how
-        )
+        told, moves = old.setting.told_knobs, tuple(replace(move, at=at).line for at, move in old.moves)
+        knobs = tuple((knob, told[knob]) for knob in level.plan_knobs if knob in told)
+        return await self.about(beside, level, result, Choices(old.setting.offer.name, result.seed, knobs, moves), name)
 
     def warm(self) -> None:
         """Start the process, and let it import what it will need: then the first answer comes at once."""
@@ -279,12 +275,14 @@ class PostmortemWorker:
         with suppress(RuntimeError, OSError):  # as when it is asked
             self._process.submit(ready)
 
+    async def about(self, job: Callable[..., T], level: Level, *given: Hashable | Result) -> T | None:
+        """What a job makes of a level, which travels as its text."""
+        key = job, level.hash, *(it.digest if isinstance(it, Result) else it for it in given)
+        return await self.ask(key, with_level, job, level.source, level.path, *given)
+
     async def ask(self, key: Hashable, job: Callable[..., T], *given: object) -> T | None:
         """Whatever else is to be played; its key says of what it is the answer."""
-        return await self._answer((job, key), job, *given)
-
-    async def _answer(self, key: Hashable, job: Callable[..., T], *given: object) -> T | None:
-        key = spoken(), key
+        key = spoken(), job, key
         if key not in self._known:
             try:
                 self._known[key] = await asyncio.wrap_future(self._process.submit(partial(job, *given)))

@@ -325,8 +325,7 @@ class Findings:
         self.report = self._view()
 
     async def with_each_cause(self) -> tuple[WithCause, ...] | None:
-        level, result = self.level, self.result
-        return await self._worker.ask((level.hash, result.digest), with_each_cause, level.source, level.path, result)
+        return await self._worker.about(with_each_cause, self.level, self.result)
 
     async def both(self, old: Past, name: str) -> BothView | None:
         return await self._worker.both(self.level, self.result, old, name)
