@@ -22,7 +22,7 @@ from capgame.checkers.model import (
     answers,
 )
 from capgame.checkers.picture import describe
-from capgame.checkers.sentence import from_node, spelt, who
+from capgame.checkers.sentence import from_node, say, spelt, who
 from capgame.checkers.set import repeated
 from capgame.checkers.verdict import (
     Anomaly,
@@ -38,7 +38,7 @@ from capgame.checkers.verdict import (
     result,
 )
 from capgame.history.operation import Completion, Operation, Recorded
-from capgame.words import later, say
+from capgame.words import later
 
 ENQUEUE, DEQUEUE, DRAIN = "enqueue", "dequeue", "drain"
 

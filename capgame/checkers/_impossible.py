@@ -28,13 +28,13 @@ from capgame.checkers.sentence import (
     had_read,
     named,
     no_context,
+    say,
+    told_apart,
     version,
 )
 from capgame.checkers.verdict import Anomaly, Kind, by_key, charge, happened, refuted
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, WRITE
-from capgame.values.units import told_apart
-from capgame.words import say
 
 NO = object()  # no value
 

@@ -47,12 +47,12 @@ from capgame.checkers.model import (
     is_tuple,
 )
 from capgame.checkers.picture import describe
-from capgame.checkers.sentence import from_node, history, named, plainly, who
+from capgame.checkers.sentence import from_node, history, named, phrase, plainly, say, who
 from capgame.checkers.verdict import Anomaly, Budget, Kind, LogAnomaly, Phenomenon, Result, Verdict, charge
 from capgame.errors import shorten
 from capgame.history.operation import FAIL, INFO, OK, TXN, Operation, Recorded
 from capgame.history.values import POLL, SEEK, SEND, Message, are_steps, key_of, messages, rebalanced
-from capgame.words import later, say
+from capgame.words import later
 
 ASSIGN, SUBSCRIBE, CRASH = MOVES = ("assign", "subscribe", "crash")
 NOT_POLLED: frozenset[str] = frozenset({Kind.LOST_WRITE, LogAnomaly.UNSEEN})
@@ -208,7 +208,7 @@ def _not_polled(log: Log, final: Operation | None) -> Iterator[Anomaly]:
             yield _charge(Kind.LOST_WRITE, say("checkers.although", said=said, why=_said(latest)), sent, latest.op)
         elif final is not None and sent.op.completion is OK:
             at_last = say("checkers.log-nothing-more", who=who(final), when=from_node(final))
-            yield _charge(LogAnomaly.UNSEEN, f"{said}: {at_last}", sent, final)
+            yield _charge(LogAnomaly.UNSEEN, phrase("{}: {}", said, at_last), sent, final)
 
 
 def _final_polls(told: Told) -> dict[str, Operation]:
@@ -282,7 +282,7 @@ def _step(log: Log, one: Message, two: Message) -> Iterator[Anomaly]:
             value=plainly(left_out.value),
             offset=left_out.offset,
         )
-        yield _charge(SKIPS[way], said + more, two, one.op, left_out.op)
+        yield _charge(SKIPS[way], phrase("{}{}", said, more), two, one.op, left_out.op)
 
 
 def _after(one: Message, first: int, two: Message, second: int) -> str:

@@ -30,12 +30,14 @@ from capgame.checkers.model import (
     answers,
     telling,
 )
-from capgame.checkers.order_search import ILLEGAL, NEVER, Call, Search, Step
-from capgame.checkers.sentence import Context, by_node, explained, from_node, listed, named, no_context, spelt, who
+from capgame.checkers.order_search import ILLEGAL, Search, Step
+from capgame.checkers.sentence import Context, by_node, explained, from_node, listed, named, no_context, say, spelt, who
 from capgame.checkers.transactions._graph import READS, REGISTERS, shown
 from capgame.checkers.verdict import (
+    NEVER,
     Anomaly,
     Budget,
+    Call,
     Kind,
     Phenomenon,
     Result,
@@ -48,7 +50,7 @@ from capgame.checkers.verdict import (
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import State
-from capgame.words import later, say
+from capgame.words import later
 
 APPEND = "append"
 GET = "get"

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from capgame.checkers.order_search import Call, Search, known
-from capgame.checkers.verdict import Anomaly, Budget, Result, Spent, Verdict
+from capgame.checkers.order_search import Search
+from capgame.checkers.verdict import Anomaly, Budget, Call, Result, Spent, Verdict, known
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import BLIND, CAS, READS, WRITE
 from capgame.words import say

@@ -38,7 +38,7 @@ from typing import Any
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
 from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, is_pair, telling
-from capgame.checkers.sentence import Context, no_context
+from capgame.checkers.sentence import Context, no_context, phrase, say
 from capgame.checkers.sums import (
     Broken,
     Kinds,
@@ -56,7 +56,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happ
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
-from capgame.words import later, phrase, say
+from capgame.words import later
 
 READ = "read"
 UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)

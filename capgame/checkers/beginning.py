@@ -25,12 +25,12 @@ from typing import Any, Final
 from capgame.checkers._impossible import new
 from capgame.checkers.model import MODELS, Begins, Model
 from capgame.checkers.register_referee import is_feed
-from capgame.checkers.sentence import listed, spelt
+from capgame.checkers.sentence import spelt
 from capgame.checkers.verdict import Budget, Result, Verdict, by_key
 from capgame.errors import BadInput, Problem, nearest
 from capgame.history.operation import Completion, Literal, Operation, Recorded
 from capgame.values.sequential import CAS, READ
-from capgame.words import say
+from capgame.words import listed, say
 
 TOGETHER = 64
 ABLE = (Verdict.VALID, Verdict.UNKNOWN)
@@ -61,9 +61,6 @@ class Beginnings:
 
     of_keys: Mapping[str, Any] = field(default_factory=dict)
     unknown: bool = False
-
-    def __bool__(self) -> bool:
-        return self.unknown or bool(self.of_keys)
 
 
 def judged_from(beginnings: Beginnings, model: Model, recorded: Recorded, budget: Budget) -> tuple[Recorded, Result]:

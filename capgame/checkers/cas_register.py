@@ -20,12 +20,12 @@ from typing import Any
 from capgame.checkers import _impossible as impossible
 from capgame.checkers import register_referee
 from capgame.checkers._linearizable import unheard
-from capgame.checkers.order_search import Nature, Root, Search, known
+from capgame.checkers.order_search import Nature, Root, Search
 from capgame.checkers.register_referee import makes, nature, needs, step
 from capgame.checkers.sentence import Context, no_context
-from capgame.checkers.verdict import Anomaly, Budget, Result, Verdict, by_key, events
+from capgame.checkers.verdict import Anomaly, Verdict, events, known
 from capgame.errors import Undecided
-from capgame.history.operation import Completion, Operation, Recorded
+from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE
 from capgame.words import say
 
@@ -77,10 +77,6 @@ class CasRegisterReferee:
             else:
                 retrial.complete(it)
         return retrial
-
-
-def check(recorded: Recorded, budget: Budget, context: Context = no_context) -> Result:
-    return register_referee.judge(by_key(recorded.operations), recorded, budget, context)
 
 
 # ── One register key judged live by search: whenever the story told so far does not explain an answer, look for

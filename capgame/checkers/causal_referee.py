@@ -27,8 +27,8 @@ from typing import Any
 
 from capgame.checkers import sentence
 from capgame.checkers._causality import Causality, Conflict, Replay, Seen, Written
-from capgame.checkers.sentence import named
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Said, Spent, Verdict, charge
+from capgame.checkers.sentence import Said, named
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CAS, INITIAL, READ, WRITE
 from capgame.words import later, say

@@ -30,7 +30,7 @@ from typing import Any
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
 from capgame.checkers.model import NUMBER, Begins, Model, ObjectType, Takes, answers
-from capgame.checkers.sentence import Context, from_node, named, no_context, spelt, who
+from capgame.checkers.sentence import Context, from_node, named, no_context, phrase, say, spelt, who
 from capgame.checkers.sums import Broken, Kinds, Ledger, Mark, Posting, beginning, imbalance, in_decimals, is_number
 from capgame.checkers.verdict import (
     Anomaly,
@@ -48,7 +48,7 @@ from capgame.checkers.verdict import (
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import ADD, COUNTER_READ
-from capgame.words import later, phrase, say
+from capgame.words import later
 
 KINDS = Kinds(
     credit_lost=Kind.LOST_ADD, credit_twice=Kind.DOUBLE_ADD, debit_lost=Kind.LOST_ADD, debit_twice=Kind.DOUBLE_ADD
@@ -128,7 +128,7 @@ class CounterReferee:
         self, kind: Kind, why: str, read: Operation, *proof: Operation | None, at: int | None = None
     ) -> Anomaly:
         found = f"{read.key}={phrases.plainly(read.value)}" if read.key else phrases.plainly(read.value)
-        said = say("judge.read", who=who(read), value=found, when=from_node(read)) + phrase(", {}", why)
+        said = phrase("{}, {}", say("judge.read", who=who(read), value=found, when=from_node(read)), why)
         return charge(kind, phrases.explained(said, read, self._context), read, *phrases.first(proof), at=at)
 
 

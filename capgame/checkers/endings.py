@@ -27,13 +27,12 @@ from capgame.checkers.model import (
     Telling,
     telling,
 )
-from capgame.checkers.sentence import listed
 from capgame.checkers.sums import in_decimals
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, happened, refuted
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
-from capgame.words import later, say
+from capgame.words import later, listed, say
 
 Judge = Callable[[Recorded, Ending], list[Anomaly]]
 

@@ -21,12 +21,12 @@ from capgame.checkers import bank_referee
 from capgame.checkers import register_referee as register_search
 from capgame.checkers._impossible import telling
 from capgame.checkers.models import Model
-from capgame.checkers.order_search import ILLEGAL, NEVER, Call, known
+from capgame.checkers.order_search import ILLEGAL
 from capgame.checkers.picture import Happening, Lane, Slice, describe, slice_of
 from capgame.checkers.register_referee import is_feed, register_by_register
 from capgame.checkers.sentence import holding, named, spelt, version, who
 from capgame.checkers.sums import beginning, exact, is_number
-from capgame.checkers.verdict import Anomaly, Result, happened, refuted
+from capgame.checkers.verdict import NEVER, Anomaly, Call, Result, happened, known, refuted
 from capgame.checkers.witness import WORK, Witness, witness
 from capgame.errors import Undecided
 from capgame.history.operation import TXN, Completion, Operation, Recorded, Remark

@@ -51,13 +51,14 @@ from capgame.checkers.model import (
     Telling,
     answers,
 )
-from capgame.checkers.order_search import ILLEGAL, Call, Search, Step
+from capgame.checkers.order_search import ILLEGAL, Search, Step
 from capgame.checkers.picture import describe
-from capgame.checkers.sentence import Context, by_node, from_node, named, no_context, who
+from capgame.checkers.sentence import Context, by_node, from_node, named, no_context, phrase, say, told_apart, who
 from capgame.checkers.sums import is_number
 from capgame.checkers.verdict import (
     Anomaly,
     Budget,
+    Call,
     Kind,
     Result,
     Verdict,
@@ -71,8 +72,7 @@ from capgame.checkers.verdict import (
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import State
-from capgame.values.units import told_apart
-from capgame.words import later, phrase, say
+from capgame.words import later
 
 # ── Locks without leases: who has one has it until he releases it.
 #
@@ -441,14 +441,17 @@ class LockReferee:
             return None
         job, newer = done[before - 1]
         did = say("judge.job-done", who=phrases.who(op), key=op.key or say("judge.the-lock"), when=phrases.by_node(op))
-        why = say("judge.newer-job", who=phrases.who(newer), when=phrases.by_node(newer), done=phrases.ended(job))
+        later_job = partial(say, "judge.newer-job", who=phrases.who(newer), when=phrases.by_node(newer))
+        why = phrases.or_undated(
+            later_job(done=phrases.ended(job)), lambda: phrases.undated(later_job(done="")).strip()
+        )
         return self._say(Kind.DOUBLE_EXECUTION, phrase("{}, {}", did, why), op, newer, job, own)
 
     def _not_held(self, op: Operation, refused: Operation | None = None) -> Anomaly:
         ever = bool(self._grants[op.key].returns)
         why = say("judge.lock-free")
         if refused is not None:
-            why += phrase(": {}", phrases.then_refused(refused, ACQUIRE))
+            why = phrase("{}: {}", why, phrases.then_refused(refused, ACQUIRE))
         said = say(
             "judge.was-told",
             who=phrases.who(op),

@@ -9,14 +9,14 @@ from enum import Enum, auto
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from capgame.checkers.sentence import listed
 from capgame.checkers.sums import is_number
-from capgame.checkers.verdict import Budget, Result, Verdict
+from capgame.checkers.verdict import Budget, Kind, Result, Verdict
 from capgame.errors import BadInput, Problem, shorten
 from capgame.history.edn import spell
 from capgame.history.operation import FAIL, INFO, NIL, OK, TXN, Completion, Operation, Recorded
-from capgame.values.sequential import READS
-from capgame.words import later, say
+from capgame.history.values import may_be_keyed
+from capgame.values.sequential import CAS, DIFFERS, READ, READS, WRITE
+from capgame.words import later, listed, say
 
 # ── What a verdict rests on: how the operations of each kind ended, and whether any answer could have been wrong.
 #
@@ -315,3 +315,106 @@ def _problem(model: Model, recorded: Recorded, foreign: Misfit) -> Problem:
         )
     thing = say("checkers.answer-of" if op.f in READS else "checkers.argument-of", model=model.id, f=op.f, id=op.id)
     return Problem(thing, spell(op.value), known[op.f].said, advice, where)
+
+
+# ── What a verdict leans on: how it would be if the history were read, or judged, in another way.
+#
+# A source leaves things unsaid (`history/source.py`), and one reading is taken. Where the verdict would be the
+# other one, the reader is told which was taken and how to ask for the other. The same goes for a model that a system
+# never promised, where there is one that allows what was charged.
+#
+# Complexity: a check of the history for each other way; none is tried on more than OPERATIONS_MAX operations.
+
+OPERATIONS_MAX = 100_000
+STEPS = 500_000
+REGISTERS = ("register", "cas-register", "sequential")
+
+
+def otherwise(model: Model, recorded: Recorded, judged: Result, said: frozenset[str]) -> Iterator[str]:
+    """One line for each. `said` are the options with which somebody told how to read the history."""
+    undecided = judged.verdict is Verdict.UNKNOWN and not model.untested(recorded)
+    if undecided or len(recorded.operations) > OPERATIONS_MAX:
+        return
+    if model.id in REGISTERS and not recorded.workload:
+        if "--initial" not in said:
+            yield from _initial(model, recorded, judged)
+        if "--failed-cas" not in said:
+            yield from _failed_cas(model, recorded, judged)
+    if judged.verdict is Verdict.INVALID:
+        if model.id in REGISTERS and "--values" not in said:
+            yield from _keyed(model, recorded)
+        yield from _texts(recorded, judged)
+        if {anomaly.kind for anomaly in judged.anomalies} <= {Kind.STALE_READ, Kind.NEW_OLD_INVERSION}:
+            late = [MODELS[it] for it in model.late]
+            able = [it.id for it in late if not misfit(recorded, it.things) and _verdict(it, recorded) is Verdict.VALID]
+            if able:
+                yield say("checkers.late-reads", able=listed(able, "or"))
+
+
+def _verdict(model: Model, recorded: Recorded) -> Verdict:
+    return model.if_tested(recorded, model.judge(recorded, Budget(STEPS))).verdict
+
+
+def _initial(model: Model, recorded: Recorded, judged: Result) -> Iterator[str]:
+    """Knossos' samples begin as 0, Jepsen's keys as nil."""
+    taken, other = ("nil", 0) if recorded.initial is None else ("0", None)
+    if recorded.initial in (None, 0) and any(_expects(op, 0) for op in recorded.operations):
+        verdict = _verdict(model, replace(recorded, initial=other))
+        if verdict not in (judged.verdict, Verdict.UNKNOWN):
+            spelt = "nil" if other is None else other
+            said = say(
+                "checkers.other-beginning", taken=taken, spelt=spelt, verdict=say(f"pages.verdict-{verdict.value}")
+            )
+            yield f"{said}: --initial {spelt}"
+
+
+def _expects(op: Operation, value: int) -> bool:
+    if op.completion is not Completion.OK:
+        return False
+    return (op.value if op.f == READ else op.value[0] if op.f == CAS else None) == value
+
+
+def _keyed(model: Model, recorded: Recorded) -> Iterator[str]:
+    """A register of pairs may be many registers, where no question names a key."""
+    told = [op for op in recorded.operations if op.f == WRITE or op.completion is Completion.OK]
+    if any(op.key or not may_be_keyed(op.f, None, op.value) for op in told):
+        return
+    split = [replace(op, key=str(op.value[0]), value=op.value[1]) for op in told if len(op.value) == 2]
+    if len(split) == len(told) and _verdict(model, replace(recorded, operations=split, initial=None)) is Verdict.VALID:
+        yield say("checkers.other-values")
+
+
+def _failed_cas(model: Model, recorded: Recorded, judged: Result) -> Iterator[str]:
+    """For Jepsen it did not happen; in Porcupine's reading of etcd's logs it found another value."""
+    failed = {op.id for op in recorded.operations if op.f == CAS and op.completion is Completion.FAIL}
+    differs = any(op.no for op in recorded.operations if op.id in failed)
+    no = "" if differs else DIFFERS
+    told = [replace(op, no=no) if op.id in failed else op for op in recorded.operations]
+    verdict = _verdict(model, replace(recorded, operations=told)) if failed else judged.verdict
+    if verdict not in (judged.verdict, Verdict.UNKNOWN):
+        yield say(
+            "checkers.cas-differed" if differs else "checkers.cas-did-nothing",
+            verdict=say(f"pages.verdict-{verdict.value}"),
+        )
+
+
+def _texts(recorded: Recorded, judged: Result) -> Iterator[str]:
+    """A number that was written and came back as a text, or the other way round."""
+    phantoms = {anomaly.operations[0] for anomaly in judged.anomalies if anomaly.kind is Kind.PHANTOM_READ}
+    found = next((op for op in recorded.operations if op.id in phantoms and type(op.value) in (int, str)), None)
+    if found is None:
+        return
+    written = (op for op in recorded.operations if op.f == WRITE and op.key == found.key)
+    other = str if type(found.value) is int else int
+    alike = next((op for op in written if type(op.value) is other and str(op.value) == str(found.value)), None)
+    if alike is not None:
+        where = say("checkers.in-line", line=recorded.lines[alike.id - 1]) if recorded.lines else ""
+        yield say("checkers.look-alike", value=_quoted(found.value), where=where, written=_quoted(alike.value))
+
+
+def _quoted(value: int | str) -> str:
+    return (
+        say("checkers.the-text-of", value=value)
+        if isinstance(value, str)
+        else say("checkers.the-number-of", value=value)
+    )

@@ -12,17 +12,30 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from functools import partial
 from typing import Any
 
 from capgame.checkers.bank_referee import is_snapshot
-from capgame.checkers.sentence import by_node, from_node, holding, instant, named, spelt, version, who
+from capgame.checkers.sentence import (
+    by_node,
+    from_node,
+    holding,
+    instant,
+    named,
+    or_undated,
+    phrase,
+    say,
+    spelt,
+    told_apart,
+    version,
+    who,
+)
 from capgame.checkers.verdict import happened
 from capgame.errors import shorten
 from capgame.history.operation import TXN, Completion, Operation
 from capgame.history.values import POLL, SEND, is_of_logs, messages
 from capgame.values.sequential import CAS, READS
-from capgame.values.units import told_apart
-from capgame.words import joined, phrase, say
+from capgame.words import joined
 
 # ── An operation in one line: in full for a list ("us0 wrote k3=v57, acknowledged at 0.3 s by n1"), or in a few cells
 # for a picture ("w k3=v57").
@@ -58,11 +71,16 @@ def describe(op: Operation, versions: bool = True) -> str:
 def fate(op: Operation) -> str:
     """How it ended: "acknowledged at 0.3 s by n1", "told differs at 0.4 s from n2", "sent at 0.2 s, never answered"."""
     if op.completion is None or op.ended is None:
-        return say("checkers.sent-unanswered", at=instant(op, op.at))
+        return or_undated(
+            say("checkers.sent-unanswered", at=instant(op, op.at)), partial(say, "checkers.never-answered")
+        )
     if op.no:
         return say("checkers.told", no=op.no, when=from_node(op))
     if op.completion is Completion.INFO:
-        return say("checkers.given-up", at=instant(op, op.at), when=by_node(op))
+        given_up = say("checkers.given-up", at=instant(op, op.at), when=by_node(op))
+        return or_undated(
+            given_up, partial(say, "checkers.abandoned-by" if op.node else "checkers.abandoned", node=op.node)
+        )
     if op.completion is Completion.FAIL:
         return say("checkers.refused", when=by_node(op))
     return (

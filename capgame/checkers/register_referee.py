@@ -36,11 +36,12 @@ from capgame.checkers import sentence
 from capgame.checkers._impossible import without_idle
 from capgame.checkers._linearizable import Searched
 from capgame.checkers.durability import Finals
-from capgame.checkers.order_search import ILLEGAL, NOTHING, Call, Nature, Search
-from capgame.checkers.order_search import NEVER as CALLS_NEVER
+from capgame.checkers.order_search import ILLEGAL, NOTHING, Nature, Search
+from capgame.checkers.verdict import NEVER as CALLS_NEVER
 from capgame.checkers.verdict import (
     Anomaly,
     Budget,
+    Call,
     Kind,
     Referee,
     Result,
@@ -148,18 +149,9 @@ class RegisterReferee:
 
 
 def check(recorded: Recorded, budget: Budget, context: sentence.Context = sentence.no_context) -> Result:
-    """The whole history: by zones, as it would have been judged live; by search where a value was written twice."""
-    return judge(by_key(recorded.operations), recorded, budget, context)
-
-
-def judge(
-    keys: Mapping[str, Sequence[Operation]],
-    recorded: Recorded,
-    budget: Budget,
-    context: sentence.Context = sentence.no_context,
-) -> Result:
-    """The verdict on all keys, of which some may need the search."""
-    initial = recorded.initial
+    """The whole history: by zones, as it would have been judged live; by search where a value was written twice,
+    or there is a cas."""
+    keys, initial = by_key(recorded.operations), recorded.initial
     found = {key: outline.verdict() for key, outline in outlines(_telling(keys, recorded), initial).items()}
     by_zones = tuple(key for key in keys if found.get(key) is not Verdict.UNKNOWN)
     wrong = [key for key in by_zones if found.get(key) is Verdict.INVALID]
@@ -170,7 +162,7 @@ def judge(
         anomalies = list(charges(RegisterReferee(context, initial), operations, unlimited()))
     except Spent as spent:
         return Result(Verdict.UNKNOWN, (), str(spent), (), tuple(keys))
-    rest = linearizable.judge(hard, initial, THING, budget)
+    rest = linearizable.judge(hard, initial, THING, budget) if hard else Result(Verdict.VALID)
     decided = (*by_zones, *rest.decided)
     if not anomalies:
         return replace(rest, decided=decided)

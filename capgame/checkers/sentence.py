@@ -9,17 +9,22 @@ Rules:
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any, NamedTuple
 
-from capgame.checkers.verdict import Said
+from capgame import words
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
-from capgame.values.units import exact_seconds, told_apart
-from capgame.words import listed, phrase, say, term
+from capgame.words import term
 
-__all__ = ("Context", "listed", "no_context")  # what others look for here, beside the sentences
+
+class Said(NamedTuple):
+    """A sentence and its last clause, as an anomaly has them."""
+
+    sentence: str
+    because: str = ""
 
 
 def stale(read: Operation, write: Operation, context: Context) -> Said:
@@ -144,8 +149,8 @@ def _finals(write: Operation, finals: Mapping[str, Any]) -> str:
 #
 # Rules:
 # 1. A session is named by its group and number ("eu12"), or as "process 12" where the source knows of no groups.
-# 2. Times are seconds of the shift, with as many decimals as tell those of one sentence apart: they are written
-#    exactly, and `explained` cuts them. Where the source told none, they are places in the order of events.
+# 2. Times are seconds of the shift, with as many decimals as tell those of one sentence apart. Where the source
+#    told none, they are places in the order of events.
 # 3. Registers of ours hold versions ("v57"; v0 is the initial value); what others wrote is said as they wrote it.
 # 4. Nothing is longer than a reader can use: keys, texts and elements are cut in the middle.
 # 5. What the history does not know (that a node had been cut off) comes from the caller's `Context` as a last clause.
@@ -171,8 +176,8 @@ def who(op: Operation) -> str:
 
 
 def instant(op: Operation, at: int) -> str:
-    """A moment of the operation's history: "14.200000 s", or "event 17" where its source told no times."""
-    return exact_seconds(at) if op.timed else say("judge.event", number=at)
+    """A moment of the operation's history: "14.2 s", or "event 17" where its source told no times."""
+    return seconds(at) if op.timed else say("judge.event", number=at)
 
 
 def ended(op: Operation) -> str:
@@ -183,12 +188,19 @@ def ended(op: Operation) -> str:
 
 def from_node(op: Operation) -> str:
     """When it was answered, and who answered it: "at 14.2 s from n3"."""
-    return say("judge.from", when=ended(op), node=op.node) if op.node else ended(op)
+    return _when_and_where("judge.from", op)
 
 
 def by_node(op: Operation) -> str:
     """When it was acknowledged, and by whom: "at 14.2 s by n3"."""
-    return say("judge.by", when=ended(op), node=op.node) if op.node else ended(op)
+    return _when_and_where("judge.by", op)
+
+
+def _when_and_where(id_: str, op: Operation) -> str:
+    if not op.node:
+        return ended(op)
+    node = op.node
+    return or_undated(say(id_, when=ended(op), node=node), lambda: say(id_, when="", node=node).strip())
 
 
 def although(answer: str, proof: str) -> str:
@@ -327,3 +339,103 @@ def history(op: Operation) -> str:
 def first(operations: Sequence[Operation | None]) -> list[Operation]:
     """Those that are there, in order: for the proof of a charge."""
     return [op for op in operations if op is not None]
+
+
+# ── Instants in a sentence. How each is written depends on the others, which are known only when the sentence is whole.
+#
+# So a clause that names one is `Timed`: it can be said again. The judges put their clauses together with `say`,
+# `phrase` and `listed` from here, which keep that; to `+`, `join` and a format it is a text, in tenths.
+
+Spell = Callable[[int], str]
+DECIMALS = 6  # of a second: instants are microseconds
+
+
+class Timed(str):
+    """`again(spell)` has its instants written in another way; `again(None)` is for where its time stands beside it."""
+
+    __slots__ = ("again", "instants")
+    again: Callable[[Spell | None], str]
+    instants: tuple[int, ...]  # those that are still to be told apart
+
+    def __reduce__(self) -> tuple[type[str], tuple[str]]:
+        return str, (str(self),)
+
+
+def _timed(text: str, instants: tuple[int, ...], again: Callable[[Spell | None], str]) -> str:
+    timed = Timed(text)
+    timed.instants, timed.again = instants, again
+    return timed
+
+
+def seconds(at: int) -> str:
+    """An instant of the shift: "14.2 s"."""
+    return _timed(_cut(at), (at,), lambda spell: (spell or _cut)(at))
+
+
+def say(id_: str, /, **named: Any) -> str:
+    said, instants = words.say(id_, **named), _instants(named.values())
+    if instants is None:
+        return said
+    return _timed(said, instants, lambda spell: words.say(id_, **{key: _again(it, spell) for key, it in named.items()}))
+
+
+def phrase(marks: str, *clauses: object) -> str:
+    return _of_clauses(lambda told: words.phrase(marks, *told), clauses)
+
+
+def listed(names: Sequence[str], last: str = "and") -> str:
+    return _of_clauses(partial(words.listed, last=last), names)
+
+
+def _of_clauses(tell: Callable[[Sequence[Any]], str], clauses: Sequence[object]) -> str:
+    said, instants = tell(clauses), _instants(clauses)
+    return (
+        said if instants is None else _timed(said, instants, lambda spell: tell([_again(it, spell) for it in clauses]))
+    )
+
+
+def or_undated(said: str, without: Callable[[], str]) -> str:
+    """A clause that reads otherwise where its time stands beside it."""
+    if not isinstance(said, Timed):
+        return said
+    return _timed(said, said.instants, lambda spell: said.again(spell) if spell else without())
+
+
+def undated(said: str) -> str:
+    """Without the instants at which things were answered, and the others in tenths."""
+    return str(_again(said, None))
+
+
+def told_apart(said: str, beside: str = "") -> str:
+    """The finished sentence: one decimal to each instant, and more where two would read alike: `at 1.93 s`, after
+    `at 1.92 s`. `beside` is the rest of the sentence, where this is a part of one."""
+    if not isinstance(said, Timed):
+        return said
+    instants = {*(_instants((said, beside)) or ())}  # only counted, and asked for all
+    alike = len({*map(_cut, instants)}) < len(instants)
+
+    def fewest(at: int) -> str:
+        others = instants - {at}
+        cuts = (partial(_cut, decimals=decimals) for decimals in range(1, DECIMALS + 1))
+        return next(cut(at) for cut in cuts if cut(at) not in map(cut, others))
+
+    finished = said.again(fewest) if alike else str(said)
+    return _timed(finished, (), lambda spell: finished if spell else said.again(None))
+
+
+def _cut(at: int, decimals: int = 1) -> str:
+    whole, rest = divmod(at, 10**DECIMALS)
+    return f"{whole}.{rest // 10 ** (DECIMALS - decimals):0{decimals}d} s"
+
+
+def _instants(parts: Iterable[object]) -> tuple[int, ...] | None:
+    """None where no part is timed."""
+    found = None
+    for part in parts:
+        if type(part) is Timed:
+            found = (found or ()) + part.instants
+    return found
+
+
+def _again(part: object, spell: Spell | None) -> object:
+    return part.again(spell) if isinstance(part, Timed) else part

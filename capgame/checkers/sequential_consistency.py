@@ -43,9 +43,9 @@ from capgame.checkers._impossible import (
 )
 from capgame.checkers._linearizable import Rounds, unheard
 from capgame.checkers.causal_referee import CausalReferee
-from capgame.checkers.order_search import Search, known
+from capgame.checkers.order_search import Search
 from capgame.checkers.register_referee import outlines
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, by_key, charge, result
+from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, by_key, charge, known, result
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import INITIAL, READ, READS, WRITE
 from capgame.words import later

@@ -41,13 +41,13 @@ from capgame.checkers.model import (
     ObjectType,
     answers,
 )
-from capgame.checkers.sentence import Context, by_node, from_node, named, no_context, spelt, who
+from capgame.checkers.sentence import Context, by_node, from_node, named, no_context, say, spelt, who
 from capgame.checkers.sums import disagreement
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Verdict, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import CART_ADD, READ, REMOVE, VIEW, WRITE
-from capgame.words import later, say
+from capgame.words import later
 
 VIEWS = (VIEW, "read")
 Adds = dict[tuple[str, Element], list[Operation]]  # of each element of each key

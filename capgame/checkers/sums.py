@@ -35,10 +35,10 @@ from typing import Any, NamedTuple, TypeVar
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending, Promotions, usurper
+from capgame.checkers.sentence import say
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, refuted
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
-from capgame.words import say
 
 SURE_MAX = 8  # charges of a key for which it is worth looking whether others would explain the gap
 

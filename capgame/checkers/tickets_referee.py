@@ -50,13 +50,13 @@ from capgame.checkers.model import (
     ObjectType,
     answers,
 )
-from capgame.checkers.sentence import Context, no_context
+from capgame.checkers.sentence import Context, no_context, phrase, say
 from capgame.checkers.set import because, ended, lost, repeated, showing, split
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
-from capgame.words import later, phrase, say
+from capgame.words import later
 
 KINDS = {Wrong.PHANTOM: Kind.PHANTOM_READ, Wrong.MISSING: Kind.STALE_READ, Wrong.BACK: Kind.STALE_READ}
 ENDLESS = sys.maxsize
@@ -159,7 +159,7 @@ class TicketsReferee:
     def _oversold(self, op: Operation, last: Operation | None) -> Anomaly:
         why = say("judge.no-seat", seats=self._limit)
         if last is not None:
-            why += ": " + say("judge.last-seat", who=phrases.who(last), when=phrases.by_node(last))
+            why = phrase("{}: {}", why, say("judge.last-seat", who=phrases.who(last), when=phrases.by_node(last)))
         proof = phrases.first([last])
         return self._say(Kind.OVERSOLD, phrase("{}, {}", _reserved(op), why), op, *proof)
 
@@ -167,7 +167,7 @@ class TicketsReferee:
         stale = ever >= self._limit
         why = say("judge.seats-free", taken=possible, seats=_seats(self._limit))
         if refused is not None:
-            why += phrase(": {}", phrases.then_refused(refused, phrases.act(refused)))
+            why = phrase("{}: {}", why, phrases.then_refused(refused, phrases.act(refused)))
         said = say(
             "judge.was-told",
             who=phrases.who(op),

@@ -10,13 +10,14 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum, StrEnum
-from typing import Any, NamedTuple, Protocol
+from typing import Any, Final, Protocol
 
+from capgame.checkers.sentence import Said, told_apart
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
-from capgame.values.units import told_apart
+from capgame.values.sequential import READS
 from capgame.words import say
 
 
@@ -109,13 +110,6 @@ class Anomaly:
     answer: str = ""  # where its sentence only says that no order explains it: the part that says what was answered
 
 
-class Said(NamedTuple):
-    """A sentence and its last clause, as an anomaly has them."""
-
-    sentence: str
-    because: str = ""
-
-
 def charge(
     kind: Kind | Phenomenon | LogAnomaly,
     said: str | Said,
@@ -124,8 +118,7 @@ def charge(
     at: int | None = None,
     amount: int = 0,
 ) -> Anomaly:
-    """The anomaly of one charged operation; `at` is its end unless something later made it impossible. Exact instants
-    in the sentence are cut."""
+    """The anomaly of one charged operation; `at` is its end unless something later made it impossible."""
     ended = charged.ended if at is None else at
     assert ended is not None
     involved = dict.fromkeys(op.id for op in (charged, *proof))
@@ -227,7 +220,7 @@ def charges(referee: Referee, operations: Iterable[Operation], budget: Budget) -
         if called:
             referee.invoke(op)
         elif anomaly := referee.complete(op):
-            yield anomaly
+            yield replace(anomaly, sentence=str(anomaly.sentence))  # the text alone: there may be a million
 
 
 def judge(referee: KeyReferee, recorded: Recorded, budget: Budget) -> Result:
@@ -295,3 +288,59 @@ def happened(op: Operation) -> bool:
 def refuted(op: Operation) -> bool:
     """Whether a completed update certainly did not take effect; of one that was sent anew, a no is about the last."""
     return op.completion is Completion.FAIL or (bool(op.no) and not op.anew)
+
+
+# ── What a search knows of an operation: its interval, what it asks, and what its answer binds.
+#
+# | completion | becomes |
+# |---|---|
+# | `ok` | required: it took effect between its call and its return, with the answer that was recorded |
+# | `fail` with a truthful no | required: at some moment in between the object had to give that no |
+# | `fail` | nothing: it did not happen, and says nothing |
+# | `info`, or none yet | optional: it took effect at some moment after its call, or never; a read says nothing |
+#
+# A read that returned None says nothing either (an EDN source writes nil where it has forgotten the answer), unless
+# None is what every key began with: then it is an answer like any other.
+
+NEVER: Final = sys.maxsize
+
+
+class Call:
+    """One operation at some moment of the history. Without a return it may have happened or not."""
+
+    __slots__ = ("argument", "called", "f", "id", "key", "no", "pure", "returned")
+
+    def __init__(
+        self, identity: int, called: int, returned: int, f: str, argument: Any, no: str = "", key: str = ""
+    ) -> None:
+        self.id = identity
+        self.called = called
+        self.returned = returned
+        self.f = f
+        self.argument = argument  # of an update; of a read, what it returned
+        self.no = no
+        self.key = key
+        self.pure = f in READS or no != ""  # it changes nothing, whatever the state: a truthful no neither
+
+    def __repr__(self) -> str:
+        end = "" if self.returned == NEVER else self.returned
+        return f"{self.called}-{end} {self.f} {self.argument} {self.no}".strip()
+
+
+def known(operations: Iterable[Operation], initial: Any, now: int = NEVER) -> Iterator[Call]:
+    """The operations as they stood at event `now`, without those that say nothing."""
+    for op in operations:
+        if op.called > now:
+            continue
+        returned = op.returned
+        completion = op.completion if returned is not None and returned <= now else None
+        if completion is Completion.OK:
+            assert returned is not None
+            if op.value is not None or initial is None or op.f not in READS:
+                yield Call(op.id, op.called, returned, op.f, op.value, op.no, op.key)
+        elif completion is Completion.FAIL:
+            assert returned is not None
+            if op.no:
+                yield Call(op.id, op.called, returned, op.f, op.value, op.no, op.key)
+        elif op.f not in READS:
+            yield Call(op.id, op.called, NEVER, op.f, op.value, "", op.key)

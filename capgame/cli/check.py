@@ -18,9 +18,8 @@ from typing import Any, BinaryIO
 from capgame import garbage
 from capgame.checkers.beginning import Beginnings, judged_from
 from capgame.checkers.explain import Explanation, explain, happenings
-from capgame.checkers.model import Begins, able, expect_operations, stats, warnings
-from capgame.checkers.models import MODELS, OF_WORKLOAD, OPERATIONS_MAX, Model, otherwise
-from capgame.checkers.sentence import listed
+from capgame.checkers.model import OPERATIONS_MAX, Begins, able, expect_operations, otherwise, stats, warnings
+from capgame.checkers.models import MODELS, OF_WORKLOAD, Model
 from capgame.checkers.sums import is_number
 from capgame.checkers.verdict import STEPS, Budget, Kind, Result, Verdict
 from capgame.checkers.witness import fewest_charges, with_one_culprit
@@ -36,7 +35,7 @@ from capgame.history.operation import FALSE, TRUE, Literal, Recorded
 from capgame.history.read import DEFAULT, format_named, read
 from capgame.history.source import Source, unpacked
 from capgame.values.units import whole_number
-from capgame.words import later, phrase, say
+from capgame.words import later, listed, phrase, say
 
 STDIN = "-"
 STEPS_MAX = 10**12
@@ -337,7 +336,7 @@ def _ways(options: argparse.Namespace, model: Model | None) -> dict[str, Any]:
     }
 
 
-def _initial(said: Sequence[str]) -> tuple[Any, Beginnings]:
+def _initial(said: Sequence[str]) -> tuple[Any, Beginnings | None]:
     """What all keys begin with, if somebody says so, and what is said of single ones."""
     every: list[Any] = []
     of_keys: dict[str, Any] = {}
@@ -353,11 +352,11 @@ def _initial(said: Sequence[str]) -> tuple[Any, Beginnings]:
     if len(every) > 1:
         raise BadInput(Problem("--initial", said[-1], say("cli.with-another"), say("check.initial-advice")))
     unknown = every == [UNKNOWN]
-    return DEFAULT if unknown or not every else every[0], Beginnings(of_keys, unknown)
+    return DEFAULT if unknown or not every else every[0], Beginnings(of_keys, unknown) if of_keys or unknown else None
 
 
 def _from_the_beginning(
-    model: Model, recorded: Recorded, budget: Budget, beginnings: Beginnings
+    model: Model, recorded: Recorded, budget: Budget, beginnings: Beginnings | None
 ) -> tuple[Recorded, Result]:
     """The history as it was judged, and what came of it."""
     if beginnings:

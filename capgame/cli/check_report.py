@@ -15,9 +15,8 @@ from capgame.checkers.beginning import Beginning
 from capgame.checkers.explain import Explanation, How
 from capgame.checkers.model import Stats, total, warnings
 from capgame.checkers.models import Model
-from capgame.checkers.order_search import NEVER
 from capgame.checkers.picture import Bar, Happening, Slice, describe
-from capgame.checkers.verdict import Anomaly, Result, Verdict
+from capgame.checkers.verdict import NEVER, Anomaly, Result, Verdict
 from capgame.checkers.witness import Witness
 from capgame.draw.canvas import Canvas, Ink, Rect, to_ascii
 from capgame.draw.cells import drawn, pad, width_of

@@ -6,7 +6,6 @@ import argparse
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 
-from capgame.checkers.sentence import listed
 from capgame.cli import check
 from capgame.cli.arguments import Argument, Command, parse
 from capgame.cli.check_report import worst
@@ -19,7 +18,7 @@ from capgame.records.code import is_code
 from capgame.records.verification import Unverified, level_of
 from capgame.report.exports import card, cast, history_page, markdown, size_of
 from capgame.report.film import Camera, Shot, shift_page
-from capgame.words import later, say
+from capgame.words import later, listed, say
 
 FORMS: Mapping[str, Callable[[Shot], str]] = {"html": shift_page, "svg": card, "md": markdown, "cast": cast}
 ARGUMENTS = (

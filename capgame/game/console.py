@@ -14,7 +14,6 @@ from collections.abc import Callable, Container, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from capgame.checkers.sentence import listed
 from capgame.errors import BadInput
 from capgame.game.service import Service
 from capgame.game.setting import Setting, geography, workload_of
@@ -28,7 +27,7 @@ from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
 from capgame.values.units import parse_instant, show_duration, show_seconds
-from capgame.words import ENGLISH, clauses, each, later, reason, say, speaking, term
+from capgame.words import ENGLISH, clauses, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
 #

@@ -13,6 +13,7 @@ from collections import ChainMap, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from capgame.checkers import sentence as judged
 from capgame.errors import BadInput
 from capgame.game.console import Answer, Operator, has_verb, offered
 from capgame.game.judge import Judge, Log
@@ -30,7 +31,7 @@ from capgame.sim.cluster import Auditor, Cluster
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
-from capgame.values.units import canonical, exact_seconds
+from capgame.values.units import canonical
 from capgame.words import joined, phrase, prose, reason, say, term
 
 
@@ -232,7 +233,7 @@ class Session:
             how = _bears_on(active, node, service.cluster.members, leader)
             set_at = self.set_right_at(active, (node,))
             if how and (set_at is None or set_at > at):
-                return say(f"faults.{how}-bears", node=node, leader=leader, at=exact_seconds(active.began))
+                return judged.say(f"faults.{how}-bears", node=node, leader=leader, at=judged.seconds(active.began))
         return ""
 
     def set_right_at(self, active: Active, nodes: Sequence[str]) -> int | None:

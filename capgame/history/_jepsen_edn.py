@@ -21,7 +21,6 @@ from typing import Any, NoReturn
 
 from capgame.errors import Problem, shorten
 from capgame.history.edn import BLANK, CLOSES, STEPS, Reader, StepReader, order, spell
-from capgame.history.json_lines import NEEDED, Clients
 from capgame.history.operation import TRUE, Literal
 from capgame.history.source import (
     ABOUT,
@@ -29,8 +28,10 @@ from capgame.history.source import (
     KNOSSOS,
     MISSING,
     NANOSECONDS,
+    NEEDED,
     REMARK,
     TYPES,
+    Clients,
     Dialect,
     Entry,
     Source,

@@ -7,8 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from capgame.levels.faults_key import moves_for
-from capgame.levels.level import Level
+from capgame.levels.level import Level, moves_for
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 from capgame.words import later, say

@@ -14,8 +14,7 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.acts import REFERENCE
 from capgame.levels.cluster_key import INSIDE
 from capgame.levels.diagnostics import Notes, located, node_at
-from capgame.levels.faults_key import moves_for
-from capgame.levels.level import Level, Play, as_if, night, play_on, rings
+from capgame.levels.level import Level, Play, as_if, moves_for, night, play_on, rings
 from capgame.levels.names import Mapping, Mark, Names, Node, Scalar, Sequence
 from capgame.levels.workload_key import FIRST_PAGE, WorkloadSpec, read_spec
 from capgame.nemesis.cuts import NAME, RESERVED

@@ -216,14 +216,3 @@ def read_cause(text: str, names: Names) -> str:
 def read_if(text: str, names: Names) -> tuple[str, ...]:
     """`dead or slow`."""
     return tuple(read_cause(name.strip(), names) for name in text.split(f" {OR} "))
-
-
-def guarded(move: str) -> tuple[str, str]:
-    """A move of a play without its `if`, and what stood behind that."""
-    text, _, causes = move.partition(f" {IF} ")
-    return text, causes
-
-
-def moves_for(moves: tuple[str, ...], cause: str) -> tuple[str, ...]:
-    """Those that a play makes on a night with this cause."""
-    return tuple(text for text, causes in map(guarded, moves) if not causes or cause in causes.split())

@@ -16,7 +16,7 @@ from capgame.levels.chair_key import Chair, check_chair
 from capgame.levels.cluster_key import Cluster, RateStep, Region
 from capgame.levels.diagnostics import Notes
 from capgame.levels.expect import FUNCTIONS, Expectation
-from capgame.levels.faults_key import RootCause, causes_listed, guarded, moves_for, read_cause, read_fault, read_if
+from capgame.levels.faults_key import IF, RootCause, causes_listed, read_cause, read_fault, read_if
 from capgame.levels.key import TEXT, ConvertedFrom, Key, Spread, ValueType
 from capgame.levels.key import fault as fault_shape
 from capgame.levels.names import Mapping, Names, Node
@@ -547,3 +547,17 @@ class Level:
     def timeout_us(self) -> dict[str, int]:
         """A client gives up after max(1 s, 2 x deadline)."""
         return {f: max(1_000_000, 2 * deadline) for f, deadline in self.deadline_us.items()}
+
+
+# ── Moves of a play that are made only on nights of some causes: `page 1 + 2s restart n1 if dead`.
+
+
+def guarded(move: str) -> tuple[str, str]:
+    """A move of a play without its `if`, and what stood behind that."""
+    text, _, causes = move.partition(f" {IF} ")
+    return text, causes
+
+
+def moves_for(moves: tuple[str, ...], cause: str) -> tuple[str, ...]:
+    """Those that a play makes on a night with this cause."""
+    return tuple(text for text, causes in map(guarded, moves) if not causes or cause in causes.split())

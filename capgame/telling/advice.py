@@ -23,8 +23,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Completion, Operation
 from capgame.levels.acts import REFERENCE
 from capgame.levels.expect import Expectation, Failed
-from capgame.levels.faults_key import moves_for
-from capgame.levels.level import Level, Play, cause_on, decided, night, play_on
+from capgame.levels.level import Level, Play, cause_on, decided, moves_for, night, play_on
 from capgame.moves import parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
@@ -100,6 +99,8 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
 
 def _ran_out(service: Service, impact: Impact) -> str:
     """Whether a copy had nothing left of a stock that is divided, while another kept a part of it to the end."""
+    if not service.setting.strategy.divides:
+        return ""
     left = {name: there for name in service.cluster.copies if (there := spare(service, name)) is not None}
     refused = Counter(op.asked for op in impact.operations if op.asked in left and fate(op) is Fate.REFUSED)
     if 2 * refused.total() <= impact.count:

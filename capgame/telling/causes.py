@@ -253,7 +253,7 @@ def plural(kind: str, count: int) -> str:
 
 
 def _wrong(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
-    first = phrase("{}.", anomalies[0].sentence.rstrip("."))
+    first = phrase("{}.", anomalies[0].sentence)
     return CauseView(
         charged=True,
         mark=WRONG_MARK,
@@ -402,3 +402,10 @@ def _contracts(result: Result) -> str:
 def _amount(amount: float) -> str:
     """A count of a budget: "125.5", "18"."""
     return f"{amount:,.1f}".removesuffix(".0")
+
+
+def worth(result: Result) -> str:
+    """`733 points, ★★`. Stars are for a shift that is over."""
+    if result.outcome is Outcome.PENDING:
+        return say("postmortem.points-so-far", points=say("common.points", count=result.score))
+    return phrase("{}, {}", say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star"))

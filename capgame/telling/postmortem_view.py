@@ -15,11 +15,11 @@ from typing import NamedTuple
 
 from capgame.game.headless import Frontier
 from capgame.game.refusals import Ceiling, Fate
-from capgame.game.result import Half, OneSecond, Outcome, Result, Uptime
+from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.telling.causes import COULD, CauseView, ending, unanswered, wrong_answers
+from capgame.telling.causes import COULD, CauseView, ending, unanswered, worth, wrong_answers
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
@@ -44,13 +44,6 @@ class Summary:
 def told_alone(result: Result) -> Summary:
     """What a result says by itself, where no run can be played again."""
     return Summary(ending(result).sentence, phrase("{}.", worth(result)), "")
-
-
-def worth(result: Result) -> str:
-    """`733 points, ★★`. Stars are for a shift that is over."""
-    if result.outcome is Outcome.PENDING:
-        return say("postmortem.points-so-far", points=say("common.points", count=result.score))
-    return phrase("{}, {}", say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star"))
 
 
 # ── The strategies a player may take again, as the postmortem offers them: `1`, `2`, ...

@@ -11,20 +11,18 @@ Rules:
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
 from capgame.checkers.picture import describe, label, short_label
-from capgame.checkers.sentence import who
+from capgame.checkers.sentence import undated, who
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES, Judge
 from capgame.game.refusals import Cause, Fate, fate
 from capgame.game.result import Result, worst_of
 from capgame.history.operation import Operation
-from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
@@ -32,16 +30,11 @@ from capgame.nemesis.words import FAULTS
 from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
-from capgame.values.units import SECOND_US, show_seconds, told_apart
+from capgame.values.units import SECOND_US, show_seconds
 from capgame.words import joined, listed, phrase, reason, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
-
-
-def in_process(source: str, name: str, result: Result, since: int) -> SequencesView:
-    """In a worker process, which is handed the level as text (`level.source`, `level.path`) and the result."""
-    return sequences(load_text(source, name), result, since)
 
 
 def sequences(level: Level, result: Result, since: int = 0) -> SequencesView:
@@ -126,7 +119,7 @@ class Teller:
         """What somebody asked, and what came of it: of a wrong answer in the judge's own words."""
         charges = self._service.judge.charges if wrong else ()
         judged = [c.anomaly for c in charges if c.anomaly.operations[:1] == (op.id,) and c.anomaly.kind not in GONE]
-        sentence = phrase("{}.", _plain(judged[0].sentence if judged else describe(op, self._versions)).rstrip("."))
+        sentence = phrase("{}.", undated(judged[0].sentence if judged else describe(op, self._versions)))
         spread = self._spread(op, asked_after(op, ops)) if op.f in TELLS else ""
         at = op.at if op.ended is None else op.ended
         touched = (who(op), op.node or op.asked or "")
@@ -207,14 +200,6 @@ class Teller:
 
 def _length(us: int) -> str:
     return f"{us // 1000} ms" if us < SECOND_US else show_seconds(us)
-
-
-def _plain(said: str) -> str:
-    """Without the instants that stand beside it, and the others in tenths."""
-    instant = re.escape(say("judge.at", instant="0")).replace("0", r"[\d.]+ s")
-    han = r"[\u4e00-\u9fff]"
-    closed = rf"{instant}(?={han})| ?{instant}(?!{han})"  # a blank stays between a name and Chinese letters
-    return re.sub(r"(\d\.\d)\d* s\b", r"\1 s", re.sub(closed, "", told_apart(said)))
 
 
 # ── The steps of some operations as a sequence diagram, with what happened beside them.

@@ -6,7 +6,6 @@ Rules:
    Decimals pass through `Decimal`; what does not come out whole is refused, never rounded.
 3. What `show_…` writes, `parse_…` reads back to the same integer.
 4. Instants are shown cut off, not rounded, so that a clock never runs ahead of what has happened.
-5. A sentence that names several instants is written with `exact_seconds` and finished by `told_apart`.
 
 `thing` is the name under which a refusal speaks of the value: a key, an option, a knob.
 """
@@ -42,8 +41,6 @@ _DURATION = re.compile(rf"(?:{_NUMBER}(?:ms|us|h|m|s))+")
 _RATE = re.compile(rf"({_NUMBER})/s")
 _SHARE = re.compile(rf"({_NUMBER})%")
 _BARE = re.compile(_NUMBER)
-_MARK = "\x1f"  # before an exact instant: a value that a customer wrote may look like one
-_EXACT = re.compile(rf"{_MARK}([0-9]+\.[0-9]{{6}}) s")
 _COLONS = re.compile(r"(?:([0-9]{1,4}):)?([0-9]{1,4}):([0-9]{1,2}(?:\.[0-9]{1,6})?)")
 _WORDY = re.compile(
     rf"({_NUMBER})\s*(hours?|hrs?|minutes?|mins?|seconds?|secs?|millis(?:econds?)?|msecs?|h|m|s|ms|us)", re.IGNORECASE
@@ -132,25 +129,6 @@ def seconds(us: int) -> str:
     """The same under a heading that has the unit: `14.2`."""
     tenths = us // TENTH_US
     return f"{tenths // 10}.{tenths % 10}"
-
-
-def exact_seconds(us: int) -> str:
-    """An instant in a sentence that is still to be finished: `14.200000 s`, and a mark that it is one."""
-    return f"{_MARK}{us // SECOND_US}.{us % SECOND_US:06d} s"
-
-
-def told_apart(said: str, beside: str = "") -> str:
-    """The sentence with one decimal to each exact instant, and more where two would read alike: `at 1.93 s`, after
-    `at 1.92 s`. `beside` is the rest of the sentence, where this is a part of one."""
-    exact = _EXACT.findall(f"{said} {beside}")
-
-    def fewest(found: re.Match[str]) -> str:
-        instant = found[1]
-        cuts = (instant[:length] for length in range(len(instant) - 5, len(instant)))
-        others = [other for other in exact if other != instant]
-        return next((cut for cut in cuts if not any(other.startswith(cut) for other in others)), instant) + " s"
-
-    return _EXACT.sub(fewest, said)
 
 
 def clock(us: int, *, tenths: bool = True) -> str:

@@ -6,7 +6,7 @@ from quotes import quote
 from recording import Recording
 
 from capgame.checkers import _key_values as append_kv
-from capgame.checkers import cas_register
+from capgame.checkers import register_referee
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
 from capgame.history.operation import Completion, Operation, Recorded
@@ -32,7 +32,7 @@ def op(number, f, value, called, returned, completion=Completion.OK, no="", key=
 
 
 def judged(*operations, initial=0):
-    return cas_register.check(Recorded(operations, initial), Budget())
+    return register_referee.check(Recorded(operations, initial), Budget())
 
 
 def got(*operations, initial=""):

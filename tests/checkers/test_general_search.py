@@ -10,11 +10,11 @@ import random_cas
 from many import seeds
 from quotes import Heard, quote
 
-from capgame.checkers import cas_register
+from capgame.checkers import cas_register, register_referee
 from capgame.checkers import register_referee as register_search
 from capgame.checkers.cas_register import CasRegisterReferee
-from capgame.checkers.order_search import ILLEGAL, NEVER, Call, Search, known
-from capgame.checkers.verdict import Budget, Verdict
+from capgame.checkers.order_search import ILLEGAL, Search
+from capgame.checkers.verdict import NEVER, Budget, Call, Verdict, known
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import READS, Bank, Cart, Register, Tickets
 from capgame.values.sequential import Counter as CounterObject
@@ -65,7 +65,7 @@ def test_registers_with_cas_are_judged_as_by_trying_every_order(numbers):
         operations = random_cas.run(seed, Nobody()).history.operations
         legal = every_order(list(known(operations, 0)), register_search.step, 0)
         found[legal] += 1
-        assert cas_register.check(Recorded(operations), Budget()).verdict is verdict_of(legal), seed
+        assert register_referee.check(Recorded(operations), Budget()).verdict is verdict_of(legal), seed
     assert min(found.values()) >= len(numbers) // 8, found
 
 
@@ -165,7 +165,7 @@ def test_live_and_afterwards_the_same_answers_of_a_cas_register_are_charged(cut_
     for seed in numbers:
         referee = CasRegisterReferee()
         store = random_cas.run(seed, referee, length=(3, 16))
-        found = cas_register.check(Recorded(store.history.operations), Budget())
+        found = register_referee.check(Recorded(store.history.operations), Budget())
         assert [it.operations[0] for it in found.anomalies] == [it.operations[0] for it in store.charged], seed
         assert found.verdict is verdict_of(not store.charged)
         assert not referee.unjudged
@@ -192,14 +192,14 @@ def hard(key, first, at, size=16):
 
 def test_what_the_budget_does_not_reach_is_unknown_and_says_which_keys():
     easy = [operation(1, "cas", (0, 1), 0, 1, "easy"), operation(2, "read", 1, 2, 3, "easy")]
-    result = cas_register.check(Recorded([*hard("hard", 10, 10), *easy]), Budget(steps=3_000))
+    result = register_referee.check(Recorded([*hard("hard", 10, 10), *easy]), Budget(steps=3_000))
     assert (result.verdict, result.anomalies) == (Verdict.UNKNOWN, ())
     assert (result.decided, result.undecided) == (("easy",), ("hard",))
     assert result.why == "the step budget ran out, leaving 1 of 2 keys undecided"
 
 
 def test_memory_is_a_budget_too():
-    result = cas_register.check(Recorded(hard("hard", 10, 10)), Budget(memory=500))
+    result = register_referee.check(Recorded(hard("hard", 10, 10)), Budget(memory=500))
     assert (result.verdict, result.undecided) == (Verdict.UNKNOWN, ("hard",))
     assert Heard(result.why).startswith(quote("checkers.memory-spent"))
 
@@ -207,7 +207,7 @@ def test_memory_is_a_budget_too():
 def test_an_illegal_key_is_found_however_hard_the_keys_before_it_are():
     """Keys take turns: in the order of the file the first one alone would have spent all steps."""
     wrong = [operation(1, "cas", (0, 1), 0, 1, "wrong"), operation(2, "read", 0, 2, 3, "wrong")]
-    result = cas_register.check(Recorded([*hard("hard", 10, 10), *wrong]), Budget(steps=30_000))
+    result = register_referee.check(Recorded([*hard("hard", 10, 10), *wrong]), Budget(steps=30_000))
     assert (result.verdict, result.undecided) == (Verdict.INVALID, ("hard",))
     assert [it.operations for it in result.anomalies] == [(2, 1)]
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from recording import Recording
 
-from capgame.checkers.models import MODELS, otherwise
+from capgame.checkers.model import otherwise
+from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
 
 

@@ -8,7 +8,8 @@ from collections.abc import Callable
 import pytest
 from quotes import Heard, is_not, quote, refusal
 
-from capgame.checkers.models import MODELS, otherwise
+from capgame.checkers.model import otherwise
+from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
 from capgame.history.operation import Recorded
 from capgame.history.read import read
