@@ -91,6 +91,7 @@ class Violation:
     sentence: str
     at: int
     operation: int = 0
+    raised: str = ""  # of a crash: what, without by whom and when
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,9 +144,11 @@ def judged_by(model: str, workload: type[Workload]) -> str:
 def crashed(error: Exception, at: int) -> Violation:
     """A crash in one line: what was raised, and where."""
     if isinstance(error, CapgameError):
-        return Violation(CRASH, str(error), at)
+        return Violation(CRASH, str(error), at, raised=repr(error.__cause__ or error))
     place = traceback.extract_tb(error.__traceback__)[-1]
-    return Violation(CRASH, f"{type(error).__name__} {error} at {place.name}, line {place.lineno}", at)
+    return Violation(
+        CRASH, f"{type(error).__name__} {error} at {place.name}, line {place.lineno}", at, raised=repr(error)
+    )
 
 
 # ── The puzzle.

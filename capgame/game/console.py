@@ -105,9 +105,9 @@ def in_fog(setting: Setting) -> bool:
     return setting.level.cluster.fog
 
 
-def check_move(setting: Setting, move: Move) -> None:
-    """Whether the level has this move at all. Raises BadInput."""
-    check(move, board(setting))
+def check_move(setting: Setting, move: Move, names: Board | None = None) -> None:
+    """Whether the level has this move at all; `names` is its `board`, for whoever has that. Raises BadInput."""
+    check(move, names or board(setting))
     if move.verb == "tune":
         name, text = move.args
         part = next(part for part in setting.parts if name.startswith(part.begins))
@@ -466,12 +466,15 @@ class Operator:
     records: list[Record] = field(default_factory=list)
     _accepted: list[Record] = field(default_factory=list)  # the last ones: all that are under way are among them
     _timeline: Timeline = field(init=False)
+    _names: Board = field(init=False)
+    _opens: int = field(init=False)
 
     def __post_init__(self) -> None:
         rules = self.setting.level.moves
         self.attention = Attention.full(rules.budget, rules.refill_us)
         self.effects = Effects(self.services, self.nemesis)
         self._timeline = self.services[0].timeline
+        self._names, self._opens = board(self.setting), opens(self.setting.level)
 
     def done_at(self, verb: str, nodes: Container[str], since: int) -> int | None:
         """When a verb first took effect at one of some machines, from an instant on."""
@@ -484,7 +487,7 @@ class Operator:
         if now >= self.setting.level.duration_us:
             return Answer(False, say("game.shift-over"))
         try:
-            check_move(self.setting, move)
+            check_move(self.setting, move, self._names)
         except BadInput as bad:
             return Answer(False, str(bad))
         why = self._refusal(move, now)
@@ -518,8 +521,7 @@ class Operator:
 
     def too_soon(self, now: int) -> str:
         """Why nobody takes a move yet. No instant is told: it would give away when the pager rings."""
-        rung = now >= opens(self.setting.level)
-        return "" if rung else TOO_SOON
+        return "" if now >= self._opens else TOO_SOON
 
     def _senseless(self, move: Move) -> str:
         """What a level's names allow, and nothing could come of."""

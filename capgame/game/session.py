@@ -23,7 +23,7 @@ from capgame.game.setting import Setting
 from capgame.levels.level import PageCall, pages
 from capgame.moves import Board, parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
-from capgame.nemesis.script import Active, Nemesis
+from capgame.nemesis.script import Active, Nemesis, Turn
 from capgame.nemesis.sentences import plainly, sentence
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
@@ -250,13 +250,13 @@ class Session:
         geography = self.cluster.geography
         return geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
 
-    def _hear_nemesis(self, text: str) -> None:
+    def _hear_nemesis(self, turn: Turn, fault: str) -> None:
         for service in self.services:
-            service.judge.history.note("nemesis", self.now, text)
-        if text.startswith("ends"):
-            self.log.say(self.now, "info", say("console.fault-over", fault=text.removeprefix("ends ")))
-        elif text.startswith("refused"):
-            self.log.say(self.now, "info", say("console.fault-failed", fault=text.removeprefix("refused ")))
+            service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
+        if turn != "begins":
+            self.log.say(
+                self.now, "info", say("console.fault-over" if turn == "ends" else "console.fault-failed", fault=fault)
+            )
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:

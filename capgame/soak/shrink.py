@@ -19,7 +19,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TypeVar
 
-from capgame.chair.puzzle import CRASH, Violation
+from capgame.chair.puzzle import Violation
 from capgame.errors import BadInput
 from capgame.levels.level import Level, RateStep, Region
 from capgame.nemesis.cuts import parse_cut, parse_link, parse_machines
@@ -134,12 +134,7 @@ def _with_faults(case: Level, faults: Sequence[Fault]) -> Level:
 
 def _same(one: Violation, other: Violation) -> bool:
     """Of one kind; two crashes also raise the same, wherever they do."""
-    return one.kind == other.kind and (one.kind != CRASH or _raised(one) == _raised(other))
-
-
-def _raised(crash: Violation) -> str:
-    """What a crash's sentence says between who raised it and when."""
-    return crash.sentence.partition(": ")[2].partition(" — ")[0]
+    return one.kind == other.kind and one.raised == other.raised
 
 
 # ── What the shrinker tries: each a function from a case to a simpler one.

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
+from operator import is_
 
 from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
@@ -54,7 +55,7 @@ from capgame.telling.shift_view import (
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
-from capgame.words import joined, listed, prose, say, term
+from capgame.words import joined, listed, prose, say, spoken, term
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -190,7 +191,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         log=_pager(session, veil, stands.at),
         seconds=_seconds(session)[: stands.at // SECOND_US + 1],
         faults=faults_of(session, veil.shows),
-        moves=tuple(MoveMark(r.at, r.move.text, r.done) for r in session.operator.records if r.done or r.pending),
+        moves=_moves(session),
         verbs=_verbs(session, nodes),
         knobs=_knobs(session),
         products=products(session, stands.tallies),
@@ -205,6 +206,41 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
 def later(seen: ShiftView, session: Session) -> ShiftView:
     """The same view a frame on: only the time and the messages are new."""
     return replace(seen, now=session.now, flights=_flights(session, Veil(session)))
+
+
+class Viewer:
+    """Looks at a run again and again. While it stands, all but the console is as it was: a key needs no new look at
+    every node."""
+
+    def __init__(self) -> None:
+        self._seen: ShiftView | None = None
+        self._of: tuple[object, ...] = ()  # the session, its level, and what was projected of it
+        self._stood: tuple[object, ...] = ()
+        self._told_at = 0  # as of when the budgets are told
+
+    def view(self, session: Session, projected: Projected) -> ShiftView:
+        stands = session.now, session.timeline.events, len(session.log.lines), session.over, session.shown, spoken()
+        seen = self._seen if stands == self._stood else None
+        # Of two leaders one may have been silenced just now: no other order bears on the headline before it is done.
+        if (
+            seen is not None
+            and all(map(is_, self._of, (session, session.level, projected(self._told_at))))
+            and sum(node.leads for node in seen.nodes) < 2
+        ):
+            return replace(
+                seen, attention=_attention(session), moves=_moves(session), verbs=_verbs(session, seen.nodes)
+            )
+
+        def noted(at: int) -> Projection | None:
+            self._told_at, self._of = at, (session, session.level, found := projected(at))
+            return found
+
+        self._seen, self._stood = view(session, noted), stands
+        return self._seen
+
+
+def _moves(session: Session) -> tuple[MoveMark, ...]:
+    return tuple(MoveMark(r.at, r.move.text, r.done) for r in session.operator.records if r.done or r.pending)
 
 
 def _broken(session: Session, tallies: Sequence[Tally]) -> str:

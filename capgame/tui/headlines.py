@@ -13,8 +13,8 @@ from capgame.draw.panels import HOLD_NOTHING
 from capgame.game.session import Session
 from capgame.moments.past import Race
 from capgame.moves import HOME, VERBS, Argument, Move
+from capgame.telling.scene import Viewer
 from capgame.telling.scene import later as moved_on
-from capgame.telling.scene import view
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion
 from capgame.tui.background import Projector
 from capgame.tui.clock import LiveRun
@@ -190,7 +190,7 @@ class LiveView:
     def __init__(self, projector: Projector, session: Session, *, watched: bool, new: Container[str] = ()) -> None:
         self._projector, self._watched, self._new = projector, watched, new
         self._exact = self.answered = False
-        self.race = Race()
+        self.race, self._viewer = Race(), Viewer()
         self._waited_us = 0  # for the answer about a clock that stands
         self._before_a_move = False
         self.view: ShiftView = self._whole(session)
@@ -228,7 +228,7 @@ class LiveView:
             self.race.note(self.view, tuple((r.at, r.move) for r in session.operator.records if r.done or r.pending))
 
     def _whole(self, session: Session) -> ShiftView:
-        seen = view(session, lambda at: self._projector.known(session, at))
+        seen = self._viewer.view(session, lambda at: self._projector.known(session, at))
         if not self._watched:
             verbs = tuple(verb._replace(new=verb.verb in self._new) for verb in seen.verbs)
             turned = [knob.name for knob in seen.knobs if knob.live]

@@ -204,7 +204,7 @@ class Orders:
         """Time goes by: a move that came to nothing is news, and an answer has been read by now."""
         self._asked_us += real_us
         session = self._attempt.live.session
-        is_time = self.console.note == TOO_SOON and not session.operator.too_soon(session.now)
+        is_time = self.console.note is TOO_SOON and not session.operator.too_soon(session.now)
         if is_time or (self._stands and self._attempt.live.running):
             self.say("")
             self._changed()
