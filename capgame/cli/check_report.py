@@ -87,7 +87,7 @@ def page(
 
 def _table(rates: Stats) -> list[str]:
     """How the operations of each kind ended."""
-    rows = [say("check.heads").split(",")]
+    rows = [[say(f"check.column-{name}") for name in ("operation", "ok", "failed", "unsure")]]
     rows += [[drawn(shorten(f, NAME_MAX)), *(f"{count:,}" for count in it)] for f, it in rates.items()]
     name, *widths = [max(map(width_of, column)) for column in zip(*rows, strict=True)]
     return ["  ".join([f"  {pad(f, name)}", *map(_right, counts, widths)]) for f, *counts in rows]
@@ -186,8 +186,8 @@ def _role(op: Operation, found: Witness) -> str:
 
 def _line(operations: Sequence[int], recorded: Recorded) -> str:
     """Where the first of them stands in the file."""
-    where = recorded.where(operations[0]) if operations else ""
-    return say("check.line", line=where.rpartition(":")[2]) if where else ""
+    known = operations and recorded.where(operations[0])
+    return say("check.line", line=recorded.lines[operations[0] - 1]) if known else ""
 
 
 def _few(lines: list[str]) -> list[str]:

@@ -12,14 +12,14 @@ from dataclasses import dataclass, field, fields, is_dataclass, replace
 from decimal import ROUND_FLOOR, ROUND_HALF_EVEN, Context, Decimal, DivisionByZero, InvalidOperation, Overflow
 from enum import Enum, StrEnum
 from functools import cache, lru_cache
-from itertools import accumulate
-from typing import Any, TypeAlias, TypeVar, cast, get_args, get_origin, get_type_hints
+from itertools import accumulate, zip_longest
+from typing import Any, NamedTuple, TypeAlias, TypeVar, cast, get_args, get_origin, get_type_hints
 
 from capgame.checkers.verdict import Kind
 from capgame.game.refusals import Cause
 from capgame.levels.level import ScoreRules
 from capgame.moves import MoveFate
-from capgame.values.units import SECOND_US, show_duration, show_tenths
+from capgame.values.units import SECOND_US, canonical, show_duration, show_tenths
 
 # ── The score: the harmonic mean of truth and uptime, both in budgets one can count.
 #
@@ -401,6 +401,18 @@ class Result:
         return tuple(move for move in self.moves if move.done)
 
     @property
+    def halves(self) -> dict[str, Half]:
+        return {"uptime": self.uptime, "truth": self.truth}
+
+    @property
+    def by_kind(self) -> dict[str, list[WrongAnswer]]:
+        """The wrong answers; kinds in the order in which they first came."""
+        kinds: dict[str, list[WrongAnswer]] = {}
+        for anomaly in self.anomalies:
+            kinds.setdefault(anomaly.kind, []).append(anomaly)
+        return kinds
+
+    @property
     def stopped_us(self) -> int | None:
         """Where it was stopped before its end."""
         return round(self.virtual_s * SECOND_US) if self.outcome == Outcome.PENDING else None
@@ -466,3 +478,68 @@ def _read(hint: Any, found: Any) -> Any:
 def _hints(kind: Any) -> dict[str, Any]:
     hints = get_type_hints(kind)
     return {field.name: hints[field.name] for field in fields(kind)}
+
+
+# ── Two runs side by side: where they part, and what one has gained by it. Whoever compares runs asks here.
+
+
+def parting(one: Sequence[object], other: Sequence[object]) -> int | None:
+    """The first place at which two runs have other digests or moves, or one has none; None if there is no such."""
+    pairs = enumerate(zip_longest(one, other))
+    return next((place for place, (mine, theirs) in pairs if mine != theirs), None)
+
+
+def parted_by_moves(one: Sequence[tuple[int, object]], other: Sequence[tuple[int, object]], until: int) -> int:
+    """Nothing but a move, each with its instant, can set two runs of one night and one plan apart; `until` where none
+    has."""
+    place = parting(one, other)
+    return until if place is None else min(moves[place][0] for moves in (one, other) if place < len(moves))
+
+
+class Compared(NamedTuple):
+    """All differences are the new run's less the old one's."""
+
+    old: Result
+    new: Result
+
+    @property
+    def apart(self) -> tuple[str, ...]:
+        """What they began with that differs, so that no move need have parted them. What says most comes first."""
+        old, new = self
+        differs = {
+            "level": old.level != new.level,
+            "night": canonical(old.seed) != canonical(new.seed),
+            "strategy": old.offer != new.offer,
+            "knobs": old.knobs != new.knobs,
+        }
+        return tuple(name for name, it_does in differs.items() if it_does)
+
+    @property
+    def one_plan(self) -> bool:
+        return not {"strategy", "knobs"}.intersection(self.apart)
+
+    @property
+    def second(self) -> int | None:
+        """In which they part, from 1: a digest covers the run from its start. None where nothing differs."""
+        if self.old.digest == self.new.digest:
+            return None
+        place = parting(self.old.digests, self.new.digests)
+        return 1 + (len(self.new.digests) if place is None else place)
+
+    @property
+    def parted_us(self) -> int:
+        """Up to when two runs of one night are the same."""
+        old, new = ([(move.at_us, move) for move in run.moves] for run in self)
+        return parted_by_moves(old, new, self.new.timeline[-1].second * SECOND_US) if self.one_plan else 0
+
+    @property
+    def served(self) -> int:
+        return self.new.uptime.in_time - self.old.uptime.in_time
+
+    @property
+    def wrong(self) -> int:
+        return len(self.new.anomalies) - len(self.old.anomalies)
+
+    @property
+    def points(self) -> int:
+        return self.new.score - self.old.score

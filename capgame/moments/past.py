@@ -7,12 +7,11 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from enum import Enum
 from functools import partial
-from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, knobs_of, script_of
-from capgame.game.result import LOST_SCORE_MOST, Result, budgets_spent
+from capgame.game.result import LOST_SCORE_MOST, Result, budgets_spent, parted_by_moves
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import Setting, choose
@@ -180,7 +179,7 @@ class Race:
         noted of it then was of an instant before."""
         if not self._rival or now > self._rival[-1].at + APART_US:
             return None
-        if self._theirs is not None and self.course and now <= _parted(self._theirs, self._moves or (), now):
+        if self._theirs is not None and self.course and now <= parted_by_moves(self._theirs, self._moves or (), now):
             return Rival(self.name, self.course[-1])
         return Rival(self.name, _between(self._rival, now))
 
@@ -193,12 +192,6 @@ def _between(course: Sequence[Sample], now: int) -> Sample:
         return before
     share = (now - before.at) / (after.at - before.at)
     return Sample(*(round(one + (other - one) * share) for one, other in zip(before, after, strict=True)))
-
-
-def _parted(old: Moves, new: Moves, now: int) -> int:
-    """Nothing but a move can set two runs of one night and one plan apart; `now` where none has."""
-    apart = next(((one, other) for one, other in zip_longest(old, new) if one != other), ())
-    return min((move[0] for move in apart if move is not None), default=now)
 
 
 def course_of(result: Result) -> list[Sample]:

@@ -28,7 +28,7 @@ from capgame import garbage
 from capgame.chair import puzzle as defence
 from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, plain, shorten
 from capgame.game.headless import Hook, ignore
-from capgame.game.result import RULES, MoveMade, Outcome, Result
+from capgame.game.result import RULES, MoveMade, Outcome, Result, parting
 from capgame.levels.catalogue import find_edition, is_earlier, load_text
 from capgame.levels.level import Level
 from capgame.pool import Lost, Pool, in_order
@@ -259,12 +259,12 @@ def _moves_apart(claimed: tuple[str, ...], made: Sequence[MoveMade]) -> Iterator
 
 
 def _parted(claimed: tuple[str, ...], digests: tuple[str, ...]) -> str | None:
-    for second, (one, other) in enumerate(zip(claimed, digests, strict=False), 1):
-        if one != other:
-            return say("records.second-differs", second=second, one=one, other=other)
-    if len(claimed) != len(digests):
-        return say("records.seconds-differ", claimed=len(claimed), found=len(digests))
-    return None
+    place = parting(claimed, digests)
+    if place is None:
+        return None
+    if place < min(len(claimed), len(digests)):
+        return say("records.second-differs", second=place + 1, one=claimed[place], other=digests[place])
+    return say("records.seconds-differ", claimed=len(claimed), found=len(digests))
 
 
 # ── Recordings that nobody here can verify, and are no forgeries: what they say of themselves.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import accumulate
+from itertools import accumulate, starmap
 from typing import Any
 
 from capgame.checkers.explain import happenings
@@ -27,7 +27,6 @@ from capgame.report.html import escaped
 from capgame.report.html import page as html_page
 from capgame.report.text import COULD, page, percent
 from capgame.telling.causes import impacts
-from capgame.telling.postmortem_view import Summary
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US, WHOLE_PPM, clock
@@ -43,7 +42,7 @@ def markdown(shot: Shot) -> str:
         ["# " + say("pages.incident", title=text(prose(level.title)))],
         [text(" ".join(prose(level.story).split()))],
         _came(result, level.id),
-        [_head("pages.summary"), "", *_summary(shot.summary)],
+        [_head("pages.summary"), "", *(f"- **{head}:** {text(line)}" for head, line in shot.summary.headed)],
         [_head("pages.impact"), "", *_budgets(result), "", *_impact(shot)],
         [_head("pages.timeline"), "", *_timeline(shot)],
         [_head("pages.causes"), "", *_causes(result)],
@@ -60,11 +59,6 @@ def text(words: str) -> str:
 
 def _head(sentence: str) -> str:
     return f"## {say(sentence)}"
-
-
-def _summary(lines: Summary) -> Iterator[str]:
-    told = ((say("pages.happened"), lines.happened), (say("pages.cost"), lines.cost), (say("pages.to-try"), lines.next))
-    return (f"- **{head}:** {text(line)}" for head, line in told if line)
 
 
 def _items(lines: Iterable[str]) -> Iterator[str]:
@@ -91,7 +85,7 @@ def _budgets(result: Result) -> list[str]:
         return _row(say(f"cli.head-{name}"), percent(half.slo), percent(half.value), spent, ended)
 
     head = _row("", say("pages.head-promised"), say("pages.came-to"), say("pages.budget-spent"), "")
-    return [head, "|---|---:|---:|---:|---|", row("uptime", result.uptime), row("truth", result.truth)]
+    return [head, "|---|---:|---:|---:|---|", *starmap(row, result.halves.items())]
 
 
 def _impact(shot: Shot) -> Iterable[str]:
@@ -135,9 +129,9 @@ def _causes(result: Result) -> Iterable[str]:
 
 def _wrong(result: Result) -> Iterable[str]:
     """The first of each kind."""
-    first = {str(it.kind): it for it in reversed(result.anomalies)}
+    kinds = result.by_kind
     told = [
-        say("pages.first-wrong", count=count, sentence=first[kind].sentence, kind=kind)
+        say("pages.first-wrong", count=count, sentence=kinds[kind][0].sentence, kind=kind)
         for kind, count in result.counts.items()
     ]
     return _items(told) if told else [say("pages.none-wrong")]

@@ -8,6 +8,7 @@ kinds is told of as many as there is room for.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import starmap
 
 from capgame.checkers.verdict import Budget
 from capgame.draw.cells import fold, hang, pad
@@ -15,7 +16,7 @@ from capgame.errors import plain
 from capgame.game.headless import Run, rerun_of
 from capgame.game.judge import Judge
 from capgame.game.refusals import Cause, Ceiling
-from capgame.game.result import Half, MoveMade, Outcome, Result, WrongAnswer
+from capgame.game.result import Half, MoveMade, Outcome, Result
 from capgame.history.operation import Recorded
 from capgame.levels.level import Level
 from capgame.records.sharing import ENDINGS
@@ -83,14 +84,13 @@ def _products(result: Result) -> list[str]:
 
 
 def _first(lines: Summary) -> list[str]:
-    told = ((say("pages.happened"), lines.happened), (say("pages.cost"), lines.cost), (say("pages.to-try"), lines.next))
-    return [line for head, text in told if text for line in _item(pad(head, 15), text, lines=9)]
+    return [line for head, text in lines.headed for line in _item(pad(head, 15), text, lines=9)]
 
 
 def _budgets(result: Result) -> list[str]:
     widths = {"is": 9, "promised": 10, "spent": 10, "budget": 11, "points": 8}
     head = " " * 8 + "".join(pad(say(f"pages.head-{name}"), width, str.rjust) for name, width in widths.items())
-    return [head, *(_budget("uptime", result.uptime), _budget("truth", result.truth))]
+    return [head, *starmap(_budget, result.halves.items())]
 
 
 def _budget(name: str, budget: Half) -> str:
@@ -129,17 +129,10 @@ def _wrongs(result: Result, fewest: str, most: int) -> list[str]:
     if not anomalies:
         return []
     lines = [say("pages.wrong", count=len(anomalies))]
-    for anomaly in _first_of_each_kind(anomalies)[:most]:
+    for anomaly, *_ in list(result.by_kind.values())[:most]:
         lines += _item(f"{result.counts[anomaly.kind]:>6,}  ", phrase("{}: {}", anomaly.kind, anomaly.sentence))
     lines += _more(len(result.counts) - most, "pages.more-kinds")
     return [*lines, *_item(f"{'':8}", fewest)] if fewest else lines
-
-
-def _first_of_each_kind(anomalies: Iterable[WrongAnswer]) -> list[WrongAnswer]:
-    first: dict[str, WrongAnswer] = {}
-    for anomaly in anomalies:
-        first.setdefault(anomaly.kind, anomaly)
-    return list(first.values())
 
 
 def _moves(result: Result) -> list[str]:

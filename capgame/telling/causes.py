@@ -211,10 +211,7 @@ class CauseView:
 
 def wrong_answers(result: Result) -> tuple[CauseView, ...]:
     """The anomalies by kind, the dearest kind first."""
-    kinds: dict[str, list[WrongAnswer]] = {}
-    for anomaly in result.anomalies:
-        kinds.setdefault(anomaly.kind, []).append(anomaly)
-    groups = sorted(kinds.items(), key=lambda kind: (-_price(kind[1]), kind[1][0].at_us, kind[0]))
+    groups = sorted(result.by_kind.items(), key=lambda kind: (-_price(kind[1]), kind[1][0].at_us, kind[0]))
     lost = shared(1000 - result.truth.points, [_price(anomalies) for _, anomalies in groups])
     return tuple(_wrong(kind, found, points) for (kind, found), points in zip(groups, lost, strict=True))
 

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, Run
-from capgame.game.result import MoveMade, Result
+from capgame.game.result import Compared, MoveMade, Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
-from capgame.values.units import SECOND_US, canonical, clock
+from capgame.values.units import SECOND_US, clock
 from capgame.words import clauses, joined, phrase, prose, say
 
 
@@ -30,33 +30,27 @@ class BothView(NamedTuple):
 
 
 def both_view(old: Result, new: Result, level: Level, name: str) -> BothView:
-    """Nothing but their moves can set two runs of one night and one plan apart."""
-    apart = [move.at_us for one, other in ((old, new), (new, old)) for move in one.moves if move not in other.moves]
-    parted = min(apart, default=new.timeline[-1].second * SECOND_US) if _is_alike(old, new) else 0
+    runs = Compared(old, new)
     before, after = (postmortem_view(run, level, None, None) for run in (old, new))
-    return BothView(before, after, parted, _changed(old, new, parted, name), name)
+    return BothView(before, after, runs.parted_us, _changed(runs, name), name)
 
 
-def _changed(old: Result, new: Result, parted: int, name: str) -> tuple[str, ...]:
-    served, wrong = new.uptime.in_time - old.uptime.in_time, len(new.anomalies) - len(old.anomalies)
+def _changed(runs: Compared, name: str) -> tuple[str, ...]:
+    (old, new), parted = runs, runs.parted_us
     moves = say("comparison.moves", old=_moves(old, parted), name=name, new=_moves(new, parted))
-    if _is_alike(old, new):
+    if runs.one_plan:
         begins = say("comparison.alike-until", at=clock(parted, tenths=False), moves=moves)
     else:
         begins = say("comparison.other-plan", old=_plan(old, new), name=name, new=_plan(new, old), moves=moves)
     return (
         begins,
-        phrase("{}, {}.", _more(served, *SERVED), _more(wrong, *WRONG)),
-        say("comparison.points", gain=new.score - old.score, old=old.score, new=new.score),
+        phrase("{}, {}.", _more(runs.served, *SERVED), _more(runs.wrong, *WRONG)),
+        say("comparison.points", gain=runs.points, old=old.score, new=new.score),
     )
 
 
 SERVED = "comparison.more-served", "comparison.as-many-served", "comparison.fewer-served"
 WRONG = "comparison.more-wrong", "comparison.as-many-wrong", "comparison.fewer-wrong"
-
-
-def _is_alike(old: Result, new: Result) -> bool:
-    return (old.offer, old.knobs) == (new.offer, new.knobs)
 
 
 def _plan(run: Result, other: Result) -> str:
@@ -113,29 +107,12 @@ class Diff:
 
 
 def diff(one: Result, other: Result) -> Diff:
-    if one.digest == other.digest:
+    runs = Compared(one, other)
+    second, apart = runs.second, runs.apart
+    if second is None:
         return Diff(None, (_side(one, 0, (), ()), _side(other, 0, (), ())), ())
-    second, apart = _parted(one, other), tuple(_apart(one, other))
     sides = [_apart_from(run, other, second, began_apart=bool(apart)) for run, other in ((one, other), (other, one))]
     return Diff(second, (sides[0], sides[1]), apart)
-
-
-def _apart(one: Result, other: Result) -> Iterator[str]:
-    """What says most comes first."""
-    if one.level != other.level:
-        yield "level"
-    if canonical(one.seed) != canonical(other.seed):
-        yield "night"
-    if one.offer != other.offer:
-        yield "strategy"
-    if one.knobs != other.knobs:
-        yield "knobs"
-
-
-def _parted(one: Result, other: Result) -> int:
-    """A digest covers the run from its start."""
-    pairs = enumerate(zip(one.digests, other.digests, strict=False), 1)
-    return next((second for second, (a, b) in pairs if a != b), min(len(one.digests), len(other.digests)) + 1)
 
 
 def _apart_from(run: Result, other: Result, second: int, *, began_apart: bool) -> Side:
@@ -200,9 +177,7 @@ def short_of_the_best(level: Level, run: Run) -> str:
     best = _best(level, run.result.seed)
     if best is None or not best.result.won:
         return ""
-    ours, theirs = run.result, best.result
-    behind = list(_behind(run, best))
-    points = theirs.score - ours.score
+    behind, points = _behind(run, best), Compared(run.result, best.result).points
     if points > 0:
         said = say("verdict.behind-the-best", count=points)
     else:
@@ -222,11 +197,9 @@ def _best(level: Level, seed: str) -> Run | None:
 
 def _behind(run: Run, best: Run) -> list[str]:
     """All in which the other run is better."""
-    ours, theirs = run.result, best.result
-    moves = len(ours.moves_done) - len(theirs.moves_done)
+    runs = Compared(run.result, best.result)
+    moves, served, wrong = len(run.result.moves_done) - len(best.result.moves_done), runs.served, -runs.wrong
     seconds = (_hesitation_us(run) - _hesitation_us(best)) // SECOND_US
-    served = theirs.uptime.in_time - ours.uptime.in_time
-    wrong = len(ours.anomalies) - len(theirs.anomalies)
     return [
         *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
         *([say("verdict.sooner", count=seconds)] if seconds > 0 else ()),

@@ -40,6 +40,12 @@ class Summary:
     since: int = 0  # when what they blame for it began
     prevented: str = ""  # of a win: what the night came to without the move that saved it
 
+    @property
+    def headed(self) -> list[tuple[str, str]]:
+        """Those that there are, each with its head."""
+        told = {"pages.happened": self.happened, "pages.cost": self.cost, "pages.to-try": self.next}
+        return [(say(head), line) for head, line in told.items() if line]
+
 
 def told_alone(result: Result) -> Summary:
     """What a result says by itself, where no run can be played again."""

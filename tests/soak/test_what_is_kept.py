@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.chair.puzzle import CRASH, Violation
+from capgame.chair.puzzle import Violation, crashed
+from capgame.errors import SimulationError
 from capgame.soak.dice import draw_case
 from capgame.soak.hunt import Plan, Tally
 from capgame.soak.shrink import Shrinker
@@ -23,8 +24,10 @@ def test_a_smaller_case_crashes_by_the_same_error() -> None:
     """Wherever that is raised; another error is another bug."""
 
     def crash(why: str, node: str) -> Violation:
-        return Violation(CRASH, f"{node} at 1.0 s: {why} — capgame run", 0)
+        error = SimulationError(f"{node}: KeyError: {why} — event 3, 1000000 us, seed 7")
+        error.__cause__ = KeyError(why)
+        return crashed(error, 0)
 
-    for why, same in (("KeyError 'k0'", True), ("ValueError", False)):
-        shrinker = Shrinker(CASE, crash("KeyError 'k0'", "n1"), judge=lambda _, why=why: crash(why, "n2"))
+    for why, same in (("k0", True), ("k1", False)):
+        shrinker = Shrinker(CASE, crash("k0", "n1"), judge=lambda _, why=why: crash(why, "n2"))
         assert shrinker.attempt(OTHER) is same
