@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, clip_middle, width_of, wrap
 from capgame.draw.regions import ROLES
-from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, GoodDayView, RegionPlan, show_ms
-from capgame.values.units import SECOND_US, clock, show_rate, show_share
+from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, GoodDayView, RegionPlan
+from capgame.values.units import SECOND_US, clock, show_ms, show_rate, show_share
 from capgame.words import listed, say, term
 
 _NAMES = 10  # columns of the words on the left

@@ -18,7 +18,6 @@ from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
-from capgame.telling.briefing_view import detour, show_ms, too_late
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,
@@ -26,10 +25,13 @@ from capgame.telling.trouble import (
     STOPPED,
     Present,
     charged_lately,
+    detour,
+    too_late,
     what_is_wrong,
     why_wrong,
     wrongly,
 )
+from capgame.values.units import show_ms
 from capgame.words import each, joined, listed, phrase, reason, say, term
 
 if TYPE_CHECKING:

@@ -17,9 +17,8 @@ from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
 from capgame.strategies.knob import Sin
 from capgame.telling._things import spare
-from capgame.telling.briefing_view import detour, there_us, too_late
 from capgame.telling.shift_view import Fact, NodeView
-from capgame.telling.trouble import RUNS, Present
+from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
 from capgame.words import joined, listed, phrase, say, term
 

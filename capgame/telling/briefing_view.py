@@ -13,7 +13,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import combinations
-from typing import TYPE_CHECKING
 
 from capgame.game.judge import CONTRACTS
 from capgame.game.result import amount, amounts
@@ -29,13 +28,9 @@ from capgame.strategies.strategy import GoodDay
 from capgame.telling.advice import cannot_win
 from capgame.telling.causes import plural
 from capgame.telling.home_view import LevelRecord, place_of
-from capgame.values.units import MILLISECOND_US, PER_SECOND_MILLI, SECOND_US, WHOLE_PPM
+from capgame.values.units import MILLISECOND_US, PER_SECOND_MILLI, SECOND_US, WHOLE_PPM, show_ms
 from capgame.words import listed, prose, say, term
 from capgame.workloads import WORKLOADS
-
-if TYPE_CHECKING:
-    from capgame.game.session import Session
-
 
 # ── What a plan is, and what it comes to: offers as cards, knobs, and how long answers take on a good day.
 #
@@ -212,48 +207,10 @@ def good_day(setting: Setting) -> tuple[GoodDayView, ...]:
     )
 
 
-def show_ms(us: int) -> str:
-    """Whole milliseconds: `82 ms`."""
-    return f"{_ms(us)} ms"
-
-
-def _ms(us: int) -> str:
-    return f"{(us + MILLISECOND_US // 2) // MILLISECOND_US:,}"
-
-
 # ── What it costs a group to be served elsewhere: how long an answer takes there, and how long it took at home.
 #
 # Both are forecasts of the plan's kind, customers' way and agreement included: the first with whoever leads now, the
 # second as the plan showed it. So one can be held against the other, and against what is measured.
-
-
-def detour(session: Session, group: str, node: str) -> str:
-    """`112 ms a read instead of 84`; nothing where it is no slower than at home."""
-    f = next((f for f in OPERATIONS if f in session.service.level.deadline_us), None)
-    if f is None:
-        return ""
-    setting, where = session.service.setting, session.cluster.geography
-    there, home = there_us(session, group, node, f), setting.strategy.good_day(where, setting.knobs, group, f).total_us
-    if there < home + MILLISECOND_US:
-        return ""
-    return say("plan.detour", time=show_ms(there), operation=term(f), usual=_ms(home))
-
-
-def too_late(session: Session, group: str, node: str) -> str:
-    """`a write takes 180 ms, and 120 are promised`; nothing where all is in time."""
-    for f, deadline_us in session.service.level.deadline_us.items():
-        takes_us = there_us(session, group, node, f)
-        if takes_us > deadline_us:
-            return say("plan.too-late", operation=term(f), time=show_ms(takes_us), promised=_ms(deadline_us))
-    return ""
-
-
-def there_us(session: Session, group: str, node: str, f: str) -> int:
-    """What `read` or `write` takes a group's customers at a node."""
-    strategy, leader = session.service.setting.strategy, session.service.leader_named()
-    leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
-    day = strategy.asked(session.cluster.geography, {**session.cluster.knobs, **leads}, node, f)
-    return session.round_trip_us(group, node) + day.total_us
 
 
 # ── And when it breaks: what a plan comes to while a region is cut off, or whoever is in charge is down.

@@ -19,7 +19,8 @@ from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import GroupView, NodeView
-from capgame.values.sequential import WRITE
+from capgame.values.sequential import READ, WRITE
+from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
 from capgame.words import each, listed, phrase, say, term
 
 if TYPE_CHECKING:
@@ -406,3 +407,35 @@ TOLD: dict[Kind, Told] = {
     Kind.LOST_OWN_WRITE: Told("harm.lost-own-write.did", "harm.lost-own-write.means", "harm.lost-own-write.became", ""),
     Kind.WENT_BACK: Told("harm.went-back.did", "harm.went-back.means", "harm.went-back.became", ""),
 }
+
+
+# ── How long a group's requests take at a node, as the run stands.
+
+
+def detour(session: Session, group: str, node: str) -> str:
+    """`112 ms a read instead of 84`; nothing where it is no slower than at home."""
+    f = next((f for f in (READ, WRITE) if f in session.service.level.deadline_us), None)
+    if f is None:
+        return ""
+    setting, where = session.service.setting, session.cluster.geography
+    there, home = there_us(session, group, node, f), setting.strategy.good_day(where, setting.knobs, group, f).total_us
+    if there < home + MILLISECOND_US:
+        return ""
+    return say("plan.detour", time=show_ms(there), operation=term(f), usual=milliseconds(home))
+
+
+def too_late(session: Session, group: str, node: str) -> str:
+    """`a write takes 180 ms, and 120 are promised`; nothing where all is in time."""
+    for f, deadline_us in session.service.level.deadline_us.items():
+        takes_us = there_us(session, group, node, f)
+        if takes_us > deadline_us:
+            return say("plan.too-late", operation=term(f), time=show_ms(takes_us), promised=milliseconds(deadline_us))
+    return ""
+
+
+def there_us(session: Session, group: str, node: str, f: str) -> int:
+    """What `read` or `write` takes a group's customers at a node."""
+    strategy, leader = session.service.setting.strategy, session.service.leader_named()
+    leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
+    day = strategy.asked(session.cluster.geography, {**session.cluster.knobs, **leads}, node, f)
+    return session.round_trip_us(group, node) + day.total_us

@@ -131,6 +131,15 @@ def seconds(us: int) -> str:
     return f"{tenths // 10}.{tenths % 10}"
 
 
+def show_ms(us: int) -> str:
+    """Whole milliseconds: `82 ms`."""
+    return f"{milliseconds(us)} ms"
+
+
+def milliseconds(us: int) -> str:
+    return f"{(us + MILLISECOND_US // 2) // MILLISECOND_US:,}"
+
+
 def clock(us: int, *, tenths: bool = True) -> str:
     """An instant on a clock: `0:24.6`; without tenths `1:30`."""
     seconds, rest = divmod(us, SECOND_US)
