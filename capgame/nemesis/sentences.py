@@ -10,7 +10,7 @@ from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
-from capgame.words import catalogue, listed, say
+from capgame.words import listed, say
 
 if TYPE_CHECKING:
     from capgame.nemesis.script import Active
@@ -84,7 +84,7 @@ def befell(active: Active, called: Sequence[str] = ()) -> str:
 def _begun(id_: str, /, **named: object) -> str:
     """With a capital, unless a name comes first: `n3` is never `N3`."""
     said = say(id_, **named)
-    return said if catalogue("faults")[id_][0].startswith("{") else said[:1].upper() + said[1:]
+    return said if said.startswith(tuple(map(str, named.values()))) else said[:1].upper() + said[1:]
 
 
 def _road(target: str) -> str:

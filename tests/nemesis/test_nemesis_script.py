@@ -11,7 +11,7 @@ from capgame.nemesis.cuts import Topology, tell_cut
 from capgame.nemesis.script import Nemesis
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import Fault, Flap
-from capgame.words import say
+from capgame.words import say, speaking
 
 TOPOLOGY = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))
 SLOW = (("factor", 100),)
@@ -91,6 +91,8 @@ def test_whose_link_it_was_is_told() -> None:
     lab, nemesis = staged(fault, leader="n2")
     lab.advance(1 * S)
     assert befell(nemesis.begun[0]) == "Messages between n2 and n3 were dropped"
+    with speaking("zh_CN"):
+        assert befell(nemesis.begun[0]).startswith("n2 ")  # here the name comes first, and takes no capital
 
 
 def test_a_flapping_cut_comes_and_goes_until_its_end() -> None:
