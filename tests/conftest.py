@@ -1,6 +1,8 @@
 """For all tests: what Python compiled once is there for every process, and what was imported is never garbage."""
 
+import asyncio
 import gc
+import inspect
 import os
 import sys
 from pathlib import Path
@@ -31,6 +33,16 @@ def _the_same_nights(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyP
     """A player's nights begin anywhere; a test's are the same in every run."""
     if campaign := sys.modules.get("capgame.tui.campaign"):
         monkeypatch.setattr(campaign, "os", SimpleNamespace(urandom=Random(request.node.nodeid).randbytes))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
+    """A test that is `async` has a loop of its own."""
+    test = pyfuncitem.obj
+    if not inspect.iscoroutinefunction(test):
+        return None
+    asyncio.run(test(**{name: pyfuncitem.funcargs[name] for name in inspect.signature(test).parameters}))
+    return True
 
 
 def pytest_collection_finish() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 import chinese
@@ -24,28 +23,25 @@ async def whole(player: Player) -> str:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_a_chinese_level_is_played_from_its_story_to_its_end(size: tuple[int, int], tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, level=chinese.level(), size=size, won=True) as player:
-            while not isinstance(player.app.screen, ShiftScreen):
-                before = await whole(player)
-                await player.press("enter")
-                await player.pilot.pause()
-            assert "凌晨两点十三分，光缆断了" in before
-            assert "美国" in before
-            await player.press("space")
-            await player.until_it_stops()
-            paged = await whole(player)
-            assert chinese.level().title in paged
-            assert chinese.PAGE in paged
-            assert "♛ 主库" in paged
-            for key in ("i", "i", "g", "question_mark", "escape", "left", "escape"):
-                await player.press(key)
-                await whole(player)
-            await player.press("colon", *"route ", "欧", "洲", "space", *"n2", "enter")
-            await player.frames(3)
-            assert "欧洲" in await whole(player)
-            await player.until_it_is_over()
-            assert chinese.level().title in await whole(player)
-
-    asyncio.run(main())
+async def test_a_chinese_level_is_played_from_its_story_to_its_end(size: tuple[int, int], tmp_path: Path) -> None:
+    async with playing(tmp_path, level=chinese.level(), size=size, won=True) as player:
+        while not isinstance(player.app.screen, ShiftScreen):
+            before = await whole(player)
+            await player.press("enter")
+            await player.pilot.pause()
+        assert "凌晨两点十三分，光缆断了" in before
+        assert "美国" in before
+        await player.press("space")
+        await player.until_it_stops()
+        paged = await whole(player)
+        assert chinese.level().title in paged
+        assert chinese.PAGE in paged
+        assert "♛ 主库" in paged
+        for key in ("i", "i", "g", "question_mark", "escape", "left", "escape"):
+            await player.press(key)
+            await whole(player)
+        await player.press("colon", *"route ", "欧", "洲", "space", *"n2", "enter")
+        await player.frames(3)
+        assert "欧洲" in await whole(player)
+        await player.until_it_is_over()
+        assert chinese.level().title in await whole(player)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -43,141 +42,117 @@ def editor(player: Player) -> LevelText:
     return player.app.screen.query_one(LevelText)
 
 
-def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with writing(tmp_path) as player:
-            await player.until(lambda: quote("editor.valid") in player.text)
-            assert "cut n3 | n1 n2" in player.text.split(say("screens.what-happens"))[1]
-            row = editor(player).document.lines.index("    cut: n3 | n1 n2")
-            editor(player).go_to(row + 1, len("    cut: n3") + 1)
-            await player.press("3")
-            await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
-            assert quote("errors.did-you-mean", names="n3") in player.text
-            await player.press("backspace")
-            await player.until(lambda: quote("editor.valid") in player.text)
-            await player.press("ctrl+s")
-            assert (tmp_path / "night.yaml").read_text() == begin("night")
-
-    asyncio.run(main())
+async def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Path) -> None:
+    async with writing(tmp_path) as player:
+        await player.until(lambda: quote("editor.valid") in player.text)
+        assert "cut n3 | n1 n2" in player.text.split(say("screens.what-happens"))[1]
+        row = editor(player).document.lines.index("    cut: n3 | n1 n2")
+        editor(player).go_to(row + 1, len("    cut: n3") + 1)
+        await player.press("3")
+        await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
+        assert quote("errors.did-you-mean", names="n3") in player.text
+        await player.press("backspace")
+        await player.until(lambda: quote("editor.valid") in player.text)
+        await player.press("ctrl+s")
+        assert (tmp_path / "night.yaml").read_text() == begin("night")
 
 
-def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_text(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with writing(tmp_path, begin("night").replace("6s..11s", "1s")) as player:
-            await player.until(lambda: quote("editor.valid") in player.text)
-            editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
-            await player.press("f5")
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-            await player.pilot.pause()
-            live = player.shift.live.session
-            assert live.now == live.level.faults[0].at > 0
-            await player.press("escape", "y")
-            await player.frames(3)
-            await player.press("escape")
-            await player.until(lambda: isinstance(player.app.screen, AuthorScreen))
-            assert quote("editor.playing-to") not in player.text
-            assert live.level.id not in {level.id for level in player.app._navigation._own.levels}
-
-    asyncio.run(main())
+async def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_text(tmp_path: Path) -> None:
+    async with writing(tmp_path, begin("night").replace("6s..11s", "1s")) as player:
+        await player.until(lambda: quote("editor.valid") in player.text)
+        editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
+        await player.press("f5")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.pilot.pause()
+        live = player.shift.live.session
+        assert live.now == live.level.faults[0].at > 0
+        await player.press("escape", "y")
+        await player.frames(3)
+        await player.press("escape")
+        await player.until(lambda: isinstance(player.app.screen, AuthorScreen))
+        assert quote("editor.playing-to") not in player.text
+        assert live.level.id not in {level.id for level in player.app._navigation._own.levels}
 
 
-def test_a_key_for_a_text_that_is_still_being_read_is_kept(tmp_path: Path) -> None:
+async def test_a_key_for_a_text_that_is_still_being_read_is_kept(tmp_path: Path) -> None:
     """Also one that was pressed right after it was changed; what is typed then takes it back."""
-
-    async def main() -> None:
-        async with writing(tmp_path) as player:
-            desk = player.app.screen
-            read = desk._reading.again
-            desk._reading.again = lambda: None  # as if it took long
-            await player.until(lambda: quote("editor.valid") in player.text)
-            for typed in ("enter", ""):
-                await player.press("enter", "f5", *filter(None, (typed,)))
-                assert quote("editor.wait") in player.text or typed
-                read()
-                await player.until(lambda: desk._reading.done)
-                await player.pilot.pause()
-                assert (desk._on_the_way is None) is bool(typed)
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-
-    asyncio.run(main())
-
-
-def test_text_that_was_never_saved_is_offered_next_time(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with writing(tmp_path, "id: night\n") as player:
-            await player.press("h", "i")
-        async with writing(tmp_path) as player:
-            assert quote("editor.old-draft") in player.text
-            await player.press("x")  # whoever types has not read it, perhaps
-            await player.click(quote("editor.other-text"))
-            await player.press("ctrl+s")
-            assert "ctrl+t" not in player.text
-        assert (tmp_path / "night.yaml").read_text() == "hiid: night\n"
-
-    asyncio.run(main())
-
-
-def test_what_somebody_else_wrote_is_asked_about_before_it_is_replaced(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with writing(tmp_path, "id: night\n") as player:
-            await player.press("x")
-            (tmp_path / "night.yaml").write_text("theirs\n")
-            await player.press("ctrl+s")
-            assert quote("editor.theirs") in player.text
-            assert (tmp_path / "night.yaml").read_text() == "theirs\n"
-            await player.press("ctrl+s")
-            assert (tmp_path / "night.yaml").read_text() == "xid: night\n"
-            assert (tmp_path / "night.yaml.theirs").read_text() == "theirs\n"
-
-    asyncio.run(main())
-
-
-def test_what_is_typed_at_once_comes_in_its_order(tmp_path: Path) -> None:
-    """Words are completed, new lines begin where they should, and a step out is one key."""
-
-    async def main() -> None:
-        async with writing(tmp_path, "x") as player:
-            keys = [
-                "end",
-                "backspace",
-                *"clu",
-                "tab",
-                "enter",
-                *"reg",
-                "tab",
-                "enter",
-                *"us",
-                "enter",
-                "backspace",
-                *"rt",
-                "tab",
-            ]
-            for key in keys:
-                player.app.post_message(events.Key(key, key if len(key) == 1 else None))
+    async with writing(tmp_path) as player:
+        desk = player.app.screen
+        read = desk._reading.again
+        desk._reading.again = lambda: None  # as if it took long
+        await player.until(lambda: quote("editor.valid") in player.text)
+        for typed in ("enter", ""):
+            await player.press("enter", "f5", *filter(None, (typed,)))
+            assert quote("editor.wait") in player.text or typed
+            read()
+            await player.until(lambda: desk._reading.done)
             await player.pilot.pause()
-            assert editor(player).text == "cluster:\n  regions:\n    us\n  rtt: "
+            assert (desk._on_the_way is None) is bool(typed)
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
 
-    asyncio.run(main())
+
+async def test_text_that_was_never_saved_is_offered_next_time(tmp_path: Path) -> None:
+    async with writing(tmp_path, "id: night\n") as player:
+        await player.press("h", "i")
+    async with writing(tmp_path) as player:
+        assert quote("editor.old-draft") in player.text
+        await player.press("x")  # whoever types has not read it, perhaps
+        await player.click(quote("editor.other-text"))
+        await player.press("ctrl+s")
+        assert "ctrl+t" not in player.text
+    assert (tmp_path / "night.yaml").read_text() == "hiid: night\n"
 
 
-def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
+async def test_what_somebody_else_wrote_is_asked_about_before_it_is_replaced(tmp_path: Path) -> None:
+    async with writing(tmp_path, "id: night\n") as player:
+        await player.press("x")
+        (tmp_path / "night.yaml").write_text("theirs\n")
+        await player.press("ctrl+s")
+        assert quote("editor.theirs") in player.text
+        assert (tmp_path / "night.yaml").read_text() == "theirs\n"
+        await player.press("ctrl+s")
+        assert (tmp_path / "night.yaml").read_text() == "xid: night\n"
+        assert (tmp_path / "night.yaml.theirs").read_text() == "theirs\n"
+
+
+async def test_what_is_typed_at_once_comes_in_its_order(tmp_path: Path) -> None:
+    """Words are completed, new lines begin where they should, and a step out is one key."""
+    async with writing(tmp_path, "x") as player:
+        keys = [
+            "end",
+            "backspace",
+            *"clu",
+            "tab",
+            "enter",
+            *"reg",
+            "tab",
+            "enter",
+            *"us",
+            "enter",
+            "backspace",
+            *"rt",
+            "tab",
+        ]
+        for key in keys:
+            player.app.post_message(events.Key(key, key if len(key) == 1 else None))
+        await player.pilot.pause()
+        assert editor(player).text == "cluster:\n  regions:\n    us\n  rtt: "
+
+
+async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
     """A fault leads to its line, a mistake to its place, a word is taken, and keys are pressed by their caps."""
-
-    async def main() -> None:
-        async with writing(tmp_path) as player:
-            await player.until(lambda: quote("editor.valid") in player.text)
-            await player.click("cut n3 | n1 n2 ╲")
-            assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
-            editor(player).go_to(26, len("duration: 60") + 1)
-            await player.press("backspace", "backspace")
-            await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
-            editor(player).go_to(1)
-            await player.click(quote("values.more-duration-examples"))
-            assert editor(player).cursor_location[0] == 25
-            await player.press("6", "0", "end", "enter")
-            await player.click("plan:")
-            await player.click("ctrl+s save")
-            await player.until((tmp_path / "night.yaml").exists)
-            assert "duration: 60s\nplan: \n" in (tmp_path / "night.yaml").read_text()
-
-    asyncio.run(main())
+    async with writing(tmp_path) as player:
+        await player.until(lambda: quote("editor.valid") in player.text)
+        await player.click("cut n3 | n1 n2 ╲")
+        assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
+        editor(player).go_to(26, len("duration: 60") + 1)
+        await player.press("backspace", "backspace")
+        await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
+        editor(player).go_to(1)
+        await player.click(quote("values.more-duration-examples"))
+        assert editor(player).cursor_location[0] == 25
+        await player.press("6", "0", "end", "enter")
+        await player.click("plan:")
+        await player.click("ctrl+s save")
+        await player.until((tmp_path / "night.yaml").exists)
+        assert "duration: 60s\nplan: \n" in (tmp_path / "night.yaml").read_text()

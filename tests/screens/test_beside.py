@@ -115,27 +115,24 @@ def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
 
 
 @pytest.mark.parametrize("frames", range(30, 36))
-def test_an_answer_about_a_clock_that_stands_is_painted_at_once(frames: int) -> None:
+async def test_an_answer_about_a_clock_that_stands_is_painted_at_once(frames: int) -> None:
     """However many frames have gone by until it comes."""
     session = Session(choose(find("first-cut")))
     live = SimpleNamespace(session=session, running=False, speed=1.0, busy=False)
 
-    async def main() -> None:
-        keeper = keeper_that(lambda question: Projection(question.now, (Ahead(ZERO, Decimal(0), (), ()),)))
-        seen = LiveView(Projector(keeper), session, watched=False)
-        renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(), Options(), Mock())
-        renderer.picture = Mock(real_us=0, command_row=None)
+    keeper = keeper_that(lambda question: Projection(question.now, (Ahead(ZERO, Decimal(0), (), ()),)))
+    seen = LiveView(Projector(keeper), session, watched=False)
+    renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(), Options(), Mock())
+    renderer.picture = Mock(real_us=0, command_row=None)
 
-        def frame() -> Paint:
-            return renderer.frame(S // 30, was_running=False, due=False)
+    def frame() -> Paint:
+        return renderer.frame(S // 30, was_running=False, due=False)
 
-        for _ in range(frames):
-            frame()
-        for _ in range(5):
-            await asyncio.sleep(0)
-        assert [frame(), frame(), frame(), frame()] == [Paint.ALL, *[Paint.NOTHING] * 3]
-
-    asyncio.run(main())
+    for _ in range(frames):
+        frame()
+    for _ in range(5):
+        await asyncio.sleep(0)
+    assert [frame(), frame(), frame(), frame()] == [Paint.ALL, *[Paint.NOTHING] * 3]
 
 
 def test_a_worker_that_is_at_something_is_not_waited_for() -> None:

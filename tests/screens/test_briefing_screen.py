@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -36,280 +35,229 @@ async def finish(player: Player, **changed: Any) -> None:
     await player.end_with(replace(left_alone(setting.level.id, strategy=setting.offer.name), **changed))
 
 
-def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
+async def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
     """↵ ↵ from home is the shift, stopped at 0:00; esc goes back home from the plan."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await player.press("enter")
-            assert screen_of(player) is BriefingScreen
-            for words in (
-                quote("screens.choose"),
-                quote("screens.may-fail", unanswered=120),
-                quote("screens.good-day"),
-                quote("screens.cluster"),
-            ):
-                assert words in player.text, words
-            await player.press("escape")
-            assert screen_of(player) is HomeScreen
-            await player.press("enter", "enter")
-            assert player.shift.live.session.now == 0
-            assert not player.shift.live.running
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("enter")
+        assert screen_of(player) is BriefingScreen
+        for words in (
+            quote("screens.choose"),
+            quote("screens.may-fail", unanswered=120),
+            quote("screens.good-day"),
+            quote("screens.cluster"),
+        ):
+            assert words in player.text, words
+        await player.press("escape")
+        assert screen_of(player) is HomeScreen
+        await player.press("enter", "enter")
+        assert player.shift.live.session.now == 0
+        assert not player.shift.live.running
 
 
-def test_a_level_that_is_named_is_briefed_first(tmp_path: Path) -> None:
+async def test_a_level_that_is_named_is_briefed_first(tmp_path: Path) -> None:
     """With the strategy and night that were asked for; also on the first run, which else begins with a shift."""
-
-    async def main() -> None:
-        async with playing(tmp_path / "a", won=True, at_once=True, offer="pb-async", seed="MANGO") as player:
-            assert "[pb-async]" in player.text
-            assert quote("screens.night", night="MANGO") in player.text
-            await player.press("enter")
-            setting = player.shift.setting
-            assert (setting.offer.name, setting.seed) == ("pb-async", "MANGO")
-        async with playing(tmp_path / "b", at_once=True) as player:
-            assert screen_of(player) is BriefingScreen
-            await player.press("enter")
-            assert screen_of(player) is ShiftScreen
-        async with playing(tmp_path / "c", level=find("two-rooms")) as player:
-            assert "Two Rooms  1·2" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path / "a", won=True, at_once=True, offer="pb-async", seed="MANGO") as player:
+        assert "[pb-async]" in player.text
+        assert quote("screens.night", night="MANGO") in player.text
+        await player.press("enter")
+        setting = player.shift.setting
+        assert (setting.offer.name, setting.seed) == ("pb-async", "MANGO")
+    async with playing(tmp_path / "b", at_once=True) as player:
+        assert screen_of(player) is BriefingScreen
+        await player.press("enter")
+        assert screen_of(player) is ShiftScreen
+    async with playing(tmp_path / "c", level=find("two-rooms")) as player:
+        assert "Two Rooms  1·2" in player.text
 
 
-def test_after_a_loss_enter_is_the_whole_way_back_in(tmp_path: Path) -> None:
+async def test_after_a_loss_enter_is_the_whole_way_back_in(tmp_path: Path) -> None:
     """Another night at once, with the plan as it was; `p` is the plan itself."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await player.press("enter", "2", "enter")
-            await finish(player, outcome=Outcome.LOST, stars=0)
-            assert screen_of(player) is PostmortemScreen
-            await player.press("enter")
-            assert player.shift.setting.offer.name == "pb-async"
-            assert player.shift.live.session.now == 0
-            await finish(player, outcome=Outcome.LOST, stars=0)
-            await player.press("p")
-            assert screen_of(player) is BriefingScreen
-            assert "[pb-async]" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("enter", "2", "enter")
+        await finish(player, outcome=Outcome.LOST, stars=0)
+        assert screen_of(player) is PostmortemScreen
+        await player.press("enter")
+        assert player.shift.setting.offer.name == "pb-async"
+        assert player.shift.live.session.now == 0
+        await finish(player, outcome=Outcome.LOST, stars=0)
+        await player.press("p")
+        assert screen_of(player) is BriefingScreen
+        assert "[pb-async]" in player.text
 
 
-def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
+async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
     """And so does `n`, whatever the outcome; `p` is the plan once more."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await player.press("enter", "enter")
-            await finish(player, outcome=Outcome.WON, stars=2)
-            assert quote("keys.next-level") in player.text
-            await player.press("p")
-            assert "The First Cut" in player.text
-            await player.press("enter")
-            await finish(player, outcome=Outcome.WON, stars=2)
-            await player.press("enter")
-            assert screen_of(player) is BriefingScreen
-            assert "Two Rooms" in player.text
-            await player.press("enter")
-            assert player.shift.setting.level.id == "two-rooms"
-            await finish(player, outcome=Outcome.LOST, stars=0)
-            await player.press("n")  # what comes next in this act is not open yet; the next act is
-            assert "Odd One Out  2·1" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("enter", "enter")
+        await finish(player, outcome=Outcome.WON, stars=2)
+        assert quote("keys.next-level") in player.text
+        await player.press("p")
+        assert "The First Cut" in player.text
+        await player.press("enter")
+        await finish(player, outcome=Outcome.WON, stars=2)
+        await player.press("enter")
+        assert screen_of(player) is BriefingScreen
+        assert "Two Rooms" in player.text
+        await player.press("enter")
+        assert player.shift.setting.level.id == "two-rooms"
+        await finish(player, outcome=Outcome.LOST, stars=0)
+        await player.press("n")  # what comes next in this act is not open yet; the next act is
+        assert "Odd One Out  2·1" in player.text
 
 
-def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
+async def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
     """↑ ↓ go through all of them, ← → through acts; what is not open says what opens it and cannot be played."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("escape", "y", "down")
-            assert "TWO ROOMS" in player.text
-            assert quote("screens.locked") + " The First Cut" in player.text
-            await player.press("enter")
-            assert screen_of(player) is HomeScreen
-            await player.press("up", "right")
-            assert "ODD ONE OUT" in player.text
-            await player.press("left", "right", "enter")
-            assert "Odd One Out  2·1" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("escape", "y", "down")
+        assert "TWO ROOMS" in player.text
+        assert quote("screens.locked") + " The First Cut" in player.text
+        await player.press("enter")
+        assert screen_of(player) is HomeScreen
+        await player.press("up", "right")
+        assert "ODD ONE OUT" in player.text
+        await player.press("left", "right", "enter")
+        assert "Odd One Out  2·1" in player.text
 
 
-def test_who_comes_back_finds_the_next_level_marked(tmp_path: Path) -> None:
+async def test_who_comes_back_finds_the_next_level_marked(tmp_path: Path) -> None:
     """What was lost last, or what a win has opened; after a win in the same game as well."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await player.press("down", "enter", "enter")
-            assert player.shift.setting.level.id == "two-rooms"
-            await finish(player, outcome=Outcome.LOST, stars=0)
-            await player.press("escape")
-            assert "◉ Two Rooms" in player.text
-            await player.press("up", "enter", "enter")
-            await finish(player, outcome=Outcome.WON, stars=3)
-            await player.press("escape")
-            assert "◉ Two Rooms" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("down", "enter", "enter")
+        assert player.shift.setting.level.id == "two-rooms"
+        await finish(player, outcome=Outcome.LOST, stars=0)
+        await player.press("escape")
+        assert "◉ Two Rooms" in player.text
+        await player.press("up", "enter", "enter")
+        await finish(player, outcome=Outcome.WON, stars=3)
+        await player.press("escape")
+        assert "◉ Two Rooms" in player.text
 
 
-def test_home_after_a_lost_first_shift_has_its_record_and_the_other_levels(tmp_path: Path) -> None:
+async def test_home_after_a_lost_first_shift_has_its_record_and_the_other_levels(tmp_path: Path) -> None:
     """The first shift is taken once; and the arrows choose before it, too."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("escape", "y")
-            assert quote("screens.nothing-to-read") in player.text
-            await player.press("right")
-            assert "ODD ONE OUT" in player.text
-            await player.press("left", "enter")
-            await finish(player)
-            await player.press("escape")
-            assert screen_of(player) is HomeScreen
-            assert quote("screens.take-first") not in player.text
-            assert quote("screens.played", count=1) in player.text
-            await player.press("down")
-            assert "TWO ROOMS" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("escape", "y")
+        assert quote("screens.nothing-to-read") in player.text
+        await player.press("right")
+        assert "ODD ONE OUT" in player.text
+        await player.press("left", "enter")
+        await finish(player)
+        await player.press("escape")
+        assert screen_of(player) is HomeScreen
+        assert quote("screens.take-first") not in player.text
+        assert quote("screens.played", count=1) in player.text
+        await player.press("down")
+        assert "TWO ROOMS" in player.text
 
 
-def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
+async def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
     """A station once and again, a card, and twice to play it."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, size=(80, 24)) as player:
-            await player.click("Two Rooms")
-            assert "TWO ROOMS" in player.text
-            await player.click("◉")
-            assert screen_of(player) is BriefingScreen
-            assert quote("screens.you-promised") in player.text
-            await player.click(" plan ")
-            await player.click("pb-sync")
-            assert "[pb-sync]" in player.text
-            await player.click("[pb-sync]", times=2)
-            assert player.shift.setting.offer.name == "pb-sync"
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, size=(80, 24)) as player:
+        await player.click("Two Rooms")
+        assert "TWO ROOMS" in player.text
+        await player.click("◉")
+        assert screen_of(player) is BriefingScreen
+        assert quote("screens.you-promised") in player.text
+        await player.click(" plan ")
+        await player.click("pb-sync")
+        assert "[pb-sync]" in player.text
+        await player.click("[pb-sync]", times=2)
+        assert player.shift.setting.offer.name == "pb-sync"
 
 
-def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
+async def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
     """Story and plan; ↵ starts from either; at 120x40 both are there."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, size=(80, 24)) as player:
-            await player.press("enter")
-            assert quote("screens.you-promised") in player.text
-            assert quote("screens.good-day") not in player.text
-            await player.press("tab")
-            assert quote("screens.good-day") in player.text
-            assert quote("screens.you-promised") not in player.text
-            assert "esc home" in player.text
-            await player.resize(120, 40)
-            assert quote("screens.you-promised") in player.text
-            assert quote("screens.good-day") in player.text
-            await player.resize(30, 10)
-            await player.resize(80, 24)
-            await player.press("tab", "enter")
-            assert screen_of(player) is ShiftScreen
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, size=(80, 24)) as player:
+        await player.press("enter")
+        assert quote("screens.you-promised") in player.text
+        assert quote("screens.good-day") not in player.text
+        await player.press("tab")
+        assert quote("screens.good-day") in player.text
+        assert quote("screens.you-promised") not in player.text
+        assert "esc home" in player.text
+        await player.resize(120, 40)
+        assert quote("screens.you-promised") in player.text
+        assert quote("screens.good-day") in player.text
+        await player.resize(30, 10)
+        await player.resize(80, 24)
+        await player.press("tab", "enter")
+        assert screen_of(player) is ShiftScreen
 
 
-def test_paper_and_hints(tmp_path: Path) -> None:
+async def test_paper_and_hints(tmp_path: Path) -> None:
     """`p` is a page of its own, `i` gives one hint after the other and stops at the last."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await player.press("enter", "p")
-            assert "Ongaro's dissertation 2014" in player.text
-            assert "election-timeout" in player.text
-            await player.press("escape")
-            assert screen_of(player) is BriefingScreen
-            assert quote("screens.you-promised") in player.text
-            for number in (1, 2, 3, 3):
-                await player.press("i")
-                assert quote("screens.hint-of", number=number, most=3) in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("enter", "p")
+        assert "Ongaro's dissertation 2014" in player.text
+        assert "election-timeout" in player.text
+        await player.press("escape")
+        assert screen_of(player) is BriefingScreen
+        assert quote("screens.you-promised") in player.text
+        for number in (1, 2, 3, 3):
+            await player.press("i")
+            assert quote("screens.hint-of", number=number, most=3) in player.text
 
 
-def test_knobs_are_turned_and_the_plan_is_remembered(tmp_path: Path) -> None:
+async def test_knobs_are_turned_and_the_plan_is_remembered(tmp_path: Path) -> None:
     """↑↓ choose, ←→ turn, the ends hold; the shift runs with them, and a later briefing still has them."""
     level = replace(find("first-cut"), plan_knobs=("reads", "election-timeout", "replication"))
 
-    async def main() -> None:
-        async with playing(tmp_path, won=True, level=level) as player:
-            await player.press("enter")
-            assert "[index]" in player.text
-            await player.press("right", "right", "right", "right", "down", "left", "left")
-            assert "[local]" in player.text
-            assert "[500ms]" in player.text
-            await player.press("enter")
-            assert player.shift.setting.knobs["reads"] == "local"
-            assert player.shift.setting.knobs["election-timeout"] == S // 2
-            await player.press("escape", "y", "enter")
-            assert "[local]" in player.text
-            await player.press("2")
-            assert "[async]" in player.text
-            await player.press("1")
-            assert "[local]" in player.text
-            await player.click(" lease ")
-            assert "[lease]" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, level=level) as player:
+        await player.press("enter")
+        assert "[index]" in player.text
+        await player.press("right", "right", "right", "right", "down", "left", "left")
+        assert "[local]" in player.text
+        assert "[500ms]" in player.text
+        await player.press("enter")
+        assert player.shift.setting.knobs["reads"] == "local"
+        assert player.shift.setting.knobs["election-timeout"] == S // 2
+        await player.press("escape", "y", "enter")
+        assert "[local]" in player.text
+        await player.press("2")
+        assert "[async]" in player.text
+        await player.press("1")
+        assert "[local]" in player.text
+        await player.click(" lease ")
+        assert "[lease]" in player.text
 
 
-def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) -> None:
+async def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) -> None:
     """`w`: four times the speed, no stop at pages, no move, and afterwards the save is as it was."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, level=find("two-rooms")) as player:
-            await player.press("enter", "w")
-            shift = player.shift
-            assert shift.live.running
-            for _ in range(400):  # a machine that is busy plays slower
-                await player.frames(1)
-                if shift.live.session.now > 7 * S:
-                    break
-            assert shift.live.running
-            for words in ("Watching Two Rooms", quote("game.left-alone"), "4×", quote("game.only-watching")):
-                assert words in player.text, words
-            await player.press("r", "colon")
-            await shift.orders.submit(parse_move("promote n2"))
-            assert not shift.live.session.operator.records
-            assert await player.until_it_stops() == shift.live.session.duration
-            assert quote("headline.lost-uptime") not in player.text
-            for _ in range(50):
-                await player.frames(1)
-                await player.pilot.pause()
-                if screen_of(player) is PostmortemScreen:
-                    break
-            assert quote("screens.postmortem") in player.text
-            assert "best" not in player.text
-            await player.press("p", "w", "escape")
-            assert screen_of(player) is BriefingScreen
-        assert not Progress(tmp_path).best("two-rooms").played
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, level=find("two-rooms")) as player:
+        await player.press("enter", "w")
+        shift = player.shift
+        assert shift.live.running
+        for _ in range(400):  # a machine that is busy plays slower
+            await player.frames(1)
+            if shift.live.session.now > 7 * S:
+                break
+        assert shift.live.running
+        for words in ("Watching Two Rooms", quote("game.left-alone"), "4×", quote("game.only-watching")):
+            assert words in player.text, words
+        await player.press("r", "colon")
+        await shift.orders.submit(parse_move("promote n2"))
+        assert not shift.live.session.operator.records
+        assert await player.until_it_stops() == shift.live.session.duration
+        assert quote("headline.lost-uptime") not in player.text
+        for _ in range(50):
+            await player.frames(1)
+            await player.pilot.pause()
+            if screen_of(player) is PostmortemScreen:
+                break
+        assert quote("screens.postmortem") in player.text
+        assert "best" not in player.text
+        await player.press("p", "w", "escape")
+        assert screen_of(player) is BriefingScreen
+    assert not Progress(tmp_path).best("two-rooms").played
 
 
-def test_every_level_is_briefed(tmp_path: Path) -> None:
+async def test_every_level_is_briefed(tmp_path: Path) -> None:
     """Whatever is shipped; ascii is ascii."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, options=Options(ink=Ink.ASCII, reduced_motion=True)) as player:
-            for level in few_levels():
-                player.app.post_message(Brief(level.id))
-                await player.pilot.pause()
-                assert screen_of(player) is BriefingScreen
-                assert level.title in player.text
-                assert player.text.isascii()
-                await player.press("escape")
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, options=Options(ink=Ink.ASCII, reduced_motion=True)) as player:
+        for level in few_levels():
+            player.app.post_message(Brief(level.id))
+            await player.pilot.pause()
+            assert screen_of(player) is BriefingScreen
+            assert level.title in player.text
+            assert player.text.isascii()
+            await player.press("escape")

@@ -235,7 +235,7 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
 
 @pytest.mark.soak
 @pytest.mark.parametrize("place", range(16))
-def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
+async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
     """By its par script, or by saying that it holds."""
     level = puzzles()[place]
 
@@ -253,13 +253,10 @@ def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
                 await player.press("tab")
         raise AssertionError(f"no keys lead to {fault}")
 
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            player.app.post_message(TryOut(level))
-            await player.until(lambda: quote("chair.quiet") in player.text)
-            for fault in level.chair.script:
-                await put(player, fault)
-            await player.press(*"HH" * bool(level.chair.holds))
-            await player.until(lambda: won(player.app.progress) == {level.id: 3})
-
-    asyncio.run(play())
+    async with playing(tmp_path, won=True) as player:
+        player.app.post_message(TryOut(level))
+        await player.until(lambda: quote("chair.quiet") in player.text)
+        for fault in level.chair.script:
+            await put(player, fault)
+        await player.press(*"HH" * bool(level.chair.holds))
+        await player.until(lambda: won(player.app.progress) == {level.id: 3})

@@ -90,7 +90,7 @@ def line_on(text: str) -> str:
     return "\n".join(rows)
 
 
-def test_y_shares_the_run_as_one_line(
+async def test_y_shares_the_run_as_one_line(
     tmp_path: Path, result: Result, written: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Through the terminal, wrapped in tmux, and always on the screen, where a long one scrolls."""
@@ -98,35 +98,32 @@ def test_y_shares_the_run_as_one_line(
     def sent() -> list[str]:
         return [sequence for sequence in written if "]52;" in sequence]
 
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await finish(player, result)
-            await player.press("y")
-            await until(player, lambda: quote("game.sent") in player.text)
-            line = kept(*sent())
-            assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000\n#uptime ")
-            assert decode(line) == decode(line_on(player.text))
-            assert verify(decode(line)).result == result
-            assert "copied" not in player.text.lower()  # no terminal says whether it has
-            await player.press("escape")
-            assert isinstance(player.app.screen, PostmortemScreen)
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await finish(player, result)
+        await player.press("y")
+        await until(player, lambda: quote("game.sent") in player.text)
+        line = kept(*sent())
+        assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000\n#uptime ")
+        assert decode(line) == decode(line_on(player.text))
+        assert verify(decode(line)).result == result
+        assert "copied" not in player.text.lower()  # no terminal says whether it has
+        await player.press("escape")
+        assert isinstance(player.app.screen, PostmortemScreen)
 
-            monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
-            written.clear()
-            await player.press("y")
-            await until(player, lambda: quote("game.sent") in player.text)
-            bare, wrapped = sent()
-            assert wrapped == "\x1bPtmux;\x1b" + bare + "\x1b\\"
-            await player.press("escape")
+        monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
+        written.clear()
+        await player.press("y")
+        await until(player, lambda: quote("game.sent") in player.text)
+        bare, wrapped = sent()
+        assert wrapped == "\x1bPtmux;\x1b" + bare + "\x1b\\"
+        await player.press("escape")
 
-            monkeypatch.setattr(code_screen, "OSC52_MOST", 10)
-            written.clear()
-            await player.press("y")
-            await until(player, lambda: quote("game.not-sent") in player.text)
-            assert not sent()
-            assert f"night {result.seed}" in line_on(player.text)
-
-    asyncio.run(main())
+        monkeypatch.setattr(code_screen, "OSC52_MOST", 10)
+        written.clear()
+        await player.press("y")
+        await until(player, lambda: quote("game.not-sent") in player.text)
+        assert not sent()
+        assert f"night {result.seed}" in line_on(player.text)
 
 
 def test_a_clipboard_that_hangs_is_given_a_second(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -144,7 +141,9 @@ def test_what_a_clipboard_starts_may_live_on() -> None:
     assert time.monotonic() - began < 2
 
 
-def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_what_is_pasted_at_home_is_judged(
+    tmp_path: Path, result: Result, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """A true one, one with a typo, one of other rules; and what is none at all."""
     cases = [
         (f"`{encode(result, FIRST)}`\n", "VERIFIED", quote("shared.of-1000", outcome="won ★★★ 861")),
@@ -154,26 +153,23 @@ def test_what_is_pasted_at_home_is_judged(tmp_path: Path, result: Result, monkey
 
     monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer
 
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            assert isinstance(player.app.screen, HomeScreen)
-            for text, tag, says in cases:
-                await paste(player, text)
-                await until(player, lambda: settled(player))
-                assert f" {tag} " in player.text
-                assert says in Heard(" ".join(player.text.split()))
-            await player.press("escape")
-            assert isinstance(player.app.screen, HomeScreen)
-            said: list[str] = []
-            player.app.notify = lambda words, **_: said.append(words)  # type: ignore[method-assign]
-            await paste(player, "first-cut")
-            await until(player, lambda: said)
-            assert Heard(said[0]).endswith(quote("game.no-code", prefix="cap1:"))
-            await paste(player, "")
-            await until(player, lambda: said[1:])
-            assert quote("game.no-clipboard-text") in Heard(said[1])
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        assert isinstance(player.app.screen, HomeScreen)
+        for text, tag, says in cases:
+            await paste(player, text)
+            await until(player, lambda: settled(player))
+            assert f" {tag} " in player.text
+            assert says in Heard(" ".join(player.text.split()))
+        await player.press("escape")
+        assert isinstance(player.app.screen, HomeScreen)
+        said: list[str] = []
+        player.app.notify = lambda words, **_: said.append(words)  # type: ignore[method-assign]
+        await paste(player, "first-cut")
+        await until(player, lambda: said)
+        assert Heard(said[0]).endswith(quote("game.no-code", prefix="cap1:"))
+        await paste(player, "")
+        await until(player, lambda: said[1:])
+        assert quote("game.no-clipboard-text") in Heard(said[1])
 
 
 def test_a_code_that_takes_too_long_is_let_go(result: Result) -> None:
@@ -182,21 +178,17 @@ def test_a_code_that_takes_too_long_is_let_go(result: Result) -> None:
     assert quote("game.too-slow", limit_s=0.01) in Heard(view.sentences[0])
 
 
-def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, result: Result) -> None:
+async def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, result: Result) -> None:
     """Back, and out of the game, while it is being played again."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            await paste(player, encode(result, FIRST))
-            await player.press("escape")
-            assert isinstance(player.app.screen, HomeScreen)
-            await paste(player, encode(result, FIRST))
-            assert player.app.screen.name == PASTED
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        await paste(player, encode(result, FIRST))
+        await player.press("escape")
+        assert isinstance(player.app.screen, HomeScreen)
+        await paste(player, encode(result, FIRST))
+        assert player.app.screen.name == PASTED
 
 
-def test_a_shift_waits_for_a_verdict_and_goes_on(
+async def test_a_shift_waits_for_a_verdict_and_goes_on(
     tmp_path: Path, result: Result, monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
     """From the clipboard, from a paste into the command line, and typed into it."""
@@ -211,25 +203,22 @@ def test_a_shift_waits_for_a_verdict_and_goes_on(
     monkeypatch.setattr(code_screen, "fetch", fetched)
     monkeypatch.setattr(code_screen, "judge", verified)
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            shift = player.shift
-            await player.press("ctrl+v")
+    async with playing(tmp_path) as player:
+        shift = player.shift
+        await player.press("ctrl+v")
+        await until(player, lambda: settled(player))
+        await player.press("escape", "colon")
+        assert player.app.focused is shift.orders.line
+        for way in ("paste", "key", "typed"):
+            if way == "paste":
+                await paste(player, f"\n> {code[:60]}\n> {code[60:]}\n")
+            elif way == "key":
+                await player.press("ctrl+v")
+            else:
+                shift.orders.line.value = code
+                await player.press("enter")
             await until(player, lambda: settled(player))
-            await player.press("escape", "colon")
-            assert player.app.focused is shift.orders.line
-            for way in ("paste", "key", "typed"):
-                if way == "paste":
-                    await paste(player, f"\n> {code[:60]}\n> {code[60:]}\n")
-                elif way == "key":
-                    await player.press("ctrl+v")
-                else:
-                    shift.orders.line.value = code
-                    await player.press("enter")
-                await until(player, lambda: settled(player))
-                assert quote("shared.tag-verified") in player.text
-                await player.press("escape")
-                assert player.app.screen is shift
-            assert shift.orders.console.note == ""
-
-    asyncio.run(main())
+            assert quote("shared.tag-verified") in player.text
+            await player.press("escape")
+            assert player.app.screen is shift
+        assert shift.orders.console.note == ""

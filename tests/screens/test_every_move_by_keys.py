@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable
 from functools import lru_cache
 from pathlib import Path
@@ -176,57 +175,45 @@ def test_a_step_is_taken_back_at_a_time() -> None:
     assert words == ["shed eu 35", "shed eu 3", "shed eu ", "shed "]
 
 
-def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
+async def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
     """Lists and numbers, with real keys in a game; products by key and mouse."""
-
-    async def play() -> None:
-        level = load_text(LEVEL)
-        async with playing(tmp_path, level=level, offer=RAFT, at_once=True) as player:
-            await player.press("enter")
-            shift = player.shift
-            for keys, move in (
-                (("c", "1", "2", "enter"), "reconfigure n1 n2"),
-                (("s", "e", "3", "5", "enter"), "shed eu 35"),
-                (("v", "2", "s"), "reads n2 stale"),
-            ):
-                await player.press(*keys)
-                assert shift.live.session.operator.records[-1].move.text == move, player.text
-            await player.press("u", "1", "enter")
-            assert quote("game.this-costs", cost=3) in player.text
-            await player.press("escape", "escape", "escape")
-            await player.press("2")
-            assert shift.live.session.service.name == "carts"
-            await player.click("seats")
-            assert shift.live.session.service.name == "seats"
-
-    asyncio.run(play())
+    level = load_text(LEVEL)
+    async with playing(tmp_path, level=level, offer=RAFT, at_once=True) as player:
+        await player.press("enter")
+        shift = player.shift
+        for keys, move in (
+            (("c", "1", "2", "enter"), "reconfigure n1 n2"),
+            (("s", "e", "3", "5", "enter"), "shed eu 35"),
+            (("v", "2", "s"), "reads n2 stale"),
+        ):
+            await player.press(*keys)
+            assert shift.live.session.operator.records[-1].move.text == move, player.text
+        await player.press("u", "1", "enter")
+        assert quote("game.this-costs", cost=3) in player.text
+        await player.press("escape", "escape", "escape")
+        await player.press("2")
+        assert shift.live.session.service.name == "carts"
+        await player.click("seats")
+        assert shift.live.session.service.name == "seats"
 
 
-def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
+async def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
     """Nobody is promoted among replicas without a primary: the facts at its targets are those of the prices."""
-
-    async def play() -> None:
-        async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True) as player:
-            await player.press("enter", "3")
-            assert player.shift.live.session.service.name == "seats"
-            await player.press("p")
-            assert player.shift.live.session.service.name == "prices"
-            assert player.shift.orders.console.targets["n1"].consequence == say("preview.tag-leads")
-            await player.press("escape", "3")
-            await player.burst(":promote n1")
-            await player.pilot.pause()
-            assert player.shift.live.session.service.name == "prices"
-            assert "n1 is already the primary" in player.text
-
-    asyncio.run(play())
+    async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True) as player:
+        await player.press("enter", "3")
+        assert player.shift.live.session.service.name == "seats"
+        await player.press("p")
+        assert player.shift.live.session.service.name == "prices"
+        assert player.shift.orders.console.targets["n1"].consequence == say("preview.tag-leads")
+        await player.press("escape", "3")
+        await player.burst(":promote n1")
+        await player.pilot.pause()
+        assert player.shift.live.session.service.name == "prices"
+        assert "n1 is already the primary" in player.text
 
 
-def test_a_small_screen_answers_moves_too(tmp_path: Path) -> None:
+async def test_a_small_screen_answers_moves_too(tmp_path: Path) -> None:
     """Two rows of verbs leave no room for the command row at 80x24, except while it has something to say."""
-
-    async def play() -> None:
-        async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True, size=(80, 24)) as player:
-            await player.press("enter", "p", "2")
-            assert quote("evidence.accepted-standing", move="promote n2") in player.text, player.text
-
-    asyncio.run(play())
+    async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True, size=(80, 24)) as player:
+        await player.press("enter", "p", "2")
+        assert quote("evidence.accepted-standing", move="promote n2") in player.text, player.text

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 from players import AWAKE, Player, left_alone, playing
@@ -31,252 +30,195 @@ def result_of(player: Player) -> Result:
     return screen._result
 
 
-def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> None:
+async def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path) -> None:
     """No home, no briefing: the clock stands at 0:00, and the headline says which two keys there are."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.frames(10)
-            assert player.shift.live.session.now == 0
-            assert quote("game.on-call") in player.text
-            assert "space " + quote("game.coach-start") in player.text
-            assert "r " + quote("game.coach-move") in player.text
-            assert "space resume " in player.text.splitlines()[-1]
-            await player.press("space")
-            await player.frames(2)
-            assert "space pause " in player.text.splitlines()[-1]
-            await player.frames(1, 13_000_000)
-            await player.press("r")
-            assert quote("console.too-soon") in player.text
-            await player.until_it_stops()
-            await player.frames(5)
-            assert "  page " in player.text.splitlines()[0]
-            assert quote("console.too-soon") not in player.text  # it is time now
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.frames(10)
+        assert player.shift.live.session.now == 0
+        assert quote("game.on-call") in player.text
+        assert "space " + quote("game.coach-start") in player.text
+        assert "r " + quote("game.coach-move") in player.text
+        assert "space resume " in player.text.splitlines()[-1]
+        await player.press("space")
+        await player.frames(2)
+        assert "space pause " in player.text.splitlines()[-1]
+        await player.frames(1, 13_000_000)
+        await player.press("r")
+        assert quote("console.too-soon") in player.text
+        await player.until_it_stops()
+        await player.frames(5)
+        assert "  page " in player.text.splitlines()[0]
+        assert quote("console.too-soon") not in player.text  # it is time now
 
 
-def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
+async def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
     """In the place of its speed: a page, or whose customers are served less than half."""
-
-    async def main() -> None:
-        options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_pages=False)
-        async with playing(tmp_path, size=(80, 24), level=AWAKE, options=options) as player:
-            await player.press("space")
-            await player.until_it_stops()
-            assert "/ 0:46  eu under half  " in player.text
-            await player.press("space", "space")
-            assert "/ 0:46  1×  " in player.text
-            await player.press("space")
-        options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_falls=False)
-        async with playing(tmp_path, size=(80, 24), options=options) as player:
-            await player.press("space")
-            await player.until_it_stops()
-            assert "/ 0:46  page  " in player.text
-
-    asyncio.run(main())
+    options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_pages=False)
+    async with playing(tmp_path, size=(80, 24), level=AWAKE, options=options) as player:
+        await player.press("space")
+        await player.until_it_stops()
+        assert "/ 0:46  eu under half  " in player.text
+        await player.press("space", "space")
+        assert "/ 0:46  1×  " in player.text
+        await player.press("space")
+    options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_falls=False)
+    async with playing(tmp_path, size=(80, 24), options=options) as player:
+        await player.press("space")
+        await player.until_it_stops()
+        assert "/ 0:46  page  " in player.text
 
 
-def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
+async def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
     """space, wait for the clock to stop by itself, r e 1, space: three stars, kept in the save."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("space")
-            stopped = await player.until_it_stops()
-            assert 12 * S < stopped <= 14 * S
-            await player.press("r")
-            assert quote("moves.route") + ". " + quote("moves.whose-customers") in player.text
-            await player.press("e")
-            assert "ROUTE EU " + quote("moves.route-to") in player.text
-            assert "112 ms ✓" in player.text
-            assert (
-                quote(
-                    "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84)
-                )
-                in player.text
-            )
-            await player.press("1")
-            await player.press("space")
-            await player.until_it_is_over()
-            assert result_of(player).stars == 3
-            assert "Won" in player.text
-        assert Progress(tmp_path).best("first-cut").stars == 3
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        stopped = await player.until_it_stops()
+        assert 12 * S < stopped <= 14 * S
+        await player.press("r")
+        assert quote("moves.route") + ". " + quote("moves.whose-customers") in player.text
+        await player.press("e")
+        assert "ROUTE EU " + quote("moves.route-to") in player.text
+        assert "112 ms ✓" in player.text
+        assert (
+            quote("preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84))
+            in player.text
+        )
+        await player.press("1")
+        await player.press("space")
+        await player.until_it_is_over()
+        assert result_of(player).stars == 3
+        assert "Won" in player.text
+    assert Progress(tmp_path).best("first-cut").stars == 3
 
 
-def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24), level=AWAKE) as player:
-            await player.burst("re")
-            assert "ROUTE EU " + quote("moves.route-to") in player.text
-            assert (
-                quote(
-                    "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84)
-                )
-                in player.text
-            )
-
-    asyncio.run(main())
+async def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24), level=AWAKE) as player:
+        await player.burst("re")
+        assert "ROUTE EU " + quote("moves.route-to") in player.text
+        assert (
+            quote("preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84))
+            in player.text
+        )
 
 
-def test_keys_that_come_at_once_are_taken_in_their_order(tmp_path: Path) -> None:
+async def test_keys_that_come_at_once_are_taken_in_their_order(tmp_path: Path) -> None:
     """`r e 1` pasted, or typed while the machine is busy, is a move all the same; so is `:route eu n2` and ↵."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("space")
-            await player.until_it_stops()
-            await player.burst("re1")
-            await player.burst(":route eu n2\r")
-            assert moves(player) == ["route eu n1", "route eu n2"]
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        await player.until_it_stops()
+        await player.burst("re1")
+        await player.burst(":route eu n2\r")
+        assert moves(player) == ["route eu n1", "route eu n2"]
 
 
-def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
+async def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
     """The palette begins a move without letters; ↵ takes what is marked, which is whoever fares worst."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("enter")
-            await player.until_it_stops()
-            await player.press("r", "enter")
-            assert ": route eu n1" in player.text
-            await player.press("right", "left", "enter")
-            assert moves(player) == ["route eu n1"]
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("enter")
+        await player.until_it_stops()
+        await player.press("r", "enter")
+        assert ": route eu n1" in player.text
+        await player.press("right", "left", "enter")
+        assert moves(player) == ["route eu n1"]
 
 
-def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
+async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
     """Click the cap that starts the clock, the verb, the customers, the node."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.click(quote("game.coach-start"))
-            assert player.shift.live.running
-            await player.until_it_stops()
-            await player.click("r  route ◆")
-            await player.click("10/s customers")
-            assert quote("moves.route-to") in player.text
-            await player.click("n1   leader")
-            assert moves(player) == ["route eu n1"]
-            await player.click(quote("keys.resume"))
-            assert player.shift.live.running
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.click(quote("game.coach-start"))
+        assert player.shift.live.running
+        await player.until_it_stops()
+        await player.click("r  route ◆")
+        await player.click("10/s customers")
+        assert quote("moves.route-to") in player.text
+        await player.click("n1   leader")
+        assert moves(player) == ["route eu n1"]
+        await player.click(quote("keys.resume"))
+        assert player.shift.live.running
 
 
-def test_the_command_line_completes_and_runs(tmp_path: Path) -> None:
+async def test_the_command_line_completes_and_runs(tmp_path: Path) -> None:
     """`:` stops the clock, tab completes legal words, ↵ runs, and the clock goes on."""
-
-    async def main() -> None:
-        async with playing(tmp_path, level=AWAKE) as player:
-            await player.press("space")
-            await player.frames(20)
-            await player.press("colon")
-            assert not player.shift.live.running
-            await player.press("r", "tab", "e", "tab")
-            assert player.shift.orders.line.value == "route eu "
-            assert "n1 · n2 · n3 · home" in player.text
-            await player.press("n", "1", "enter")
-            assert player.shift.live.running
-            assert [move.text for move in (r.move for r in player.shift.live.session.operator.records)] == [
-                "route eu n1"
-            ]
-            assert quote("game.accepted", move="route eu n1") in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, level=AWAKE) as player:
+        await player.press("space")
+        await player.frames(20)
+        await player.press("colon")
+        assert not player.shift.live.running
+        await player.press("r", "tab", "e", "tab")
+        assert player.shift.orders.line.value == "route eu "
+        assert "n1 · n2 · n3 · home" in player.text
+        await player.press("n", "1", "enter")
+        assert player.shift.live.running
+        assert [move.text for move in (r.move for r in player.shift.live.session.operator.records)] == ["route eu n1"]
+        assert quote("game.accepted", move="route eu n1") in player.text
 
 
-def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None:
+async def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None:
     """A node that is not there: the nearest are named, and the line is still open."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("colon", *"route", "space", *"eu", "space", *"n9", "enter")
-            assert "n9" in player.text
-            assert quote("game.refused") in player.text
-            assert quote("errors.choices", names="n1, n2, n3, home", count=4) in player.text
-            assert player.shift.orders.line.has_class("-open")
-            await player.press("escape")
-            assert not player.shift.orders.line.has_class("-open")
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("colon", *"route", "space", *"eu", "space", *"n9", "enter")
+        assert "n9" in player.text
+        assert quote("game.refused") in player.text
+        assert quote("errors.choices", names="n1, n2, n3, home", count=4) in player.text
+        assert player.shift.orders.line.has_class("-open")
+        await player.press("escape")
+        assert not player.shift.orders.line.has_class("-open")
 
 
-def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> None:
+async def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> None:
     """Three moves, then none: the key says when the next can be paid."""
-
-    async def main() -> None:
-        async with playing(tmp_path, level=AWAKE) as player:
-            for node in ("n1", "n2", "n3"):
-                await player.shift.orders.submit(parse_move(f"route eu {node}"))
-            await player.press("r")
-            assert (
-                quote("game.too-dear", name="route", cost=1, have=0, wait=quote("game.one-more-in", wait="20.0 s"))
-                in player.text
-            )
-
-    asyncio.run(main())
+    async with playing(tmp_path, level=AWAKE) as player:
+        for node in ("n1", "n2", "n3"):
+            await player.shift.orders.submit(parse_move(f"route eu {node}"))
+        await player.press("r")
+        assert (
+            quote("game.too-dear", name="route", cost=1, have=0, wait=quote("game.one-more-in", wait="20.0 s"))
+            in player.text
+        )
 
 
-def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
+async def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
     """ctrl+p stops the shift, shows every whole move, and ↵ runs the chosen one."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            shift = player.shift
-            await player.press("space")
-            await player.frames(5)
-            await player.press("ctrl+p")
-            await player.pilot.pause(0.3)
-            assert not shift.live.running
-            assert "route us n1" in player.text
-            await player.press(*"eu", "space", *"n2")
-            await player.pilot.pause(0.4)
-            await player.press("enter")
-            await player.pilot.pause(0.2)
-            assert [record.move.text for record in shift.live.session.operator.records] == ["route eu n2"]
-            assert player.shift.live.running
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        shift = player.shift
+        await player.press("space")
+        await player.frames(5)
+        await player.press("ctrl+p")
+        await player.pilot.pause(0.3)
+        assert not shift.live.running
+        assert "route us n1" in player.text
+        await player.press(*"eu", "space", *"n2")
+        await player.pilot.pause(0.4)
+        await player.press("enter")
+        await player.pilot.pause(0.2)
+        assert [record.move.text for record in shift.live.session.operator.records] == ["route eu n2"]
+        assert player.shift.live.running
 
 
-def test_leaving_before_anything_happened_leads_home(tmp_path: Path) -> None:
+async def test_leaving_before_anything_happened_leads_home(tmp_path: Path) -> None:
     """esc asks, ↵ leaves; nothing is recorded."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("escape", "y")
-            assert isinstance(player.app.screen, HomeScreen)
-            assert quote("screens.take-first") in player.text
-            await player.press("enter")
-            assert player.shift.live.session.now == 0
-        assert Progress(tmp_path).played == 0
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("escape", "y")
+        assert isinstance(player.app.screen, HomeScreen)
+        assert quote("screens.take-first") in player.text
+        await player.press("enter")
+        assert player.shift.live.session.now == 0
+    assert Progress(tmp_path).played == 0
 
 
-def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
+async def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
     """Who has won comes home; the briefing has the other strategy under `2`, and so has the postmortem, which compares
     both, left alone."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            assert isinstance(player.app.screen, HomeScreen)
-            await player.press("enter")
-            assert "pb-async" in player.text
-            await player.press("2", "enter")
-            assert isinstance(player.app.screen, ShiftScreen)
-            assert player.shift.setting.offer.name == "pb-async"
-            await player.end_with(left_alone(strategy="pb-async"))
-            await player.press("d")
-            assert say("harm.stale-read.name", count=9).upper() in player.text.upper()
-            await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
-            await player.press("1")
-            assert player.shift.setting.offer.name == "raft"
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True) as player:
+        assert isinstance(player.app.screen, HomeScreen)
+        await player.press("enter")
+        assert "pb-async" in player.text
+        await player.press("2", "enter")
+        assert isinstance(player.app.screen, ShiftScreen)
+        assert player.shift.setting.offer.name == "pb-async"
+        await player.end_with(left_alone(strategy="pb-async"))
+        await player.press("d")
+        assert say("harm.stale-read.name", count=9).upper() in player.text.upper()
+        await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
+        await player.press("1")
+        assert player.shift.setting.offer.name == "raft"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 from players import Player, playing
@@ -23,20 +22,17 @@ async def until(player: Player, second: int) -> None:
         await player.frames(1, 500_000)
 
 
-def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None:
-    async def play() -> None:
-        async with playing(tmp_path, level=load_text(FOGGED), at_once=True) as player:
-            await player.press("enter")
-            await until(player, 25)
-            assert "? n4" in player.text, player.text
-            await player.press(VERBS["probe"].key, "4")
-            assert player.shift.live.session.operator.records[-1].move.text == "probe n4", player.text
-            await player.press("plus", "plus")
-            assert player.shift.live.speed == 4
-            await until(player, 27)
-            assert "♛ n4  primary" in player.text, player.text
-            assert player.shift.live.speed == 1
-            await until(player, 33)
-            assert player.shift.live.speed == 4
-
-    asyncio.run(play())
+async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=load_text(FOGGED), at_once=True) as player:
+        await player.press("enter")
+        await until(player, 25)
+        assert "? n4" in player.text, player.text
+        await player.press(VERBS["probe"].key, "4")
+        assert player.shift.live.session.operator.records[-1].move.text == "probe n4", player.text
+        await player.press("plus", "plus")
+        assert player.shift.live.speed == 4
+        await until(player, 27)
+        assert "♛ n4  primary" in player.text, player.text
+        assert player.shift.live.speed == 1
+        await until(player, 33)
+        assert player.shift.live.speed == 4

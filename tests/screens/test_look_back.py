@@ -79,111 +79,98 @@ async def play_until(player: Player, at: int) -> None:
         await player.frames(1, real_us=min(250_000, at - live.session.now))
 
 
-def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
+async def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
     """From its postmortem, to when it was felt, with the key of the move that was missing."""
-
-    async def main() -> None:
-        async with playing(tmp_path, level=SHORT) as player:
-            await player.until_it_is_over()
-            lost = player.app.screen
-            assert isinstance(lost, PostmortemScreen)
-            assert not lost._result.won
-            await player.press("left")
-            await player.until(lambda: quote("game.looking-back") in player.text)
-            await player.press("end")
-            await player.until(lambda: quote("keys.play-on-from-here") not in player.text)
-            await player.until(lambda: quote("game.lost-from-here") in player.text)
-            assert quote("headline.tag-lost") not in player.text
-            await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
-            await player.until(lambda: quote("headline.tag-refused", group="EU") in player.text)
-            await player.press("r", "escape")
-            await player.until(lambda: isinstance(player.app.screen, PastScreen))
-            assert player.app.screen.moment.at == 4 * S  # no move was given there after all
-            await player.press("r")
-            await player.until(lambda: quote("moves.whose-customers") in player.text)
-            await player.press("e", "1")
-            await player.frames(2)
-            await play_until(player, 6 * S)
-            assert (
-                quote("screens.ahead-of", points=quote("screens.count-points"), name=quote("console.old-run"))
-                in player.text
-            )
-            await player.until_it_is_over()
-            won = player.app.screen
-            assert isinstance(won, PostmortemScreen)
-            assert won._result.won
-            moves = [f"{move.at_us // S}s {move.text}" for move in won._result.moves]
-            assert moves == ["4s route eu n1"]
-            again = run_level(lost._findings.level, seed=won._result.seed, moves=moves)
-            assert again.result.digest == won._result.digest
-            parted = int(moves[0].partition("s")[0])
-            assert won._result.digests[:parted] == lost._result.digests[:parted]
-
-    asyncio.run(main())
+    async with playing(tmp_path, level=SHORT) as player:
+        await player.until_it_is_over()
+        lost = player.app.screen
+        assert isinstance(lost, PostmortemScreen)
+        assert not lost._result.won
+        await player.press("left")
+        await player.until(lambda: quote("game.looking-back") in player.text)
+        await player.press("end")
+        await player.until(lambda: quote("keys.play-on-from-here") not in player.text)
+        await player.until(lambda: quote("game.lost-from-here") in player.text)
+        assert quote("headline.tag-lost") not in player.text
+        await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
+        await player.until(lambda: quote("headline.tag-refused", group="EU") in player.text)
+        await player.press("r", "escape")
+        await player.until(lambda: isinstance(player.app.screen, PastScreen))
+        assert player.app.screen.moment.at == 4 * S  # no move was given there after all
+        await player.press("r")
+        await player.until(lambda: quote("moves.whose-customers") in player.text)
+        await player.press("e", "1")
+        await player.frames(2)
+        await play_until(player, 6 * S)
+        assert (
+            quote("screens.ahead-of", points=quote("screens.count-points"), name=quote("console.old-run"))
+            in player.text
+        )
+        await player.until_it_is_over()
+        won = player.app.screen
+        assert isinstance(won, PostmortemScreen)
+        assert won._result.won
+        moves = [f"{move.at_us // S}s {move.text}" for move in won._result.moves]
+        assert moves == ["4s route eu n1"]
+        again = run_level(lost._findings.level, seed=won._result.seed, moves=moves)
+        assert again.result.digest == won._result.digest
+        parted = int(moves[0].partition("s")[0])
+        assert won._result.digests[:parted] == lost._result.digests[:parted]
 
 
-def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
+async def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
     """And back to where the shift stands, which has not moved."""
+    async with playing(tmp_path, level=SHORT) as player:
+        await play_until(player, 5 * S)
+        shift = player.shift
+        await player.press("r", "e", "1")
+        await play_until(player, 7 * S)
+        await player.press("left")
+        screen = player.app.screen
+        assert isinstance(screen, PastScreen)
+        await player.until(lambda: screen.view is not None and screen.view.now == 6 * S)
+        found = []
+        for key in ("less_than_sign", "left_parenthesis", "right_square_bracket", "home", "end"):
+            await player.press(key)
+            found.append(screen.moment.at / S)
+        assert found == [5, 4, 5, 0, 7]
+        await player.press("tab")
+        await player.until(lambda: "⌂ eu" in player.text)
+        await player.press("k")
+        assert "only k" in player.text
+        await player.press("k")
+        assert quote("game.only", shown="k7") not in player.text
+        await player.press("escape")
+        await player.click("0:00")
+        await player.press("escape")
+        assert player.shift is shift
+        assert shift.live.session.now == 7 * S
+        assert len(shift.live.session.operator.records) == 1
+        played = Played.of(shift.game, shift.attempt, shift._seen)
+        player.app.post_message(GoOn(played, TakeOver(played.past.moment(S)), borrowed=True))
+        await player.pilot.pause()
+        assert player.shift is shift  # somebody else's run does not take its place
 
-    async def main() -> None:
-        async with playing(tmp_path, level=SHORT) as player:
-            await play_until(player, 5 * S)
-            shift = player.shift
-            await player.press("r", "e", "1")
-            await play_until(player, 7 * S)
-            await player.press("left")
-            screen = player.app.screen
-            assert isinstance(screen, PastScreen)
-            await player.until(lambda: screen.view is not None and screen.view.now == 6 * S)
-            found = []
-            for key in ("less_than_sign", "left_parenthesis", "right_square_bracket", "home", "end"):
-                await player.press(key)
-                found.append(screen.moment.at / S)
-            assert found == [5, 4, 5, 0, 7]
-            await player.press("tab")
-            await player.until(lambda: "⌂ eu" in player.text)
-            await player.press("k")
-            assert "only k" in player.text
-            await player.press("k")
-            assert quote("game.only", shown="k7") not in player.text
+
+async def test_a_move_that_is_not_given_after_all_drops_nothing(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=SHORT) as player:
+        await play_until(player, 5 * S)
+        shift = player.shift
+        await player.press("r", "e", "1")
+        await play_until(player, 7 * S)
+        played = shift.live.session
+        for typed in (("r", "e", "escape", "escape"), ("colon", "escape", "escape")):
+            await player.press("left", "less_than_sign", typed[0])
+            await player.until(lambda: player.app.screen is shift and shift.orders.console.doing is not Doing.NOTHING)
+            assert shift.live.session.now == 5 * S
+            await player.press(*typed[1:])
+            await player.until(lambda: isinstance(player.app.screen, PastScreen))
+            assert player.app.screen.moment == (5 * S, 0)
             await player.press("escape")
-            await player.click("0:00")
-            await player.press("escape")
-            assert player.shift is shift
-            assert shift.live.session.now == 7 * S
-            assert len(shift.live.session.operator.records) == 1
-            played = Played.of(shift.game, shift.attempt, shift._seen)
-            player.app.post_message(GoOn(played, TakeOver(played.past.moment(S)), borrowed=True))
-            await player.pilot.pause()
-            assert player.shift is shift  # somebody else's run does not take its place
-
-    asyncio.run(main())
-
-
-def test_a_move_that_is_not_given_after_all_drops_nothing(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, level=SHORT) as player:
-            await play_until(player, 5 * S)
-            shift = player.shift
-            await player.press("r", "e", "1")
-            await play_until(player, 7 * S)
-            played = shift.live.session
-            for typed in (("r", "e", "escape", "escape"), ("colon", "escape", "escape")):
-                await player.press("left", "less_than_sign", typed[0])
-                await player.until(
-                    lambda: player.app.screen is shift and shift.orders.console.doing is not Doing.NOTHING
-                )
-                assert shift.live.session.now == 5 * S
-                await player.press(*typed[1:])
-                await player.until(lambda: isinstance(player.app.screen, PastScreen))
-                assert player.app.screen.moment == (5 * S, 0)
-                await player.press("escape")
-                assert player.shift.live.session is played
-            await play_until(player, 8 * S)
-            await player.press("backspace", "backspace")
-            assert (shift.live.session.now, len(shift.live.session.operator.records)) == (5 * S, 0)
-
-    asyncio.run(main())
+            assert player.shift.live.session is played
+        await play_until(player, 8 * S)
+        await player.press("backspace", "backspace")
+        assert (shift.live.session.now, len(shift.live.session.operator.records)) == (5 * S, 0)
 
 
 def test_a_postmortem_leads_to_where_one_could_act() -> None:
@@ -209,31 +196,25 @@ def test_the_key_of_every_move_begins_it_while_one_looks_back() -> None:
     assert bound.isdisjoint(verb.key for verb in VERBS.values())
 
 
-def test_each_of_several_products_can_be_looked_at(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            past = Past(choose(find("the-long-night")), (), 2 * S)
-            screen = PastScreen(Pictures(player.app.keeper, past, 0), past.moment(S), lambda *_: None)
-            player.app.push_screen(screen)
-            for key, shown in (("1", 0), ("2", 1), ("9", 1)):
-                await player.press(key)
-                await player.until(lambda shown=shown: screen.view and screen.view.products[shown].shown)
-
-    asyncio.run(main())
+async def test_each_of_several_products_can_be_looked_at(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True) as player:
+        past = Past(choose(find("the-long-night")), (), 2 * S)
+        screen = PastScreen(Pictures(player.app.keeper, past, 0), past.moment(S), lambda *_: None)
+        player.app.push_screen(screen)
+        for key, shown in (("1", 0), ("2", 1), ("9", 1)):
+            await player.press(key)
+            await player.until(lambda shown=shown: screen.view and screen.view.products[shown].shown)
 
 
-def test_the_clock_of_a_run_that_was_only_watched_stops_for_whoever_goes_on(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, won=True) as player:
-            player.app.post_message(Play(watch=True))
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-            await player.frames(2)
-            shift = player.shift
-            session, played = shift.live.session, Played.of(shift.game, shift.attempt, shift._seen)
-            assert shift.live.stops.next_page(session, session.duration) is None
-            assert played.rewind.at(played.past.last).stops.next_page(session, session.duration) is not None
-
-    asyncio.run(main())
+async def test_the_clock_of_a_run_that_was_only_watched_stops_for_whoever_goes_on(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True) as player:
+        player.app.post_message(Play(watch=True))
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.frames(2)
+        shift = player.shift
+        session, played = shift.live.session, Played.of(shift.game, shift.attempt, shift._seen)
+        assert shift.live.stops.next_page(session, session.duration) is None
+        assert played.rewind.at(played.past.last).stops.next_page(session, session.duration) is not None
 
 
 def test_a_pasted_run_is_looked_at_as_it_was_played() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -24,22 +23,18 @@ async def ask(player: Player, message: Play | GoHome) -> None:
     await player.pilot.pause()
 
 
-def test_every_try_is_another_night(tmp_path: Path) -> None:
+async def test_every_try_is_another_night(tmp_path: Path) -> None:
     """The very first shift is the level's own night; then new ones, in this game and in the next; or the same again."""
-
-    async def main() -> None:
-        seen = []
-        for _ in range(2):
-            async with playing(tmp_path) as player:
-                for _ in range(3):
-                    seen.append(night(player))
-                    await ask(player, Play(seed=seen[-1]))
-                    assert night(player) == seen[-1]
-                    await ask(player, Play())
-        assert seen[0] == find("first-cut").seed
-        assert len(set(seen)) == len(seen) == 6
-
-    asyncio.run(main())
+    seen = []
+    for _ in range(2):
+        async with playing(tmp_path) as player:
+            for _ in range(3):
+                seen.append(night(player))
+                await ask(player, Play(seed=seen[-1]))
+                assert night(player) == seen[-1]
+                await ask(player, Play())
+    assert seen[0] == find("first-cut").seed
+    assert len(set(seen)) == len(seen) == 6
 
 
 def test_two_players_have_other_nights(tmp_path: Path) -> None:
@@ -54,45 +49,37 @@ def test_two_players_have_other_nights(tmp_path: Path) -> None:
     assert Nights(kept_by_an_older_game, {}).next(level) != level.seed
 
 
-def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> None:
+async def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> None:
     """Watching it is no try. Afterwards the plan offers it again, beside a new one."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, at_once=True, seed="MANGO") as player:
-            assert quote("screens.night", night="MANGO") in player.text
-            await player.press("w")
-            assert night(player) == "MANGO"
-            await player.press("escape", "enter")
-            assert (night(player), player.shift.live.running) == ("MANGO", False)
-            await player.end_with(left_alone(seed="MANGO"))
-            await player.press("p")
-            for words in (quote("screens.new-night"), quote("game.night-again", last="MANGO")):
-                assert words in player.text
-            await player.press("s")
-            assert (night(player), player.shift.live.running) == ("MANGO", True)  # as after its postmortem
-            await ask(player, Play())
-            assert night(player) != "MANGO"
-        run = Progress(tmp_path).best_run("first-cut")
-        assert run is not None
-        assert run.night
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, at_once=True, seed="MANGO") as player:
+        assert quote("screens.night", night="MANGO") in player.text
+        await player.press("w")
+        assert night(player) == "MANGO"
+        await player.press("escape", "enter")
+        assert (night(player), player.shift.live.running) == ("MANGO", False)
+        await player.end_with(left_alone(seed="MANGO"))
+        await player.press("p")
+        for words in (quote("screens.new-night"), quote("game.night-again", last="MANGO")):
+            assert words in player.text
+        await player.press("s")
+        assert (night(player), player.shift.live.running) == ("MANGO", True)  # as after its postmortem
+        await ask(player, Play())
+        assert night(player) != "MANGO"
+    run = Progress(tmp_path).best_run("first-cut")
+    assert run is not None
+    assert run.night
 
 
-def test_the_theme_and_the_plan_are_remembered(tmp_path: Path) -> None:
+async def test_the_theme_and_the_plan_are_remembered(tmp_path: Path) -> None:
     """What a player has set is as it was left when the game opens again; a theme that is gone is our own."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, at_once=True) as player:
-            assert player.app.progress.chosen("theme") is None
-            player.app.theme = "gruvbox"
-            await player.press("2", "enter")
-        async with playing(tmp_path, at_once=True) as player:
-            assert player.app.theme == "gruvbox"
-            assert "[pb-async]" in player.text
-        Progress(tmp_path).choose(theme="sold-out", plans={"first-cut": {"offer": "paxos", "knobs": 3}})
-        async with playing(tmp_path, at_once=True) as player:
-            assert player.app.theme == "cap-night"
-            assert "[raft]" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, at_once=True) as player:
+        assert player.app.progress.chosen("theme") is None
+        player.app.theme = "gruvbox"
+        await player.press("2", "enter")
+    async with playing(tmp_path, at_once=True) as player:
+        assert player.app.theme == "gruvbox"
+        assert "[pb-async]" in player.text
+    Progress(tmp_path).choose(theme="sold-out", plans={"first-cut": {"offer": "paxos", "knobs": 3}})
+    async with playing(tmp_path, at_once=True) as player:
+        assert player.app.theme == "cap-night"
+        assert "[raft]" in player.text

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 import pytest
@@ -26,27 +25,24 @@ def written(folder: Path) -> Path:
 
 
 @pytest.mark.parametrize(("key", "opened"), [("enter", BriefingScreen), ("e", AuthorScreen), ("b", PlaygroundScreen)])
-def test_a_level_of_ones_own_is_opened_from_home(key: str, opened: type[Screen[None]], tmp_path: Path) -> None:
+async def test_a_level_of_ones_own_is_opened_from_home(key: str, opened: type[Screen[None]], tmp_path: Path) -> None:
     """The campaign stays where it is; who has written comes back to the list, and from there home."""
     written(tmp_path)
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            player.app.switch_screen(HomeScreen(player.app.campaign))
-            await player.pilot.pause()
-            assert "yours: Night" in player.text
-            await player.press("m")
-            assert "never played" in player.text
-            await player.press(key)
-            await player.until(lambda: isinstance(player.app.screen, opened))
-            if opened is AuthorScreen:
-                await player.press("ctrl+q")
-                await player.until(lambda: isinstance(player.app.screen, OwnScreen))
-            await player.press("escape")
-            await player.until(lambda: isinstance(player.app.screen, HomeScreen))
-            assert player.app.campaign.level.id == "first-cut"
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        player.app.switch_screen(HomeScreen(player.app.campaign))
+        await player.pilot.pause()
+        assert "yours: Night" in player.text
+        await player.press("m")
+        assert "never played" in player.text
+        await player.press(key)
+        await player.until(lambda: isinstance(player.app.screen, opened))
+        if opened is AuthorScreen:
+            await player.press("ctrl+q")
+            await player.until(lambda: isinstance(player.app.screen, OwnScreen))
+        await player.press("escape")
+        await player.until(lambda: isinstance(player.app.screen, HomeScreen))
+        assert player.app.campaign.level.id == "first-cut"
 
 
 def test_a_file_that_is_gone_is_not_listed_and_a_spoiled_one_says_why(tmp_path: Path) -> None:

@@ -42,100 +42,81 @@ async def begin(player: Player) -> PlaygroundScreen:
     return await built(player)
 
 
-def test_a_fault_now_is_played_from_where_the_clock_stood(tmp_path: Path) -> None:
+async def test_a_fault_now_is_played_from_where_the_clock_stood(tmp_path: Path) -> None:
     """Two keys cut the leader off; undo gives the run back as it was, and redo the cut."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            screen = await begin(player)
-            await player.frames(2, real_us=S)
-            at = screen.live.session.now
-            await player.press("C", "enter")
-            await player.pilot.pause()
-            broken = await built(player)
-            assert broken is not screen
-            assert broken.live.session.now >= at
-            assert [fault.word for fault in broken.live.session.level.faults] == ["cut"]
-            await player.frames(2, real_us=S)
-            assert [active.target for active in broken.live.session.nemesis.active] == ["n1 | *"]
-            await player.press("ctrl+z")
-            assert (await built(player)).live.session.level.faults == ()
-            await player.press("ctrl+y")
-            await player.pilot.pause()
-            assert len((await built(player)).live.session.level.faults) == 1
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        screen = await begin(player)
+        await player.frames(2, real_us=S)
+        at = screen.live.session.now
+        await player.press("C", "enter")
+        await player.pilot.pause()
+        broken = await built(player)
+        assert broken is not screen
+        assert broken.live.session.now >= at
+        assert [fault.word for fault in broken.live.session.level.faults] == ["cut"]
+        await player.frames(2, real_us=S)
+        assert [active.target for active in broken.live.session.nemesis.active] == ["n1 | *"]
+        await player.press("ctrl+z")
+        assert (await built(player)).live.session.level.faults == ()
+        await player.press("ctrl+y")
+        await player.pilot.pause()
+        assert len((await built(player)).live.session.level.faults) == 1
 
 
-def test_two_keys_in_a_row_open_one_form(tmp_path: Path) -> None:
+async def test_two_keys_in_a_row_open_one_form(tmp_path: Path) -> None:
     """That of the first one: the second was pressed before there was anything to read. Behind it stands the shift."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            workshop = (await begin(player)).workshop
-            await player.press("minus")
-            for what in ("fault", "setup"):
-                await workshop.build(what)
-            await player.pilot.pause()
-            forms = [screen for screen in player.app.screen_stack if isinstance(screen, SheetScreen)]
-            assert [form.sheet.form.title for form in forms] == [say("sandbox.fault")]
-            assert "½×" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        workshop = (await begin(player)).workshop
+        await player.press("minus")
+        for what in ("fault", "setup"):
+            await workshop.build(what)
+        await player.pilot.pause()
+        forms = [screen for screen in player.app.screen_stack if isinstance(screen, SheetScreen)]
+        assert [form.sheet.form.title for form in forms] == [say("sandbox.fault")]
+        assert "½×" in player.text
 
 
-def test_plays_that_went_with_their_fault_are_told_until_somebody_reads_it(tmp_path: Path) -> None:
+async def test_plays_that_went_with_their_fault_are_told_until_somebody_reads_it(tmp_path: Path) -> None:
     """Also to whoever takes out the chosen fault, and puts in another one at once."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            text = find("first-cut").source
-            player.app.switch_screen(playground(player.app, Stage(text)))
-            workshop = (await built(player)).workshop
-            workshop.choose(0)
-            for less in (without(text, 0), added(without(text, 0), {"at": "9s", "crash": "n1"})):
-                await workshop.go_on(less)
-                await player.pilot.pause()
-                screen = await built(player)
-                assert quote("sandbox.less") in player.text
-                await player.press("space")
-                assert not screen.live.running
-            await player.frames(8)
+    async with playing(tmp_path) as player:
+        text = find("first-cut").source
+        player.app.switch_screen(playground(player.app, Stage(text)))
+        workshop = (await built(player)).workshop
+        workshop.choose(0)
+        for less in (without(text, 0), added(without(text, 0), {"at": "9s", "crash": "n1"})):
+            await workshop.go_on(less)
+            await player.pilot.pause()
+            screen = await built(player)
+            assert quote("sandbox.less") in player.text
             await player.press("space")
-            assert screen.live.running
+            assert not screen.live.running
+        await player.frames(8)
+        await player.press("space")
+        assert screen.live.running
 
-    asyncio.run(main())
 
-
-def test_a_fault_of_the_future_is_moved_and_taken_out(tmp_path: Path) -> None:
+async def test_a_fault_of_the_future_is_moved_and_taken_out(tmp_path: Path) -> None:
     """It is chosen by an arrow; what was changed is played when the clock goes on."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await begin(player)
-            await player.press("X", "down", "down", "4", "0", "s", "enter")
-            await player.pilot.pause()
-            await built(player)
-            await player.press("down", "greater_than_sign", "greater_than_sign", "space")
-            await player.pilot.pause()
-            assert [fault.at for fault in (await built(player)).live.session.level.faults] == [42 * S]
-            await player.press("down", "delete", "space")
-            await player.pilot.pause()
-            assert (await built(player)).live.session.level.faults == ()
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await begin(player)
+        await player.press("X", "down", "down", "4", "0", "s", "enter")
+        await player.pilot.pause()
+        await built(player)
+        await player.press("down", "greater_than_sign", "greater_than_sign", "space")
+        await player.pilot.pause()
+        assert [fault.at for fault in (await built(player)).live.session.level.faults] == [42 * S]
+        await player.press("down", "delete", "space")
+        await player.pilot.pause()
+        assert (await built(player)).live.session.level.faults == ()
 
 
-def test_what_makes_no_sense_is_refused_with_the_reason(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await begin(player)
-            await player.press("C", "down", *"n9")
-            await player.press("enter")
-            assert isinstance(player.app.screen, SheetScreen)
-            assert "'n9'" in player.text
-
-    asyncio.run(main())
+async def test_what_makes_no_sense_is_refused_with_the_reason(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        await begin(player)
+        await player.press("C", "down", *"n9")
+        await player.press("enter")
+        assert isinstance(player.app.screen, SheetScreen)
+        assert "'n9'" in player.text
 
 
 def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -171,76 +152,65 @@ def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pyt
 
 
 @pytest.mark.parametrize(("key", "opened"), [("f5", BriefingScreen), ("f2", AuthorScreen)])
-def test_what_was_saved_is_named_whole_and_opened_by_a_key(
+async def test_what_was_saved_is_named_whole_and_opened_by_a_key(
     key: str, opened: type[Screen[None]], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The clock waits, so that the path can be read."""
     monkeypatch.chdir(tmp_path)
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await begin(player)
-            await player.press("ctrl+s", *"Mine", "question_mark", "enter")  # a letter like others
-            await player.pilot.pause()
-            await player.frames(2, real_us=5 * S)
-            assert quote("sandbox.saved") in player.text
-            assert str(tmp_path / "mine.yaml") in "".join(player.text.split())
-            await player.press(key)
-            await player.pilot.pause()
-            assert isinstance(player.app.screen, opened)
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await begin(player)
+        await player.press("ctrl+s", *"Mine", "question_mark", "enter")  # a letter like others
+        await player.pilot.pause()
+        await player.frames(2, real_us=5 * S)
+        assert quote("sandbox.saved") in player.text
+        assert str(tmp_path / "mine.yaml") in "".join(player.text.split())
+        await player.press(key)
+        await player.pilot.pause()
+        assert isinstance(player.app.screen, opened)
 
 
-def test_a_night_ends_with_its_postmortem_and_is_built_on(tmp_path: Path) -> None:
+async def test_a_night_ends_with_its_postmortem_and_is_built_on(tmp_path: Path) -> None:
     """It can be gone back into, and ends again."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            player.app.switch_screen(playground(player.app, Stage(begin_text({"length": "10s"}))))
-            await built(player)
-            await player.frames(15, real_us=S)
-            await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
-            await player.press("a", "enter")  # there is no level to be tried again
-            await player.pilot.pause()
-            assert quote("sandbox.over") in player.text
-            await player.press("left")
-            await player.until(lambda: quote("game.looking-back") in player.text)
-            await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-            assert 8 * S <= player.app.screen.live.session.now < 10 * S
-            player.app.screen.attempt.go(True)
-            await player.frames(5, real_us=S)
-            await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        player.app.switch_screen(playground(player.app, Stage(begin_text({"length": "10s"}))))
+        await built(player)
+        await player.frames(15, real_us=S)
+        await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
+        await player.press("a", "enter")  # there is no level to be tried again
+        await player.pilot.pause()
+        assert quote("sandbox.over") in player.text
+        await player.press("left")
+        await player.until(lambda: quote("game.looking-back") in player.text)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+        assert 8 * S <= player.app.screen.live.session.now < 10 * S
+        player.app.screen.attempt.go(True)
+        await player.frames(5, real_us=S)
+        await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
 
 
-def test_a_new_fault_is_drawn_at_once_and_the_clock_waits_for_it(tmp_path: Path) -> None:
+async def test_a_new_fault_is_drawn_at_once_and_the_clock_waits_for_it(tmp_path: Path) -> None:
     """The old night does not go on, whatever is pressed; the first key that builds is for the new one."""
+    async with playing(tmp_path) as player:
+        screen = await begin(player)
+        await player.frames(2, real_us=S)
+        seen: list[tuple[str, bool]] = []
+        keys: list[asyncio.Future[None]] = []
+        approach = Rewind.approach
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            screen = await begin(player)
-            await player.frames(2, real_us=S)
-            seen: list[tuple[str, bool]] = []
-            keys: list[asyncio.Future[None]] = []
-            approach = Rewind.approach
+        def look(self: Rewind, *given: Any) -> bool:
+            told, drawn = screen.workshop.state.told, screen.workshop.state.script
+            seen.append((told.tag if told else "", bool(drawn)))
+            assert not screen.check_action("clock", ("pause",))
+            keys.append(asyncio.ensure_future(screen.workshop.build("fault", "pause")))
+            return approach(self, *given)
 
-            def look(self: Rewind, *given: Any) -> bool:
-                told, drawn = screen.workshop.state.told, screen.workshop.state.script
-                seen.append((told.tag if told else "", bool(drawn)))
-                assert not screen.check_action("clock", ("pause",))
-                keys.append(asyncio.ensure_future(screen.workshop.build("fault", "pause")))
-                return approach(self, *given)
-
-            with pytest.MonkeyPatch.context() as patch:
-                patch.setattr(Rewind, "approach", look)
-                await screen.workshop.go_on(added(screen.workshop.stage.text, {"at": "1s", "crash": "n2"}))
-            assert seen[0] == ("WAIT", True)
-            await player.until(lambda: quote("sandbox.fault") in player.text)
-            assert "‹ pause ›" in player.text
-            await player.press("escape")
-            assert (await built(player)).workshop.state.told is None
-
-    asyncio.run(main())
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(Rewind, "approach", look)
+            await screen.workshop.go_on(added(screen.workshop.stage.text, {"at": "1s", "crash": "n2"}))
+        assert seen[0] == ("WAIT", True)
+        await player.until(lambda: quote("sandbox.fault") in player.text)
+        assert "‹ pause ›" in player.text
+        await player.press("escape")
+        assert (await built(player)).workshop.state.told is None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 import pytest
@@ -18,71 +17,60 @@ def lost() -> Result:
     return left_alone()
 
 
-def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behind(tmp_path: Path, lost: Result) -> None:
+async def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behind(tmp_path: Path, lost: Result) -> None:
     """`d` there and back; `esc` goes the same way, and then home."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.end_with(lost)
-            await player.until(lambda: quote("report.to-try") in player.text)
-            said = Heard(" ".join(player.text.split()))
-            assert (
-                quote(
-                    "summary.fault",
-                    at="0:12",
-                    fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
-                )
-                in said
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(lost)
+        await player.until(lambda: quote("report.to-try") in player.text)
+        said = Heard(" ".join(player.text.split()))
+        assert (
+            quote(
+                "summary.fault",
+                at="0:12",
+                fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
             )
-            assert quote("report.not-served") not in said
-            await player.press("d")
-            assert quote("report.not-served") in player.text
-            await player.press("escape")
-            assert quote("report.to-try") in player.text
-            for number in range(1, 4):
-                assert "h hint" in player.text
-                await player.press("h")
-                assert quote("screens.hint-of", number=number, most=3) in player.text
-            assert "h hint" not in player.text
-            await player.press("escape")
-            assert isinstance(player.app.screen, HomeScreen)
+            in said
+        )
+        assert quote("report.not-served") not in said
+        await player.press("d")
+        assert quote("report.not-served") in player.text
+        await player.press("escape")
+        assert quote("report.to-try") in player.text
+        for number in range(1, 4):
+            assert "h hint" in player.text
+            await player.press("h")
+            assert quote("screens.hint-of", number=number, most=3) in player.text
+        assert "h hint" not in player.text
+        await player.press("escape")
+        assert isinstance(player.app.screen, HomeScreen)
 
-    asyncio.run(main())
 
-
-def test_the_same_night_is_the_same_and_again_is_another(tmp_path: Path, lost: Result) -> None:
+async def test_the_same_night_is_the_same_and_again_is_another(tmp_path: Path, lost: Result) -> None:
     """`s` and `↵`."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.end_with(lost)
-            assert "pb-async" not in player.text  # only a win unlocks it
-            await player.press("s")
-            assert player.shift.setting.seed == lost.seed
-            await player.end_with(lost)
-            assert "pb-async" not in player.text  # only a win unlocks it
-            await player.press("enter")
-            assert player.shift.setting.seed != lost.seed
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.end_with(lost)
+        assert "pb-async" not in player.text  # only a win unlocks it
+        await player.press("s")
+        assert player.shift.setting.seed == lost.seed
+        await player.end_with(lost)
+        assert "pb-async" not in player.text  # only a win unlocks it
+        await player.press("enter")
+        assert player.shift.setting.seed != lost.seed
 
 
-def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path) -> None:
+async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path) -> None:
     """After six good seconds it has no stars, and no best run beside it, on either page."""
     result = left_alone(until_us=6_000_000)
     assert result.stars == 3
 
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24), won=True, at_once=True) as player:
-            await player.end_with(result, left=True)
-            await player.until(lambda: quote("report.cost") in player.text)
-            assert quote("report.you-left", left="0:06") in player.text
-            assert quote("report.you-left") in Heard(" ".join(player.text.split()))
-            first = player.text
-            await player.press("d")
-            for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
-                assert "not counted" in head
-                assert "★" not in head
-                assert "best" not in head
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24), won=True, at_once=True) as player:
+        await player.end_with(result, left=True)
+        await player.until(lambda: quote("report.cost") in player.text)
+        assert quote("report.you-left", left="0:06") in player.text
+        assert quote("report.you-left") in Heard(" ".join(player.text.split()))
+        first = player.text
+        await player.press("d")
+        for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
+            assert "not counted" in head
+            assert "★" not in head
+            assert "best" not in head

@@ -3,7 +3,6 @@ other causes afterwards, and stars that show whether one went back."""
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import replace
 from pathlib import Path
 
@@ -63,62 +62,53 @@ def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_ab
     assert not fact(LEVEL, "promote n2", whole=True).harmful
 
 
-def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
-    async def play():
-        async with playing(tmp_path, level=LAGGING, won=True, at_once=True, seed="OWL") as player:
-            await player.press("enter", "space")
-            while not player.shift.live.stop or player.shift.live.stop.kind != "page":
-                await player.frames(1, S)
-            records = player.shift.live.session.operator.records
-            await player.burst(":promote n2\r\r")
-            assert quote("evidence.costs-times") in player.text
-            assert not records
-            await player.frames(1, READ_US)
-            await player.press("enter")
-            assert [record.move.text for record in records] == ["promote n2"]
-            assert quote("evidence.accepted-standing") in player.text
-
-    asyncio.run(play())
+async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
+    async with playing(tmp_path, level=LAGGING, won=True, at_once=True, seed="OWL") as player:
+        await player.press("enter", "space")
+        while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+            await player.frames(1, S)
+        records = player.shift.live.session.operator.records
+        await player.burst(":promote n2\r\r")
+        assert quote("evidence.costs-times") in player.text
+        assert not records
+        await player.frames(1, READ_US)
+        await player.press("enter")
+        assert [record.move.text for record in records] == ["promote n2"]
+        assert quote("evidence.accepted-standing") in player.text
 
 
-def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(tmp_path):
+async def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(tmp_path):
     tempted = run_level(LEVEL, seed=CUT, moves=["page 1 + 2s promote n2", "page 1 + 2s route north n2"]).result
     lost = run_level(LEVEL).result
 
-    async def play():
-        async with playing(tmp_path, level=LEVEL, won=True, at_once=True, size=(80, 24)) as player:
-            await player.end_with(tempted)
-            await player.until(lambda: "Only the cable was cut." in player.text)
-            await player.press("c")
-            await player.until(lambda: "n1 was dead." in player.text)
-            rows = {words: next(row for row in player.text.splitlines() if words in row) for words in ("cable", "dead")}
-            assert (rows["cable"].split()[0], rows["dead"].split()[0]) == ("lost", "won")
-            await player.press("escape")
-            await player.end_with(lost)
-            await player.until(lambda: player.app.screen.report.lines)
-            await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-            await player.frames(3)
-            assert "LAST NIGHT  n1 was dead." in player.text
-
-    asyncio.run(play())
+    async with playing(tmp_path, level=LEVEL, won=True, at_once=True, size=(80, 24)) as player:
+        await player.end_with(tempted)
+        await player.until(lambda: "Only the cable was cut." in player.text)
+        await player.press("c")
+        await player.until(lambda: "n1 was dead." in player.text)
+        rows = {words: next(row for row in player.text.splitlines() if words in row) for words in ("cable", "dead")}
+        assert (rows["cable"].split()[0], rows["dead"].split()[0]) == ("lost", "won")
+        await player.press("escape")
+        await player.end_with(lost)
+        await player.until(lambda: player.app.screen.report.lines)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.frames(3)
+        assert "LAST NIGHT  n1 was dead." in player.text
 
 
-def test_a_run_that_went_back_is_known_as_one(tmp_path):
-    async def play():
-        async with playing(tmp_path, level=LEVEL, won=True, at_once=True, seed="OWL") as player:
-            await player.press("enter", "space")
-            await player.until_it_stops()
-            await player.burst(":route north n2\r")
-            await player.press("space")
-            await player.frames(3, S)
-            await player.press("backspace")
-            await player.burst(":promote n2\r:route north n2\r")
-            await player.until_it_is_over()
-            await player.until(lambda: "✧✧✧" in player.text)
-            assert player.app.progress.hollow(LEVEL.id) == 3
-
-    asyncio.run(play())
+async def test_a_run_that_went_back_is_known_as_one(tmp_path):
+    async with playing(tmp_path, level=LEVEL, won=True, at_once=True, seed="OWL") as player:
+        await player.press("enter", "space")
+        await player.until_it_stops()
+        await player.burst(":route north n2\r")
+        await player.press("space")
+        await player.frames(3, S)
+        await player.press("backspace")
+        await player.burst(":promote n2\r:route north n2\r")
+        await player.until_it_is_over()
+        await player.until(lambda: "✧✧✧" in player.text)
+        assert player.app.progress.hollow(LEVEL.id) == 3
 
 
 def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are(tmp_path):
@@ -146,20 +136,15 @@ def test_a_shared_code_says_how_it_was_played(went_back, said):
     assert how is None if said is None else Heard(how).startswith(said)
 
 
-def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_path):
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            assert "next: Two Rooms" in player.text
-            await player.press("enter")
-            await player.until(
-                lambda: quote("screens.choose", par=" · " + quote("verdict.par", count=1)) in player.text
-            )
-            marked = [row for row in player.text.splitlines() if "no known win" in row]
-            assert ["pb-async" in row for row in marked] == [True]
-            await player.press("escape", "down")
-            await player.until(lambda: quote("verdict.next-brings", things="promote…") in player.text)
-
-    asyncio.run(play())
+async def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        assert "next: Two Rooms" in player.text
+        await player.press("enter")
+        await player.until(lambda: quote("screens.choose", par=" · " + quote("verdict.par", count=1)) in player.text)
+        marked = [row for row in player.text.splitlines() if "no known win" in row]
+        assert ["pb-async" in row for row in marked] == [True]
+        await player.press("escape", "down")
+        await player.until(lambda: quote("verdict.next-brings", things="promote…") in player.text)
 
 
 def test_a_headline_tells_what_customers_feel_and_not_whose_clock_is_wrong():
@@ -179,39 +164,33 @@ def test_the_plan_begins_with_an_offer_that_can_win(tmp_path):
     assert not cannot_win(level, Campaign(level, Progress(tmp_path), tuple).offer)
 
 
-def test_a_move_that_fails_stops_the_clock(tmp_path):
-    async def play():
-        async with playing(tmp_path, won=True, level=find("tomorrows-writes"), at_once=True, seed="OWL") as player:
-            await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-            await player.press("space")
-            paged = await player.until_it_stops()
-            await player.burst(":clock n1\r")  # it is n2's that is wrong
-            await player.press("space")
-            assert await player.until_it_stops() <= paged + S
-            assert quote("game.came-to-nothing", move="clock n1") in player.text
-
-    asyncio.run(play())
+async def test_a_move_that_fails_stops_the_clock(tmp_path):
+    async with playing(tmp_path, won=True, level=find("tomorrows-writes"), at_once=True, seed="OWL") as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.press("space")
+        paged = await player.until_it_stops()
+        await player.burst(":clock n1\r")  # it is n2's that is wrong
+        await player.press("space")
+        assert await player.until_it_stops() <= paged + S
+        assert quote("game.came-to-nothing", move="clock n1") in player.text
 
 
 def test_a_briefing_says_that_its_traffic_is_a_forecast_where_causes_bring_their_own():
     assert [briefing_view(find(level)).forecast for level in ("the-long-night", "first-cut")] == [True, False]
 
 
-def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
+async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
     level = find("one-bad-port")
 
-    async def play():
-        async with playing(tmp_path, size=(80, 24), won=True, level=level, at_once=True, seed="PORT") as player:
-            await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-            await player.press("space")
-            await player.until_it_stops()
-            await player.press("t")
-            knobs = {knob.name: knob.value for knob in player.shift.view.knobs}
-            for _ in level.moves.knobs:
-                marked = player.shift.orders.console.picking.guess
-                assert f"{marked}: {knobs[marked]}" in player.text
-                await player.press("tab")
-
-    asyncio.run(play())
+    async with playing(tmp_path, size=(80, 24), won=True, level=level, at_once=True, seed="PORT") as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.press("space")
+        await player.until_it_stops()
+        await player.press("t")
+        knobs = {knob.name: knob.value for knob in player.shift.view.knobs}
+        for _ in level.moves.knobs:
+            marked = player.shift.orders.console.picking.guess
+            assert f"{marked}: {knobs[marked]}" in player.text
+            await player.press("tab")

@@ -223,24 +223,21 @@ def test_random_hands_break_nothing_and_find_home(tmp_path: Path, few_processes:
 @pytest.mark.soak
 @pytest.mark.parametrize("ink", Ink)
 @pytest.mark.parametrize("size", SIZES[:2], ids=str)
-def test_random_hands_that_stay_in_the_other_chair_break_nothing(tmp_path, few_processes, size, ink):
+async def test_random_hands_that_stay_in_the_other_chair_break_nothing(tmp_path, few_processes, size, ink):
     """Whoever wanders off is led back: over 20,000 events in all, on the puzzle, its road and its table."""
 
     def seated(player):
         return isinstance(player.app.screen, (ChairScreen, RoadScreen)) or "Who survives" in player.text
 
-    async def play():
-        async with playing(tmp_path, size=size, won=True, options=Options(ink=ink)) as player:
-            player.app.exit = lambda *_, **__: None
-            somebody = Hands(player, f"{size} {ink}")
-            own = (key for binding in ChairScreen.BINDINGS for key in binding.key.split(","))
-            somebody.keys = (*[key for key in own if key not in ("escape", "q", "b")] * 8, *ANYWHERE)
-            for _ in range(3_400):
-                if not seated(player):
-                    await somebody.go_home()
-                    somebody.resize(size)
-                    await somebody.begin(*SCENES["other chair"])
-                await somebody.do_something()
-            await somebody.go_home()
-
-    asyncio.run(play())
+    async with playing(tmp_path, size=size, won=True, options=Options(ink=ink)) as player:
+        player.app.exit = lambda *_, **__: None
+        somebody = Hands(player, f"{size} {ink}")
+        own = (key for binding in ChairScreen.BINDINGS for key in binding.key.split(","))
+        somebody.keys = (*[key for key in own if key not in ("escape", "q", "b")] * 8, *ANYWHERE)
+        for _ in range(3_400):
+            if not seated(player):
+                await somebody.go_home()
+                somebody.resize(size)
+                await somebody.begin(*SCENES["other chair"])
+            await somebody.do_something()
+        await somebody.go_home()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import replace
 from pathlib import Path
 
@@ -16,35 +15,28 @@ CUT = replace(ROOMS.faults[0], at=200_000, chance=None)
 AWAKE = replace(ROOMS, faults=(CUT,), moves=replace(ROOMS.moves, from_page=False))
 
 
-def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warning_was_seen(tmp_path: Path) -> None:
-    async def main() -> None:
-        async with playing(tmp_path, won=True, level=AWAKE, at_once=True, offer="pb-async") as player:
-            await player.press("enter", "space")
-            await player.frames(4, real_us=200_000)
-            await player.burst("p2\r")
-            records = player.shift.live.session.operator.records
-            assert not records
-            assert quote("preview.two-primaries", nodes="n1", updates="writes", count=1) in player.text
-            await player.frames(8)
-            await player.press("enter")
-            assert [record.move.text for record in records] == ["promote n2"]
-
-    asyncio.run(main())
+async def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warning_was_seen(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True, level=AWAKE, at_once=True, offer="pb-async") as player:
+        await player.press("enter", "space")
+        await player.frames(4, real_us=200_000)
+        await player.burst("p2\r")
+        records = player.shift.live.session.operator.records
+        assert not records
+        assert quote("preview.two-primaries", nodes="n1", updates="writes", count=1) in player.text
+        await player.frames(8)
+        await player.press("enter")
+        assert [record.move.text for record in records] == ["promote n2"]
 
 
-def test_a_key_that_meets_a_clock_which_has_just_stopped_does_not_start_it(tmp_path: Path) -> None:
+async def test_a_key_that_meets_a_clock_which_has_just_stopped_does_not_start_it(tmp_path: Path) -> None:
     """Whoever wanted to stop it has not read the page yet."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            live = player.shift.live
-            await player.press("space")
-            while live.running:
-                await player.frames(1, 1_000_000)
-            await player.press("space")
-            assert not live.running
-            await player.frames(8)
-            await player.press("space")
-            assert live.running
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        live = player.shift.live
+        await player.press("space")
+        while live.running:
+            await player.frames(1, 1_000_000)
+        await player.press("space")
+        assert not live.running
+        await player.frames(8)
+        await player.press("space")
+        assert live.running

@@ -102,24 +102,21 @@ def test_rows_stand_in_the_order_of_events() -> None:
     assert seen == sorted(event.place for event in reel.events)
 
 
-def test_a_recorded_run_opens_at_its_beginning(tmp_path: Path) -> None:
+async def test_a_recorded_run_opens_at_its_beginning(tmp_path: Path) -> None:
     result = left_alone()
     screen = run_screen(decode(encode(result, find("first-cut"))), result)
 
-    async def main() -> None:
-        app = CapgameApp(find("first-cut"), Progress(tmp_path), options=Options(), desk=screen)
-        app.projector.stop()
-        app.keeper.stop()  # the run itself is not looked at
-        async with app.run_test(size=(120, 40)) as pilot:
-            await pilot.pause()
-            assert isinstance(app.screen, PastScreen)
-            assert app.screen.moment.at == 0
-            await pilot.press("escape")
-            assert app.screen is screen
-            await pilot.press("escape")
-        assert app.return_code == 0
-
-    asyncio.run(main())
+    app = CapgameApp(find("first-cut"), Progress(tmp_path), options=Options(), desk=screen)
+    app.projector.stop()
+    app.keeper.stop()  # the run itself is not looked at
+    async with app.run_test(size=(120, 40)) as pilot:
+        await pilot.pause()
+        assert isinstance(app.screen, PastScreen)
+        assert app.screen.moment.at == 0
+        await pilot.press("escape")
+        assert app.screen is screen
+        await pilot.press("escape")
+    assert app.return_code == 0
 
 
 @pytest.mark.parametrize(

@@ -22,102 +22,84 @@ KEYS = (
 )  # fmt: skip
 
 
-def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
+async def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
     """Headline, both budgets, customers, playhead, attention; pager and inspector are drawers."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.press("space")
-            await player.until_it_stops()
-            text = player.text
-            assert len(text.splitlines()) == 24
-            for words in (
-                quote("game.page"),
-                quote("common.uptime"),
-                quote("common.truth"),
-                "⌂ 10",
-                quote("screens.attention-head"),
-                quote("screens.wall-cut"),
-                "┃",
-            ):
-                assert words in text, words
-            assert say("screens.pager") not in text
-            await player.press("g")
-            assert quote("screens.pager") in player.text
-            await player.press("escape", "tab", "i")
-            assert quote("screens.hears") in player.text
-            await player.press("escape")
-            assert "hears" not in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("space")
+        await player.until_it_stops()
+        text = player.text
+        assert len(text.splitlines()) == 24
+        for words in (
+            quote("game.page"),
+            quote("common.uptime"),
+            quote("common.truth"),
+            "⌂ 10",
+            quote("screens.attention-head"),
+            quote("screens.wall-cut"),
+            "┃",
+        ):
+            assert words in text, words
+        assert say("screens.pager") not in text
+        await player.press("g")
+        assert quote("screens.pager") in player.text
+        await player.press("escape", "tab", "i")
+        assert quote("screens.hears") in player.text
+        await player.press("escape")
+        assert "hears" not in player.text
 
 
-def test_the_screen_follows_the_terminal(tmp_path: Path) -> None:
+async def test_the_screen_follows_the_terminal(tmp_path: Path) -> None:
     """From 80x24 to 200x60 and back in the middle of a shift; too small says so, and nothing is lost."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.press("space")
-            await player.frames(20)
-            for width, height in ((200, 60), (120, 40), (100, 24), (80, 40), (79, 24), (20, 5), (1, 1), (120, 40)):
-                await player.resize(width, height)
-                await player.frames(3)
-                if width < 80 or height < 24:
-                    await player.until(lambda width=width: width < 20 or "capgame needs 80x24" in player.text)
-                else:
-                    assert quote("screens.attention-head") in player.text
-                    assert (quote("screens.pager") in player.text) == (width >= 100)
-            assert player.shift.live.session.now > 1_000_000
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("space")
+        await player.frames(20)
+        for width, height in ((200, 60), (120, 40), (100, 24), (80, 40), (79, 24), (20, 5), (1, 1), (120, 40)):
+            await player.resize(width, height)
+            await player.frames(3)
+            if width < 80 or height < 24:
+                await player.until(lambda width=width: width < 20 or "capgame needs 80x24" in player.text)
+            else:
+                assert quote("screens.attention-head") in player.text
+                assert (quote("screens.pager") in player.text) == (width >= 100)
+        assert player.shift.live.session.now > 1_000_000
 
 
-def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
+async def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
     """Help at 24 rows: `end` shows its last line, `home` its first."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.press("question_mark")
-            first = player.text
-            await player.press("end")
-            assert "exact." in player.text.splitlines()[-2]
-            await player.press("up", "home")
-            assert player.text == first
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("question_mark")
+        first = player.text
+        await player.press("end")
+        assert "exact." in player.text.splitlines()[-2]
+        await player.press("up", "home")
+        assert player.text == first
 
 
-def test_ascii_ink_is_ascii_on_every_screen(tmp_path: Path) -> None:
-    async def main() -> None:
-        texts = []
-        async with playing(tmp_path, options=Options(ink=Ink.ASCII, reduced_motion=True)) as player:
-            await player.press("space")
-            await player.frames(30)
-            texts.append(player.text)
-            await player.press("question_mark")
-            texts.append(player.text)
-            await player.press("escape")
-            await player.end_with(left_alone())
-            texts.append(player.text)
-            await player.press("escape")
-            assert isinstance(player.app.screen, HomeScreen)
-            texts.append(player.text)
-        assert all(text.isascii() and len(set(text)) > 20 for text in texts)
-
-    asyncio.run(main())
+async def test_ascii_ink_is_ascii_on_every_screen(tmp_path: Path) -> None:
+    texts = []
+    async with playing(tmp_path, options=Options(ink=Ink.ASCII, reduced_motion=True)) as player:
+        await player.press("space")
+        await player.frames(30)
+        texts.append(player.text)
+        await player.press("question_mark")
+        texts.append(player.text)
+        await player.press("escape")
+        await player.end_with(left_alone())
+        texts.append(player.text)
+        await player.press("escape")
+        assert isinstance(player.app.screen, HomeScreen)
+        texts.append(player.text)
+    assert all(text.isascii() and len(set(text)) > 20 for text in texts)
 
 
-def test_no_color_is_drawn_in_lines(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_no_color_is_drawn_in_lines(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """With NO_COLOR nothing carries a colour, and nothing crashes."""
     monkeypatch.setenv("NO_COLOR", "1")
     monkeypatch.setenv("LC_ALL", "C.UTF-8")
 
-    async def main() -> None:
-        async with playing(tmp_path, options=Options()) as player:
-            assert player.app.appearance.ink is Ink.LINE
-            assert "╭──" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, options=Options()) as player:
+        assert player.app.appearance.ink is Ink.LINE
+        assert "╭──" in player.text
 
 
 def test_an_empty_no_color_takes_no_colour_away(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -131,54 +113,42 @@ def test_an_empty_no_color_takes_no_colour_away(tmp_path: Path, monkeypatch: pyt
     asyncio.run(main())
 
 
-def test_another_theme_is_worn_at_once(tmp_path: Path) -> None:
+async def test_another_theme_is_worn_at_once(tmp_path: Path) -> None:
     """Any theme works; one that cannot be mixed gets lines."""
-
-    async def main() -> None:
-        async with playing(tmp_path, options=Options()) as player:
-            for theme in ("cap-day", "gruvbox", "textual-light", "nord"):
-                player.app.theme = theme
-                await player.pilot.pause()
-                assert player.app.appearance.palette.background == player.app.theme_variables["background"]
-
-    asyncio.run(main())
+    async with playing(tmp_path, options=Options()) as player:
+        for theme in ("cap-day", "gruvbox", "textual-light", "nord"):
+            player.app.theme = theme
+            await player.pilot.pause()
+            assert player.app.appearance.palette.background == player.app.theme_variables["background"]
 
 
-def test_a_covered_shift_waits(tmp_path: Path) -> None:
+async def test_a_covered_shift_waits(tmp_path: Path) -> None:
     """Help lies over it: no time goes by."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            shift = player.shift
-            await player.press("space")
-            await player.frames(10)
-            before = shift.live.session.now
-            await player.press("question_mark")
-            await player.frames(10)
-            assert shift.live.session.now == before
-            await player.press("escape")
-            await player.frames(10)
-            assert shift.live.session.now > before
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        shift = player.shift
+        await player.press("space")
+        await player.frames(10)
+        before = shift.live.session.now
+        await player.press("question_mark")
+        await player.frames(10)
+        assert shift.live.session.now == before
+        await player.press("escape")
+        await player.frames(10)
+        assert shift.live.session.now > before
 
 
-def test_a_step_is_one_event(tmp_path: Path) -> None:
+async def test_a_step_is_one_event(tmp_path: Path) -> None:
     """`.` stops the clock and goes on by little, every time."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("space")
-            await player.frames(10)
-            seen = []
-            for _ in range(5):
-                await player.press("full_stop")
-                seen.append(player.shift.live.session.now)
-            assert not player.shift.live.running
-            assert seen == sorted(set(seen))
-            assert seen[-1] - seen[0] < 1_000_000
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        await player.frames(10)
+        seen = []
+        for _ in range(5):
+            await player.press("full_stop")
+            seen.append(player.shift.live.session.now)
+        assert not player.shift.live.running
+        assert seen == sorted(set(seen))
+        assert seen[-1] - seen[0] < 1_000_000
 
 
 async def stays() -> None:
@@ -186,24 +156,20 @@ async def stays() -> None:
 
 
 @pytest.mark.parametrize("keys", [100, pytest.param(3_000, marks=pytest.mark.soak)])
-def test_a_monkey_breaks_nothing(tmp_path: Path, keys: int) -> None:
+async def test_a_monkey_breaks_nothing(tmp_path: Path, keys: int) -> None:
     """Random keys and clicks, with time going by between them. It cannot quit."""
-
-    async def main() -> None:
-        dice = random.Random(1)
-        async with playing(tmp_path, won=True) as player:
-            player.app.action_quit = stays  # type: ignore[method-assign]
-            for _ in range(keys):
-                if dice.random() < 0.1:
-                    await player.pilot.click(offset=(dice.randrange(120), dice.randrange(40)))
-                else:
-                    # Pilot's own press waits for an idle processor after every key.
-                    player.app.simulate_key(dice.choice(KEYS))
-                    await asyncio.sleep(0)
-                if dice.random() < 0.3:
-                    await asyncio.sleep(0.002)
-                    await player.clock.tick(dice.randrange(1, 250_000))
-            await player.pilot.pause()
-            assert player.app.is_running
-
-    asyncio.run(main())
+    dice = random.Random(1)
+    async with playing(tmp_path, won=True) as player:
+        player.app.action_quit = stays  # type: ignore[method-assign]
+        for _ in range(keys):
+            if dice.random() < 0.1:
+                await player.pilot.click(offset=(dice.randrange(120), dice.randrange(40)))
+            else:
+                # Pilot's own press waits for an idle processor after every key.
+                player.app.simulate_key(dice.choice(KEYS))
+                await asyncio.sleep(0)
+            if dice.random() < 0.3:
+                await asyncio.sleep(0.002)
+                await player.clock.tick(dice.randrange(1, 250_000))
+        await player.pilot.pause()
+        assert player.app.is_running

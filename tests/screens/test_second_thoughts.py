@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 import pytest
@@ -34,238 +33,193 @@ async def until(player: Player, at: int) -> None:
         await player.frames(1, real_us=min(S, at - live.session.now))
 
 
-def test_backspace_takes_back_the_move_and_says_so(tmp_path: Path) -> None:
+async def test_backspace_takes_back_the_move_and_says_so(tmp_path: Path) -> None:
     """At the stop; the drawer and the node that were looked at stay, the pager forgets."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.press("space")
-            await until(player, 14 * S)
-            await player.press("tab", "i")
-            await player.press("r", "e", "1")
-            assert moves(player) == ["route eu n1"]
-            await player.press("backspace")
-            assert moves(player) == []
-            assert quote("game.back-before", at="0:14", undone="route eu n1") in player.text
-            assert quote("screens.hears") in player.text  # the inspected node
-            assert player.shift.live.session.now == 14 * S
-            await player.press("r", "e", "2", "space")
-            await player.frames(20)
-            assert say("console.move-done", text="route eu n2") in [line.text for line in player.shift.view.log]
-            await player.press("backspace")
-            assert moves(player) == []
-            assert not player.shift.live.running
-            assert not any("route" in line.text for line in player.shift.view.log)
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("space")
+        await until(player, 14 * S)
+        await player.press("tab", "i")
+        await player.press("r", "e", "1")
+        assert moves(player) == ["route eu n1"]
+        await player.press("backspace")
+        assert moves(player) == []
+        assert quote("game.back-before", at="0:14", undone="route eu n1") in player.text
+        assert quote("screens.hears") in player.text  # the inspected node
+        assert player.shift.live.session.now == 14 * S
+        await player.press("r", "e", "2", "space")
+        await player.frames(20)
+        assert say("console.move-done", text="route eu n2") in [line.text for line in player.shift.view.log]
+        await player.press("backspace")
+        assert moves(player) == []
+        assert not player.shift.live.running
+        assert not any("route" in line.text for line in player.shift.view.log)
 
 
-def test_backspace_while_picking_is_a_step_back_there(tmp_path: Path) -> None:
+async def test_backspace_while_picking_is_a_step_back_there(tmp_path: Path) -> None:
     """No move and no stop is taken back by somebody who changes their mind about a target."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await until(player, 14 * S)
-            await player.press("r", "e", "backspace", "backspace")
-            assert player.shift.live.session.now == 14 * S
-            assert player.shift.orders.console.picking is None
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await until(player, 14 * S)
+        await player.press("r", "e", "backspace", "backspace")
+        assert player.shift.live.session.now == 14 * S
+        assert player.shift.orders.console.picking is None
 
 
-def test_what_is_typed_before_the_answer_to_a_line_is_another_move(tmp_path: Path) -> None:
+async def test_what_is_typed_before_the_answer_to_a_line_is_another_move(tmp_path: Path) -> None:
     """A refused line comes back with the reason, unless the player is at something else by then."""
+    async with playing(tmp_path) as player:
+        await until(player, 14 * S)
+        attempt, line = player.shift.attempt, player.shift.orders.line
+        submit, was_open = attempt.submit, []
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await until(player, 14 * S)
-            attempt, line = player.shift.attempt, player.shift.orders.line
-            submit, was_open = attempt.submit, []
+        async def answer(move: Move) -> Answer:
+            was_open.append(line.has_class("-open"))
+            return await submit(move)
 
-            async def answer(move: Move) -> Answer:
-                was_open.append(line.has_class("-open"))
-                return await submit(move)
-
-            attempt.submit = answer
-            await player.shift.orders.run("route eu n1")
-            await player.shift.orders.run("thaw n1")
-            assert was_open == [False, False]
-            assert (line.value, line.has_class("-open")) == ("thaw n1", True)
-            assert player.shift.orders.console.refused
-
-    asyncio.run(main())
+        attempt.submit = answer
+        await player.shift.orders.run("route eu n1")
+        await player.shift.orders.run("thaw n1")
+        assert was_open == [False, False]
+        assert (line.value, line.has_class("-open")) == ("thaw n1", True)
+        assert player.shift.orders.console.refused
 
 
-def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> None:
+async def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> None:
     """Left alone the first cut spends its uptime: back, again, a hint, or watch on. Hints come one by one."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.press("h")
-            assert quote("game.hints-later") in player.text
-            shift, stops = player.shift, []
-            while shift.live.session.now < shift.live.session.duration:
-                if shift.live.stop is not None and shift.live.stop.kind == "loss":
-                    stops.append(shift.live.session.now)
-                    assert "UPTIME BUDGET GONE" in player.text
-                    footer = player.text.splitlines()[-1]
-                    keys = {"backspace": "keys.back", "ctrl+r": "keys.again", "h": "keys.hint"}
-                    assert all(f"{key} {say(does)}" in footer for key, does in keys.items())
-                    await player.press("h")
-                    assert quote("screens.hint-of", number=1) in player.text
-                    await player.press("h")
-                    assert quote("screens.hint-of", number=2) in player.text
-                    await player.press("escape")
-                    assert "HINT" not in player.text
-                shift.attempt.go(True)
-                await player.frames(1, real_us=S)
-            assert len(stops) == 1
-
-    asyncio.run(main())
-
-
-def test_a_page_is_read_whole(tmp_path: Path) -> None:
-    """Also where the shift's own headline has something else to say."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24), level=find("odd-one-out"), won=True, at_once=True) as player:
-            await player.press("enter")
-            for page in player.shift.live.session.pages[:3]:
-                await until(player, page.at)
-                shown = " ".join(player.text.split())
-                assert all(word in shown for says in page.says for word in says.split()), player.text
-                assert " PAGE " in player.text
-
-    asyncio.run(main())
-
-
-def test_a_question_takes_answers_only(tmp_path: Path) -> None:
-    """Any key but one stays, and does nothing else; only a move that is begun goes on."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("space")
-            await player.frames(5)
-            await player.press("escape")
-            assert "LEAVE" in player.text
-            for key in ("enter", "space", "h", "full_stop", "escape"):
-                await player.press(key)
-                assert "LEAVE" not in player.text
-                assert player.shift.live.running
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("h")
+        assert quote("game.hints-later") in player.text
+        shift, stops = player.shift, []
+        while shift.live.session.now < shift.live.session.duration:
+            if shift.live.stop is not None and shift.live.stop.kind == "loss":
+                stops.append(shift.live.session.now)
+                assert "UPTIME BUDGET GONE" in player.text
+                footer = player.text.splitlines()[-1]
+                keys = {"backspace": "keys.back", "ctrl+r": "keys.again", "h": "keys.hint"}
+                assert all(f"{key} {say(does)}" in footer for key, does in keys.items())
+                await player.press("h")
+                assert quote("screens.hint-of", number=1) in player.text
+                await player.press("h")
+                assert quote("screens.hint-of", number=2) in player.text
                 await player.press("escape")
-                assert not player.shift.live.running
-            await player.press("colon")
-            assert player.shift.orders.console.doing is Doing.TYPING
+                assert "HINT" not in player.text
+            shift.attempt.go(True)
+            await player.frames(1, real_us=S)
+        assert len(stops) == 1
 
-    asyncio.run(main())
+
+async def test_a_page_is_read_whole(tmp_path: Path) -> None:
+    """Also where the shift's own headline has something else to say."""
+    async with playing(tmp_path, size=(80, 24), level=find("odd-one-out"), won=True, at_once=True) as player:
+        await player.press("enter")
+        for page in player.shift.live.session.pages[:3]:
+            await until(player, page.at)
+            shown = " ".join(player.text.split())
+            assert all(word in shown for says in page.says for word in says.split()), player.text
+            assert " PAGE " in player.text
 
 
-def test_leaving_gives_the_postmortem_of_what_it_would_have_come_to(tmp_path: Path) -> None:
+async def test_a_question_takes_answers_only(tmp_path: Path) -> None:
+    """Any key but one stays, and does nothing else; only a move that is begun goes on."""
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        await player.frames(5)
+        await player.press("escape")
+        assert "LEAVE" in player.text
+        for key in ("enter", "space", "h", "full_stop", "escape"):
+            await player.press(key)
+            assert "LEAVE" not in player.text
+            assert player.shift.live.running
+            await player.press("escape")
+            assert not player.shift.live.running
+        await player.press("colon")
+        assert player.shift.orders.console.doing is Doing.TYPING
+
+
+async def test_leaving_gives_the_postmortem_of_what_it_would_have_come_to(tmp_path: Path) -> None:
     """The same document as that of a run that was stopped there."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await until(player, 20 * S)
-            await player.press("escape", "y")
-            for _ in range(3):
-                await player.frames(1)
-                await player.pilot.pause()
-            screen = player.app.screen
-            assert isinstance(screen, PostmortemScreen)
-            assert screen._result.outcome == "pending"
-            assert screen._result.virtual_s == 20
-            assert screen._result.uptime.value < 1
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await until(player, 20 * S)
+        await player.press("escape", "y")
+        for _ in range(3):
+            await player.frames(1)
+            await player.pilot.pause()
+        screen = player.app.screen
+        assert isinstance(screen, PostmortemScreen)
+        assert screen._result.outcome == "pending"
+        assert screen._result.virtual_s == 20
+        assert screen._result.uptime.value < 1
 
 
-def test_leaving_a_shift_whose_strategy_breaks_then_says_so(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_leaving_a_shift_whose_strategy_breaks_then_says_so(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """What it would have come to cannot be told, and the game goes on."""
 
     async def breaks(_: Session) -> None:
         raise SimulationError("n1: KeyError: 'lost'")
 
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await until(player, 5 * S)
-            monkeypatch.setattr(Session, "settle", breaks)
-            await player.press("escape", "y")
-            await player.frames(2)
-            assert "THE STRATEGY CRASHED  n1: KeyError: 'lost'. Press esc to leave." in player.text
-            await player.press("escape")
-            await player.pilot.pause()
-            assert isinstance(player.app.screen, HomeScreen)
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await until(player, 5 * S)
+        monkeypatch.setattr(Session, "settle", breaks)
+        await player.press("escape", "y")
+        await player.frames(2)
+        assert "THE STRATEGY CRASHED  n1: KeyError: 'lost'. Press esc to leave." in player.text
+        await player.press("escape")
+        await player.pilot.pause()
+        assert isinstance(player.app.screen, HomeScreen)
 
 
-def test_a_window_that_is_too_small_holds_the_shift(tmp_path: Path) -> None:
+async def test_a_window_that_is_too_small_holds_the_shift(tmp_path: Path) -> None:
     """Nobody can see it, so nothing happens; it goes on by itself."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await player.press("space")
-            await player.frames(5)
-            await player.resize(79, 24)
-            before = player.shift.live.session.now
-            await player.frames(5)
-            assert player.shift.live.session.now == before
-            await player.resize(80, 24)
-            await player.frames(5)
-            assert player.shift.live.session.now > before
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        await player.frames(5)
+        await player.resize(79, 24)
+        before = player.shift.live.session.now
+        await player.frames(5)
+        assert player.shift.live.session.now == before
+        await player.resize(80, 24)
+        await player.frames(5)
+        assert player.shift.live.session.now > before
 
 
-def test_again_is_another_night_and_has_its_own_frames(tmp_path: Path) -> None:
+async def test_again_is_another_night_and_has_its_own_frames(tmp_path: Path) -> None:
     """ctrl+r in the middle: the same level from 0:00, and its clock can run."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            before = player.shift
-            await until(player, 5 * S)
-            await player.press("ctrl+r")
-            assert player.shift is not before
-            assert player.shift.setting.seed != before.setting.seed
-            player.shift.attempt.go(True)
-            await player.frames(5)
-            assert 0 < player.shift.live.session.now < 5 * S
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        before = player.shift
+        await until(player, 5 * S)
+        await player.press("ctrl+r")
+        assert player.shift is not before
+        assert player.shift.setting.seed != before.setting.seed
+        player.shift.attempt.go(True)
+        await player.frames(5)
+        assert 0 < player.shift.live.session.now < 5 * S
 
 
-def test_the_next_shift_is_as_slow_as_the_last_one_but_not_as_fast(tmp_path: Path) -> None:
+async def test_the_next_shift_is_as_slow_as_the_last_one_but_not_as_fast(tmp_path: Path) -> None:
     """Again, and in the next game; to watch is always fast, and changes nothing."""
-
-    async def main() -> None:
-        async with playing(tmp_path, won=True, at_once=True) as player:
-            await player.press("enter", "plus", "plus", "ctrl+r")
-            assert player.shift.live.speed == 1.0
-            await player.press("minus", "ctrl+r")
-            assert player.shift.live.speed == 0.5
-            await player.press("escape", "y", "enter", "w")
-            assert player.shift.live.speed == 4.0
-        async with playing(tmp_path, at_once=True) as player:
-            await player.press("enter")
-            assert player.shift.live.speed == 0.5
-            assert "½×" in player.text
-
-    asyncio.run(main())
+    async with playing(tmp_path, won=True, at_once=True) as player:
+        await player.press("enter", "plus", "plus", "ctrl+r")
+        assert player.shift.live.speed == 1.0
+        await player.press("minus", "ctrl+r")
+        assert player.shift.live.speed == 0.5
+        await player.press("escape", "y", "enter", "w")
+        assert player.shift.live.speed == 4.0
+    async with playing(tmp_path, at_once=True) as player:
+        await player.press("enter")
+        assert player.shift.live.speed == 0.5
+        assert "½×" in player.text
 
 
-def test_standing_on_a_target_tells_what_would_follow(tmp_path: Path) -> None:
+async def test_standing_on_a_target_tells_what_would_follow(tmp_path: Path) -> None:
     """The mouse marks what a key would: one reads it before the click."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            await until(player, 14 * S)
-            await player.press("r", "e")
-            for node, chip in (("n2", " 2  n2"), ("n1", " 1  n1")):
-                x, y = player.where(chip)
-                await player.pilot.hover(offset=(x + 2, y))
-                await player.pilot.pause()
-                picking = player.shift.orders.console.picking
-                assert picking is not None
-                assert picking.guess == node
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        await until(player, 14 * S)
+        await player.press("r", "e")
+        for node, chip in (("n2", " 2  n2"), ("n1", " 1  n1")):
+            x, y = player.where(chip)
+            await player.pilot.hover(offset=(x + 2, y))
+            await player.pilot.pause()
+            picking = player.shift.orders.console.picking
+            assert picking is not None
+            assert picking.guess == node

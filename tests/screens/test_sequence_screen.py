@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,50 +11,42 @@ from quotes import Heard, quote
 from capgame.tui.postmortem_screen import PostmortemScreen, SequenceScreen
 
 
-def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Path) -> None:
+async def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Path) -> None:
     """The impossible answer is marked, and what proves it stands before it. What was looked at last is selected in the
     postmortem's details."""
-
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24)) as player:
-            await player.end_with(left_alone(strategy="pb-async"))
-            await player.until(lambda: quote("report.cost") in player.text)
-            await player.press("v")
-            screen = player.app.screen
-            assert isinstance(screen, SequenceScreen)
-            await player.until(lambda: screen.ready)
-            await player.pilot.pause()
-            assert Heard(player.text.splitlines()[0]).startswith(
-                " "
-                + quote("report.show-me")
-                + " The First Cut "
-                + quote("harm.stale-read.name", count=178)
-                + ": "
-                + quote("report.one-of")
-            )
-            said = player.text
-            wrong = quote("judge.although", answer="eu2 read k2=v91 from n3", proof="v102…by n1")
-            assert said.index(wrong) > said.index("wrote k2=v102")
-            await player.press("right")
-            await player.pilot.pause()
-            assert quote("harm.stale-read.name", count=178) not in Heard(player.text.splitlines()[0])
-            assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
-            await player.press("escape", "d")
-            assert isinstance(player.app.screen, PostmortemScreen)
-            marked = next(line for line in player.text.splitlines() if "▸" in line)
-            assert "≠" not in marked
-
-    asyncio.run(main())
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(left_alone(strategy="pb-async"))
+        await player.until(lambda: quote("report.cost") in player.text)
+        await player.press("v")
+        screen = player.app.screen
+        assert isinstance(screen, SequenceScreen)
+        await player.until(lambda: screen.ready)
+        await player.pilot.pause()
+        assert Heard(player.text.splitlines()[0]).startswith(
+            " "
+            + quote("report.show-me")
+            + " The First Cut "
+            + quote("harm.stale-read.name", count=178)
+            + ": "
+            + quote("report.one-of")
+        )
+        said = player.text
+        wrong = quote("judge.although", answer="eu2 read k2=v91 from n3", proof="v102…by n1")
+        assert said.index(wrong) > said.index("wrote k2=v102")
+        await player.press("right")
+        await player.pilot.pause()
+        assert quote("harm.stale-read.name", count=178) not in Heard(player.text.splitlines()[0])
+        assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
+        await player.press("escape", "d")
+        assert isinstance(player.app.screen, PostmortemScreen)
+        marked = next(line for line in player.text.splitlines() if "▸" in line)
+        assert "≠" not in marked
 
 
-def test_nothing_wrong_and_nothing_missed_opens_nothing(tmp_path: Path) -> None:
+async def test_nothing_wrong_and_nothing_missed_opens_nothing(tmp_path: Path) -> None:
     """Without a cause there is no story."""
-
-    async def main() -> None:
-        async with playing(tmp_path) as player:
-            result = left_alone()
-            await player.end_with(replace(result, refusals=(), anomalies=()))
-            await player.press("v")
-            assert isinstance(player.app.screen, PostmortemScreen)
-
-    asyncio.run(main())
+    async with playing(tmp_path) as player:
+        result = left_alone()
+        await player.end_with(replace(result, refusals=(), anomalies=()))
+        await player.press("v")
+        assert isinstance(player.app.screen, PostmortemScreen)

@@ -1,7 +1,5 @@
 """The settings, as a player finds and changes them."""
 
-import asyncio
-
 from players import playing
 from quotes import quote
 from rich.style import Style
@@ -13,69 +11,56 @@ from capgame.tui.settings import Options
 from capgame.tui.settings_screen import SettingsScreen
 
 
-def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
-    async def play():
-        async with playing(tmp_path, options=Options(ink=Ink.FULL, reduced_motion=True, stop_at_pages=False)) as player:
-            assert " r  route" in player.text
-            await player.press("ctrl+o")
-            assert isinstance(player.app.screen, SettingsScreen)
-            await player.click("route")
-            await player.press("enter", "z")
-            assert quote("settings.key-taken", own="z", does="freeze") in player.text
-            await player.press("enter", "J", "escape")
-            assert " J  route" in player.text
-            await player.press("J")
-            assert quote("console.too-soon") in player.text
-            player.shift.orders.say("")
-            await player.press("r")
-            assert not player.shift.orders.console.note
-            await player.press("question_mark")
-            await player.press("end")
-            assert "J t z" in player.text
-
-    asyncio.run(play())
+async def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
+    async with playing(tmp_path, options=Options(ink=Ink.FULL, reduced_motion=True, stop_at_pages=False)) as player:
+        assert " r  route" in player.text
+        await player.press("ctrl+o")
+        assert isinstance(player.app.screen, SettingsScreen)
+        await player.click("route")
+        await player.press("enter", "z")
+        assert quote("settings.key-taken", own="z", does="freeze") in player.text
+        await player.press("enter", "J", "escape")
+        assert " J  route" in player.text
+        await player.press("J")
+        assert quote("console.too-soon") in player.text
+        player.shift.orders.say("")
+        await player.press("r")
+        assert not player.shift.orders.console.note
+        await player.press("question_mark")
+        await player.press("end")
+        assert "J t z" in player.text
 
 
-def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            before = player.app.appearance
-            await player.until(lambda: quote("keys.settings") in player.text)
-            await player.click(quote("keys.settings"))
-            await player.press("right")
-            assert player.app.theme == "cap-day"
-            assert player.app.appearance.palette != before.palette
-            _, y = player.where("ink ")
-            await player.pilot.click(offset=(42, y))
-            assert player.app.appearance.ink is Ink.LINE
-            assert "lines" in player.text.splitlines()[y]
-            await player.press("escape")
-        async with playing(tmp_path, won=True, options=Options()) as player:
-            assert (player.app.theme, player.app.appearance.ink) == ("cap-day", Ink.LINE)
-
-    asyncio.run(play())
+async def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        before = player.app.appearance
+        await player.until(lambda: quote("keys.settings") in player.text)
+        await player.click(quote("keys.settings"))
+        await player.press("right")
+        assert player.app.theme == "cap-day"
+        assert player.app.appearance.palette != before.palette
+        _, y = player.where("ink ")
+        await player.pilot.click(offset=(42, y))
+        assert player.app.appearance.ink is Ink.LINE
+        assert "lines" in player.text.splitlines()[y]
+        await player.press("escape")
+    async with playing(tmp_path, won=True, options=Options()) as player:
+        assert (player.app.theme, player.app.appearance.ink) == ("cap-day", Ink.LINE)
 
 
-def test_the_palette_is_opened_once_whatever_lies_over_it(tmp_path):
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            await player.press("ctrl+p", "ctrl+o", "ctrl+p")
-            assert isinstance(player.app.screen, SettingsScreen)
-
-    asyncio.run(play())
+async def test_the_palette_is_opened_once_whatever_lies_over_it(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await player.press("ctrl+p", "ctrl+o", "ctrl+p")
+        assert isinstance(player.app.screen, SettingsScreen)
 
 
-def test_a_click_on_a_command_that_is_gone_does_nothing(tmp_path):
+async def test_a_click_on_a_command_that_is_gone_does_nothing(tmp_path):
     """Its list may be another one by the time the click is there."""
-
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            await player.press("ctrl+p")
-            await player.until(lambda: quote("game.theme-help") in player.text)
-            commands, gone = player.app.screen.query_one(CommandList), Style(meta={"option": 99})
-            commands.post_message(events.Click(commands, 5, 2, 0, 0, 1, False, False, False, 5, 9, gone))
-            await player.pilot.pause(0)
-            await player.click(quote("game.theme-help"))
-            await player.until(lambda: isinstance(player.app.screen, SettingsScreen))
-
-    asyncio.run(play())
+    async with playing(tmp_path, won=True) as player:
+        await player.press("ctrl+p")
+        await player.until(lambda: quote("game.theme-help") in player.text)
+        commands, gone = player.app.screen.query_one(CommandList), Style(meta={"option": 99})
+        commands.post_message(events.Click(commands, 5, 2, 0, 0, 1, False, False, False, 5, 9, gone))
+        await player.pilot.pause(0)
+        await player.click(quote("game.theme-help"))
+        await player.until(lambda: isinstance(player.app.screen, SettingsScreen))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 import pytest
@@ -23,7 +22,9 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 LEVEL = find("first-cut")
 
 
-def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_y_shares_the_best_run_if_it_still_comes_to_its_score(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """From the plan; of one that comes to something else nothing is sent."""
     sent: list[str] = []
 
@@ -36,22 +37,19 @@ def test_y_shares_the_best_run_if_it_still_comes_to_its_score(tmp_path: Path, mo
     progress = Progress(tmp_path)
     Campaign(LEVEL, progress, lambda: (LEVEL,)).keep(result, course_of(result))
 
-    async def main() -> None:
-        async with playing(tmp_path, size=(80, 24), at_once=True) as player:
-            assert isinstance(player.app.screen, BriefingScreen)
-            assert "y share" in player.text
-            await player.press("y")
-            await player.until(lambda: quote("game.sent") in player.text)
-            assert decode(sent.pop()).claims["digest"] == result.digest
-            await player.press("escape")
+    async with playing(tmp_path, size=(80, 24), at_once=True) as player:
+        assert isinstance(player.app.screen, BriefingScreen)
+        assert "y share" in player.text
+        await player.press("y")
+        await player.until(lambda: quote("game.sent") in player.text)
+        assert decode(sent.pop()).claims["digest"] == result.digest
+        await player.press("escape")
 
-            save = player.app.progress
-            kept = save.chosen(COURSES)[LEVEL.id]
-            save.choose(**{COURSES: {LEVEL.id: kept | {"moves": [[16_000_000, "route eu n1"]]}}})
-            sent.clear()
-            await player.press("y")
-            await player.until(lambda: quote("game.rules-changed") in player.text)
-            assert quote("game.other-score", score2=result.score) in player.text
-            assert not sent
-
-    asyncio.run(main())
+        save = player.app.progress
+        kept = save.chosen(COURSES)[LEVEL.id]
+        save.choose(**{COURSES: {LEVEL.id: kept | {"moves": [[16_000_000, "route eu n1"]]}}})
+        sent.clear()
+        await player.press("y")
+        await player.until(lambda: quote("game.rules-changed") in player.text)
+        assert quote("game.other-score", score2=result.score) in player.text
+        assert not sent

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import re
 from pathlib import Path
 
@@ -53,20 +52,19 @@ async def act(player: Player, deed: str | int) -> None:
         await player.press(deed)
 
 
-def test_the_terminal_shows_what_the_compositor_would_paint(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_terminal_shows_what_the_compositor_would_paint(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     terminal = Terminal()
     monkeypatch.setattr(HeadlessDriver, "is_headless", False)
     monkeypatch.setattr(HeadlessDriver, "write", lambda _, text: terminal.write(text))
 
-    async def run() -> None:
-        level, options = find("two-rooms"), Options(ink=Ink.FULL).unstopped
-        async with playing(tmp_path, size=(80, 24), level=level, at_once=True, options=options) as player:
-            player.app._disable_notifications = False  # as Textual has it in tests
-            await player.press("enter")
-            for deed in DEEDS:
-                await act(player, deed)
-                await player.pilot.pause()
-                whole = player.app.screen._compositor.render_full_update().render_segments(player.app.console)
-                assert terminal.cells == Terminal(whole).cells, deed
-
-    asyncio.run(run())
+    level, options = find("two-rooms"), Options(ink=Ink.FULL).unstopped
+    async with playing(tmp_path, size=(80, 24), level=level, at_once=True, options=options) as player:
+        player.app._disable_notifications = False  # as Textual has it in tests
+        await player.press("enter")
+        for deed in DEEDS:
+            await act(player, deed)
+            await player.pilot.pause()
+            whole = player.app.screen._compositor.render_full_update().render_segments(player.app.console)
+            assert terminal.cells == Terminal(whole).cells, deed

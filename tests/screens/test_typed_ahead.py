@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-import asyncio
 from pathlib import Path
 
 from players import AWAKE, playing
 from textual import events
 
 
-def test_moves_that_are_typed_in_one_go_are_as_many_moves(tmp_path: Path) -> None:
+async def test_moves_that_are_typed_in_one_go_are_as_many_moves(tmp_path: Path) -> None:
     """Also what was mended on the way."""
-
-    async def main() -> None:
-        async with playing(tmp_path, level=AWAKE) as player:
-            await player.press("colon")
-            names = {":": "colon", " ": "space", "\r": "enter", "\b": "backspace"}
-            for character in "route us n9\b2\r:route eu n1\r":
-                player.app.post_message(events.Key(names.get(character, character), character))
-            await player.pilot.pause()
-            records = player.shift.live.session.operator.records
-            await player.until(lambda: len(records) == 2)
-            assert [record.move.text for record in records] == ["route us n2", "route eu n1"]
-
-    asyncio.run(main())
+    async with playing(tmp_path, level=AWAKE) as player:
+        await player.press("colon")
+        names = {":": "colon", " ": "space", "\r": "enter", "\b": "backspace"}
+        for character in "route us n9\b2\r:route eu n1\r":
+            player.app.post_message(events.Key(names.get(character, character), character))
+        await player.pilot.pause()
+        records = player.shift.live.session.operator.records
+        await player.until(lambda: len(records) == 2)
+        assert [record.move.text for record in records] == ["route us n2", "route eu n1"]

@@ -68,15 +68,12 @@ def test_a_signal_ends_the_game_with_its_code() -> None:
         signal.raise_signal(signal.SIGINT)
 
 
-def test_a_loop_that_never_comes_to_it_is_ended_without_it(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_loop_that_never_comes_to_it_is_ended_without_it(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keys in a row keep a loop busy, also when the terminal is gone."""
     ended = Event()
     monkeypatch.setattr(signals, "GRACE_S", 0.0)
     monkeypatch.setattr(signals.os, "_exit", lambda code: ended.set() if code == 129 else None)
 
-    async def main() -> None:
-        with signals.heard(asyncio.get_running_loop(), lambda _: None):
-            signal.raise_signal(signal.SIGHUP)
-            assert ended.wait(10)  # without a turn of the loop
-
-    asyncio.run(main())
+    with signals.heard(asyncio.get_running_loop(), lambda _: None):
+        signal.raise_signal(signal.SIGHUP)
+        assert ended.wait(10)  # without a turn of the loop

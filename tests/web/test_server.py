@@ -130,23 +130,19 @@ def test_the_next_one_at_a_browser_needs_a_name_only(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-def test_servers_of_one_machine_know_their_own_players(tmp_path: Path) -> None:
+async def test_servers_of_one_machine_know_their_own_players(tmp_path: Path) -> None:
     """A browser sends each of them the cookies of all, whatever their ports."""
-
-    async def run() -> None:
-        jar, names = CookieJar(unsafe=True), ("Ada", "Bo")
-        known = [Players(tmp_path / name) for name in names]
-        apps = [Server(players, ServedGames(5, 1_000), Evening(), []).app() for players in known]
-        async with (
-            TestClient(TestServer(apps[0]), cookie_jar=jar) as one,
-            TestClient(TestServer(apps[1]), cookie_jar=jar) as other,
-        ):
-            for client, players, name in zip((one, other), known, names, strict=True):
-                await join(client, players.keys.play, name)
-            for client, name in zip((one, other), names, strict=True):
-                assert quote("web.save-kept", name=name) in Heard(await (await client.get("/")).text())
-
-    asyncio.run(run())
+    jar, names = CookieJar(unsafe=True), ("Ada", "Bo")
+    known = [Players(tmp_path / name) for name in names]
+    apps = [Server(players, ServedGames(5, 1_000), Evening(), []).app() for players in known]
+    async with (
+        TestClient(TestServer(apps[0]), cookie_jar=jar) as one,
+        TestClient(TestServer(apps[1]), cookie_jar=jar) as other,
+    ):
+        for client, players, name in zip((one, other), known, names, strict=True):
+            await join(client, players.keys.play, name)
+        for client, name in zip((one, other), names, strict=True):
+            assert quote("web.save-kept", name=name) in Heard(await (await client.get("/")).text())
 
 
 def test_a_damaged_save_names_no_folder_of_the_server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

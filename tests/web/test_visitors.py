@@ -63,97 +63,85 @@ def asleep(monkeypatch: pytest.MonkeyPatch) -> list[socket]:
     return wires
 
 
-def test_a_game_that_died_while_nobody_looked_makes_room_for_a_new_one(tmp_path: Path, asleep: list[socket]) -> None:
-    async def run() -> None:
-        games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
-        dead = await games.begin("ada", visit)
-        asleep[0].shutdown(SHUT_RDWR)
-        for _ in range(3):
-            await dead.tell("blur")
-        assert await dead.painted() == b""
-        async with games.shown("ada", visit) as game:
-            assert game is not dead
-        await games.end_all()
-
-    asyncio.run(run())
+async def test_a_game_that_died_while_nobody_looked_makes_room_for_a_new_one(
+    tmp_path: Path, asleep: list[socket]
+) -> None:
+    games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
+    dead = await games.begin("ada", visit)
+    asleep[0].shutdown(SHUT_RDWR)
+    for _ in range(3):
+        await dead.tell("blur")
+    assert await dead.painted() == b""
+    async with games.shown("ada", visit) as game:
+        assert game is not dead
+    await games.end_all()
 
 
 @pytest.mark.usefixtures("asleep")
-def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
+async def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
     """The one before is ended, also if it does not listen, or had no time yet to get a group of its own."""
-
-    async def run() -> None:
-        games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
-        first = await games.begin("ada", visit)
-        assert not games.full("ada")
-        assert """1 of 1 slots are in use""" in games.full("ben")
-        second = await games.begin("ada", visit)
-        assert first.process.exitcode == -signal.SIGKILL
-        await games.end("ada", second)
-        assert second.process.exitcode == -signal.SIGKILL
-        assert not games.playing
-
-    asyncio.run(run())
+    games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
+    first = await games.begin("ada", visit)
+    assert not games.full("ada")
+    assert """1 of 1 slots are in use""" in games.full("ben")
+    second = await games.begin("ada", visit)
+    assert first.process.exitcode == -signal.SIGKILL
+    await games.end("ada", second)
+    assert second.process.exitcode == -signal.SIGKILL
+    assert not games.playing
 
 
 @pytest.mark.usefixtures("asleep")
-def test_a_game_waits_for_its_browser(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_game_waits_for_its_browser(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The shift's clock stands meanwhile. A page that is loaded again has the same game, and so has another tab, which
     takes it from the first. Somebody for whom there is no other place gets that of a game that waits, which it does not
     do for ever."""
     assert too_small(**served_games.UNSEEN)
 
-    async def run() -> None:
-        games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
+    games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
 
-        async def look(seen: asyncio.Event) -> None:
-            async with games.shown("ada", visit):
-                seen.set()
-                await asyncio.Event().wait()
+    async def look(seen: asyncio.Event) -> None:
+        async with games.shown("ada", visit):
+            seen.set()
+            await asyncio.Event().wait()
 
-        async with games.shown("ada", visit) as game:
-            assert not game.greeting
-        assert not games.playing
-        seen = asyncio.Event()
-        first = asyncio.create_task(look(seen))
-        await seen.wait()
-        assert games.playing == {"ada"}
-        async with games.shown("ada", visit) as again:
-            assert again is game
-            assert again.greeting
-            await asyncio.wait([first], timeout=5)
-            assert first.cancelled()
-            assert games.full("ben")
-        assert not games.full("ben")
-        monkeypatch.setattr(served_games, "AWAY_S", 0)
-        async with games.shown("ben", visit) as last:
-            assert game.process.exitcode == -signal.SIGKILL
-            assert games.playing == {"ben"}
-        assert last.viewer is not None
-        await asyncio.wait([last.viewer], timeout=5)
-        assert last.process.exitcode == -signal.SIGKILL
-
-    asyncio.run(run())
+    async with games.shown("ada", visit) as game:
+        assert not game.greeting
+    assert not games.playing
+    seen = asyncio.Event()
+    first = asyncio.create_task(look(seen))
+    await seen.wait()
+    assert games.playing == {"ada"}
+    async with games.shown("ada", visit) as again:
+        assert again is game
+        assert again.greeting
+        await asyncio.wait([first], timeout=5)
+        assert first.cancelled()
+        assert games.full("ben")
+    assert not games.full("ben")
+    monkeypatch.setattr(served_games, "AWAY_S", 0)
+    async with games.shown("ben", visit) as last:
+        assert game.process.exitcode == -signal.SIGKILL
+        assert games.playing == {"ben"}
+    assert last.viewer is not None
+    await asyncio.wait([last.viewer], timeout=5)
+    assert last.process.exitcode == -signal.SIGKILL
 
 
 @pytest.mark.usefixtures("asleep")
-def test_who_takes_the_memory_of_the_others_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_who_takes_the_memory_of_the_others_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Where nobody says what a game takes, it counts as a usual one."""
-
-    async def run() -> None:
-        games, visit = ServedGames(9, 190), Visit(tmp_path, (100, 30))
-        await games.begin("ada", visit)
-        (large,) = (await games.begin("ben", visit)).groups
-        monkeypatch.setattr(served_games, "megabytes_of", lambda _: {large: 501})
-        monkeypatch.setattr(served_games, "LOOK_S", 0)
-        async with games.watched():
-            while "ben" in games.playing:
-                await asyncio.sleep(0)
-            assert games.playing == {"ada"}
-            assert quote("web.no-memory") in Heard(games.full("cem"))
-        assert not games.playing
-
-    asyncio.run(run())
+    games, visit = ServedGames(9, 190), Visit(tmp_path, (100, 30))
+    await games.begin("ada", visit)
+    (large,) = (await games.begin("ben", visit)).groups
+    monkeypatch.setattr(served_games, "megabytes_of", lambda _: {large: 501})
+    monkeypatch.setattr(served_games, "LOOK_S", 0)
+    async with games.watched():
+        while "ben" in games.playing:
+            await asyncio.sleep(0)
+        assert games.playing == {"ada"}
+        assert quote("web.no-memory") in Heard(games.full("cem"))
+    assert not games.playing
 
 
 def test_a_group_of_processes_takes_memory() -> None:

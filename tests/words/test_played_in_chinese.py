@@ -78,20 +78,16 @@ def test_the_language_is_changed_in_the_settings_and_kept(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("language", [ZH, MADE_UP])
-def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_path: Path) -> None:
+async def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_path: Path) -> None:
     """Home, briefing, plan, help and shift: every line is whole, and the first keys of each have room."""
-
-    async def main() -> None:
-        options = Options(language=language, reduced_motion=True, kernel="stepped", prepares=False)
-        async with playing(tmp_path, size=(80, 24), won=True, options=options) as player:
-            for key, does in (("", "play"), ("enter", "start"), ("tab", "start"), ("?", "scroll"), ("escape", "start")):
-                await player.press(*filter(None, [key]))
-                lines = player.text.splitlines()
-                assert max(map(width_of, lines)) <= 80
-                assert say(f"keys.{does}") in lines[-1], player.text
-            await player.press("enter")
-            await player.frames(1)
-            assert say("common.uptime") in player.text
-            assert say("screens.attention-head") in player.text
-
-    asyncio.run(main())
+    options = Options(language=language, reduced_motion=True, kernel="stepped", prepares=False)
+    async with playing(tmp_path, size=(80, 24), won=True, options=options) as player:
+        for key, does in (("", "play"), ("enter", "start"), ("tab", "start"), ("?", "scroll"), ("escape", "start")):
+            await player.press(*filter(None, [key]))
+            lines = player.text.splitlines()
+            assert max(map(width_of, lines)) <= 80
+            assert say(f"keys.{does}") in lines[-1], player.text
+        await player.press("enter")
+        await player.frames(1)
+        assert say("common.uptime") in player.text
+        assert say("screens.attention-head") in player.text
