@@ -296,7 +296,9 @@ def test_a_transfer_is_tried_and_noted_when_refused(why: str | None, told: str) 
         asked.append((word, target))
         return why
 
-    lab, nemesis = staged(Fault(1 * S, "transfer", "n2"), announce=said.append, attempt=attempt)
+    lab, nemesis = staged(
+        Fault(1 * S, "transfer", "n2"), announce=lambda *words: said.append(" ".join(words)), attempt=attempt
+    )
     lab.advance(2 * S)
     assert asked == [("transfer", "n2")]
     assert said == [told]
