@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise
+from typing import NamedTuple
 
 from capgame.draw.canvas import Canvas, Meta, Rect, Span
 from capgame.draw.cells import clip, width_of
@@ -28,12 +29,38 @@ from capgame.values.units import SECOND_US, clock, show_rate
 from capgame.words import each, say
 
 LABEL = 8  # cells at least from one time to the next
-_APART = " · "  # between moves that share a label
+APART = " · "  # between moves that share a label
+_HEIGHTS = "▁▂▃▄▅▆▇█"
 # What stands at the beginning of a fault, by what it is drawn as; a cut's wall speaks for itself.
 MARKS = {
     "cut": "", "crash": "✕", "pause": "‖", "slow": "≈", "load": "≈", "link": "╳", "clock": "▏", "disk": "▏",
     "order": "▸",
 }  # fmt: skip
+
+
+class Axis(NamedTuple):
+    """Where the instants of a run stand, on every picture that has them: from column `left`, `columns` on."""
+
+    left: int
+    columns: int
+    duration: int
+
+    def column(self, at: int) -> int:
+        return self.left + max(0, at) * self.columns // max(1, self.duration)
+
+    def instant(self, x: int) -> int:
+        """At which a column begins."""
+        return (x - self.left) * self.duration // max(1, self.columns)
+
+
+def jagged(length: int) -> str:
+    """A fault, for as long as it lasts."""
+    return ("╱╲" * length)[:length]
+
+
+def _name_within(label: str, room: int) -> str:
+    """A fault's, or its first word, between blanks; or nothing."""
+    return next((f" {said} " for said in (label, label.partition(" ")[0]) if width_of(said) <= room), "")
 
 
 def column_of(view: ShiftView, width: int, at: int) -> int:
@@ -42,7 +69,7 @@ def column_of(view: ShiftView, width: int, at: int) -> int:
 
 def column_at(duration: int, width: int, at: int) -> int:
     """Where an instant of a shift stands on a timeline of this width."""
-    return 1 + max(0, at) * (width - 3) // max(1, duration)
+    return Axis(1, width - 3, duration).column(at)
 
 
 def second_at(duration: int, width: int, x: int) -> int:
@@ -115,7 +142,7 @@ def _fault(
     over = not _lasts(fault, view.now)
     end = column_of(view, canvas.width, fault.ends) if over and fault.ends is not None else now
     length = max(1, end - begin)
-    canvas.put(begin, 0, ("╱╲" * length)[:length], paint.fault, paint.fault_band)
+    canvas.put(begin, 0, jagged(length), paint.fault, paint.fault_band)
     room = (end if following is None else min(end, column_of(view, canvas.width, following))) - begin
     if over and room >= width_of(fault.label) + 3:
         name = f" {fault.label} "
@@ -148,9 +175,8 @@ def _planned(canvas: Canvas, view: ShiftView, fault: Planned, place: int, head: 
     end = column_of(view, width, view.duration if fault.ends is None else min(fault.ends, view.duration))
     length = max(1, end - begin)
     if fault.begins > view.now:
-        canvas.put(begin, 0, ("╱╲" * length)[:length], paint.muted, paint.panel)
-        said = next((said for said in (fault.label, fault.label.partition(" ")[0]) if width_of(said) + 3 <= length), "")
-        canvas.put(begin + 1, 0, f" {said} " if said else "", paint.data, paint.panel)
+        canvas.put(begin, 0, jagged(length), paint.muted, paint.panel)
+        canvas.put(begin + 1, 0, _name_within(fault.label, length - 3), paint.data, paint.panel)
     if fault.chosen:
         label = f" {fault.label} "
         x = _clear_of(head, max(1, min(begin, width - 1 - width_of(label))), width_of(label), width - 1)
@@ -170,7 +196,11 @@ def draw_served(canvas: Canvas, view: ShiftView, rows: int) -> None:
     for row in range(1, rows + 1):
         canvas.marks(1, row, [meta for _, meta in columns])
     for x, (seconds, _) in enumerate(columns[: now - 1], start=1):
-        _column(canvas, x, rows, _sum(view.seconds[seconds]))
+        counts = _sum(view.seconds[seconds])
+        if any(counts) and canvas.ink.coloured:
+            _column(canvas, x, rows, rows, counts)
+        elif any(counts):
+            _column_in_shapes(canvas, x, rows, counts)
 
 
 @lru_cache(64)
@@ -179,7 +209,7 @@ def _columns(duration: int, width: int) -> tuple[tuple[slice, Meta], ...]:
     columns, each sums up the one it mostly is."""
     found = []
     for x in range(1, width - 1):
-        first, after = ((x - 1 + step) * duration // max(1, width - 3) // SECOND_US for step in (0, 1))
+        first, after = (Axis(1, width - 3, duration).instant(x + step) // SECOND_US for step in (0, 1))
         middle = second_at(duration, width, x)
         found.append(
             (slice(first, after) if after - first >= 2 else slice(middle, middle + 1), ("second", str(middle)))
@@ -192,22 +222,21 @@ def _sum(seconds: tuple[SecondView, ...]) -> tuple[int, int, int]:
     return sum(s.ok for s in seconds), sum(s.late + s.refused for s in seconds), sum(s.wrong for s in seconds)
 
 
-def _column(canvas: Canvas, x: int, rows: int, counts: tuple[int, int, int]) -> None:
-    ok, unanswered, wrong = counts
-    total = sum(counts)
-    if not total:
-        return
-    if not canvas.ink.coloured:
-        _column_in_shapes(canvas, x, rows, counts)
-        return
-    paint = canvas.palette
-    trouble = paint.wrong if wrong >= unanswered else paint.unanswered
-    level = ok * rows * 8 // total  # rounded down, so that any trouble keeps an eighth
+def _column(canvas: Canvas, x: int, bottom: int, rows: int, counts: tuple[int, int, int]) -> None:
+    """Served below, trouble above it. Any trouble keeps an eighth, without colour a cell."""
+    paint, (ok, missed, wrong) = canvas.palette, counts
+    trouble, shape = (paint.wrong, "╳") if wrong >= missed else (paint.unanswered, "╱")
+    level = ok * rows * 8 // sum(counts)
     for row in range(rows):
-        part = level - row * 8
-        glyph = "█" if part >= 8 or part <= 0 else "▁▂▃▄▅▆▇"[part - 1]
-        fg = paint.ok_fill if part > 0 else trouble
-        canvas.put(x, rows - row, glyph, fg, trouble if 0 < part < 8 else None)
+        part, y = level - 8 * row, bottom - row
+        if part >= 8:
+            canvas.put(x, y, "█", paint.ok_fill)
+        elif not canvas.ink.coloured:
+            canvas.put(x, y, shape)
+        elif part <= 0:
+            canvas.put(x, y, "█", trouble)
+        else:
+            canvas.put(x, y, _HEIGHTS[part - 1], paint.ok_fill, trouble)
 
 
 def _column_in_shapes(canvas: Canvas, x: int, rows: int, counts: tuple[int, int, int]) -> None:
@@ -250,7 +279,7 @@ def _moves(canvas: Canvas, view: ShiftView, axis: int, *, named: bool) -> None:
     for move in view.moves:
         canvas.put(column_of(view, canvas.width, move.at), axis, "▲", paint.you, bold=True)
     for start, moves in _named(view, canvas.width) if named else ():
-        dots = Span(_APART, paint.muted)
+        dots = Span(APART, paint.muted)
         labels = [Span(move.label, paint.you if move.done else paint.muted) for move in moves]
         canvas.spans(start, axis + 1, *[span for label in labels for span in (dots, label)][1:])
 
@@ -273,7 +302,7 @@ def _named(view: ShiftView, width: int) -> list[tuple[int, list[MoveMark]]]:
 
 def _span(view: ShiftView, width: int, moves: list[MoveMark]) -> tuple[int, int]:
     """Where a label of these moves begins and ends."""
-    length = width_of(_APART.join(move.label for move in moves))
+    length = width_of(APART.join(move.label for move in moves))
     middle = (column_of(view, width, moves[0].at) + column_of(view, width, moves[-1].at)) // 2
     begin = max(1, min(middle - length // 2, width - 1 - length))
     return begin, begin + length
@@ -293,10 +322,8 @@ def _playhead(canvas: Canvas, x: int, axis: int) -> None:
 # 0:00────────━━━━▲───────0:30───────────────────1:00    the selected cause is underlined
 #                 route eu n1
 
-APART = " · "  # between the names of near moves
 ROWS_LEAST = 5  # head, faults, one row of bars, axis, moves
 BARS_MOST = 5
-_EIGHTHS = "▁▂▃▄▅▆▇"
 
 
 def draw_course(canvas: Canvas, rect: Rect, report: PostmortemView, selected: CauseView | None) -> None:
@@ -307,14 +334,18 @@ def draw_course(canvas: Canvas, rect: Rect, report: PostmortemView, selected: Ca
     bars = min(BARS_MOST, rect.height - ROWS_LEAST + 1)
     _course_faults(canvas, rect, rect.y + 1, report)
     for x in range(rect.width):
-        _course_column(canvas, rect.x + x, rect.y + 2, bars, _seconds_of(report, rect.width, x))
+        counts, bottom = _sum(_seconds_of(report, rect.width, x)), rect.y + 1 + bars
+        if any(counts):
+            _column(canvas, rect.x + x, bottom, bars, counts)
+        else:
+            canvas.put(rect.x + x, bottom, "·", canvas.palette.faint)
     axis = rect.y + 2 + bars
     _course_axis(canvas, rect, axis, report, selected)
     _course_moves(canvas, rect, axis, report)
 
 
 def course_column(report: PostmortemView, width: int, at: int) -> int:
-    return min(width - 1, max(0, at) * width // max(1, report.duration))
+    return min(width - 1, Axis(0, width, report.duration).column(at))
 
 
 def _seconds_of(report: PostmortemView, width: int, x: int) -> tuple[SecondView, ...]:
@@ -340,34 +371,9 @@ def _course_fault(
     ends = report.duration if fault.ends is None else fault.ends
     begin, end = course_column(report, rect.width, fault.begins), course_column(report, rect.width, ends)
     length = max(1, end - begin)
-    canvas.put(rect.x + begin, y, ("╱╲" * length)[:length], paint.fault, paint.fault_band)
+    canvas.put(rect.x + begin, y, jagged(length), paint.fault, paint.fault_band)
     room = min(end, course_column(report, rect.width, max(following, fault.begins))) - begin - 4
-    if said := next((said for said in (fault.label, fault.label.partition(" ")[0]) if width_of(said) <= room), ""):
-        canvas.put(rect.x + begin + 2, y, f" {said} ", paint.text, paint.fault_band)
-
-
-def _course_column(canvas: Canvas, x: int, y: int, rows: int, seconds: tuple[SecondView, ...]) -> None:
-    """One column: served below, trouble above it. Any trouble keeps an eighth, without colour a cell."""
-    paint = canvas.palette
-    ok = sum(second.ok for second in seconds)
-    wrong = sum(second.wrong for second in seconds)
-    missed = sum(second.late + second.refused for second in seconds)
-    if not ok + wrong + missed:
-        canvas.put(x, y + rows - 1, "·", paint.faint)
-        return
-    trouble, shape = (paint.wrong, "╳") if wrong >= missed else (paint.unanswered, "╱")
-    level = ok * rows * 8 // (ok + wrong + missed)
-    for row in range(rows):
-        part = level - 8 * row
-        bottom = y + rows - 1 - row
-        if part >= 8:
-            canvas.put(x, bottom, "█", paint.ok_fill)
-        elif not canvas.ink.coloured:
-            canvas.put(x, bottom, shape)
-        elif part <= 0:
-            canvas.put(x, bottom, "█", trouble)
-        else:
-            canvas.put(x, bottom, _EIGHTHS[part - 1], paint.ok_fill, trouble)
+    canvas.put(rect.x + begin + 2, y, _name_within(fault.label, room), paint.text, paint.fault_band)
 
 
 def _course_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, selected: CauseView | None) -> None:
@@ -441,7 +447,6 @@ def _length(moves: Sequence[MoveMark]) -> int:
 # own.
 
 LANES_MOST = 5  # rows of faults that overlap; the rest of them are counted
-_HEIGHTS = "▁▂▃▄▅▆▇█"
 
 
 def script_rows(level: Level) -> int:
@@ -451,7 +456,7 @@ def script_rows(level: Level) -> int:
 
 def draw_script(canvas: Canvas, x: int, y: int, width: int, level: Level, at: int) -> int:
     """All of it, with a playhead at an instant; gives the row after it. A fault is `("fault", "0")` to the mouse."""
-    paint, part = canvas.palette, canvas.copy()
+    paint = canvas.palette
     asking = [region for region in level.cluster.regions if region.clients]
     rates = [_rate(region, at) for region in asking]
     canvas.rule(
@@ -522,7 +527,7 @@ def _script_fault(canvas: Canvas, row: int, level: Level, place: int) -> None:
     ends = fault.at + (fault.for_us or 0) if fault.for_us is not None or not FAULTS[fault.word].lasts else duration
     begin, end = (column_at(duration, canvas.width, at) for at in (fault.at, min(ends, duration)))
     length, meta = max(1, end - begin), ("fault", str(place))
-    canvas.put(begin, row, ("╱╲" * length)[:length], paint.fault, paint.fault_band, meta=meta)
+    canvas.put(begin, row, jagged(length), paint.fault, paint.fault_band, meta=meta)
     canvas.put(
         begin, row, MARKS[FAULTS[fault.word].drawn_as] or "▏", paint.fault, paint.fault_band, bold=True, meta=meta
     )
@@ -551,7 +556,5 @@ def _script_axis(canvas: Canvas, row: int, duration: int) -> None:
         mark = clock(second * SECOND_US, tenths=False)
         column = min(column_at(duration, width, second * SECOND_US), width - 1 - width_of(mark))
         canvas.put(column, row, mark, paint.muted)
-    metas: list[Meta] = [
-        ("second", str((column * duration // max(1, width - 3)) // SECOND_US)) for column in range(width - 2)
-    ]
-    canvas.marks(1, row, metas)
+    axis = Axis(1, width - 3, duration)
+    canvas.marks(1, row, [("second", str(axis.instant(x) // SECOND_US)) for x in range(1, width - 1)])
