@@ -37,7 +37,7 @@ from typing import Any
 
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending
-from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, is_pair, telling
+from capgame.checkers.model import ANYTHING, NUMBER, Model, ObjectType, Takes, telling
 from capgame.checkers.sentence import Context, no_context, phrase, say
 from capgame.checkers.sums import (
     Broken,
@@ -55,6 +55,7 @@ from capgame.checkers.sums import (
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
+from capgame.history.values import is_pair
 from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
 from capgame.words import later
 

@@ -31,6 +31,7 @@ from capgame.checkers.sums import in_decimals
 from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, happened, refuted
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
+from capgame.history.values import is_pair
 from capgame.values.sequential import READS
 from capgame.words import later, listed, say
 
@@ -101,12 +102,8 @@ def _updates(operations: Sequence[Operation]) -> Iterator[Operation]:
 
 
 def _touched(op: Operation) -> tuple[str, ...]:
-    other = op.value[0] if op.f == "transfer" and _is_pair(op.value) else op.key
+    other = op.value[0] if op.f == "transfer" and is_pair(op.value) else op.key
     return (op.key, other) if isinstance(other, str) and other != op.key else (op.key,)
-
-
-def _is_pair(value: Any) -> bool:
-    return isinstance(value, tuple) and len(value) == 2
 
 
 def _result(wrong: list[Anomaly], finals: Finals, asked: dict[str, None], unread: str) -> Result:

@@ -14,7 +14,7 @@ from capgame.checkers.verdict import Budget, Kind, Result, Verdict
 from capgame.errors import BadInput, Problem, shorten
 from capgame.history.edn import spell
 from capgame.history.operation import FAIL, INFO, NIL, OK, TXN, Completion, Operation, Recorded
-from capgame.history.values import may_be_keyed
+from capgame.history.values import is_pair, may_be_keyed
 from capgame.values.sequential import CAS, DIFFERS, READ, READS, WRITE
 from capgame.words import later, listed, say
 
@@ -193,10 +193,6 @@ def _told(op: Operation) -> bool:
 
 
 # ── what many objects take
-
-
-def is_pair(value: Any) -> bool:
-    return type(value) is tuple and len(value) == 2
 
 
 def is_tuple(value: Any) -> bool:

@@ -22,19 +22,9 @@ from capgame.checkers import _key_values as append_kv
 from capgame.checkers import causal_referee as causal
 from capgame.checkers import set as sets
 from capgame.checkers import transactions as isolation
-from capgame.checkers.model import (
-    ANYTHING,
-    CAS_REGISTER,
-    MODELS,
-    REGISTER,
-    Begins,
-    Model,
-    ObjectType,
-    Takes,
-    is_pair,
-    telling,
-)
+from capgame.checkers.model import ANYTHING, CAS_REGISTER, MODELS, REGISTER, Begins, Model, ObjectType, Takes, telling
 from capgame.checkers.sequential_consistency import or_short_proof
+from capgame.history.values import is_pair
 from capgame.values.sequential import CAS, READ
 from capgame.words import later
 

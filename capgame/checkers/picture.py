@@ -9,7 +9,7 @@ Rules:
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
@@ -33,7 +33,7 @@ from capgame.checkers.sentence import (
 from capgame.checkers.verdict import happened
 from capgame.errors import shorten
 from capgame.history.operation import TXN, Completion, Operation
-from capgame.history.values import POLL, SEND, is_of_logs, messages
+from capgame.history.values import POLL, SEND, is_of_logs, is_pair, messages
 from capgame.values.sequential import CAS, READS
 from capgame.words import joined
 
@@ -98,7 +98,7 @@ def _did(op: Operation, versions: bool) -> str:
         return say(
             f"checkers.asked-{asked}", what=_found(op, versions) if op.completion is Completion.OK else _asked(op)
         )
-    if op.f == CAS and _pair(op.value):
+    if op.f == CAS and is_pair(op.value):
         old, new = (version(value, op) for value in op.value)
         return say("checkers.did-cas" if happened(op) else "checkers.tried-cas", key=named(op.key), old=old, new=new)
     if op.f == "write":
@@ -157,7 +157,7 @@ def _in_full(value: Any) -> str:
 
 def _label(op: Operation, versions: bool) -> str:
     answered = op.completion is Completion.OK
-    if op.f == CAS and _pair(op.value):
+    if op.f == CAS and is_pair(op.value):
         old, new = (version(value, op) for value in op.value)
         return f"cas {_at_key(op)}{old}→{new}"
     if transfer := _transfer(op):
@@ -207,14 +207,10 @@ def _transfer(op: Operation) -> tuple[Any, Any, Any] | None:
     if is_snapshot(op.value):
         told = {str(name).removeprefix(":"): it for name, it in op.value}
         return (told["from"], told["to"], told["amount"]) if told.keys() >= {"from", "to", "amount"} else None
-    if not _pair(op.value):
+    if not is_pair(op.value):
         return None
     to, amount = op.value
     return op.key, to, amount
-
-
-def _pair(value: Any) -> bool:
-    return isinstance(value, tuple) and len(value) == 2
 
 
 # ── slice
@@ -241,7 +237,6 @@ class Bar:
     ended: int | None
     called: int  # its places in the order of events
     returned: int | None
-    beside: bool = False  # it is there for company, and may be left out
 
 
 @dataclass(frozen=True, slots=True)
@@ -269,8 +264,6 @@ class Slice:
     lanes: tuple[Lane, ...]
     happenings: tuple[Happening, ...] = ()
     timed: bool = True
-    joined: tuple[int, int] | None = None  # two operations that cannot both be right
-    focus: int | None = None  # the operation that it is about, where none is wrong
 
     @property
     def bars(self) -> list[Bar]:
@@ -284,34 +277,28 @@ def slice_of(
     *,
     timed: bool = True,
     versions: bool = True,
-    focus: int | None = None,
-    beside: Collection[int] = (),
 ) -> Slice:
     """The slice of these operations; lanes in the order of their first calls, happenings as far as they touch it.
 
-    `named` are the operations of an anomaly, the charged one first. `versions`: values are versions of registers. Those
-    `beside` are left out first where there is no room.
+    `named` are the operations of an anomaly, the charged one first. `versions`: values are versions of registers.
     """
-    there = {op.id for op in operations}
-    proof = [each for each in named[:2] if each in there]
     lanes: dict[int, list[Operation]] = {}
     for op in sorted(operations, key=lambda op: op.called):
         lanes.setdefault(op.process, []).append(op)
     drawn = tuple(
-        Lane(who(ops[0]), tuple(_bar(op, op.id in named[:1], versions, op.id in beside) for op in ops))
-        for ops in lanes.values()
+        Lane(who(ops[0]), tuple(_bar(op, op.id in named[:1], versions) for op in ops)) for ops in lanes.values()
     )
     begin = min((op.at for op in operations), default=0)
     end = max((op.at if op.ended is None else op.ended for op in operations), default=0)
     touching = tuple(it for it in happenings if it.at <= end and (it.at if it.until is None else it.until) >= begin)
-    return Slice(drawn, touching, timed, (proof[0], proof[1]) if len(proof) == 2 else None, focus)
+    return Slice(drawn, touching, timed)
 
 
-def _bar(op: Operation, wrong: bool, versions: bool, beside: bool) -> Bar:
+def _bar(op: Operation, wrong: bool, versions: bool) -> Bar:
     ended, called, returned = _end(op)
     fate = Fate.WRONG if wrong else _fate(op)
     words = label(op, versions), short_label(op, versions)
-    return Bar(op.id, *words, op.node or "", fate, op.at, ended, called, returned, beside)
+    return Bar(op.id, *words, op.node or "", fate, op.at, ended, called, returned)
 
 
 def _fate(op: Operation) -> Fate:

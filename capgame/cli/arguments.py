@@ -61,6 +61,16 @@ def one_or_all(thing: str, name: str | None, known: Mapping[str, T]) -> dict[str
     return {name: known[name]}
 
 
+def count_of(flag: str, text: str | None, usual: T, most: int, advice: str = "") -> int | T:
+    """What an option says that counts something, from 1."""
+    if text is None:
+        return usual
+    number = whole_number(text, 1, most)
+    if number is None:
+        raise BadInput(Problem(flag, text, say("cli.a-count", most=most), advice))
+    return number
+
+
 def jobs(text: str | None) -> int:
     """What `--jobs` says; one a core that this process may use."""
     if text is None:

@@ -34,7 +34,6 @@ from capgame.history.edn import Reader
 from capgame.history.operation import FALSE, TRUE, Literal, Recorded
 from capgame.history.read import DEFAULT, format_named, read
 from capgame.history.source import Source, unpacked
-from capgame.values.units import whole_number
 from capgame.words import later, listed, phrase, say
 
 STDIN = "-"
@@ -272,12 +271,7 @@ def _of_workload(workload: str, option: str) -> Model:
 
 
 def _steps(text: str | None) -> int | None:
-    if text is None:
-        return None
-    steps = whole_number(text, 1, STEPS_MAX)
-    if steps is None:
-        raise BadInput(Problem("--steps", text, say("cli.a-count", most=STEPS_MAX)))
-    return steps
+    return arguments.count_of("--steps", text, None, STEPS_MAX)
 
 
 def _operation(pair: str) -> tuple[str, str]:

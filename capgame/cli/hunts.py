@@ -267,19 +267,10 @@ def _puzzle(options: argparse.Namespace, level: Level, loaded: Sequence[str]) ->
 def _search(options: argparse.Namespace, puzzle: Puzzle, chair: Chair | None) -> Search:
     """Without a price the guesses may cost what they like."""
     par = (chair.par or chair.holds) if chair is not None else 0
-    most = _whole_number(options.most, "--most", par or USUAL_MOST, PRICE_MAX)
-    runs = _whole_number(options.runs, "--runs", RUNS, RUNS_MAX)
-    place = _whole_number(getattr(options, "from"), "--from", 0, RUNS_MAX)
+    most = arguments.count_of("--most", options.most, par or USUAL_MOST, PRICE_MAX, say("cli.in-digits"))
+    runs = arguments.count_of("--runs", options.runs, RUNS, RUNS_MAX, say("cli.in-digits"))
+    place = arguments.count_of("--from", getattr(options, "from"), 0, RUNS_MAX, say("cli.in-digits"))
     return Search(puzzle, most, runs=runs, place=place, guess=None if options.most else PRICE_MAX)
-
-
-def _whole_number(text: str | None, name: str, default: int, high: int) -> int:
-    if text is None:
-        return default
-    number = whole_number(text, 1, high)
-    if number is None:
-        raise BadInput(Problem(name, text, say("cli.a-count", most=high), say("cli.in-digits")))
-    return number
 
 
 def _file(options: argparse.Namespace, level: Level) -> str:

@@ -24,7 +24,7 @@ from capgame.pool import Pool
 from capgame.report.frontier_chart import frontier_svg, frontier_text
 from capgame.report.spreadsheet import Together, columns, csv_line, sweep_row, together
 from capgame.report.text import percent
-from capgame.values.units import SAYABLE, whole_number
+from capgame.values.units import SAYABLE
 from capgame.words import later, say
 
 FORMAT = "capgame-sweep-1"
@@ -127,7 +127,7 @@ def _row(one: Together) -> tuple[str, ...]:
 def _points(options: argparse.Namespace) -> list[Point]:
     if not options.level:
         raise BadInput(Problem("LEVEL", "", say("cli.given"), say("cli.level-advice"), missing=True))
-    seeds = _seeds(options.seeds)
+    seeds = arguments.count_of("--seeds", options.seeds, SEEDS, SAYABLE, say("cli.in-digits"))
     found: list[Point] = []
     own, files = loaded(options), tuple(str(Path(path).resolve()) for path in options.load)
     for name in dict.fromkeys(options.level):
@@ -145,15 +145,6 @@ def _offers(given: Sequence[str], level: Level) -> list[str]:
     known = [offer.name for offer in level.offers]
     texts = [text for one in given for text in ([one] if one in known else one.split(","))]
     return list(dict.fromkeys(find_offer(level, text).name for text in texts)) or known
-
-
-def _seeds(text: str | None) -> int:
-    if text is None:
-        return SEEDS
-    number = whole_number(text, 1, SAYABLE)
-    if number is None:
-        raise BadInput(Problem("--seeds", text, say("cli.a-count", most=SAYABLE), say("cli.in-digits")))
-    return number
 
 
 SWEEP_COMMAND = Command(ARGUMENTS, EXAMPLES, act)

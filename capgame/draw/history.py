@@ -23,21 +23,19 @@ SLICE_STEPS_US = [unit * 10**power for power in range(9) for unit in (1, 2, 5)]
 EDGE = 1 << 62  # where an open operation ends
 
 
-def slice_rows(view: Slice, spacing: int = 1) -> int:
+def slice_rows(view: Slice) -> int:
     below = min(len(view.happenings), HAPPENINGS_MAX) + (len(view.happenings) > HAPPENINGS_MAX)
-    return max(1, len(view.lanes)) * spacing + 2 + below
+    return max(1, len(view.lanes)) + 2 + below
 
 
-def draw_slice(canvas: Canvas, rect: Rect, view: Slice, spacing: int = 1) -> None:
-    """Lanes, axis and what happened, in the rectangle; with spacing there is room between lanes."""
+def draw_slice(canvas: Canvas, rect: Rect, view: Slice) -> None:
+    """Lanes, axis and what happened, in the rectangle."""
     name_width = min(NAME_MAX, max((width_of(lane.name) for lane in view.lanes), default=1)) + 2
     layout = lay_out(view, rect.width - name_width)
     left = rect.x + name_width
     for row, lane in enumerate(layout.view.lanes):
-        _lane(canvas, rect, left, rect.y + row * spacing, lane, layout)
-    if spacing > 1:
-        _join(canvas, left, rect.y, spacing, layout)
-    y = rect.y + max(1, len(view.lanes)) * spacing
+        _lane(canvas, rect, left, rect.y + row, lane, layout)
+    y = rect.y + max(1, len(view.lanes))
     _axis(canvas, rect, left, y, layout)
     for row, happening in enumerate(view.happenings[:HAPPENINGS_MAX], y + 2):
         _happening(canvas, left, row, happening, layout)
@@ -80,7 +78,7 @@ def lay_out(view: Slice, width: int) -> Layout:
             columns = _columns(bars, words, width)
             if columns is not None:
                 return Layout(_only(view, bars), words, columns, _points(bars, columns), width, missing)
-        bars, missing = _without_one(bars, view), missing + 1
+        bars, missing = _without_one(bars), missing + 1
     return _alone(view, bars, width, missing)
 
 
@@ -91,14 +89,10 @@ def _alone(view: Slice, bars: Sequence[Bar], width: int, missing: int) -> Layout
     return Layout(_only(view, bars), words, columns, _points(bars, columns), width, missing)
 
 
-def _without_one(bars: list[Bar], view: Slice) -> list[Bar]:
-    """Without the farthest of those that are there for company; where there is none, without the oldest."""
-    about = next((bar for bar in bars if _is_it(bar, view)), bars[-1])
-    beside = [bar for bar in bars if bar.beside and bar is not about]
-    if beside:
-        gone = max(beside, key=lambda bar: abs(bar.called - about.called))
-    else:
-        gone = next(bar for bar in bars if bar is not about)
+def _without_one(bars: list[Bar]) -> list[Bar]:
+    """Without the oldest, but for the one that it is about."""
+    about = next((bar for bar in bars if bar.fate is Fate.WRONG), bars[-1])
+    gone = next(bar for bar in bars if bar is not about)
     return [bar for bar in bars if bar is not gone]
 
 
@@ -202,7 +196,7 @@ def column_of(points: Sequence[tuple[int, int]], at: int, width: int) -> int:
 
 def _lane(canvas: Canvas, rect: Rect, left: int, y: int, lane: Lane, layout: Layout) -> None:
     paint = canvas.palette
-    wrong = any(_is_it(bar, layout.view) for bar in lane.bars)
+    wrong = any(bar.fate is Fate.WRONG for bar in lane.bars)
     canvas.put(rect.x, y, clip(lane.name, left - rect.x - 1), paint.text if wrong else paint.muted, bold=wrong)
     canvas.put(left, y, "─" * layout.width, paint.faint)
     for bar in lane.bars:
@@ -215,23 +209,8 @@ def _bar(canvas: Canvas, left: int, y: int, bar: Bar, layout: Layout) -> None:
     hue = {Fate.OK: paint.ok, Fate.WRONG: paint.wrong}.get(bar.fate, paint.unanswered)
     ground = paint.wrong_band if wrong else paint.chip if bar.fate is Fate.OK else paint.unanswered_band
     canvas.fill(left + first, y, last - first + 1, 1, ground)
-    ink = paint.muted if bar.beside else paint.text
-    canvas.put(left + first, y, clip(layout.words[bar.operation], last - first), ink, ground, bold=wrong)
+    canvas.put(left + first, y, clip(layout.words[bar.operation], last - first), paint.text, ground, bold=wrong)
     canvas.put(left + last, y, MARKS[bar.fate], hue, ground, bold=True)
-
-
-def _join(canvas: Canvas, left: int, top: int, spacing: int, layout: Layout) -> None:
-    """A dotted line from the answer that proves it to the one that cannot be."""
-    rows = {bar.operation: row for row, lane in enumerate(layout.view.lanes) for bar in lane.bars}
-    if layout.view.joined is None or not all(each in rows for each in layout.view.joined):
-        return
-    charged, proof = layout.view.joined
-    if rows[charged] == rows[proof]:
-        return
-    down = 1 if rows[charged] > rows[proof] else -1
-    start = 2 * (left + layout.columns[proof][1]), 4 * (top + rows[proof] * spacing + down) + 2
-    end = 2 * (left + layout.columns[charged][0]), 4 * (top + rows[charged] * spacing - down) + 2
-    canvas.line(start, end, canvas.palette.wrong, priority=9, dash=(1, 2))
 
 
 def _axis(canvas: Canvas, rect: Rect, left: int, y: int, layout: Layout) -> None:
@@ -245,14 +224,9 @@ def _axis(canvas: Canvas, rect: Rect, left: int, y: int, layout: Layout) -> None
         _ticks(canvas, left, y, layout)
     else:
         canvas.put(left, y + 1, say("report.untimed"), paint.muted)
-    about = next((bar for bar in layout.view.bars if _is_it(bar, layout.view)), None)
+    about = next((bar for bar in layout.view.bars if bar.fate is Fate.WRONG), None)
     if about is not None:
-        hue = paint.wrong if about.fate is Fate.WRONG else paint.unanswered
-        canvas.put(left + layout.columns[about.operation][1], y, MARKS[about.fate], hue, bold=True)
-
-
-def _is_it(bar: Bar, view: Slice) -> bool:
-    return bar.fate is Fate.WRONG or bar.operation == view.focus
+        canvas.put(left + layout.columns[about.operation][1], y, MARKS[about.fate], paint.wrong, bold=True)
 
 
 def _missing(layout: Layout) -> str:

@@ -468,7 +468,7 @@ def with_what_stands_beside(value: Any, seek: Any, rebalances: Any) -> Any:
         return value
     if seek == TRUE:
         return (*value, SEEK)
-    fields = [field for event in _tuple(rebalances) for field in _tuple(event) if _is_pair(field)]
+    fields = [field for event in _tuple(rebalances) for field in _tuple(event) if is_pair(field)]
     keys = [key for name, held in fields if _word(name) == "keys" for key in _tuple(held)]
     return (*value, (REBALANCED, *keys)) if keys else value
 
@@ -513,17 +513,13 @@ def _is_step(name: Any, *told: Any) -> bool:
 
 def _is_answer(logs: Any) -> bool:
     return type(logs) is tuple and all(
-        _is_pair(log) and type(log[1]) is tuple and all(map(_is_placed, log[1])) for log in logs
+        is_pair(log) and type(log[1]) is tuple and all(map(_is_placed, log[1])) for log in logs
     )
 
 
 def _is_placed(value: Any) -> bool:
     """Whether it is [offset message]."""
-    return _is_pair(value) and (value[0] is None or type(value[0]) is int)
-
-
-def _is_pair(value: Any) -> bool:
-    return type(value) is tuple and len(value) == 2
+    return is_pair(value) and (value[0] is None or type(value[0]) is int)
 
 
 def _tuple(value: Any) -> tuple[Any, ...]:

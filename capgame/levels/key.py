@@ -67,9 +67,9 @@ def length(low_us: int = 0, high_us: int | None = None) -> str:
     return rf"^\s*{_length(low_us, high_us)}\s*$"
 
 
-def lengths(high_us: int | None = None, *, begins: str = "", zero: bool = True) -> str:
+def lengths(*, begins: str = "", zero: bool = True) -> str:
     """A length of time, or from one to another."""
-    one = _length(0 if zero else 1, high_us)
+    one = _length(0 if zero else 1, None)
     return rf"^\s*{begins}{one}(?:\s*\.\.\s*{one})?\s*$"
 
 

@@ -7,7 +7,6 @@
 A play here is what it is in a level, and is held against that level in the same way.
 """
 
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Annotated
@@ -36,18 +35,18 @@ class Playtest:
     ]
 
 
-def load_playtest(path: Path, folders: Sequence[Path] = ()) -> Playtest:
+def load_playtest(path: Path) -> Playtest:
     """The playtest in a file. Raises BadInput with everything that is wrong with it."""
     name = str(path)
     tree = read_yaml(read_file(path, "playtest"), name)
-    level = _level(tree, path, folders)
+    level = _level(tree, path)
     names = names_of(read_yaml(level.source.encode(), level.path))
     plays = placed(read_checked(Playtest, tree, names, name, named_twice(tree, name)).plays, tree, name)
     check_after_pages(level, plays, tree, name)
     return Playtest(level, tuple(play_on(level, play) for play in plays))
 
 
-def _level(tree: Mapping, path: Path, folders: Sequence[Path]) -> Level:
+def _level(tree: Mapping, path: Path) -> Level:
     """The level that the plays are of; a path is one from the playtest's own folder."""
     said = tree.get("level")
     if not isinstance(said, Scalar):
@@ -55,7 +54,7 @@ def _level(tree: Mapping, path: Path, folders: Sequence[Path]) -> Level:
         advice = say("loader.add", example="level: first-cut")
         raise BadInput(Problem("level", "", say("loader.an-id-or-path"), advice, where))
     try:
-        return find(str(path.parent / said) if said.lower().endswith(SUFFIX) else str(said), folders)
+        return find(str(path.parent / said) if said.lower().endswith(SUFFIX) else str(said))
     except BadInput as error:
         where = place(str(path), said.mark)
         # What is wrong inside the level's file has a place of its own there.

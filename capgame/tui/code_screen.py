@@ -277,19 +277,14 @@ class Ended:
     said: bytes = b""  # on standard error
 
 
-async def run_python(
-    words: Sequence[str], given: str, limit_s: float, *, answers: bool = True,
-    environment: Mapping[str, str] | None = None,
-) -> Ended | None:  # fmt: skip
+async def run_python(words: Sequence[str], given: str, limit_s: float, *, answers: bool = True) -> Ended | None:
     """Run this Python with these words, and `given` on standard input; None if it took too long. Raises OSError.
 
     Without `answers` it has nowhere to write: what it starts may live on, and would keep a pipe open as long.
     """
     output = subprocess.PIPE if answers else subprocess.DEVNULL
     # -P: not what happens to lie in the folder one stands in.
-    process = subprocess.Popen(
-        [sys.executable, "-P", *words], env=environment, stdin=subprocess.PIPE, stdout=output, stderr=output
-    )
+    process = subprocess.Popen([sys.executable, "-P", *words], stdin=subprocess.PIPE, stdout=output, stderr=output)
     try:
         return await asyncio.to_thread(_talk, process, given.encode("utf-8", "replace"), limit_s)
     finally:

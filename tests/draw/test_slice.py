@@ -48,7 +48,7 @@ def test_what_was_not_served_has_the_mark_of_its_cause(completion: Completion, w
     """That of the postmortem's list, from which the player comes. A read that nobody answered has failed, too."""
     read = replace(op(1, 1, "read", 0, 12.0, 13.0), completion=completion, asked="n1", why=why, deadline_us=400_000)
     canvas = Look().canvas(60, 4)
-    draw_slice(canvas, Rect(0, 0, 60, 4), slice_of([read], (), focus=1))
+    draw_slice(canvas, Rect(0, 0, 60, 4), slice_of([read], ()))
     assert mark in canvas.text().splitlines()[0]
 
 
