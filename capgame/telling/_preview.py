@@ -56,7 +56,8 @@ def promote(seen: Present, args: Args) -> Fact:
 
 def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
     text = behind(node) or say("preview.tag-as-seen")
-    fenced = [name for name, other in seen.nodes.items() if "fenced" in other.flags or seen.ordered("fence", name)]
+    others = (other for other in seen.nodes.values() if other.name != node.name)
+    fenced = [other.name for other in others if "fenced" in other.flags or seen.ordered("fence", other.name)]
     if fenced:
         says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
         return Fact(text, node.lag >= 0, says)

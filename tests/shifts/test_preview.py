@@ -152,3 +152,11 @@ def test_before_the_pager_rings_a_level_may_take_no_move() -> None:
     (early,), (late,) = (facts(shift, "raft", at, "route eu n1") for at in (5, 16))
     assert early.says == say("console.too-soon") + "."
     assert late.good
+
+
+def test_in_fog_a_fence_around_the_heir_itself_does_not_make_it_the_only_primary():
+    clear = level("primary-backup")
+    foggy = replace(clear, cluster=replace(clear.cluster, fog=True))
+    itself, other = facts(foggy, "", 8, "promote n2", "promote n3", moves=("4s fence n2",))
+    assert itself.says == quote("preview.perhaps-two")
+    assert other.says == quote("preview.others-fenced", fenced="n2", node="n3")
