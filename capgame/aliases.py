@@ -45,7 +45,7 @@ _NOW = {
     "strategies.raft.__init__": "admin forecast forwarding raft",
     "strategies.raft.leader": "authority progress reconfiguration replication",
     "strategies.raft.server": "candidate log membership",
-    "values.crdt": "rights vector",
+    "values.lattices": "crdt rights vector",
     "values.quorum": "membership merkle ring",
     "values.sequential": "bank cart counter feed lock register tickets",
     "values.units": "paged seed seed_of_name",

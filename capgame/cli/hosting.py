@@ -30,7 +30,7 @@ from capgame.values.units import whole_number
 from capgame.words import later, say
 
 if TYPE_CHECKING:
-    from capgame.web.server import Evening, Keys
+    from capgame.web.http_server import Evening, Keys
 
 
 HERE, PORT = "127.0.0.1", 8000
@@ -62,8 +62,8 @@ SERVE_ABOUT = (later("usage.serve-about"),)
 def act_serve(options: argparse.Namespace) -> int:
     """Until Ctrl-C."""
     try:
+        from capgame.web.http_server import Players, Server, serve
         from capgame.web.served_games import ServedGames
-        from capgame.web.server import Players, Server, serve
     except ModuleNotFoundError as error:
         if (error.name or "").startswith("capgame"):
             raise
@@ -85,7 +85,7 @@ def act_serve(options: argparse.Namespace) -> int:
 
 def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     """What is typed is refused before anybody comes."""
-    from capgame.web.server import Evening
+    from capgame.web.http_server import Evening
     from capgame.week import week_named
 
     if options.week is not None:

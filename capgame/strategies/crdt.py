@@ -2,7 +2,7 @@
 
 After Shapiro, Preguiça, Baquero & Zawirski 2011 (Conflict-Free Replicated Data Types; strong eventual consistency) and
 Almeida, Shoker & Baquero 2018 (Delta State Replicated Data Types). How replicas tell each other is in `gossip/`, the
-types are in `values/crdt.py`, and which object becomes which type is here.
+types are in `values/lattices.py`, and which object becomes which type is here.
 
 Rules:
 1. An update is answered once it is on the replica's own disk. Nobody else is asked, so nothing is ever refused.
@@ -43,7 +43,7 @@ from capgame.strategies.gossip import (
 )
 from capgame.strategies.knob import Choice, Risk, Sin, declare
 from capgame.strategies.strategy import Snapshot, Strategy
-from capgame.values.crdt import MVRegister, ORSet, PNCounter, Stamped, total
+from capgame.values.lattices import MVRegister, ORSet, PNCounter, Stamped, total
 from capgame.values.sequential import (
     ABSENT,
     CART_ADD,

@@ -1,7 +1,7 @@
 """Escrow: a limit is kept without agreement, because everybody holds a share of what is left.
 
 After O'Neil 1986 (The Escrow Transactional Method) and Balegas et al. 2015 (Extending Eventually Consistent Cloud
-Databases for Enforcing Numeric Invariants): rights are in `values/crdt.py`, and travel by gossip.
+Databases for Enforcing Numeric Invariants): rights are in `values/lattices.py`, and travel by gossip.
 
 Rules:
 1. What takes from the stock (a seat, a withdrawal) uses rights that this replica holds; nobody is asked. What adds to
@@ -47,7 +47,7 @@ from capgame.strategies.gossip import (
 )
 from capgame.strategies.knob import ANY, Count, Duration, Risk, Shares, Sin, declare
 from capgame.strategies.strategy import Snapshot, Strategy
-from capgame.values.crdt import Dot, Dotted, ORSet, Rights, divide
+from capgame.values.lattices import Dot, Dotted, ORSet, Rights, divide
 from capgame.values.sequential import (
     ABSENT,
     CANCEL,

@@ -32,7 +32,7 @@ from capgame.sim.node import NoQuorum, Part, Weights, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
 from capgame.strategies.knob import ANY, Duration, Risk, Sin, Switch, declare
 from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, majority_us
-from capgame.values.crdt import UNSEEN, Vector, count_of, join
+from capgame.values.lattices import UNSEEN, Vector, count_of, join
 from capgame.values.sequential import CAS, Lock, Register, Sequential, State
 from capgame.values.units import SECOND_US
 from capgame.values.version import NEVER, Version

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from capgame.values.crdt import UNSEEN, Dot, Vector, count_of, covers, extend, join
+from capgame.values.lattices import UNSEEN, Dot, Vector, count_of, covers, extend, join
 
 
 class Version(NamedTuple):

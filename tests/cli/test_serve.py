@@ -12,14 +12,14 @@ from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.levels.catalogue import find
-from capgame.web.server import Players, Server
+from capgame.web.http_server import Players, Server
 
 
 def test_without_its_extra_it_says_how_to_get_it(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Nobody has to know what a missing module belongs to."""
-    monkeypatch.delitem(sys.modules, "capgame.web.server", raising=False)
+    monkeypatch.delitem(sys.modules, "capgame.web.http_server", raising=False)
     monkeypatch.setitem(sys.modules, "aiohttp", None)
     assert run(["serve", "--players", "0"]) == 2
     assert quote("cli.serve-extra") in Heard(capsys.readouterr().err)
@@ -59,7 +59,7 @@ def test_the_host_that_was_named_is_ours_and_so_is_a_level_in_a_file(
             assert (await client.get("/", headers={"Host": f"{host}:{port}"})).status == 200
 
     monkeypatch.setattr("capgame.cli.hosting.every", lambda _: ())
-    monkeypatch.setattr("capgame.web.server.serve", serve)
+    monkeypatch.setattr("capgame.web.http_server.serve", serve)
     assert run(["serve", "--host", "class.example", "--level", str(mine), "--saves", str(tmp_path)]) == 0
     said, keys = capsys.readouterr().out, Players(tmp_path / "class").keys
     assert f"http://class.example:8000/#{keys.play}\n" in said

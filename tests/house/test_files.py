@@ -94,3 +94,13 @@ def test_no_two_test_modules_have_one_name() -> None:
     """Pytest knows a module by its name alone: a whole run would break off at the second."""
     names = Counter(path.name for path in tracked() if path.name.startswith("test_") and path.suffix == ".py")
     assert [name for name, count in names.items() if count > 1] == []
+
+
+def test_the_package_has_few_files_none_long_and_no_name_twice() -> None:
+    """The parts of strategies are called alike: `knobs`, `messages`."""
+    modules = [path for path in tracked() if path.suffix == ".py" and (ROOT / "capgame") in path.parents]
+    assert len(modules) <= 330
+    assert [path.name for path in modules if len(path.read_bytes().splitlines()) > 600] == []
+    parts = {path.name for path in modules if path.parent.parent.name == "strategies"}
+    names = Counter([*parts, *(path.name for path in modules if path.parent.parent.name != "strategies")])
+    assert [name for name, count in names.items() if count > 1] == ["__init__.py"]

@@ -24,6 +24,7 @@ PARTS = (
     ("capgame.strategies.primary_backup.lease", "LeaseKeeper"),
     ("capgame.strategies.raft.log", "ReplicatedLog"),
     ("capgame.strategies.raft.raft", "Raft"),
+    ("capgame.values.crdt", "PNCounter"),
     ("capgame.values.register", "Register"),
     ("capgame.values.ring", "Ring"),
     ("capgame.values.vector", "Dot"),

@@ -10,7 +10,7 @@ from quotes import Heard, quote
 
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.gossip import BATCH, Delta, Gossip, Pull, Whole
-from capgame.values.crdt import PNCounter
+from capgame.values.lattices import PNCounter
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Tickets
 from capgame.words import say
 

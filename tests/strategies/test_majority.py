@@ -13,7 +13,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.sim.stepped import SteppedTimeline
 from capgame.strategies.majority import WIPED, Majority, Put, Told
-from capgame.values.crdt import UNSEEN
+from capgame.values.lattices import UNSEEN
 from capgame.values.version import NEVER, Version
 
 FIRST = Version(1, "n2")

@@ -8,7 +8,7 @@ from harness import Lab, S
 
 from capgame.strategies.quorum.store import BEAT_US, FailureDetector
 from capgame.strategies.strategy import Strategy
-from capgame.values.crdt import UNSEEN
+from capgame.values.lattices import UNSEEN
 from capgame.values.version import NOTHING, Cell, overwrite
 
 FIVE = dict.fromkeys(("n1", "n2", "n3", "n4", "n5"), "us")

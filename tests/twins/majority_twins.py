@@ -11,7 +11,7 @@ from capgame.checkers.verdict import Kind
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.strategies.majority import WIPED, Majority, Told
-from capgame.values.crdt import UNSEEN
+from capgame.values.lattices import UNSEEN
 from capgame.values.version import Version
 
 

@@ -13,7 +13,7 @@ from capgame.strategies.causal.store import Dependencies
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.escrow import Escrow, Stock
 from capgame.strategies.gossip import Delta
-from capgame.values.crdt import Context, Dotted, ORSet, Rights
+from capgame.values.lattices import Context, Dotted, ORSet, Rights
 
 
 class CountsAgain(Crdt):

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.values.crdt import MVRegister, ORSet, PNCounter, Stamped
+from capgame.values.lattices import MVRegister, ORSet, PNCounter, Stamped
 
 ACTORS = ("a", "b", "c")
 Steps = list[tuple[str, int]]

@@ -7,7 +7,7 @@ import random
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.values.crdt import Rights, divide
+from capgame.values.lattices import Rights, divide
 
 ACTORS = ("a", "b", "c")
 BEGAN = {"a": 5, "b": 3, "c": 0}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.values.crdt import UNSEEN, Dot, Vector, covers, extend, join, total
+from capgame.values.lattices import UNSEEN, Dot, Vector, covers, extend, join, total
 
 ACTORS = st.sampled_from(("n1.1", "n1.2", "n2.1"))
 DOTS = st.builds(Dot, st.integers(1, 5), ACTORS)

@@ -19,9 +19,9 @@ from quotes import Heard, quote, refusal
 
 from capgame.records.progress import FILE, Progress, text_of
 from capgame.values.units import seed_of_name
+from capgame.web.http_server import Evening, Players, Server
+from capgame.web.http_server import serve as listen
 from capgame.web.served_games import TERMINAL, Forks, ServedGames
-from capgame.web.server import Evening, Players, Server
-from capgame.web.server import serve as listen
 
 RUN = {"score": 640, "stars": 2, "offer": "raft", "moves": 3, "uptime": 300, "truth": 340, "night": "MIRA4"}
 WON = {"played": 4, "won": 1, "stars": 2, "score": 640, "best": RUN}
@@ -192,7 +192,7 @@ def test_a_folder_has_room_for_so_many_saves(tmp_path: Path, monkeypatch: pytest
     """Whoever has the link could make them without end."""
 
     async def act(client: TestClient, players: Players) -> None:
-        monkeypatch.setattr("capgame.web.server.PLAYERS_MOST", 1)
+        monkeypatch.setattr("capgame.web.http_server.PLAYERS_MOST", 1)
         assert (await join(client, players.keys.play)).status == 303
         assert (await join(client, players.keys.play)).status == 503
 
@@ -229,7 +229,7 @@ def test_a_full_disk_is_no_crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
         raise OSError(errno.ENOSPC, "No space left on device")
 
     async def act(client: TestClient, players: Players) -> None:
-        monkeypatch.setattr("capgame.web.server.replace", full)
+        monkeypatch.setattr("capgame.web.http_server.replace", full)
         came = await join(client, players.keys.play)
         assert came.status == 503
         assert quote("web.no-more-players") in Heard(unescape(await came.text()))

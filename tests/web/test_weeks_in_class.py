@@ -6,7 +6,7 @@ from quotes import Heard, quote
 
 from capgame.cli.app import run
 from capgame.records.progress import Progress
-from capgame.web.server import Players, results, table
+from capgame.web.http_server import Players, results, table
 from capgame.week import Week, WeekRecord, keep
 
 

@@ -43,7 +43,7 @@ from capgame.sim.machine import SYNC_US
 from capgame.sim.node import Alarm, Node, Part, on
 from capgame.strategies.knob import ANY, Duration, Risk, Sin
 from capgame.strategies.strategy import GoodDay, Strategy, between_us
-from capgame.values.crdt import UNSEEN, Vector, count_of, join
+from capgame.values.lattices import UNSEEN, Vector, count_of, join
 from capgame.values.sequential import Answer
 from capgame.words import later, say
 

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from capgame.sim.node import Part, on
 from capgame.strategies.quorum.knobs import CONFLICT, GRACE, LWW
 from capgame.strategies.strategy import Strategy
-from capgame.values.crdt import Vector, covers, total
+from capgame.values.lattices import Vector, covers, total
 from capgame.values.quorum import Digests
 from capgame.values.version import NOTHING, Cell, merge
 
