@@ -6,7 +6,8 @@ that a run takes a tenth of a second and a strategy need not be in the registry.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -185,3 +186,21 @@ def case_of(
         score=ScoreRules(ground.model, 900_000, 1_000_000),
         plays=(Play(PLAY, moves=tuple(f"{show_duration(at)} {move}" for at, move in moves)),),
     )
+
+
+def all_right(outcomes: Iterable[Outcome], *, answers: int, faults: int = 0) -> list[Outcome]:
+    """No wrong answer in any of these runs, though each had so many faults, and they had so many answers on average."""
+    found = []
+    for outcome in outcomes:
+        assert not outcome.charges, outcome
+        assert len(outcome.faults) >= faults
+        found.append(outcome)
+    answered = sum(outcome.answered for outcome in found)
+    print(f"{len(found)} runs: {answered} answers, no wrong one; {dict(reached_in(found))}")
+    assert answered > answers * len(found)
+    return found
+
+
+def reached_in(outcomes: Iterable[Outcome]) -> Counter[str]:
+    """How often each rare state was."""
+    return sum((Counter(outcome.reached) for outcome in outcomes), Counter())

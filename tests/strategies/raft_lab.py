@@ -41,3 +41,16 @@ def idle(**knobs: str) -> Lab:
     made = Lab("raft", election_timeout="10s", **knobs)
     made.advance(10 * MS)
     return made
+
+
+class Shelf(list[Entry]):
+    """A list as `Log` wants it."""
+
+    def slice(self, start: int, stop: int) -> tuple[Entry, ...]:
+        return tuple(self[start:stop])
+
+    def cut(self, length: int) -> None:
+        del self[length:]
+
+    def drop(self, count: int) -> None:
+        del self[:count]

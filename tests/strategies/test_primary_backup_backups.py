@@ -163,8 +163,7 @@ def test_semi_sync_may_give_up_its_backups_after_a_second() -> None:
     assert lab.cluster.reached["fallback-to-async"] == 1
 
 
-def test_it_gives_them_up_only_with_the_witness() -> None:
-    """Without the witness in reach it waits; with it, nobody else is made primary meanwhile."""
+def primary_cut_off() -> Lab:
     lab = Lab(
         "primary-backup",
         nodes=PAIR,
@@ -176,6 +175,12 @@ def test_it_gives_them_up_only_with_the_witness() -> None:
     )
     lab.advance(1 * S)
     lab.cut("n1", "n2 w")
+    return lab
+
+
+def test_it_gives_them_up_only_with_the_witness() -> None:
+    """Without the witness in reach it waits; with it, nobody else is made primary meanwhile."""
+    lab = primary_cut_off()
     asked = lab.write("n1", 7)
     lab.advance(2 * S)
     assert asked.reply is None
@@ -208,17 +213,7 @@ def test_the_witness_ends_the_duel() -> None:
 
 def test_a_primary_whose_successor_the_witness_has_elected_does_not_go_on_alone() -> None:
     """n1 is cut off from everybody; when it reaches the witness again, that has promised a newer epoch."""
-    lab = Lab(
-        "primary-backup",
-        nodes=PAIR,
-        witnesses=("w",),
-        replication="semi-sync",
-        fallback="witness",
-        failover="auto",
-        witness_vote="on",
-    )
-    lab.advance(1 * S)
-    lab.cut("n1", "n2 w")
+    lab = primary_cut_off()
     asked = lab.write("n1", 7)
     lab.advance(5 * S)
     assert lab.roles()["n2"] == "primary 2"

@@ -50,6 +50,21 @@ def calm(cluster: Lab) -> None:
     cluster.advance(5 * S)
 
 
+def nothing_is_lost(cluster: Lab, events: list[tuple[str, str, int]], spared: str = "") -> None:
+    asked = []
+    for number, (event, node, wait_ms) in enumerate(events, 1):
+        if event == "write":
+            asked.append(cluster.write(node, number, key=f"f{number}"))
+        elif event != spared:
+            inflict(cluster, event, node)
+        cluster.advance(wait_ms * MS)
+    calm(cluster)
+    for write in asked:
+        kept = cluster.settled(write.request.key)
+        assert len(set(kept.values())) == 1
+        assert not isinstance(write.reply, Ok) or kept["n1"] == write.reply.value
+
+
 @settings(max_examples=40, deadline=None)
 @given(st.lists(Event, max_size=40), st.integers(0, 31))
 def test_sync_never_loses_an_acknowledged_write_whoever_is_promoted(
@@ -57,17 +72,7 @@ def test_sync_never_loses_an_acknowledged_write_whoever_is_promoted(
 ) -> None:
     """Cuts, crashes, pauses and promotions, none of them fenced: every copy has it, so every primary has."""
     cluster = Lab("primary-backup", replication="sync", seed=str(seed))
-    asked = []
-    for number, (event, node, wait_ms) in enumerate(events, 1):
-        if event == "write":
-            asked.append(cluster.write(node, number, key=f"f{number}"))
-        inflict(cluster, event, node)
-        cluster.advance(wait_ms * MS)
-    calm(cluster)
-    for write in asked:
-        kept = cluster.settled(write.request.key)
-        assert len(set(kept.values())) == 1
-        assert not isinstance(write.reply, Ok) or kept["n1"] == write.reply.value
+    nothing_is_lost(cluster, events)
 
 
 @settings(max_examples=40, deadline=None)
@@ -77,18 +82,7 @@ def test_without_failover_nothing_that_is_acknowledged_is_lost(
 ) -> None:
     """One primary, its disk, and everything but a wipe: even async keeps its word."""
     cluster = Lab("primary-backup", replication=replication, seed=str(seed))
-    asked = []
-    for number, (event, node, wait_ms) in enumerate(events, 1):
-        if event == "write":
-            asked.append(cluster.write(node, number, key=f"f{number}"))
-        elif event != "promote":
-            inflict(cluster, event, node)
-        cluster.advance(wait_ms * MS)
-    calm(cluster)
-    for write in asked:
-        kept = cluster.settled(write.request.key)
-        assert len(set(kept.values())) == 1
-        assert not isinstance(write.reply, Ok) or kept["n1"] == write.reply.value
+    nothing_is_lost(cluster, events, spared="promote")
 
 
 # ── the whole story

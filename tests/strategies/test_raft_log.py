@@ -7,7 +7,7 @@ from harness import MS, Lab, S
 from hypothesis import given
 from hypothesis import strategies as st
 from many import seeds
-from raft_lab import FIVE, agreed, fill, idle, leaders, led
+from raft_lab import FIVE, Shelf, agreed, fill, idle, leaders, led
 
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import Append, Candidate, Leader
@@ -75,19 +75,6 @@ def test_a_leader_brings_any_log_into_line() -> None:
         logs_now = [[log.entry(i) for i in range(1, log.last + 1)] for log in logs]
         assert logs_now[0] == logs_now[1] == logs_now[2]
         assert leader.log.entries.last == 11
-
-
-class Shelf(list[Entry]):
-    """A list as `Log` wants it."""
-
-    def slice(self, start: int, stop: int) -> tuple[Entry, ...]:
-        return tuple(self[start:stop])
-
-    def cut(self, length: int) -> None:
-        del self[length:]
-
-    def drop(self, count: int) -> None:
-        del self[:count]
 
 
 @given(st.lists(st.integers(1, 3), max_size=8).map(sorted), st.data())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from harness import MS, Lab, S
 from hypothesis import given
 from hypothesis import strategies as st
-from raft_lab import fill, idle, leaders, led
+from raft_lab import Shelf, fill, idle, leaders, led
 
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import Install, Raft, Saved
@@ -156,19 +156,6 @@ def test_an_image_is_not_changed_by_what_its_machine_does_next() -> None:
     machine.install(image)
     machine.states["k0"] = 98
     assert image.states["k0"] == 3
-
-
-class Shelf(list[Entry]):
-    """A list as `Log` wants it."""
-
-    def slice(self, start: int, stop: int) -> tuple[Entry, ...]:
-        return tuple(self[start:stop])
-
-    def cut(self, length: int) -> None:
-        del self[length:]
-
-    def drop(self, count: int) -> None:
-        del self[:count]
 
 
 @given(st.lists(st.integers(1, 3), max_size=8).map(sorted), st.data())

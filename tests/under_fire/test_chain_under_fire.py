@@ -6,7 +6,7 @@ from collections import Counter
 from itertools import pairwise
 
 import pytest
-from fire import FIVE, SECOND, THREE, Ground, Outcome, climate, under_fire
+from fire import FIVE, SECOND, THREE, Ground, Outcome, all_right, climate, reached_in, under_fire
 
 from capgame.nemesis.swarm import kinds
 from capgame.nemesis.words import Fault
@@ -51,17 +51,7 @@ def fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
 
 def hold(ground: Ground, numbers: range) -> Counter[str]:
     """No wrong answer in any of these runs, though chains changed; the rare states that were reached."""
-    reached: Counter[str] = Counter()
-    answered = 0
-    for number in numbers:
-        outcome = fire(ground, number)
-        assert not outcome.charges, outcome
-        assert len(outcome.faults) >= 5
-        reached.update(outcome.reached)
-        answered += outcome.answered
-    print(f"{len(numbers)} runs: {answered} answers, no wrong one; {dict(reached)}")
-    assert answered > 100 * len(numbers)
-    return reached
+    return reached_in(all_right((fire(ground, number) for number in numbers), answers=100, faults=5))
 
 
 def test_nobody_gets_a_wrong_answer() -> None:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 import pytest
-from fire import FIVE, SECOND, Ground, Outcome, climate, played_out, storm
+from fire import FIVE, SECOND, Ground, Outcome, all_right, climate, played_out, reached_in, storm
 
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
@@ -64,16 +64,9 @@ def leased(way: str, seed: str) -> Outcome:
 
 def hold(way: str, numbers: Sequence[int]) -> None:
     """No wrong answer, never two primaries at once, and many answers all the same."""
-    answered = replaced = 0
-    for number in numbers:
-        outcome = leased(way, f"LE{number}")
-        assert not outcome.charges, outcome
-        assert not outcome.reached.get("duel"), outcome
-        answered += outcome.answered
-        replaced += outcome.reached.get("failover-by-monitor", 0)
-    print(f"{len(numbers)} runs: {replaced} failovers, {answered} answers, no wrong one")
-    assert answered > 300 * len(numbers)
-    assert bool(replaced) == (way != "one-primary")
+    reached = reached_in(all_right((leased(way, f"LE{number}") for number in numbers), answers=300))
+    assert not reached["duel"]
+    assert bool(reached["failover-by-monitor"]) == (way != "one-primary")
 
 
 @pytest.mark.parametrize("way", WAYS)

@@ -6,7 +6,7 @@ Customers ask once here: a retry through another node may be stored twice, which
 from __future__ import annotations
 
 import pytest
-from fire import FIVE, THREE, Ground, Outcome, under_fire
+from fire import FIVE, THREE, Ground, Outcome, all_right, under_fire
 
 from capgame.strategies.majority import Majority
 
@@ -21,15 +21,8 @@ def fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
 
 def hold(ground: Ground, numbers: range) -> None:
     """No wrong answer in any of these runs, though each had its faults and its answers, and nobody ever led."""
-    answered = 0
-    for number in numbers:
-        outcome = fire(ground, number)
-        assert not outcome.charges, outcome
-        assert len(outcome.faults) >= 5
-        assert not outcome.elections
-        answered += outcome.answered
-    print(f"{len(numbers)} runs: {answered} answers, no wrong one")
-    assert answered > 100 * len(numbers)
+    outcomes = all_right((fire(ground, number) for number in numbers), answers=100, faults=5)
+    assert not any(outcome.elections for outcome in outcomes)
 
 
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)

@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import product
 
 import pytest
-from fire import FIVE, THREE, Ground, Outcome, climate, under_fire
+from fire import FIVE, THREE, Ground, Outcome, all_right, climate, reached_in, under_fire
 from many import some
 
 from capgame.sim.monitor import Monitor
@@ -54,15 +54,8 @@ def auto(ground: Ground, number: int, kernel: str = "") -> Outcome:
 
 def hold(ground: Ground, numbers: range) -> None:
     """No wrong answer in any of these runs, and primaries were replaced."""
-    replaced = answered = 0
-    for number in numbers:
-        outcome = auto(ground, number)
-        assert not outcome.charges, outcome
-        replaced += outcome.reached.get("failover-by-monitor", 0)
-        answered += outcome.answered
-    print(f"{len(numbers)} runs: {replaced} failovers, {answered} answers, no wrong one")
-    assert replaced > len(numbers) // 2
-    assert answered > 50 * len(numbers)
+    reached = reached_in(all_right((auto(ground, number) for number in numbers), answers=50))
+    assert reached["failover-by-monitor"] > len(numbers) // 2
 
 
 @pytest.mark.parametrize("where", GROUNDS)

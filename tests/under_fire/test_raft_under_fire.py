@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 
 import pytest
-from fire import FIVE, SECOND, THREE, Ground, Outcome, climate, under_fire
+from fire import FIVE, SECOND, THREE, Ground, Outcome, all_right, climate, reached_in, under_fire
 
 from capgame.sim.timeline import Streams, below
 from capgame.strategies.raft import Raft
@@ -58,20 +58,11 @@ def hot_fire(ground: Ground, number: int, kernel: str = "") -> Outcome:
 
 def hold(ground: Ground, numbers: Sequence[int], fire: Fire = fire) -> Counter[str]:
     """No wrong answer in any of these runs, though each had its faults and its answers, and leaders fell."""
-    elections = answered = 0
-    reached: Counter[str] = Counter()
-    for number in numbers:
-        outcome = fire(ground, number)
-        assert not outcome.charges, outcome
-        assert len(outcome.faults) >= 5
-        assert outcome.elections >= 1
-        elections += outcome.elections
-        answered += outcome.answered
-        reached.update(outcome.reached)
-    print(f"{len(numbers)} runs: {elections} elections, {answered} answers, no wrong one")
-    assert elections > 2 * len(numbers)
-    assert answered > 100 * len(numbers)
-    return reached
+    outcomes = all_right((fire(ground, number) for number in numbers), answers=100, faults=5)
+    elections = [outcome.elections for outcome in outcomes]
+    assert min(elections) >= 1
+    assert sum(elections) > 2 * len(numbers)
+    return reached_in(outcomes)
 
 
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
