@@ -16,7 +16,7 @@ from capgame.history.edn import spell
 from capgame.history.operation import FAIL, INFO, NIL, OK, TXN, Completion, Operation, Recorded
 from capgame.history.values import is_pair, may_be_keyed
 from capgame.values.sequential import CAS, DIFFERS, READ, READS, WRITE
-from capgame.words import later, listed, say
+from capgame.words import later, listed, phrase, say
 
 # ── What a verdict rests on: how the operations of each kind ended, and whether any answer could have been wrong.
 #
@@ -361,7 +361,7 @@ def _initial(model: Model, recorded: Recorded, judged: Result) -> Iterator[str]:
             said = say(
                 "checkers.other-beginning", taken=taken, spelt=spelt, verdict=say(f"pages.verdict-{verdict.value}")
             )
-            yield f"{said}: --initial {spelt}"
+            yield phrase("{}: {}", said, f"--initial {spelt}")
 
 
 def _expects(op: Operation, value: int) -> bool:

@@ -399,7 +399,7 @@ class _Column(Log):
         self._whole, self._product = whole, product
 
     def add(self, line: LogLine) -> None:
-        self._whole.add(line._replace(text=f"{self._product}: {line.text}", product=self._product))
+        self._whole.add(line._replace(text=phrase("{}: {}", self._product, line.text), product=self._product))
 
 
 # ── judge

@@ -10,7 +10,7 @@ from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
-from capgame.words import listed, say
+from capgame.words import listed, say, together
 
 if TYPE_CHECKING:
     from capgame.nemesis.script import Active
@@ -92,7 +92,7 @@ def _road(target: str) -> str:
         case OneWay(source, away):
             return say("faults.from-to", source=_named(source), away=_named(away))
         case Sides(sides):
-            return say("faults.between", sides=listed([_named(side) for side in sides]))
+            return say("faults.between", sides=_apart(sides))
 
 
 def _cut(target: str) -> str:
@@ -103,13 +103,17 @@ def _cut(target: str) -> str:
             count = len(side) + (side[0].text == ALL or side[0].text.startswith(CLIENT))
             return _begun("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
         case Sides(sides):
-            return _begun("faults.cut-apart", sides=listed([_named(side) for side in sides]))
+            return _begun("faults.cut-apart", sides=_apart(sides))
         case _:
             return _begun("faults.was-cut", target=target)
 
 
 def _named(side: Side) -> str:
     return listed([_endpoint(name.text) for name in side])
+
+
+def _apart(sides: tuple[Side, ...]) -> str:
+    return listed([together([_endpoint(name.text) for name in side]) for side in sides])
 
 
 def _endpoint(name: str) -> str:

@@ -32,7 +32,7 @@ from capgame.telling.trouble import (
     wrongly,
 )
 from capgame.values.units import show_ms
-from capgame.words import each, joined, listed, phrase, reason, say, term
+from capgame.words import joined, listed, phrase, reason, say, term, together
 
 if TYPE_CHECKING:
     from capgame.game.result import Tally
@@ -63,7 +63,7 @@ def headline(
         found = find()
         if found is not None:
             whose = session.service.name
-            return found._replace(tag=f"{whose.upper()}: {found.tag}") if whose else found
+            return found._replace(tag=phrase("{}: {}", whose.upper(), found.tag)) if whose else found
     return scene.fault() or scene.calm(tally, charged)
 
 
@@ -366,7 +366,7 @@ def cut_in_words(cut: CutView) -> str:
     if not isinstance(parsed, Sides):
         return tell_cut(cut.text)
     if len(parsed.sides) > 2:
-        return say("headline.cut-apart", sides=listed([each(_names(side)) for side in parsed.sides]))
+        return say("headline.cut-apart", sides=listed([together(_names(side)) for side in parsed.sides]))
     few, many = sorted(map(_names, parsed.sides), key=lambda side: (side == [ALL], len(side)))
     others = say("headline.all-others") if many == [ALL] else listed(many)
     return say("headline.cut-off", count=len(few), nodes=listed(few), others=others)

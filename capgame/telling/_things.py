@@ -125,7 +125,7 @@ def _locks(service: Service) -> Iterable[Thing]:
         holder = next((worker for worker in believe if worker not in late), None)
         said = _holder(holder, left_us) if lock.worker else say("things.free")
         others = (say("things.holds-too", holder=_holder(worker, 0)) for worker in late)
-        yield Thing(key, "; ".join((said, *others)), wrong=bool(late), free=not lock.worker)
+        yield Thing(key, say("words.semicolon").join((said, *others)), wrong=bool(late), free=not lock.worker)
 
 
 def _holder(worker: Worker | None, left_us: int) -> str:

@@ -55,7 +55,7 @@ from capgame.telling.shift_view import (
 from capgame.telling.trouble import TOLD, bearable, charged, harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
-from capgame.words import joined, listed, prose, say, spoken, term
+from capgame.words import joined, listed, phrase, prose, say, spoken, term
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -364,7 +364,7 @@ def _told(session: Session, line: LogLine) -> LogLine:
         return line
     service = next(service for service in session.services if service.name == line.product)
     said = harmed(service, line.anomaly)
-    return line._replace(text=f"{line.product}: {said}" if line.product else said)
+    return line._replace(text=phrase("{}: {}", line.product, said) if line.product else said)
 
 
 # ── time

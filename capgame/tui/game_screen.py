@@ -286,7 +286,7 @@ def building_keys(*, desktop: bool) -> Keys:
 def help_screen(table: Keys = KEYS) -> LongPageScreen:
     def page(width: int, look: Look) -> Canvas:
         keys = tuple(
-            (" ".join("".join(keys_of(cap, look.caps)) for cap in caps.split()), label) for caps, label in table
+            (" ".join("".join(keys_of(cap, look.caps)) for cap in str(caps).split()), label) for caps, label in table
         )
         return help_page(width, keys, look)
 

@@ -29,6 +29,7 @@ from capgame.words._speech import (
     speaking,
     spoken,
     term,
+    together,
     without_last_sentence,
 )
 
@@ -57,6 +58,7 @@ __all__ = [
     "speaking",
     "spoken",
     "term",
+    "together",
     "translation",
     "without_last_sentence",
 ]

@@ -137,7 +137,7 @@ def _mark(english: str) -> str:
 
 def without_last_sentence(text: str) -> str:
     """For where there is no room for all; the only one stays."""
-    ends = [found.end() for found in re.finditer(r"\.(?= )|。(?=.)", text)]
+    ends = [found.end() for found in re.finditer(r"\.(?= )|。(?![”）]|$)", text)]
     return text[: ends[-1]] if ends else text
 
 
@@ -164,6 +164,11 @@ def clauses(told: Sequence[str]) -> str:
     if len(told) < 2:
         return "".join(told)
     return say("words.and-also", others=say("words.pause").join(told[:-1]), last=told[-1])
+
+
+def together(names: Sequence[str]) -> str:
+    """Names as one item of a list: "n2, n3 and (n1, n4)"."""
+    return say("words.together", names=listed(names, "")) if len(names) > 1 else listed(names)
 
 
 def each(names: Sequence[str]) -> str:
