@@ -9,11 +9,12 @@ from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, pad, width_of, wrap
+from capgame.draw.cells import clip, excerpt, fitting, pad, width_of, wrap
 from capgame.draw.contract import draw_cluster, draw_contract, draw_good_day, draw_load, good_day_rows, names_width
 from capgame.draw.look import Look
+from capgame.draw.page import draw_long_page
 from capgame.draw.score_page import star_spans
-from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_spans, too_small
+from capgame.draw.shift import LEAST_WIDTH, TALL, WIDE, draw_footer, draw_too_small, key_spans, too_small
 from capgame.strategies.knob import Risk, Sin
 from capgame.telling.briefing_view import BriefingView, OfferCard, Outlook, PaperView, PlanKnob
 from capgame.words import later, phrase, say
@@ -28,6 +29,7 @@ class BriefingLook:
     page: int = STORY
     knob: int = 0
     hints: int = 0
+    top: int = 0  # rows of a story that are scrolled away
 
 
 def in_pages(width: int, height: int) -> bool:
@@ -44,7 +46,7 @@ def draw_briefing(size: tuple[int, int], brief: BriefingView, look: Look, eyes: 
     if in_pages(*size):
         whole = Rect(1, 1, width - 2, bottom - 1)
         if eyes.page == STORY:
-            _given(canvas, whole, brief)
+            _story(canvas, brief, look, eyes.top)
         else:
             _chosen(canvas, whole, brief, eyes)
         _hint(canvas, whole, brief, eyes)
@@ -58,9 +60,27 @@ def draw_briefing(size: tuple[int, int], brief: BriefingView, look: Look, eyes: 
     return canvas
 
 
-def _given(canvas: Canvas, rect: Rect, brief: BriefingView) -> None:
+def story_rows_above(size: tuple[int, int], brief: BriefingView, look: Look) -> int:
+    """How far the page of the story scrolls."""
+    return _story_page(size, brief, look)[1]
+
+
+def _story_page(size: tuple[int, int], brief: BriefingView, look: Look) -> tuple[Canvas, int]:
+    page, rect = look.canvas(size[0], 2 * size[1]), Rect(1, 0, size[0] - 2, size[1] - 2)
+    return page, max(0, _given(page, rect, brief) - rect.bottom)
+
+
+def _story(canvas: Canvas, brief: BriefingView, look: Look, top: int) -> None:
+    page, most = _story_page((canvas.width, canvas.height), brief, look)
+    canvas.paste(0, 1 - min(top, most), page)
+    if top < most:
+        canvas.fill(0, canvas.height - 2, canvas.width, 1, canvas.ground)
+        canvas.right(canvas.width - 2, canvas.height - 2, Span(say("screens.more-below"), look.palette.you, True))
+
+
+def _given(canvas: Canvas, rect: Rect, brief: BriefingView) -> int:
     """Story, cluster, load and contract: with air between them, or tight, as it fits. The load, which the cluster tells
-    in part, makes way for the contract."""
+    in part, makes way for the contract. Gives the row after it."""
     whole = (draw_cluster, draw_load, draw_contract)
     less = (draw_cluster, draw_contract)
     ways = (
@@ -71,7 +91,9 @@ def _given(canvas: Canvas, rect: Rect, brief: BriefingView) -> None:
         trial = Canvas(canvas.width, canvas.height, canvas.palette, canvas.ink)
         if _draw_given(trial, rect, brief, parts, air, news, tight=tight) <= rect.bottom:
             break
-    _draw_given(canvas, rect, brief, parts, air, news, tight=tight)
+    else:  # it scrolls
+        news = 3
+    return _draw_given(canvas, rect, brief, parts, air, news, tight=tight)
 
 
 def _draw_given(
@@ -80,7 +102,7 @@ def _draw_given(
 ) -> int:  # fmt: skip
     """`news`: the rows that each new thing may take."""
     x, width, y = rect.x, rect.width, rect.y
-    for line in wrap(brief.story, width - 1, 7):
+    for line in wrap(brief.story, width - 1, 10):
         canvas.put(x + 1, y, line, canvas.palette.text, bold=True)
         y += 1
     y = _news(canvas, x + 1, y + air, width - 1, brief, most=news)
@@ -102,7 +124,7 @@ def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most:
         head = head if brief.new else [Span(f"{name}  ", paint.muted)]
         after = x + measure(head)
         canvas.spans(x, y, *head)
-        for line in wrap(says, x + width - after, most):
+        for line in excerpt(says, x + width - after, most, clauses=True) or wrap(says, x + width - after, 3):
             canvas.put(after, y, line, paint.data)
             y += 1
     return y
@@ -161,13 +183,14 @@ def _title_row(canvas: Canvas, brief: BriefingView, eyes: BriefingLook, *, pages
             told = right[1:] if pages and not brief.night else right  # that it is a new one makes way for the key
             right = [*told, Span("  "), *key_spans(canvas, "y", later("keys.share"))]
     canvas.right(canvas.width - 2, 0, *right, bg=paint.panel)
-    room = canvas.width - measure(right) - 4
-    x = canvas.put(1, 0, clip(brief.title, max(1, room - 26)), paint.text, paint.panel, bold=True)
+    tabs = " " + say("screens.story") + " ", " " + say("screens.plan") + " "
+    room = canvas.width - measure((*right, brief.place, *tabs)) - 10
+    x = canvas.put(1, 0, clip(brief.title, max(1, room)), paint.text, paint.panel, bold=True)
     x = canvas.put(x, 0, f"  {brief.place}".rstrip() + "   ", paint.muted, paint.panel)
     if not pages:
         canvas.put(x, 0, say("screens.briefing"), paint.muted, paint.panel)
         return
-    for place, word in enumerate((" " + say("screens.story") + " ", " " + say("screens.plan") + " ")):
+    for place, word in enumerate(tabs):
         here = place == eyes.page
         bg = paint.you if here else paint.panel
         canvas.put(x, 0, word, paint.background if here else paint.muted, bg, bold=here, meta=("page", str(place)))
@@ -230,7 +253,11 @@ def _card(canvas: Canvas, rect: Rect, card: OfferCard, differs: str, *, choice: 
     if hopeless:
         x = canvas.put(x + 1, rect.y, say("verdict.no-known-win"), paint.unanswered, ground)
     room = rect.right - x - (8 if choice else 4)
-    canvas.put(x + 2, rect.y, clip(_source(card, room) if card.chosen else differs, room), paint.muted, ground)
+    if card.chosen:
+        told = _source(card, room)
+    else:  # of values the first will do; a promise is never half made
+        told = "".join(excerpt(differs, room, 1, clauses=True)) if differs == card.promises else clip(differs, room)
+    canvas.put(x + 2, rect.y, fitting(room, told or card.title), paint.muted, ground)
     if choice:
         canvas.right(rect.right - 2, rect.y, Span(f" {card.key} ", paint.background, True, paint.you))
 
@@ -249,8 +276,7 @@ def _source(card: OfferCard, room: int) -> str:
 def _lines(canvas: Canvas, card: OfferCard, width: int) -> Iterator[tuple[Span, ...]]:
     """What stands under a card's name."""
     paint, inside = canvas.palette, max(1, width - 7)
-    if card.values:
-        yield (Span("  " + clip(", ".join(card.values), inside), paint.data),)
+    yield from _marked("  ", paint.data, paint.data, ", ".join(card.values), inside)
     yield from _marked("+ ", paint.ok, paint.data, card.promises, inside)
     for risk in card.fails:
         yield from _risk(canvas, risk, inside)
@@ -297,7 +323,7 @@ def draw_knobs(canvas: Canvas, rect: Rect, knobs: tuple[PlanKnob, ...], at: int)
 
 def _note(knob: PlanKnob, width: int) -> list[str]:
     risk = knob.risk.text if knob.risk else knob.help
-    return wrap(phrase("{}. {}", knob.costs, risk) if knob.costs else risk, max(1, width - 7), 2)
+    return wrap(phrase("{}. {}", knob.costs, risk) if knob.costs else risk, max(1, width - 7), 4)
 
 
 def _knob(canvas: Canvas, rect: Rect, knob: PlanKnob, note: list[str], place: int, *, marked: bool) -> None:
@@ -335,26 +361,25 @@ def _window(knob: PlanKnob, width: int) -> tuple[str, ...]:
     first = last = steps.index(knob.value) if knob.value in steps else 0
     while True:
         wider = [(a, b) for a, b in ((first, last + 1), (first - 1, last)) if a >= 0 and b < len(steps)]
-        fitting = [(a, b) for a, b in wider if sum(width_of(step) + 2 for step in steps[a : b + 1]) <= width]
-        if not fitting:
+        fit = [(a, b) for a, b in wider if sum(width_of(step) + 2 for step in steps[a : b + 1]) <= width]
+        if not fit:
             return steps[first : last + 1]
-        first, last = fitting[0]
+        first, last = fit[0]
 
 
 # ── The PAPER page: where the chosen strategy is from, what it promises, how it fails, and what can be turned on it.
 
-_PAPER_NAMES = 22
+_PAPER_NAMES, _PAPER_ROWS_MOST = 22, 150
 
 
-def draw_paper(size: tuple[int, int], page: PaperView, look: Look) -> Canvas:
-    canvas = look.canvas(*size)
-    if too_small(*size):
-        draw_too_small(canvas)
-        return canvas
-    paint, width = canvas.palette, min(canvas.width - 4, 96)
-    canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    canvas.spans(1, 0, Span(say("screens.how"), paint.text, True), Span(f"  {page.title}", paint.text), bg=paint.panel)
-    y = 2
+def draw_paper(size: tuple[int, int], page: PaperView, look: Look, top: int = 0) -> Canvas:
+    """From the row `top` on."""
+    return draw_long_page(size, f"{say('screens.how')}  {page.title}", paper_page(size[0], page, look), look, top)
+
+
+def paper_page(columns: int, page: PaperView, look: Look) -> Canvas:
+    canvas = look.canvas(columns, _PAPER_ROWS_MOST)
+    paint, width, y = canvas.palette, min(max(columns, LEAST_WIDTH) - 4, 96), 1
     for line in wrap(page.paper, width):
         canvas.put(2, y, line, paint.text, bold=True)
         y += 1
@@ -368,9 +393,9 @@ def draw_paper(size: tuple[int, int], page: PaperView, look: Look) -> Canvas:
         for row, line in enumerate(wrap(text, width - _PAPER_NAMES)):
             canvas.spans(_PAPER_NAMES, y, Span(mark if row == 0 else "  ", hue, True), Span(line, paint.text))
             y += 1
-    y = _knobs(canvas, y + 1, width, page)
-    draw_footer(canvas, look)
-    return canvas
+    whole = look.canvas(columns, _knobs(canvas, y + 1, width, page))
+    whole.paste(0, 0, canvas)
+    return whole
 
 
 def _knobs(canvas: Canvas, y: int, width: int, page: PaperView) -> int:
@@ -416,9 +441,12 @@ def _says(canvas: Canvas, rect: Rect, outlook: Outlook) -> int:
         mark = Span(
             "✓ " if served else MARKS[risk.sin], canvas.palette.ok if served else sin_hue(canvas, risk.sin), True
         )
-        words = [mark, Span(clip(risk.text, rect.width - 3), canvas.palette.text)]
-        if x > rect.x and x + measure(words) > rect.right:
+        lines = wrap(risk.text, rect.width - 3) or [""]
+        if x > rect.x and x + measure((mark, risk.text)) > rect.right:
             x, y = rect.x, y + 1
-        if y < rect.bottom:
-            x = canvas.spans(x, y, *words) + 2
+        if y + len(lines) > rect.bottom:
+            break
+        for row, line in enumerate(lines):
+            canvas.spans(x, y + row, "  " if row else mark, Span(line, canvas.palette.text))
+        x, y = x + measure((mark, lines[-1])) + 2, y + len(lines) - 1
     return min(y, rect.bottom - 1)

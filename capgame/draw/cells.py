@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from capgame.errors import plain
+from capgame.words import without_last_sentence
 
 MARKS_MOST = 4  # accents on one letter; more would climb into the lines above
 
@@ -33,6 +34,7 @@ _OPENING = frozenset(("Ps", "Pi", "Sc"))
 _CLOSING = frozenset(("Pe", "Pf", "Po", "Pd", "Lm"))  # also commas, dashes, and the signs that make a letter long
 _FULL_MARK = r"[\u3001-\u3011\uff01-\uff0f\uff1a-\uff1f]"
 _NO_BLANK = re.compile(f"(?<={_FULL_MARK}) | (?={_FULL_MARK})")  # YAML sets one where the author ended a line
+_LAST_CLAUSE = re.compile(r"(.+)(?:[:;] |[\uff1a\uff1b\uff08]| \().*")
 _WORD = re.compile("( *)([^ ]+)")
 
 
@@ -131,6 +133,23 @@ def wrap(text: str, width: int, most: int = 99) -> list[str]:
     if len(lines) > most:
         lines = [*lines[: most - 1], clip(_more(lines[most - 1]), width)] if most > 0 else []
     return lines
+
+
+def excerpt(text: str, width: int, most: int, *, clauses: bool = False) -> list[str]:
+    """The lines of as many whole sentences as `most` lines hold, for a text that stands whole on another page. With
+    `clauses` even of the first one only what comes before a colon, a semicolon or a bracket."""
+    text = " ".join(str(text).split())
+    while len(lines := wrap(text, width)) > most or any(width_of(word) > width for _, word in _words(text)):
+        shorter = without_last_sentence(text)
+        if shorter == text and not (clauses and (shorter := _LAST_CLAUSE.sub(r"\1", text)) != text):
+            return []
+        text = shorter
+    return lines
+
+
+def fitting(room: int, *ways: str) -> str:
+    """The first way to say something that has room; nothing, if none has."""
+    return next((str(way) for way in ways if width_of(way) <= room), "")
 
 
 def fold(text: str, width: int, most: int | None = None, *, chopped: bool = True) -> list[str]:

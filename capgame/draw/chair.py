@@ -18,7 +18,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from capgame.draw.canvas import Canvas, Rect, Span
-from capgame.draw.cells import clip, width_of, wrap
+from capgame.draw.cells import clip, excerpt, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
 from capgame.draw.score_page import star_spans
@@ -69,7 +69,7 @@ def _puzzle(canvas: Canvas, view: ChairView) -> None:
     y = _outcome(canvas, y, view.outcome, waiting=view.waiting)
     story, left = wrap(view.story, canvas.width - 3), canvas.height - 2 - y
     if canvas.height < TALL and (len(story) <= left or not view.tracks):  # at the foot, while there is room for it
-        story = wrap(view.story, canvas.width - 3, max(0, left))
+        story = excerpt(view.story, canvas.width - 3, max(0, left))
         for row, line in enumerate(story, start=canvas.height - 1 - len(story)):
             canvas.put(1, row, line, canvas.palette.data)
 
@@ -78,11 +78,11 @@ def _claim(canvas: Canvas, y: int, view: ChairView) -> int:
     """What is to be made false, and who claims it; gives the row below."""
     paint = canvas.palette
     x = canvas.put(1, y, f" {say('chair.claim')} ", paint.background, paint.you, bold=True) + 1
-    for line in wrap(view.claim, canvas.width - x - 1, 2):
+    for line in wrap(view.claim, canvas.width - x - 1, 3):
         canvas.put(x, y, line, paint.text, bold=True)
         y += 1
     tall = canvas.height >= TALL
-    for line in wrap(joined(*((view.story, view.runs[0]) if tall else view.runs)), canvas.width - 3, 4 if tall else 2):
+    for line in wrap(joined(*((view.story, view.runs[0]) if tall else view.runs)), canvas.width - 3, 6 if tall else 3):
         canvas.put(1, y, line, paint.data)
         y += 1
     return y
@@ -113,15 +113,21 @@ def _tracks(canvas: Canvas, y: int, view: ChairView, room: int) -> int:
     spent = say("chair.purse", spent=view.spent, purse=view.purse)
     canvas.rule(1, y, canvas.width - 2, say("chair.faults"), spent)
     if not view.tracks:
-        canvas.put(LEFT, y + 1, clip(say("chair.none-yet"), canvas.width - LEFT - 1), canvas.palette.muted)
-        return y + 2
+        return _aside(canvas, y + 1, say("chair.none-yet"))
     here = next(place for place, track in enumerate(view.tracks) if track.chosen)
     first = max(0, min(here - room // 2, len(view.tracks) - room))
     for place, track in enumerate(view.tracks[first : first + room], start=first):
         y += 1
         _track(canvas, y, view.duration, track, place)
-    canvas.put(LEFT, y + 1, clip(view.tracks[here].means, canvas.width - LEFT - 1), canvas.palette.muted)
-    return y + 2
+    return _aside(canvas, y + 1, view.tracks[here].means)
+
+
+def _aside(canvas: Canvas, y: int, text: str) -> int:
+    """Under the timeline, or from the left edge where it is longer; gives the row below."""
+    x, lines = LEFT if width_of(text) < canvas.width - LEFT else 1, wrap(text, canvas.width - 2) or [""]
+    for row, line in enumerate(lines, y):
+        canvas.put(x, row, line, canvas.palette.muted)
+    return y + len(lines)
 
 
 def _track(canvas: Canvas, y: int, duration: int, track: TrackView, place: int) -> None:
@@ -221,16 +227,17 @@ def _outcome(canvas: Canvas, y: int, outcome: Outcome, *, waiting: bool) -> int:
 
 def survivors_page(width: int, found: Sequence[Survivor], look: Look, *, more: bool) -> Canvas:
     """A row for each strategy, and what the script did to it. `more` are still to come."""
-    rows = list(_rows(width, found))
-    canvas = look.canvas(width, len(rows) + 4)
+    rows, told = list(_rows(width, found)), wrap(say("chair.table-told"), width - 4)
+    canvas = look.canvas(width, len(told) + len(rows) + 3)
     paint = canvas.palette
-    canvas.put(2, 1, clip(say("chair.table-told"), width - 4), paint.data)
-    for y, (name, tag, said) in enumerate(rows, start=3):
+    for y, line in enumerate(told, start=1):
+        canvas.put(2, y, line, paint.data)
+    for y, (name, tag, said) in enumerate(rows, start=len(told) + 2):
         canvas.put(2, y, clip(name, names_width(width)), paint.text, bold=True)
         x = canvas.put(names_width(width) + 3, y, tag, paint.wrong if said else paint.ok, bold=True)
         canvas.put(x + 2, y, said, paint.data)
     if more:
-        canvas.put(2, len(rows) + 3, say("chair.table-more"), paint.muted)
+        canvas.put(2, canvas.height - 1, say("chair.table-more"), paint.muted)
     return canvas
 
 
@@ -246,7 +253,7 @@ def _rows(width: int, found: Sequence[Survivor]) -> Iterator[tuple[str, str, str
             yield name, say("chair.survives"), ""
             continue
         tag = say("chair.broke")
-        for place, line in enumerate(wrap(one.wrong, width - names_width(width) - width_of(tag) - 6, 2)):
+        for place, line in enumerate(wrap(one.wrong, width - names_width(width) - width_of(tag) - 6)):
             yield (name, tag, line) if place == 0 else ("", " " * width_of(tag), line)
 
 
@@ -266,7 +273,8 @@ def _road(canvas: Canvas, puzzles: Sequence[PuzzleView], here: int) -> None:
         canvas.put(1, y, line, paint.data)
         y += 1
     y += 1
-    room = canvas.height - y - 5
+    stories = max((len(wrap(one.closed or one.story, canvas.width - 3)) for one in puzzles), default=0)
+    room = canvas.height - y - 2 - max(3, min(stories, 6))
     first = max(0, min(here - room // 2, len(puzzles) - room))
     for place, puzzle in enumerate(puzzles[first : first + room], start=first):
         _station(canvas, y, puzzle, place, here=place == here)

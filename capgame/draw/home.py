@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from capgame.draw.canvas import ENTER, Canvas, Ink, Rect, Span, measure
-from capgame.draw.cells import clip, pad, width_of, wrap
+from capgame.draw.cells import clip, excerpt, fitting, pad, width_of, wrap
 from capgame.draw.look import Look
-from capgame.draw.page import draw_page
+from capgame.draw.page import draw_long_page, draw_page
 from capgame.draw.score_page import star_spans
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, key_spans, too_small
 from capgame.levels.acts import act_of
@@ -21,7 +21,7 @@ from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import STARS_MOST, DayView, DeedView, HomeView, StationView
 from capgame.values.units import SECOND_US
 from capgame.week import NIGHTS, WON
-from capgame.words import joined, later, say
+from capgame.words import joined, later, listed, say
 
 OWN_WIDTH = 44  # of the names of one's own levels
 
@@ -156,7 +156,7 @@ def _what_it_takes(home: HomeView, room: int) -> str:
 def _panel(canvas: Canvas, y: int, home: HomeView, *, told: bool = False) -> int:
     """The chosen level: its story, unless that was told, and the best run or what opens it; gives the row after it."""
     paint, width, bottom = canvas.palette, canvas.width - 4, canvas.height - 1
-    advice = clip(home.advice, width - width_of(home.title) - width_of(home.place) - 10)
+    advice = fitting(width - width_of(home.title) - width_of(home.place) - 6, home.advice)
     canvas.rule(2, y, width, home.title.upper(), f"{advice}   {home.place}".strip())
     rows = _record(canvas, home)
     y += 1
@@ -165,7 +165,7 @@ def _panel(canvas: Canvas, y: int, home: HomeView, *, told: bool = False) -> int
         prose = [home.learnt] if home.learnt else []
         prose = [home.story, *prose] if canvas.height >= TALL or not prose else prose
         for place, text in enumerate(prose):
-            for line in wrap(text, width, bottom - y - len(rows)):
+            for line in excerpt(text, width, bottom - y - len(rows)):
                 canvas.put(2, y, line, paint.text if place == 0 else paint.data)
                 y += 1
         y += canvas.height >= TALL
@@ -249,15 +249,24 @@ def _what_is_left(canvas: Canvas, y: int, home: HomeView, commands: Sequence[tup
     stars = say("screens.stars-left", count=left) if left else say("screens.all-stars", stars=home.stars)
     canvas.rule(2, y, width, say("screens.all-won"), stars)
     if home.unwon:
-        unwon = say("screens.semicolon").join(
-            say("screens.level-with", title=title, offers=", ".join(offers)) for title, offers in home.unwon
-        )
-        for line in wrap(say("screens.not-won", unwon=unwon), width, max(1, canvas.height - 2 - y - len(commands))):
+        for line in _unwon(home, width, max(1, canvas.height - 2 - y - len(commands))):
             y += 1
             canvas.put(2, y, line, paint.text)
     apart = max(width_of(what) for what, _ in COMMANDS) + 3
     for row, (what, command) in enumerate(commands, y + 1):
         canvas.spans(2, row, Span(pad(what, apart), paint.muted), Span(command, paint.you))
+
+
+def _unwon(home: HomeView, width: int, rows: int) -> list[str]:
+    """As many levels as there are rows for, and how many more."""
+    each = [say("screens.level-with", title=title, offers=listed(offers, "")) for title, offers in home.unwon]
+    lines: list[str] = []
+    for shown in range(len(each), -1, -1):
+        more = [say("screens.more-levels", count=len(each) - shown)] * (shown < len(each))
+        lines = wrap(say("screens.not-won", unwon=say("screens.semicolon").join([*each[:shown], *more])), width)
+        if len(lines) <= rows:
+            break
+    return lines
 
 
 # ── The campaign as a map: a column for every act, and its levels as stations on the way down.
@@ -295,9 +304,11 @@ def draw_stations(canvas: Canvas, x: int, y: int, width: int, home: HomeView, *,
     columns = columns_of(home.stations)
     here = next(place for place, column in enumerate(columns) if any(station.here for station in column))
     across = width // COLUMNS
+    acts = (act_of(column[0].act) for column in columns)
+    numbered = all(width_of(f"{act.numeral} {act.name} ") <= across for act in acts)
     for place, column in enumerate(_about(columns, here, COLUMNS)):
         rect = Rect(x + place * across, y, across, map_rows(large=large))
-        _head(canvas, rect, column, large=large)
+        _head(canvas, rect, column, large=large, numbered=numbered)
         _column(canvas, rect, column, large=large)
 
 
@@ -307,20 +318,21 @@ def _about(things: Sequence[T], here: int, most: int) -> Sequence[T]:
     return things[first : first + most]
 
 
-def _head(canvas: Canvas, rect: Rect, column: Sequence[StationView], *, large: bool) -> None:
+def _head(canvas: Canvas, rect: Rect, column: Sequence[StationView], *, large: bool, numbered: bool) -> None:
     """Its name, the stars, and what kind of trouble it is."""
     paint, act = canvas.palette, act_of(column[0].act)
-    name = clip(str(act.name).upper(), rect.width - len(act.numeral) - 2)
+    numeral = f"{act.numeral} " * numbered
+    name = clip(str(act.name).upper(), rect.width - len(numeral) - 1)
     won, most = sum(station.stars for station in column), STARS_MOST * len(column)
     hue = paint.ok if won == most else paint.text
-    after = canvas.spans(
-        rect.x, rect.y, Span(f"{act.numeral} ", paint.muted, bold=True), Span(name, hue, bold=True)
-    )  # fmt: skip
+    after = canvas.spans(rect.x, rect.y, Span(numeral, paint.muted, bold=True), Span(name, hue, bold=True))
     if not large:
         return
     if won:
-        canvas.put(after + 2, rect.y, f"{won}/{most}", hue if won == most else paint.muted)
-    for row, line in enumerate(wrap(act.trouble, rect.width - 2, HEAD_LARGE - 2), rect.y + 1):
+        canvas.put(
+            after + 2, rect.y, fitting(rect.right - after - 3, f"{won}/{most}"), hue if won == most else paint.muted
+        )
+    for row, line in enumerate(wrap(act.trouble, rect.width - 2, HEAD_LARGE - 1), rect.y + 1):
         canvas.put(rect.x, row, line, paint.muted)
 
 
@@ -340,7 +352,7 @@ def _column(canvas: Canvas, rect: Rect, column: Sequence[StationView], *, large:
 
 
 def _station(canvas: Canvas, rect: Rect, station: StationView) -> None:
-    paint, (x, y, width, _) = canvas.palette, rect
+    paint, (x, y, width, rows) = canvas.palette, rect
     loud = paint.text if station.open else paint.muted
     canvas.mark(rect, ("level", station.id))
     if station.here:
@@ -348,10 +360,13 @@ def _station(canvas: Canvas, rect: Rect, station: StationView) -> None:
     else:
         glyph, hue = ("●", paint.ok) if station.stars else ("○", loud)
         canvas.put(x, y, glyph, hue, bold=station.open)
-    for line in wrap(station.title, width - 3, 2):
+    lines = wrap(station.title, width - 3)
+    if len(lines) == 2 and " " not in station.title:  # without blanks to break at, a single letter might be left over
+        lines = wrap(station.title, min(width - 3, width_of(station.title) // 2 + 1))
+    for line in lines if len(lines) <= rows else wrap(station.title, width - 2, rows):
         canvas.put(x + 2, y, line, paint.you if station.here else loud, bold=station.here)
         y += 1
-    if station.score is None:
+    if station.score is None or y == rect.bottom:  # under the map it stands as well
         return
     score = Span(f" {station.score}", paint.data if station.stars else paint.muted)
     moves = "" if station.fewest is None else f"{station.fewest}"
@@ -376,8 +391,9 @@ def draw_tonight(size: tuple[int, int], days: Sequence[DayView], here: int, look
 
 
 def _list(canvas: Canvas, days: Sequence[DayView], here: int) -> None:
-    for y, text in enumerate(ABOUT, 2):
-        canvas.put(1, y, clip(text, canvas.width - 2), canvas.palette.data)
+    about = [line for text in ABOUT for line in wrap(text, canvas.width - 2)]
+    for y, line in enumerate(about if len(about) <= 2 else wrap(joined(*ABOUT), canvas.width - 2, 3), 2):
+        canvas.put(1, y, line, canvas.palette.data)
     for place, day in enumerate(days):
         y = 5 + place + (place > 0)
         if y < canvas.height - 1:
@@ -426,8 +442,8 @@ def draw_own(size: tuple[int, int], levels: Sequence[OwnLevel], here: int, where
 
 def _own_list(canvas: Canvas, levels: Sequence[OwnLevel], here: int, where: str, none: str) -> None:
     paint = canvas.palette
-    if not levels:
-        canvas.put(1, FIRST, clip(none, canvas.width - 2), paint.data)
+    for y, line in enumerate([] if levels else wrap(none, canvas.width - 2), FIRST):
+        canvas.put(1, y, line, paint.data)
     rows = canvas.height - FIRST - 5
     first = max(0, min(here - rows // 2, len(levels) - rows))
     for place in range(first, min(first + rows, len(levels))):
@@ -458,36 +474,29 @@ def _level(canvas: Canvas, y: int, level: OwnLevel, place: int, *, here: bool) -
 _NAMES = 25  # columns
 
 
-def draw_deeds(size: tuple[int, int], deeds: Sequence[DeedView], look: Look) -> Canvas:
-    canvas = look.canvas(*size)
-    if too_small(*size):
-        draw_too_small(canvas)
-        return canvas
-    paint, width = canvas.palette, canvas.width
-    canvas.fill(0, 0, width, 1, paint.panel)
-    canvas.put(1, 0, say("screens.deeds"), paint.text, paint.panel, bold=True)
-    count = [
-        Span(str(sum(deed.done for deed in deeds)), paint.text, bold=True),
-        Span(" " + say("screens.of-most", most=len(deeds)), paint.muted),
-    ]
-    canvas.right(width - 2, 0, *count, bg=paint.panel)
-    for y, deed in enumerate(deeds, 1 + (canvas.height >= TALL)):
-        if y < canvas.height - 1:
-            _deed(canvas, y, deed)
-    draw_footer(canvas, look)
-    return canvas
+def draw_deeds(size: tuple[int, int], deeds: Sequence[DeedView], look: Look, top: int = 0) -> Canvas:
+    """From the row `top` on, where they are more than the screen holds."""
+    count = f"{sum(deed.done for deed in deeds)} {say('screens.of-most', most=len(deeds))}"
+    return draw_long_page(size, f"{say('screens.deeds')}  {count}", deeds_page(size, deeds, look), look, top)
 
 
-def _deed(canvas: Canvas, y: int, deed: DeedView) -> None:
-    paint = canvas.palette
-    hue = paint.text if deed.done else paint.muted
-    canvas.put(1, y, "★" if deed.done else "☆", paint.ok if deed.done else paint.dim)
-    canvas.put(3, y, deed.name or "· · ·", hue if deed.name else paint.dim, bold=deed.done)
-    after = canvas.put(
-        3 + _NAMES, y, clip(deed.says, canvas.width - _NAMES - 3), paint.data if deed.done else paint.muted
-    )
-    if deed.where and after + width_of(deed.where) + 4 < canvas.width:
-        canvas.right(canvas.width - 2, y, Span(deed.where, paint.muted))
+def deeds_page(size: tuple[int, int], deeds: Sequence[DeedView], look: Look) -> Canvas:
+    x = 3 + max(_NAMES, *(width_of(deed.name) + 1 for deed in deeds))
+    told = [wrap(deed.says, max(1, size[0] - x)) or [""] for deed in deeds]
+    y = int(size[1] >= TALL)
+    page = look.canvas(size[0], y + sum(map(len, told)))
+    paint = page.palette
+    for deed, lines in zip(deeds, told, strict=True):
+        hue = paint.text if deed.done else paint.muted
+        page.put(1, y, "★" if deed.done else "☆", paint.ok if deed.done else paint.dim)
+        page.put(3, y, deed.name or "· · ·", hue if deed.name else paint.dim, bold=deed.done)
+        for line in lines:
+            page.put(x, y, line, paint.data if deed.done else paint.muted)
+            y += 1
+        page.right(
+            page.width - 2, y - 1, Span(fitting(page.width - x - width_of(lines[-1]) - 5, deed.where), paint.muted)
+        )
+    return page
 
 
 # ── The name of the game, cut in two.

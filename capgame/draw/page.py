@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from capgame.draw.canvas import ENTER, Canvas, Rect, Span
+from capgame.draw.canvas import ENTER, Canvas, Rect, Span, measure
 from capgame.draw.cells import chop, clip, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.map import draw_map
@@ -155,7 +155,7 @@ def _answers(canvas: Canvas, keys: Sequence[tuple[str, str]]) -> Iterator[Span]:
 
 # ── A sheet over whatever is on: a short form, what is wrong with it, and the key that takes it.
 
-SAYS = 3  # rows at the foot, for help and for what is wrong
+SAYS = 3  # rows at least at the foot, for help and for what is wrong
 
 
 class SheetRow(NamedTuple):
@@ -173,19 +173,24 @@ class SheetView(NamedTuple):
     does: str  # what ↵ does
 
 
-def sheet_rows(sheet: SheetView) -> int:
+def sheet_rows(sheet: SheetView, width: int) -> int:
     """The rows that all of it takes."""
-    return len(sheet.rows) + SAYS + 4
+    return len(sheet.rows) + len(_told(sheet, width)) + 4
+
+
+def _told(sheet: SheetView, width: int) -> list[str]:
+    lines = wrap(sheet.wrong or sheet.help, max(1, width - 4), 3 * SAYS)
+    return lines + [""] * (SAYS - len(lines))
 
 
 def draw_sheet(width: int, height: int, sheet: SheetView, look: Look) -> Canvas:
     """As much of it as there is room for; the row that is being filled in is always there."""
-    canvas = look.canvas(width, min(height, sheet_rows(sheet)))
+    canvas, told = look.canvas(width, min(height, sheet_rows(sheet, width))), _told(sheet, width)
     paint = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, paint.panel)
     canvas.box(0, 0, canvas.width, canvas.height, paint.you)
     canvas.put(2, 0, f" {sheet.title} ", paint.background, paint.you, bold=True)
-    room = canvas.height - SAYS - 3
+    room = canvas.height - len(told) - 3
     label = max(width_of(_called(row)) for row in sheet.rows) + 1
     first = max(0, min(sheet.place - room // 2, len(sheet.rows) - room))
     for y, place in enumerate(range(first, min(first + room, len(sheet.rows))), 1):
@@ -194,10 +199,8 @@ def draw_sheet(width: int, height: int, sheet: SheetView, look: Look) -> Canvas:
         canvas.right(
             canvas.width - 3, canvas.height - 1, Span(" " + say("screens.more-below") + " ", paint.you, bold=True)
         )
-    y = canvas.height - SAYS - 2
-    told, colour = (sheet.wrong, paint.fault) if sheet.wrong else (sheet.help, paint.muted)
-    for row, line in enumerate(wrap(told, canvas.width - 4, SAYS), y + 1):
-        canvas.put(2, row, line, colour)
+    for y, line in enumerate(told, canvas.height - len(told) - 1):
+        canvas.put(2, y, line, paint.fault if sheet.wrong else paint.muted)
     _taken_by(canvas, sheet)
     return canvas
 
@@ -244,8 +247,8 @@ GLYPH_COLUMN = 50  # of a wide page
 
 def help_page(width: int, keys: Keys, look: Look) -> Canvas:
     """All of it, as high as it needs to be. `keys` are all that are bound, in words."""
-    page = look.canvas(width, 200)
-    bound = Section(say("help.keys"), tuple(Entry(key, label) for key, label in keys))
+    page = look.canvas(width, 300)
+    bound = Section(say("help.keys"), tuple(Entry(key, label, "you") for key, label in keys))
     if width >= WIDE:
         left = _sections(page, 1, 1, GLYPH_COLUMN - 2, GLYPHS, GLYPH_WIDTH)
         right = _keys(page, GLYPH_COLUMN + 2, 1, width - GLYPH_COLUMN - 3, bound)
@@ -270,6 +273,7 @@ def _sections(
     page: Canvas, x: int, y: int, width: int, sections: Sequence[Section], sign_width: int
 ) -> int:  # fmt: skip
     """Sections one below the other; gives the row after the last and a blank one."""
+    sign_width = max(sign_width, *(width_of(entry.sign) + 1 for section in sections for entry in section.entries))
     for section in sections:
         page.rule(x, y, width, section.title)
         y += 1
@@ -281,7 +285,7 @@ def _sections(
 
 def _entry(page: Canvas, x: int, y: int, width: int, entry: Entry, sign_width: int) -> int:
     paint = page.palette
-    page.put(x, y, clip(entry.sign, sign_width - 1), getattr(paint, entry.hue), bold=True)
+    page.put(x, y, entry.sign, getattr(paint, entry.hue), bold=True)
     for line in wrap(entry.meaning, max(1, width - sign_width)):
         page.put(x + sign_width, y, line, paint.data)
         y += 1
@@ -289,16 +293,19 @@ def _entry(page: Canvas, x: int, y: int, width: int, entry: Entry, sign_width: i
 
 
 def _keys(page: Canvas, x: int, y: int, width: int, section: Section) -> int:
-    """Keys in two columns, downwards, each as wide as it has to be: a clipped key would help nobody."""
-    page.rule(x, y, width, section.title)
+    """Keys in two columns, downwards, each as wide as it has to be; in one where two have no room."""
     half = (len(section.entries) + 1) // 2
-    right, at = x + width, x + 1
-    for entries in (section.entries[:half], section.entries[half:]):
-        signs = 1 + max((width_of(entry.sign) for entry in entries), default=0)
+    columns = section.entries[:half], section.entries[half:]
+    signs = [1 + max((width_of(entry.sign) for entry in entries), default=0) for entries in columns]
+    meanings = [max((width_of(entry.meaning) for entry in entries), default=0) for entries in columns]
+    first, second = signs[0] + meanings[0] + 2, signs[1] + meanings[1]
+    if 1 + first + second > width:
+        return _sections(page, x, y, width, (section,), 0)
+    page.rule(x, y, width, section.title)
+    starts = x + 1, x + 1 + max(first, min(width // 2, width - 1 - second))
+    for at, sign_width, entries in zip(starts, signs, columns, strict=True):
         for row, entry in enumerate(entries, y + 1):
-            page.put(at, row, entry.sign, page.palette.you, bold=True)
-            page.put(at + signs, row, clip(entry.meaning, right - at - signs), page.palette.data)
-        at = max(x + 1 + width // 2, at + signs + 2 + max((width_of(entry.meaning) for entry in entries), default=0))
+            _entry(page, at, row, x + width - at, entry, sign_width)
     return y + 2 + half
 
 
@@ -438,30 +445,39 @@ def _list(canvas: Canvas, rows: Sequence[SettingRow], here: int, said: str, look
     paint, wide = canvas.palette, canvas.width >= WIDE
     canvas.right(canvas.width - 2, 0, Span(say("settings.kept"), paint.muted), bg=paint.panel)
     width = canvas.width * 5 // 9
-    shown = canvas.height - 4
-    first = max(0, min(here - shown // 2, len(rows) - shown))
-    for y, place in enumerate(range(first, min(len(rows), first + shown)), 1):
-        _settings_page_row(canvas, Rect(1, y, width, 1), rows[place], place, here=place == here)
-    _more(canvas, width, first, len(rows) - shown)
-    told = said or rows[here].about
-    canvas.put(1, canvas.height - 2, clip(told, canvas.width - 2), paint.unanswered if said else paint.data)
-    height = min(canvas.height - 5, 26)
+    told = wrap(said or rows[here].about, canvas.width - 2, 4)
+    shown = canvas.height - 3 - max(2, len(told))
+    lines = [(place, nth, text) for place, row in enumerate(rows) for nth, text in enumerate(_title_lines(row, width))]
+    first = max(0, min([place for place, _, _ in lines].index(here) - shown // 2, len(lines) - shown))
+    for y, (place, nth, text) in enumerate(lines[first : first + shown], 1):
+        if y > 1 or not first:  # else it says there that there are more
+            row = replace(rows[place], title=text)
+            _settings_page_row(canvas, Rect(1, y, width, 1), row, place, here=place == here, goes_on=nth > 0)
+    _more(canvas, width, shown, first, len(lines) - shown)
+    for y, line in enumerate(told, canvas.height - 1 - len(told)):
+        canvas.put(1, y, line, paint.unanswered if said else paint.data)
+    height = min(shown, 26)
     draw_sample(canvas, Rect(width + 2 + wide, 2, canvas.width - width - 3 - 2 * wide, height), look)
 
 
-def _settings_page_row(canvas: Canvas, rect: Rect, row: SettingRow, place: int, *, here: bool) -> None:
+def _title_lines(row: SettingRow, width: int) -> list[str]:
+    return wrap(row.title, width if not row.value else width - 10 if row.key else _TITLES) or [""]
+
+
+def _settings_page_row(canvas: Canvas, rect: Rect, row: SettingRow, place: int, *, here: bool, goes_on: bool) -> None:
     paint, (x, y, width, _) = canvas.palette, rect
     if not row.value:
         canvas.rule(x, y, width, row.title)
         return
     canvas.mark(rect, ("row", str(place)))
+    canvas.put(x + (10 if row.key else 2), y, row.title, paint.text if here else paint.data, bold=here)
+    if goes_on:
+        return
     if here:
         canvas.put(x, y, "▸", paint.you, bold=True)
     if row.key:
-        canvas.put(x + 2, y, pad(row.value, 7), paint.you, bold=True)
-        canvas.put(x + 10, y, clip(row.title, width - 10), paint.text if here else paint.data, bold=here)
+        canvas.put(x + 2, y, row.value, paint.you, bold=True)
         return
-    canvas.put(x + 2, y, row.title, paint.text if here else paint.data, bold=here)
     at = x + 2 + _TITLES
     if row.turns:
         canvas.put(at, y, " ◂ ", paint.you, bold=True, meta=("turn", f"{place}:-1"))
@@ -469,15 +485,13 @@ def _settings_page_row(canvas: Canvas, rect: Rect, row: SettingRow, place: int, 
     canvas.put(at + 3, y, pad(clip(row.value, _VALUES), _VALUES, str.center), paint.text, bold=True)
 
 
-def _more(canvas: Canvas, width: int, first: int, last: int) -> None:
+def _more(canvas: Canvas, width: int, shown: int, first: int, last: int) -> None:
     """That there are rows above, or below."""
     paint = canvas.palette
     if first > 0:
         canvas.right(width, 1, Span(" " + say("screens.more-above"), paint.you, True, None, ("scroll", "-8")))
     if first < last:
-        canvas.right(
-            width, canvas.height - 3, Span(" " + say("screens.more-below"), paint.you, True, None, ("scroll", "8"))
-        )
+        canvas.right(width, shown + 1, Span(" " + say("screens.more-below"), paint.you, True, None, ("scroll", "8")))
 
 
 # ── A small cluster in trouble, to see what a theme and an ink do: somebody leads, is served, late, refused or wrong.
@@ -520,17 +534,18 @@ def draw_sample(canvas: Canvas, rect: Rect, look: Look) -> None:
     draw_map(part, SAMPLE, replace(look, folded=True))
     canvas.paste(rect.x, rect.y, part)
     paint, y = canvas.palette, rect.bottom - BARS + 1
-    for row, (name, sin, left) in enumerate(
-        ((say("screens.uptime"), paint.unanswered, 570_000), (say("screens.truth"), paint.wrong, 800_000))
-    ):
+    budgets = (say("screens.uptime"), paint.unanswered, 570_000), (say("screens.truth"), paint.wrong, 800_000)
+    names = 2 + max(width_of(name) for name, _, _ in budgets)
+    for row, (name, sin, left) in enumerate(budgets):
         canvas.put(rect.x + 1, y + row, name, paint.text, bold=True)
-        health_bar(canvas, rect.x + 8, y + row, rect.width - 9, left, sin, 120_000)
-    canvas.spans(
-        rect.x + 1,
-        y + 2,
+        health_bar(canvas, rect.x + names, y + row, rect.width - names - 1, left, sin, 120_000)
+    samples = [
         Span(" " + say("settings.sample-trouble") + " ", paint.background, True, paint.fault),
-        " ",
+        Span(" "),
         Span(" " + say("settings.sample-you") + " ", paint.background, True, paint.you),
         Span("  " + say("settings.sample-words"), paint.text),
         Span("  " + say("settings.sample-asides"), paint.muted),
-    )
+    ]
+    while measure(samples) >= rect.width:
+        samples.pop()
+    canvas.spans(rect.x + 1, y + 2, *samples)

@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, clip_middle, first_cells, pad, width_of, wrap
+from capgame.draw.cells import clip, clip_middle, fitting, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.map import draw_things, things_rows
 from capgame.draw.regions import STATES, glyph_of, hue_of, spark
@@ -96,7 +96,7 @@ def _ghost(canvas: Canvas, x: int, y: int, width: int, left_ppm: int, rival_ppm:
 def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     paint, small = canvas.palette, canvas.width < 100
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    middle = max(0, canvas.width // 2 - 11)
+    middle = max(0, canvas.width // 2 - 11, min(width_of(view.title + view.place) + 5, canvas.width // 2))
     title = clip(view.title, max(8, middle - width_of(view.place) - 5))
     shown = next((f"{product.name}: " for product in view.products if product.shown), "")
     room = max(0, middle - width_of(title) - width_of(view.place) - 5)
@@ -113,22 +113,24 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     told = view.products and not small and not ahead
     worst = min(view.products, key=lambda product: product.score).name if told else ""
     word = say("screens.about") if look.waiting else say("screens.score")
+    word = phrase("{} ({})", word, say("verdict.worse-product", product=worst)) if worst else word
     score = [
-        Span(f"{word} ({say('verdict.worse-product', product=worst)}) " if worst else f"{word} ", paint.muted),
+        Span(f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.text, bold=True),
         Span("★" * stars, paint.text, bold=True), Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(
         middle, 0,
         Span("‖ " if look.paused else "▸ ", paint.you, bold=True, meta=("key", "space")),
-        Span(clock(view.now), paint.text, bold=True), Span(f" / {clock(view.duration, tenths=False)}  ", paint.muted),
-        bg=paint.panel,
+        Span(clock(view.now), paint.text, bold=True), bg=paint.panel,
     )  # fmt: skip
-    # Its speed is no news of a clock that stopped by itself: why it did is, more than who is ahead.
-    pace = look.stopped or look.speed
+    # Its speed is no news of a clock that stopped by itself: why it did is, more than who is ahead or how long it is.
+    room = canvas.width - 3 - measure(score) - end
+    pace = fitting(room - 2, look.stopped or look.speed, look.speed)
+    whole = fitting(room - width_of(pace), f" / {clock(view.duration, tenths=False)}  ", "  ")
+    end = canvas.put(end, 0, whole, paint.muted, paint.panel)
     if end + measure([*ahead, *score]) + width_of(pace) + 3 < canvas.width:
         score[:0] = ahead
-    pace = clip(pace, canvas.width - 3 - measure(score) - end)
     canvas.put(end, 0, pace, paint.you, paint.panel, bold=True)
     canvas.right(canvas.width - 2, 0, *score, bg=paint.panel)
 
@@ -229,12 +231,12 @@ def _product(canvas: Canvas, place: int, product: ProductView, wordy: int, *, of
     hurt = Span(" ≠–" if product.hurt and not product.shown else "", paint.fault, bold=True)
     budgets = [
         span
-        for word, left, sin in (
-            (say("screens.uptime"), product.uptime_left_ppm, paint.unanswered),
-            (say("screens.truth"), product.truth_left_ppm, paint.wrong),
+        for word, letter, left, sin in (
+            (say("screens.uptime"), say("screens.uptime-letter"), product.uptime_left_ppm, paint.unanswered),
+            (say("screens.truth"), say("screens.truth-letter"), product.truth_left_ppm, paint.wrong),
         )
         for span in (
-            Span(f" {word} " if wordy > 2 else f" {word[0].upper()} ", paint.muted),
+            Span(f" {word if wordy > 2 else letter} ", paint.muted),
             Span(
                 say("screens.none-left") if left < 0 else f"{max(left // 10_000, int(left > 0))}%",
                 sin if left < 0 else paint.text,
@@ -292,10 +294,11 @@ def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> in
         more = len(view.knobs) - len(shown)
         title = say("screens.knobs-of", product=view.product.upper()) if view.product else say("screens.knobs")
         canvas.rule(x, y + 1, width, title, say("screens.and-more", count=more) if more else "")
+        names = max(16, *(width_of(knob.name) for knob in shown))
         for place, knob in enumerate(shown):
             fg = canvas.palette.text if knob.live else canvas.palette.muted
             mark = Span("t " if knob.live else "  ", canvas.palette.you, bold=True)
-            name = Span(f"{pad(knob.name, 16)} ", canvas.palette.muted)
+            name = Span(f"{pad(knob.name, names)} ", canvas.palette.muted)
             new = Span(" " + say("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
             canvas.spans(x, y + 2 + place, mark, name, Span(knob.value, fg, bold=knob.live), new)
     return top
@@ -344,15 +347,15 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     x, y, width = rect.x, rect.y, rect.width
     canvas.rule(x, y, width, " ".join(filter(None, (node.name, node.region, view.product))), say("screens.tab-next"))
     for label, parts in _facts(canvas, view, node):
-        y += 1
-        _fact(canvas, x, y, width, label, parts)
+        y = _fact(canvas, x, y + 1, width, label, parts)
     y = _logs(canvas, x, y + 2, width, view, node) if node.tail else y + 1
     room = rect.bottom - y - 2
     if node.notes and room > 0:
         canvas.rule(x, y + 1, width, say("screens.notes"))
-        for line in [line for note in node.notes for line in wrap(note, width)][:room]:
-            canvas.put(x, y + 2, line, canvas.palette.data)
-            y += 1
+        for lines in (wrap(note, width) for note in node.notes):
+            for line in lines if y + 2 + len(lines) <= rect.bottom else ():
+                canvas.put(x, y + 2, line, canvas.palette.data)
+                y += 1
 
 
 def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, list[Span]]]:
@@ -408,15 +411,17 @@ def _flag(flag: str) -> str:
     return say(f"screens.reads-{flag}") if flag in ("stale", "strong") else term(flag)
 
 
-def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Span]) -> None:
-    canvas.put(x, y, pad(first_cells(label, _LABEL), _LABEL), canvas.palette.muted)
-    while spans and _LABEL + measure(spans) > width:
-        last = spans.pop()
-        rest = width - _LABEL - measure(spans)
-        if rest > 0:
-            spans.append(last._replace(text=clip(last.text, rest)))
-            break
-    canvas.spans(x + _LABEL, y, *spans)
+def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Span]) -> int:
+    """What has no room goes on below; gives the last row."""
+    at = max(x + _LABEL, canvas.put(x, y, label, canvas.palette.muted) + 1)
+    for span in spans:
+        if at + width_of(span.text) <= x + width:
+            at = canvas.spans(at, y, span)
+            continue
+        for line in wrap(span.text, max(1, width - _LABEL), 2):
+            y += at > x + _LABEL
+            at = canvas.spans(x + _LABEL, y, span._replace(text=line))
+    return y
 
 
 def _logs(canvas: Canvas, x: int, y: int, width: int, view: ShiftView, node: NodeView) -> int:
@@ -430,20 +435,17 @@ def _logs(canvas: Canvas, x: int, y: int, width: int, view: ShiftView, node: Nod
         rows.append((leader, canvas.palette.wrong if leader.forked else canvas.palette.ok))
     for shown, hue in rows:
         y += 1
-        _fact(canvas, x, y, width, f"  {shown.name}", _positions(canvas, shown, parted, hue, width - _LABEL))
-    if parted is not None:
-        y += 1
         _fact(
             canvas,
             x,
             y,
             width,
-            "",
-            [
-                Span(say("screens.same-up-to", parted=parted) + " ", canvas.palette.muted),
-                Span(say("screens.then-not"), canvas.palette.wrong),
-            ],
+            f"  {clip_middle(shown.name, _LABEL - 3)}",
+            _positions(canvas, shown, parted, hue, width - _LABEL),
         )
+    if parted is not None:
+        same = Span(say("screens.same-up-to", parted=parted) + " ", canvas.palette.muted)
+        y = _fact(canvas, x, y + 1, width, "", [same, Span(say("screens.then-not"), canvas.palette.wrong)])
     return y + 1
 
 

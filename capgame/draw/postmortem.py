@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, pad, width_of, wrap
+from capgame.draw.cells import clip, excerpt, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.palette import mix
 from capgame.draw.regions import mix_cells
@@ -32,7 +32,7 @@ from capgame.game.refusals import Ceiling, Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, HalfView, PointKind, PostmortemView
 from capgame.values.units import seconds, show_share
-from capgame.words import listed, say, term, without_last_sentence
+from capgame.words import listed, say, term
 
 COURSE_ROWS = 9
 GAP = 1
@@ -155,10 +155,12 @@ def causes_rows(report: PostmortemView, width: int, selected: int, room: int) ->
 
 def draw_causes(canvas: Canvas, rect: Rect, report: PostmortemView, selected: int) -> None:
     blocks = _blocks(report, rect.width, selected, rect.height)
-    first = _scroll(blocks, selected, rect.height)
+    scrolls = sum(block.rows for block in blocks) > rect.height and selected + 1 < len(report.causes)
+    room = rect.height - scrolls  # a row says how many more there are
+    first = _scroll(blocks, selected, room)
     y = rect.y
     for block in blocks[first:]:
-        if y + block.rows > rect.bottom:
+        if y + block.rows > rect.y + room:
             break
         _draw_block(canvas, rect, y, block, block.place == selected)
         y += block.rows
@@ -173,13 +175,13 @@ def _blocks(report: PostmortemView, width: int, selected: int, room: int) -> lis
     """The blocks with as many sentences as fit."""
     if width >= ROOMY:
         for others in (SENTENCE_ROWS_MOST, 2, 1):
-            blocks = _blocks_with(report, width, selected, others)
+            blocks = _blocks_with(report, width, selected, others, room)
             if sum(block.rows for block in blocks) <= room:
                 return blocks
-    return _blocks_with(report, width, selected, 0)
+    return _blocks_with(report, width, selected, 0, room)
 
 
-def _blocks_with(report: PostmortemView, width: int, selected: int, others: int) -> list[CauseBlock]:
+def _blocks_with(report: PostmortemView, width: int, selected: int, others: int, room: int) -> list[CauseBlock]:
     blocks = [
         CauseBlock(
             None,
@@ -190,18 +192,14 @@ def _blocks_with(report: PostmortemView, width: int, selected: int, others: int)
     for place, cause in enumerate(report.causes):
         if place == len(report.wrong):
             blocks.append(_unanswered_head(report, width))
-        most = SENTENCE_ROWS_MOST if place == selected else others
-        blocks.append(CauseBlock(cause, place, sentence=_sentences(cause.sentence, max(1, width - _INDENT - 1), most)))
+        inside = max(1, width - _INDENT - 1)
+        told = excerpt(cause.sentence, inside, min(room - 2, SENTENCE_ROWS_MOST if place == selected else others))
+        if not told and place == selected:  # `v` shows all of it
+            told = excerpt(cause.sentence, inside, room - 2, clauses=True) or wrap(cause.sentence, inside, room - 2)
+        blocks.append(CauseBlock(cause, place, sentence=tuple(told)))
     if not report.unanswered:
         blocks.append(_unanswered_head(report, width))
     return blocks
-
-
-def _sentences(told: str, width: int, most: int) -> tuple[str, ...]:
-    """As many of them as have room whole; the first is cut where even that has not."""
-    while len(wrap(told, width)) > most and (shorter := without_last_sentence(told)) != told:
-        told = shorter
-    return tuple(wrap(told, width, most))
 
 
 def _unanswered_head(report: PostmortemView, width: int) -> CauseBlock:
@@ -317,7 +315,7 @@ def draw_count(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
 def _half(canvas: Canvas, rect: Rect, y: int, half: HalfView, what: str, sin: str) -> None:
     paint = canvas.palette
     canvas.spans(
-        rect.x + 2, y, Span(pad(str(half.name).lower(), 8), paint.muted),
+        rect.x + 2, y, Span(pad(f"{half.name} ".lower(), 8), paint.muted),
         Span(_amount(half.spent), paint.text if half.kept else sin, bold=True),
         Span(f" {what} ", paint.muted), Span(_amount(half.budget), paint.text, bold=True),
         Span(" " + say("report.spare"), paint.muted),

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, clip_middle, width_of
+from capgame.draw.cells import clip, clip_middle, fitting, width_of
 from capgame.draw.look import Look, Target
 from capgame.telling.shift_view import GroupView, NodeView, ShiftView
 from capgame.values.units import show_seconds
@@ -380,7 +380,8 @@ def _offer(canvas: Canvas, rect: Rect, inside: Rect, target: Target, ground: str
         row = inside.y + inside.height - 1
         canvas.fill(inside.x, row, inside.width, 1, ground)
         hue = paint.ok if target.good else paint.unanswered
-        canvas.put(inside.x, row, clip(target.consequence, inside.width), hue, ground, bold=True)
+        told = fitting(rect.width - 2, target.consequence, "✓" if target.good else "✕")  # the headline has it whole
+        canvas.put(inside.x if width_of(told) <= inside.width else rect.x + 1, row, told, hue, ground, bold=True)
 
 
 def _focus(canvas: Canvas, rect: Rect) -> None:
@@ -482,8 +483,8 @@ def _in_three_rows(canvas: Canvas, rect: Rect, group: GroupView, left: bool) -> 
     mix_bar(canvas, rect.x, rect.y + 1, rect.width, counts_of(group))
     numbers = _numbers(canvas, group, rect.width)
     end = canvas.spans(rect.x, rect.y + 2, *numbers)
-    if sum(counts_of(group)) and end + 8 <= rect.right:
-        canvas.put(end, rect.y + 2, "  " + say("screens.in-2s"), paint.muted)
+    if sum(counts_of(group)):
+        canvas.put(end, rect.y + 2, fitting(rect.right - end - 1, "  " + say("screens.in-2s")), paint.muted)
 
 
 def _who(canvas: Canvas, group: GroupView, room: int) -> Span:
@@ -495,14 +496,14 @@ def _who(canvas: Canvas, group: GroupView, room: int) -> Span:
             " " + say("screens.shed", shed=group.shed),
             f" -{group.shed}%",
         )
-        return Span(next((text for text in words if width_of(text) <= room), ""), canvas.palette.unanswered, bold=True)
+        return Span(fitting(room, *words), canvas.palette.unanswered, bold=True)
     if group.workers:
         hold = say("screens.workers-holding", holding=group.holding) if group.holding else ""
         out = say("screens.workers-out", stopped=group.stopped) if group.stopped else ""
         words = tuple(
             " " + say("screens.workers", workers=group.workers, more=more) for more in (hold + out, out or hold, "")
         )
-    return Span(next((text for text in words if width_of(text) <= room), ""), canvas.palette.muted)
+    return Span(fitting(room, *words), canvas.palette.muted)
 
 
 def _in_two_rows(canvas: Canvas, rect: Rect, group: GroupView) -> None:
@@ -517,7 +518,7 @@ def _numbers(canvas: Canvas, group: GroupView, room: int) -> list[Span]:
     """What happened, in numbers and words; in numbers and marks where there is no room for words."""
     paint = canvas.palette
     if not sum(counts_of(group)):
-        return [Span(clip(say("screens.nobody-asks"), room), paint.muted)]
+        return [Span(fitting(room, say("screens.nobody-asks"), "–"), paint.muted)]
     hues = (paint.ok, paint.unanswered, paint.unanswered, paint.unanswered, paint.muted, paint.wrong)
     for apart, wordy in ((2, True), (1, True), (1, False)):
         spans: list[Span] = []

@@ -19,7 +19,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from capgame.draw.canvas import Canvas, Meta, Rect, Span, measure
-from capgame.draw.cells import clip, clip_middle, pad, width_of, wrap
+from capgame.draw.cells import clip, clip_middle, excerpt, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.page import draw_page
 from capgame.draw.panels import health_bar, percent
@@ -382,9 +382,9 @@ def draw_title(canvas: Canvas, report: PostmortemView) -> None:
         Span(f"{report.place}   ", paint.muted), *won_spans(canvas, report),
         Span(f" {report.score}", paint.text if report.counted else paint.muted, bold=report.counted),
     ]  # fmt: skip
-    room = canvas.width - measure(right) - 4
-    title = clip(report.title, max(1, room - 30))
-    room = max(0, room - 12 - width_of(title))
+    room = canvas.width - measure(right) - width_of(say("screens.postmortem")) - 6
+    title = clip(report.title, max(1, room - 10))
+    room = max(0, room - width_of(title))
     with_it, night = f"  {report.offer}", " · " + say("screens.night", night=report.seed)
     ways = (f"{with_it} · {moves}{night}", f"{with_it}{night}")
     how = next((way for way in ways if width_of(way) <= room), clip(with_it, room))
@@ -404,9 +404,9 @@ def draw_ending_large(canvas: Canvas, y: int, report: PostmortemView) -> None:
     paint = canvas.palette
     x = draw_score(canvas, 2, y, report) + 2
     draw_stars(canvas, x, y, report)
-    x = max(29, x + _WORDS_FROM)
+    x, names = max(29, x + _WORDS_FROM), 1 + max(width_of(report.uptime.name), width_of(report.truth.name))
     for row, half in enumerate((report.uptime, report.truth)):
-        _half(canvas, x, y + row, half, sin=paint.wrong if row else paint.unanswered)
+        _half(canvas, x, y + row, half, names, sin=paint.wrong if row else paint.unanswered)
     _sentence(canvas, x, y + 2, report, rows=2)
 
 
@@ -473,10 +473,10 @@ def _next_star(report: PostmortemView) -> str:
     return say("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
 
 
-def _half(canvas: Canvas, x: int, y: int, half: HalfView, sin: str) -> None:
+def _half(canvas: Canvas, x: int, y: int, half: HalfView, names: int, sin: str) -> None:
     paint = canvas.palette
-    canvas.spans(
-        x, y, Span(pad(half.name, 7), paint.text, bold=True), Span(percent(half.value_ppm), paint.text, bold=True),
+    end = canvas.spans(
+        x, y, Span(pad(half.name, names), paint.text, bold=True), Span(percent(half.value_ppm), paint.text, bold=True),
         Span("  " + say("screens.promised", share=show_share(half.slo_ppm)), paint.muted),
     )  # fmt: skip
     points = [
@@ -484,7 +484,7 @@ def _half(canvas: Canvas, x: int, y: int, half: HalfView, sin: str) -> None:
         Span(f"{half.points:>7}", paint.text, bold=True),
         Span(" " + say("screens.points"), paint.muted),
     ]
-    bar = x + 31
+    bar = max(x + 24 + names, end + 1)
     health_bar(canvas, bar, y, canvas.width - 2 - max(27, measure(points)) - bar, half.left_ppm, sin)
     canvas.right(canvas.width - 2, y, *points)
 
@@ -499,7 +499,7 @@ def _left(half: HalfView) -> str:
 def _sentence(canvas: Canvas, x: int, y: int, report: PostmortemView, rows: int) -> None:
     """The lead in the colour of how it ended, and the sentence after it."""
     paint = canvas.palette
-    lines = wrap(joined(report.lead, report.sentence), max(1, canvas.width - 1 - x), rows)
+    lines = excerpt(joined(report.lead, report.sentence), max(1, canvas.width - 1 - x), rows)  # the lists have the rest
     for row, line in enumerate(lines):
         lead = clip(report.lead, width_of(line)) if row == 0 else ""
         text = Span(line.removeprefix(lead), paint.data if report.outcome == "lost" else paint.muted)

@@ -17,7 +17,7 @@ Rules:
 from __future__ import annotations
 
 from capgame.draw.canvas import Canvas, Rect, Span
-from capgame.draw.cells import clip, clip_middle, pad, width_of, wrap
+from capgame.draw.cells import clip, clip_middle, excerpt, fitting, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
@@ -26,7 +26,7 @@ from capgame.telling.causes import CauseView
 from capgame.telling.diagram import Hop, SequenceView, Step, instants
 from capgame.telling.postmortem_view import PostmortemView
 from capgame.values.units import SECOND_US
-from capgame.words import later, phrase, say
+from capgame.words import later, phrase, say, term
 
 NAME_MOST = 12
 MARKS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
@@ -165,12 +165,11 @@ def _title_row(canvas: Canvas, report: PostmortemView, cause: CauseView, view: S
     hue = paint.wrong if cause.charged else paint.unanswered
     of = say("report.one-of", count=cause.count) if cause.count > 1 else say("report.only-one")
     right = say("report.key", key=clip(view.key, 12)) if view else ""
-    title = clip(report.title, 24)
-    room = canvas.width - width_of(right) - width_of(title) - 16
-    canvas.spans(
-        1, 0, Span(say("report.show-me"), paint.text, bold=True), Span(f"  {title}", paint.text),
-        Span(clip("  " + phrase("{}: {}", cause.what, of), max(0, room)), hue), bg=paint.panel,
-    )  # fmt: skip
+    x = canvas.put(1, 0, say("report.show-me"), paint.text, paint.panel, bold=True)
+    room = canvas.width - x - width_of(right) - 3
+    what = clip("  " + phrase("{}: {}", cause.what, of), max(0, room))
+    title = fitting(room - width_of(what), f"  {report.title}")
+    canvas.spans(x, 0, Span(title, paint.text), Span(what, hue), bg=paint.panel)
     canvas.right(canvas.width - 2, 0, Span(right, paint.muted), bg=paint.panel)
 
 
@@ -227,13 +226,10 @@ TIMES = 9  # cells of the instants
 
 def draw_space_time(canvas: Canvas, rect: Rect, view: SpaceTime, look: Look, step_us: int, only: str = "") -> None:
     """The last row is the moment itself. `only`: messages from and to this one."""
-    said = (
-        [*wrap(f"{WRONG} {view.wrong}", rect.width)[:2], clip(say("screens.semicolon").join(view.proof), rect.width)]
-        if view.wrong
-        else []
-    )
+    wrong = wrap(f"{WRONG} {view.wrong}", rect.width, 4) if view.wrong else []
+    said = [*wrong, *excerpt(say("screens.semicolon").join(view.proof), rect.width, 2, clauses=True)] if wrong else []
     for row, line in enumerate(said):
-        canvas.put(rect.x, rect.y + row, line, canvas.palette.text if row + 1 == len(said) else canvas.palette.wrong)
+        canvas.put(rect.x, rect.y + row, line, canvas.palette.wrong if row < len(wrong) else canvas.palette.text)
     head = rect.y + len(said)
     diagram = Diagram(look.canvas(rect.width, rect.bottom - head - 1), view, step_us)
     for name, x in diagram.columns.items():
@@ -301,7 +297,9 @@ class Diagram:
         for y in range(max(0, begin), min(ends + 1, self.canvas.height)):
             self._mark(x, y, "┃", hue)
         if 0 <= begin < self.canvas.height:
-            text = clip(f" {call.text} {call.node}", self._each - 3)
+            did, *what = call.text.split(" ")
+            told = " ".join(("", term(did), *what, call.node))
+            text = fitting(self._each - 3, told) or clip(f" {call.text} {call.node}", self._each - 3)
             before, self._said[x, begin] = self._said.get((x, begin), 0), width_of(text)
             self.canvas.put(x + 1, begin, pad(text, before), paint.text if call.lit else paint.muted)
         if call.mark:

@@ -57,7 +57,7 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
     command = 0 if needed > 1 and not tall and not (look.command.open or look.command.note) else 1
     # What is built has every move there is: they stay where they are, for whoever has but a mouse.
     moves = 1 if needed > 1 and not tall and command and look.script is None else needed
-    said = _headline_rows(look, width, headline)
+    said = _headline_rows(view, look, width, headline)
     # A page stands for as long as it is read, and the map makes room. Under a hand that picks, the map must not move.
     map_top = top + (said if look.headline is not None and look.headline.mood == "trouble" else headline)
     breaks = int(look.script is not None)
@@ -79,12 +79,15 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
     )
 
 
-def _headline_rows(look: Look, width: int, least: int) -> int:
+def _headline_rows(view: ShiftView, look: Look, width: int, least: int) -> int:
     """What is said to the player is read whole: it takes the first rows of the map where it needs them. Answers
     to a question are part of it; other suggestions stand at the foot of the screen as well."""
     said = look.headline
-    if said is None:
-        return least
+    if said is None:  # of how things stand, a sentence may be left out, but none is cut
+        lines = _lines(view.headline, width)
+        last = _fitted(lines, least)[-1]
+        room = width - 1 - last.x
+        return least if width_of(_whole_sentences(last.text, room)) <= room else len(lines)
     return max(least, headline_rows(said if said.mood == "you" else said._replace(suggestions=()), width))
 
 
@@ -196,7 +199,7 @@ def headline_rows(headline: Headline, width: int) -> int:
 
 
 def _tag(headline: Headline, width: int) -> str:
-    return clip(f" {headline.tag} ", max(3, width * 2 // 5))
+    return clip(f" {headline.tag} ", max(3, width * 3 // 5))
 
 
 def _lines(headline: Headline, width: int) -> list[_Line]:

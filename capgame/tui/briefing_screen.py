@@ -9,8 +9,18 @@ from dataclasses import replace
 
 from textual.binding import Binding
 
-from capgame.draw.briefing import PLAN, STORY, BriefingLook, draw_briefing, draw_paper, in_pages
+from capgame.draw.briefing import (
+    PLAN,
+    STORY,
+    BriefingLook,
+    draw_briefing,
+    draw_paper,
+    in_pages,
+    paper_page,
+    story_rows_above,
+)
 from capgame.draw.canvas import Canvas, Meta
+from capgame.draw.page import rows_above
 from capgame.game.setting import find_offer
 from capgame.telling.briefing_view import BriefingView
 from capgame.tui.campaign import Campaign
@@ -50,6 +60,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         self._campaign = campaign
         self._state = BriefingLook()
         self._reading = False  # the paper
+        self._top = 0  # the first row that is shown of it, or of the story
         self._level = campaign.level.id
         self._plan = Planning(campaign)
 
@@ -64,13 +75,13 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
     def paint(self, size: Size) -> Canvas:
         look = self.look(self._keys())
         if self._reading:
-            return draw_paper(size, self._plan.brief.paper, look)
-        return draw_briefing(size, self._plan.brief, look, replace(self._state, knob=self._plan.marked))
+            return draw_paper(size, self._plan.brief.paper, look, self._top)
+        return draw_briefing(size, self._plan.brief, look, replace(self._state, knob=self._plan.marked, top=self._top))
 
     def _keys(self) -> Keys:
         """What is bound just now, and means something."""
         if self._reading:
-            return PAPER
+            return (("↑↓", say("keys.scroll")), *PAPER) if self._rows_above else PAPER
         pages, brief = in_pages(*self.size), self._plan.brief
         start = (("↵", say("keys.start") if pages else say("game.start-shift")),)
         page = (("tab", say("screens.story") if self._state.page == PLAN else say("screens.plan")),) if pages else ()
@@ -84,6 +95,14 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
             else ()
         )
         return (*start, *same, *page, *offers, *knobs, *hints, *(LAST_SHORT if pages else LAST))
+
+    @property
+    def _rows_above(self) -> int:
+        """The last row from which the paper or the story may be shown."""
+        size, brief = (self.size.width, self.size.height), self._plan.brief
+        if self._reading:
+            return rows_above(size, paper_page(size[0], brief.paper, self.look()))
+        return story_rows_above(size, brief, self.look()) if self._on_story else 0
 
     def _show(self, page: int) -> None:
         self._state = replace(self._state, page=page)
@@ -110,10 +129,16 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
     def action_offer(self, number: int) -> None:
         if number <= len(self._plan.brief.offers):
             self._plan.choose(self._plan.brief.offers[number - 1].name)
+            self._top = 0
             self._show(PLAN)
 
     def action_mark(self, by: int) -> None:
-        """Up and down in the plan. From the story it only turns the page."""
+        """Up and down in the plan. The paper scrolls; so does a story that is too long, and else the page is turned."""
+        top = max(0, min(self._top + by, self._rows_above))
+        if self._reading or (self._on_story and top != self._top):
+            self._top = top
+            self.repaint()
+            return
         if not self._on_story:
             self._plan.mark(by)
         self._show(PLAN)
@@ -134,7 +159,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         self._show(STORY if self._state.page == PLAN else PLAN)
 
     def action_paper(self) -> None:
-        self._reading = not self._reading
+        self._reading, self._top = not self._reading, 0
         self.repaint()
 
     def action_build(self) -> None:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.draw.canvas import Canvas, Meta
-from capgame.draw.home import columns_of, draw_deeds, draw_home, draw_opening
+from capgame.draw.home import columns_of, deeds_page, draw_deeds, draw_home, draw_opening
+from capgame.draw.page import rows_above
 from capgame.draw.shift import WIDE
 from capgame.telling.home_view import HomeView
 from capgame.tui.campaign import Campaign
@@ -69,10 +70,11 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self._campaign = campaign
         self._home: HomeView = campaign.home()
         self._telling = False  # of deeds
+        self._top = 0  # the first row of them
 
     def paint(self, size: Size) -> Canvas:
         if self._telling:
-            return draw_deeds(size, self._campaign.deeds(), self.look(DEEDS_KEYS))
+            return draw_deeds(size, self._campaign.deeds(), self.look(DEEDS_KEYS), self._top)
         return draw_home(size, self._home, self.look(keys_at(size[0])))
 
     def retell(self) -> None:
@@ -131,6 +133,10 @@ class HomeScreen(PageScreen, inherit_bindings=False):
     def action_turn(self, by: int) -> None:
         """The next level; after the last of an act comes the first of the next one."""
         if self._telling:
+            size = self.size.width, self.size.height
+            most = rows_above(size, deeds_page(size, self._campaign.deeds(), self.look()))
+            self._top = max(0, min(self._top + by, most))
+            self.repaint()
             return
         stations = self._home.stations
         here = next(place for place, station in enumerate(stations) if station.here)

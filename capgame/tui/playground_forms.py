@@ -504,7 +504,7 @@ class SheetScreen(PageScreen, inherit_bindings=False):
         width = min(WIDTH, size[0] - 2) if size[0] >= WIDE or self._behind is None else size[0] // 2 + 8
         panel = draw_sheet(width, size[1] - 2, view, look)
         x = (size[0] - width) // 2 if self._behind is None else size[0] - width
-        canvas.paste(x, max(0, min(size[1] - 1 - sheet_rows(view), size[1] // 5)), panel)
+        canvas.paste(x, max(0, min(size[1] - 1 - sheet_rows(view, width), size[1] // 5)), panel)
         draw_footer(canvas, look)
         return canvas
 

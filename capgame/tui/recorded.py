@@ -13,7 +13,7 @@ from capgame.checkers.verdict import Anomaly
 from capgame.checkers.verdict import Result as Judged
 from capgame.checkers.verdict import Result as VerdictResult
 from capgame.draw.canvas import Canvas, Rect, Span
-from capgame.draw.cells import clip, wrap
+from capgame.draw.cells import clip, fitting, width_of, wrap
 from capgame.draw.history import draw_sessions
 from capgame.draw.page import code_page
 from capgame.draw.shift import draw_keys, draw_too_small, too_small
@@ -136,19 +136,22 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
         count = say("game.operations", count=len(self._reel.recorded.operations))
         shown = say("game.wrong-together") if self._alone else self._key or self._node
         only = "   " + say("game.only", shown=shown) if shown else ""
-        canvas.spans(
+        x = canvas.spans(
             1, 0, Span(f"{term(self._judged.verdict.value)}  ", paint.wrong if wrong else paint.ok, bold=True),
-            Span(clip(self._title, canvas.width // 3), paint.text, bold=True),
-            Span(f"  {self._model.id}   {count}", paint.muted), Span(only, paint.you), bg=paint.panel,
+            Span(clip(self._title, canvas.width // 3), paint.text, bold=True), bg=paint.panel,
         )  # fmt: skip
+        about = fitting(canvas.width - 1 - x - width_of(only), f"  {self._model.id}   {count}", f"  {self._model.id}")
+        canvas.spans(x, 0, Span(about, paint.muted), Span(only, paint.you), bg=paint.panel)
         told = (
             say("game.nth-wrong", place=self._place + 1, count=len(self._judged.anomalies), sentence=wrong.sentence)
             if wrong
             else self._judged.why
         )
-        for row, line in enumerate(wrap(told, canvas.width - 2, SAID), 1):
+        lines = wrap(told, canvas.width - 2, canvas.height // 3)
+        for row, line in enumerate(lines, 1):
             canvas.put(1, row, line, paint.wrong if wrong else paint.muted)
-        area = Rect(1, 1 + SAID, canvas.width - 2, canvas.height - 2 - SAID)
+        said = max(SAID, len(lines))
+        area = Rect(1, 1 + said, canvas.width - 2, canvas.height - 2 - said)
         lit = wrong.operations if wrong else ()
         rows = self._reel.rows(area.height - 1, EACH[self._zoom], lit)
         self._skip = max(0, min(self._skip, len(rows.slice.lanes) - 1))

@@ -175,11 +175,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
 
 
 def _key_row(key: str, uses: tuple[str, ...], own: str) -> SettingRow:
-    does = " · ".join(uses)
-    whole = does if len(uses) > 1 else ""  # the row may be too short for it
-    return SettingRow(
-        does, cap(own), whole if key == own else say("settings.key-was", key=cap(key), whole=whole), key=True
-    )
+    return SettingRow(" · ".join(uses), cap(own), "" if key == own else say("settings.key-was", key=cap(key)), key=True)
 
 
 # ── What every key does, on whichever screen: asked of the screens themselves, so that no list of it can go stale.

@@ -1,0 +1,80 @@
+"""What a screen cuts: by `…`, at an edge of its canvas or under the footer, or by writing one text over another."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from unittest import mock
+
+from capgame.draw import cells
+from capgame.draw.canvas import Canvas
+from capgame.tui.painting import Painting
+
+MARK = "✂"
+# Of sentences, in the made-up language and in Chinese. What is typed (names, moves, values) may be of any length.
+LETTER = re.compile("[áéîõüýÁÉÎÕÜÝ\u4e00-\u9fff]")
+CLOSES = re.compile("(?:^|  |[│▌▐] ?)[，。、；：！？）」』”》]", re.MULTILINE)
+
+
+class Cuts:
+    """`found`: each line that was cut, with the picture that it was in."""
+
+    def __init__(self) -> None:
+        self.found: dict[str, str] = {}
+        self._ends: set[str] = set()  # of texts that were cut, as they are shown
+
+    def look(self, canvas: Canvas) -> None:
+        text = canvas.text() + MARK * (getattr(canvas, "lowest", -1) >= canvas.height)
+        for line in text.splitlines():
+            if MARK in line or CLOSES.search(line) or ("…" in line and any(end in line for end in self._ends)):
+                self.found.setdefault(line.strip(), text)
+
+    def shortened(self, whole: str, left: str) -> None:
+        if LETTER.search(whole[len(left) :]):
+            self._ends.add(left[-12:] + "…")
+
+
+@contextmanager
+def watching() -> Iterator[Cuts]:
+    """Everything that the game shows meanwhile."""
+    cuts = Cuts()
+    first_cells, more, put, paste, show = cells.first_cells, cells._more, Canvas.put, Canvas.paste, Painting.show
+
+    def clipped(text, width):
+        cuts.shortened(text, left := first_cells(text, width))
+        return left
+
+    def goes_on(line):
+        cuts._ends.add((told := more(line))[-13:])
+        return told
+
+    def marking(canvas, x, y, text, *style, **named):
+        text, row = cells.cells(str(text)), canvas._chars[y] if 0 <= y < canvas.height else []
+        under = [(was, now) for was, now in zip(row[max(x, 0) :], text[max(-x, 0) :], strict=False) if was != now]
+        covers = any(LETTER.match(was) for was, _ in under)
+        beyond = row and LETTER.search("".join([*text[: max(-x, 0)], *text[max(canvas.width - x, 0) :]]))
+        end = put(canvas, x, y, "".join(text), *style, **named)
+        if y >= canvas.height - 1 and LETTER.search("".join(text)):
+            canvas.lowest = max(y, getattr(canvas, "lowest", 0))
+        if covers or beyond:
+            put(canvas, max(x, 0) if covers or x < 0 else canvas.width - 1, y, MARK)
+        return end
+
+    def pasting(canvas, x, y, other):
+        paste(canvas, x, y, other)
+        is_footer = (y, other.height) == (canvas.height - 1, 1)
+        if getattr(other, "lowest", -1) >= other.height or (is_footer and hasattr(canvas, "lowest")):
+            put(canvas, x, y + other.height - 1, MARK)
+
+    def shown(painting, canvas, *how):
+        cuts.look(canvas)
+        show(painting, canvas, *how)
+
+    cells._folded.cache_clear()
+    with (
+        mock.patch.multiple(cells, first_cells=clipped, _more=goes_on),
+        mock.patch.multiple(Canvas, put=marking, paste=pasting),
+        mock.patch.object(Painting, "show", shown),
+    ):
+        yield cuts

@@ -1,0 +1,229 @@
+"""Every screen on the least terminal, in Chinese and in a language that is a third longer than English.
+
+Where a sentence has no room, shorten it, or give it another line. `capgame --lang xx` at 80x24 shows what fails here.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import io
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+
+import pytest
+from cuts import watching
+from many import level_names
+from players import SECOND_US, Player, playing
+from results import made
+
+from capgame.checkers.models import MODELS
+from capgame.checkers.verdict import Budget
+from capgame.draw.canvas import Canvas
+from capgame.draw.cells import clip, wrap
+from capgame.draw.palette import NIGHT
+from capgame.history.read import read
+from capgame.levels.catalogue import begin, find, puzzles
+from capgame.levels.open_file import DRAFTS, OpenFile
+from capgame.pool import ThisProcess
+from capgame.records.deeds import DEEDS
+from capgame.tui.author_screen import AuthorScreen
+from capgame.tui.briefing_screen import BriefingScreen
+from capgame.tui.chair_screen import ChairScreen, RoadScreen
+from capgame.tui.events import TryOut
+from capgame.tui.home_screen import HomeScreen
+from capgame.tui.playground_screen import PlaygroundScreen
+from capgame.tui.postmortem_screen import PostmortemScreen
+from capgame.tui.recorded import HistoryScreen
+from capgame.tui.settings import Options
+from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import MADE_UP, say
+
+LEAST, ROOMY = (80, 24), (120, 40)
+SOAK = pytest.mark.soak
+WAYS = [
+    pytest.param((MADE_UP, LEAST), id="xx-80"),
+    pytest.param(("zh_CN", LEAST), id="zh-80"),
+    pytest.param((MADE_UP, ROOMY), id="xx-120", marks=SOAK),
+    pytest.param(("zh_CN", ROOMY), id="zh-120", marks=SOAK),
+]
+Tour = Callable[[Callable[[Player], Awaitable[None]]], None]
+
+
+@pytest.fixture(params=WAYS)
+def tour(request: pytest.FixtureRequest, tmp_path: Path) -> Tour:
+    """Goes a way through the game from home, and fails with each picture in which something was cut."""
+    language, size = request.param
+
+    async def main(way) -> None:
+        options = Options(language=language, reduced_motion=True, kernel="stepped", prepares=False)
+        async with playing(tmp_path, size=size, won=True, options=options) as player:
+            await way(player)
+
+    def go(way) -> None:
+        with watching() as cuts:
+            asyncio.run(main(way))
+        assert not cuts.found, "\n\n".join([*cuts.found, *dict.fromkeys(cuts.found.values())])
+
+    return go
+
+
+async def reach(player: Player, kind: type, *keys: str) -> None:
+    await player.press(*keys)
+    await player.until(lambda: isinstance(player.app.screen, kind) and player.app.screen.is_mounted)
+
+
+async def rest(player: Player) -> None:
+    """Until all that is worked out beside the screen is on it."""
+    await player.until(lambda: not any(worker.is_running for worker in player.app.workers))
+
+
+async def look_at(player: Player, *keys: str) -> None:
+    """A page that opens over the screen, if there is one for that key, and back."""
+    before = player.app.screen
+    await player.press(*keys)
+    if player.app.screen is not before:
+        await player.press("end", "escape")
+        await player.until(lambda: player.app.screen is before)
+
+
+def test_each_way_to_cut_a_sentence_is_seen() -> None:
+    ways = (
+        lambda canvas: canvas.put(0, 0, clip("nõdéé ís dõwn", 9)),
+        lambda canvas: canvas.put(0, 0, wrap("这台机器已经停了", 8, 1)[0]),
+        lambda canvas: canvas.put(10, 0, "nõdéé ís dõwn"),
+        lambda canvas: (canvas.put(0, 0, "nõdéé"), canvas.put(4, 0, "n1")),
+        lambda canvas: canvas.put(0, 1, "nõdéé"),
+        lambda canvas: (canvas.put(0, 0, "nõdéé"), canvas.paste(0, 0, Canvas(20, 1, NIGHT))),
+        lambda canvas: canvas.put(0, 0, "，然后"),
+        lambda canvas: canvas.put(0, 0, "wáîtîng … " + clip("route eu n1", 8)),  # whole, but for what was typed
+    )
+    found = []
+    for way in ways:
+        with watching() as cuts:
+            way(canvas := Canvas(20, 1, NIGHT))
+            cuts.look(canvas)
+        found.append(len(cuts.found))
+    assert found == [1, 1, 1, 1, 1, 1, 1, 0]
+
+
+def test_home_and_what_opens_from_it(tour: Tour) -> None:
+    async def way(player: Player) -> None:
+        progress, names = player.app.progress, level_names()
+        await player.press(*["down"] * len(names), "d", "d")
+        await look_at(player, "?")
+        await look_at(player, "ctrl+o", *["down"] * 16)
+        await player.press("m")
+        for name in names:
+            progress.record(result := made(level={"id": name, "hash": find(name).hash, "title": ""}, stars=3))
+        progress.earn([deed.id for deed in DEEDS], result)
+        await reach(player, HomeScreen, "escape")
+        await player.press(*["down"] * len(names), "d", "d")
+
+    tour(way)
+
+
+async def briefing(player: Player, name: str) -> None:
+    level = find(name)
+    before = player.app.screen
+    player.app.post_message(TryOut(level))
+    await player.until(lambda: player.app.screen is not before and isinstance(player.app.screen, BriefingScreen))
+    await player.press(*"i" * len(level.hints), "tab")
+    for number in range(len(level.offers), 0, -1):
+        await player.press(str(number), "down", "down", "down", "p", "down", "p")
+
+
+async def shift(player: Player) -> None:
+    """With a look at everything, and the beginning of every move, where it first stops; then left alone."""
+    await reach(player, ShiftScreen, "enter")
+    await player.press("space")
+    await player.until_it_stops()
+    await player.frames(1)
+    for keys in ("tab", "i", "tab", "i", "g", "g", "h"), *((verb.key, "tab") for verb in player.shift.view.verbs):
+        for key in keys:
+            await player.press(key)
+            await player.frames(1)
+        await player.press("escape")
+    await look_at(player, "?")
+    await player.until_it_is_over()
+
+
+async def postmortem(player: Player) -> None:
+    await reach(player, PostmortemScreen)
+    await rest(player)
+    await player.press("h", "h", "h", "d")
+    await rest(player)
+    for _ in player.app.screen.report.causes:
+        await player.press("down")
+    for keys in ("?",), ("v", "right"), ("left", "home", "]", "]", "}"), ("y",):
+        await look_at(player, *keys)
+
+
+@pytest.mark.parametrize(
+    "name", [name if name == "two-rooms" else pytest.param(name, marks=SOAK) for name in level_names()]
+)
+def test_a_level_from_its_briefing_to_its_postmortem(tour: Tour, name: str) -> None:
+    async def way(player: Player) -> None:
+        await briefing(player, name)
+        await shift(player)
+        await postmortem(player)
+
+    tour(way)
+
+
+def test_the_playground_and_its_sheets(tour: Tour) -> None:
+    async def way(player: Player) -> None:
+        await player.press("b", *["down"] * 8)
+        await reach(player, PlaygroundScreen, "enter")
+        await player.until(lambda: not player.shift.live.busy)
+        await player.frames(2, SECOND_US)
+        for keys in ("?",), ("W", *["down"] * 16), ("F", *["right"] * 14, *["down"] * 6), ("ctrl+s",):
+            await look_at(player, *keys)
+        await player.press("C")
+        await player.frames(1)
+
+    tour(way)
+
+
+def test_the_other_chair(tour: Tour) -> None:
+    async def way(player: Player) -> None:
+        await reach(player, RoadScreen, "o")
+        await rest(player)
+        await player.press(*["down"] * len(puzzles()))
+        await look_at(player, "?")
+        for puzzle in puzzles():
+            await player.app.switch_screen(ChairScreen(puzzle))
+            await player.press("h")
+        await player.press(*"12345", "H")
+        await look_at(player, "?")
+
+    tour(way)
+
+
+def test_a_judged_history(tour: Tour) -> None:
+    async def way(player: Player) -> None:
+        events = (0, "write", 1, 1), (0, "write", 2, 2), (1, "read", "nil", 1)
+        text = "".join(
+            f"{{:process {who}, :type :{kind}, :f :{f}, :value {value}}}\n"
+            for who, f, *values in events
+            for kind, value in zip(("invoke", "ok"), values, strict=True)
+        )
+        history, model = read(io.BytesIO(text.encode()), "it.edn"), MODELS["register"]
+        await player.app.switch_screen(HistoryScreen("it.edn", model, model.check(history, Budget()), history))
+        await player.press("}", "o", "k")
+        await look_at(player, "?")
+
+    tour(way)
+
+
+def test_the_editor(tour: Tour, tmp_path: Path) -> None:
+    async def way(player: Player) -> None:
+        desk = AuthorScreen(OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS, begin("night")))
+        desk._reading._reader = ThisProcess()
+        desk._preview.stop()
+        await player.app.switch_screen(desk)
+        await player.until(lambda: say("editor.valid") in player.text)
+        await player.press("f2", "f2", *["down"] * 8, "x")
+        await player.until(lambda: say("editor.valid") not in player.text)
+        await player.press("f2")
+
+    tour(way)
