@@ -27,7 +27,7 @@ from capgame.report.html import document, escaped
 from capgame.report.spreadsheet import csv_line
 from capgame.values.units import whole_number
 from capgame.week import Week, WeekRecord, day_name
-from capgame.words import later, say
+from capgame.words import joined, later, phrase, say
 
 WEEKS, WEEKS_MOST = 143, 10_000  # to measure: a thousand nights
 ARGUMENTS = (
@@ -84,8 +84,8 @@ def _headless(name: str, options: argparse.Namespace) -> int:
         print_json({**weeks.as_json(week, record), "policy": options.policy})
         return 0
     for night in week.booked:
-        morning = f"{weeks.name_of(night.pick)}. " if night.pick else ""
-        told = (f"{morning}{weeks.causes(night)}", weeks.called_told(night), weeks.moves_told(night.moves))
+        morning = phrase("{}.", weeks.name_of(night.pick)) if night.pick else ""
+        told = (joined(morning, weeks.causes(night)), weeks.called_told(night), weeks.moves_told(night.moves))
         print(f"{day_name(night.day)} {weeks.mark_of(night)} {weeks.cost_told(night.cost)}")
         print(*(line for text in told if text for line in hang("  ", text, WIDTH)), sep="\n")
     print()
@@ -135,20 +135,25 @@ def _print_measured(found: dict[str, Any]) -> None:
     print(*hang("", say("week.measured", **counts, fit=len(found["fit"])), WIDTH), "", sep="\n")
     print_table(heads("won", "of", "by"), [(str(it["won"]), str(it["of"]), by) for by, it in found["won_by"].items()])
     print()
-    head = (
-        say("cli.head-policy"),
-        say("cli.head-won-of", weeks=found["weeks"]),
-        say("cli.head-search-wins"),
-        *heads("score", "no-mornings"),
-    )
-    print_table(head, [(name, *map(str, it.values())) for name, it in found["policies"].items()])
-    print()
+    head = (say("cli.head-policy"), say("cli.head-won-of", weeks=found["weeks"]), *heads("score", "no-mornings"))
     rows = [
-        (name, f"{it['percent_of_the_best_quarter']}%", *map(str, it["saves"].values()))
-        for name, it in found["improvements"].items()
-        if it["saves"]
+        (
+            name,
+            str(it["won"]),
+            str(it["score"]),
+            say(
+                "week.measured-less",
+                score=it["percent_less_score"],
+                served=it["percent_less_served"],
+                count=it["pairs"],
+            ),
+        )
+        for name, it in found["policies"].items()
     ]
-    print_table(heads("improvement", "best-quarter", "saves-serve", "saves-spare"), rows)
+    print_table(head, rows)
+    print()
+    shares = [(name, *(f"{share}%" for share in it.values())) for name, it in found["improvements"].items()]
+    print_table(heads("improvement", "best-quarter", "by-merit"), shares)
 
 
 WEEK_COMMAND = Command(ARGUMENTS, EXAMPLES, act, (later("usage.week-about"),))

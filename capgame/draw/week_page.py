@@ -11,13 +11,14 @@ from typing import NamedTuple
 
 from capgame import week as weeks
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, width_of, wrap
+from capgame.draw.cells import clip, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.panels import draw_top, health_bar
 from capgame.draw.time_axis import draw_timeline
 from capgame.telling.shift_view import ShiftView
+from capgame.values.units import SECOND_US
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
-from capgame.words import joined, phrase, say
+from capgame.words import joined, listed, phrase, say
 
 LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
@@ -88,6 +89,15 @@ def _standing(sheet: Sheet, week: Week, record: WeekRecord) -> None:
     sheet.y += 1
 
 
+def _calendar(week: Week) -> str:
+    """The nights to come, with the work that is planned for each."""
+    return " · ".join(
+        f"{day_name(day)[:3]} {'+'.join(say(f'week.field.{field}') for field in fields)}"
+        for day, fields in enumerate(week.calendar)
+        if day >= week.day and fields
+    )
+
+
 # ── Monday
 
 
@@ -109,6 +119,7 @@ def briefing_page(size: tuple[int, int], week: Week, record: WeekRecord, look: L
         (say("week.label.nights"), say("week.brief.nights")),
         (say("week.label.mornings"), say("week.brief.mornings")),
         (say("week.label.debts"), say("week.brief.debts")),
+        (say("week.label.calendar"), _calendar(week)),
     ):
         sheet.text(text, sheet.paint.data, label=label)
         sheet.air()
@@ -125,29 +136,41 @@ def rules_page(width: int, look: Look) -> Canvas:
         (say("week.label.nights"), say("week.brief.nights")),
         (say("week.label.mornings"), say("week.brief.mornings")),
         (say("week.label.debts"), say("week.rules.debts")),
+        (say("week.label.calendar"), say("week.rules.calendar")),
+        (say("week.label.par"), say("week.rules.par")),
     ):
         sheet.text(text, sheet.paint.data, label=label)
         sheet.air()
     return sheet.done()
 
 
-# By the page: the causes that may be behind it.
-RUNBOOK = {
-    "silent": ("dead-disk", "isolated", "crash", "blackout", "query"),
-    "some": ("cable", "slow-sea", "port", "door"),
-    "writes": ("deploy",),
-    "old": ("clocks",),
-    "debt": ("debt",),
+# By edition and page: the entries for the causes that may be behind it.
+_LAST = {"writes": ("deploy",), "old": ("clocks",), "debt": ("debt",)}
+RUNBOOKS = {
+    1: {
+        "silent": ("dead-disk", "isolated", "crash", "blackout", "query"),
+        "some": ("cable", "slow-sea", "port", "door"),
+        **_LAST,
+    },
+    2: {
+        "silent": ("dead-disk", "isolated", "crash", "freeze", "outage", "query"),
+        "some": ("cable", "slow-sea", "switch", "door"),
+        "slow": ("rollout",),
+        **_LAST,
+    },
 }
 
 
-def runbook_page(first: str, width: int, look: Look) -> Canvas:
+def runbook_page(week: Week, first: str, width: int, look: Look) -> Canvas:
     """How to tell the causes behind each page apart, and their plays; `first` is the page that has just rung."""
-    sheet = Sheet((width, 0), look)
+    sheet, book = Sheet((width, 0), look), RUNBOOKS[week.edition.number]
     paint = sheet.paint
-    for page in sorted(RUNBOOK, key=lambda page: page != first):
+    for name in week.owned:
+        if week.by_night and week.day in weeks.may_help(week.seed, week.day, name) and name not in week.spent:
+            sheet.text(phrase("{}: {}", weeks.name_of(name), weeks.helps(week, name)), paint.ok)
+    for page in sorted(book, key=lambda page: page != first):
         sheet.head(say(f"week.page.{page}"))
-        for cause in RUNBOOK[page]:
+        for cause in book[page]:
             sign, *plays = say(f"week.runbook.{cause}").split("\n")
             sheet.text(sign, paint.text)
             for (label, hue), play in zip(_ways(sheet, len(plays)), plays, strict=True):
@@ -191,11 +214,11 @@ def dawn_page(
     sheet.y += timeline.height
     sheet.air(always=True)
     book = zip(_ways(sheet, len(ways)), ways, strict=True)
-    in_debt = bool(ways) and not night.won and not any(cost.within(night.par) for _, cost in ways)
+    in_debt = bool(ways) and not night.won and not any(night.is_par(cost) for _, cost in ways)
     offer_coffee = record.coffee is None and not night.won and bool(ways) and (not in_debt or night.cost.split)
     rows = (
         (say("week.label.cause"), weeks.causes(night), paint.text),
-        (say("week.label.helped"), " ".join(say(f"week.acts.{name}") for name in night.helped), paint.ok),
+        (say("week.label.helped"), joined(*(say(f"week.acts.{name}") for name in night.helped)), paint.ok),
         (say("week.label.called"), weeks.called_told(night), paint.fault),
         (say("week.label.you"), weeks.moves_told(night.moves), paint.you),
         (say("week.label.cost"), _against_par(night), paint.text),
@@ -219,7 +242,11 @@ def dawn_page(
 def _against_par(night: Booking) -> str:
     lost = say("week.orders-lost", count=night.lost) if night.lost and not night.cost.split else ""
     pars = [weeks.cost_told(Cost(*one)) for one in night.par]
-    par = pars[0] if len(pars) == 1 else say("week.either", safe=pars[0], fast=pars[1])
+    par = (
+        pars[0]
+        if len(pars) == 1
+        else say("week.between" if night.trades else "week.either", safe=pars[0], fast=pars[1])
+    )
     return joined(say("week.par", cost=weeks.cost_told(night.cost), par=par), lost)
 
 
@@ -228,7 +255,7 @@ def _told(debt: Debt, *, due: bool) -> str:
 
 
 def _debts(debts: Sequence[Debt]) -> str:
-    return "; ".join(phrase("{} ({})", debt.told, debt.fix) for debt in debts)
+    return say("words.semicolon").join(phrase("{} ({})", debt.told, debt.fix) for debt in debts)
 
 
 # ── morning
@@ -240,23 +267,39 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     paint, below = sheet.paint, 0
     _standing(sheet, week, record)
     sheet.air()
-    sheet.text(", ".join(map(weeks.name_of, week.owned)), paint.ok, label=say("week.label.owned"))
+    built = [weeks.name_of(name) for name in week.owned if name not in week.spent]
+    sheet.text(listed(built, "") if built else "", paint.ok, label=say("week.label.owned"))
     sheet.text(
-        "; ".join(_told(debt, due=week.is_due(debt)) for debt in week.debts), paint.fault, label=say("week.label.debts")
+        say("words.semicolon").join(_told(debt, due=week.is_due(debt)) for debt in week.debts),
+        paint.fault,
+        label=say("week.label.debts"),
     )
-    sheet.text(say("week.ahead", count=week.choices_ahead), paint.text, label=say("week.label.ahead"))
+    calendar = _calendar(week)
+    sheet.text(calendar, paint.text, label=say("week.label.calendar"))
+    if size[1] >= ROOMY or not calendar:
+        sheet.text(say("week.ahead", count=week.choices_ahead), paint.text, label=say("week.label.ahead"))
     sheet.head(say("week.choose"), say("week.nights-left", count=weeks.NIGHTS - week.day))
     for place, name in enumerate(week.offers):
         top, marked = sheet.y, place == here
         cap = Span(f" {place + 1} ", paint.background, True, paint.you if marked else paint.muted)
         title = Span(f" {weeks.name_of(name)}", paint.you if marked else paint.text, True)
-        sheet.row(Span("▸ " if marked else "  ", paint.you, True), cap, title)
-        sheet.text(say(f"week.helps.{name}"), paint.text if marked else paint.data, indent=6)
-        sheet.text(say(f"week.not.{name}"), paint.muted, indent=6)
+        sheet.row(Span("▸ " if marked else "  ", paint.you, True), cap, title, Span(f"  {_when(week, name)}", paint.ok))
+        sheet.text(weeks.helps(week, name), paint.text if marked else paint.data, indent=6)
+        sheet.text(say(f"week.not.{name}", seconds=week.edition.ended_us // SECOND_US), paint.muted, indent=6)
         sheet.canvas.mark(Rect(LEFT, top, sheet.width, sheet.y - top), ("offer", str(place)))
         below = sheet.y if marked else below
         sheet.air()
     return sheet.done(), below
+
+
+def _when(week: Week, name: str) -> str:
+    """The nights on which, by the calendar, an improvement may help."""
+    if not week.calendar[0] or name == weeks.PAY:
+        return ""
+    if not week.edition.improvements[name]:
+        return say("week.any-night")
+    days = [day_name(day)[:3] for day in weeks.may_help(week.seed, week.day, name)]
+    return say("week.may-help", days=listed(days, ""))
 
 
 def waiting_page(size: tuple[int, int], week: Week, record: WeekRecord, look: Look) -> Canvas:
@@ -294,7 +337,7 @@ def story_page(
     sheet.text(f"{why} {won}", indent=width_of(tag) + 4)
     sheet.head(say("week.end.mornings"))
     for saving in filter(None, savings):
-        sheet.text(saving.told, paint.muted if saving.night is None else paint.ok)
+        sheet.text(saving.told, paint.ok if saving.is_felt else paint.muted)
     if len(savings) < sum(bool(night.pick) for night in week.booked):
         sheet.text(say("week.end.working"), paint.muted)
     elif not any(savings):
@@ -306,7 +349,7 @@ def story_page(
         sheet.canvas.spans(LEFT, sheet.y, day, Span(mark, _hue(sheet, mark), True))
         coffee = say("week.end.coffee") if night.day == record.coffee else ""
         cost = phrase("{}.", weeks.cost_told(night.cost))
-        sheet.text(" ".join(filter(None, (weeks.causes(night), cost, coffee))), paint.data, indent=7)
+        sheet.text(joined(weeks.causes(night), cost, coffee), paint.data, indent=7)
         sheet.text(weeks.called_told(night), paint.fault, indent=7)
     return sheet.done()
 
@@ -336,9 +379,9 @@ def list_page(size: tuple[int, int], rows: Sequence[WeekRow], here: int, look: L
         title = say("week.list.this") if this else weeks.title_of(row.name) if row.name else say("week.list.new")
         nights = [Span(f"{mark} ", _hue(sheet, mark), True) for mark in marks]
         nights += [Span("· " * (weeks.NIGHTS - len(marks)), paint.dim)]
-        name = Span(f"{title:<20}", paint.you if marked else paint.text, marked)
+        name = Span(pad(f"{title} ", 21), paint.you if marked else paint.text, marked)
         sheet.canvas.mark(Rect(LEFT, sheet.y, sheet.width, 1), ("week", str(place)))
-        told = Span(clip(f" {_row_told(row, this=this)}", sheet.width - 36), paint.muted)
+        told = Span(clip(f" {_row_told(row, this=this)}", sheet.width - 38), paint.muted)
         sheet.row(Span("▸ " if marked else "  ", paint.you, True), name, *nights, told)
         below = sheet.y if marked else below
     return sheet.done(), below
@@ -394,7 +437,7 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     label = f"{say('week.top.debts')} "
     debts = sorted(night.debts, key=lambda it: not it[1])
     ways = (
-        "; ".join(phrase("{} ({})", _told(debt, due=due), debt.fix) for debt, due in debts),
+        say("words.semicolon").join(phrase("{} ({})", _told(debt, due=due), debt.fix) for debt, due in debts),
         ", ".join(say("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts),
     )
     told = next((way for way in ways if width_of(label + way) <= room), ways[-1])

@@ -61,6 +61,8 @@ REST_US = 4_000_000  # for so long nothing has begun or ended, and nobody came
 class Playback:
     """The clock's keys. What there is to say afterwards is returned. `anew`: this run was not on a moment ago."""
 
+    bears_trouble = False  # trouble that goes on is nothing to watch either
+
     def __init__(
         self, attempt: Attempt, seen: LiveView, state: ScreenState, progress: Progress, *, anew: bool
     ) -> None:  # fmt: skip
@@ -131,7 +133,9 @@ class Playback:
     def hurry(self) -> None:
         """Let a quiet stretch of the night go by quickly."""
         session = self._attempt.live.session
-        calm = is_quiet(session) and not self._seen.view.headline.urgent and not is_probed(session)
+        bears = self.bears_trouble
+        calm = is_quiet(session, bears_trouble=bears) and (bears or not self._seen.view.headline.urgent)
+        calm = calm and not is_probed(session)
         self._awake = self._awake and calm
         self._state.quiet = calm and not self._awake
         self._set_speed()
@@ -157,7 +161,7 @@ class Playback:
             self._progress.choose(**{KEPT: name})
 
 
-def is_quiet(session: Session) -> bool:
+def is_quiet(session: Session, *, bears_trouble: bool = False) -> bool:
     """Whether there is nothing to watch: nothing has happened lately, no move is under way, nobody is in trouble."""
     now = session.now
     turns = [fault.at for fault in session.level.faults]
@@ -171,6 +175,8 @@ def is_quiet(session: Session) -> bool:
         return False
     if any(record.pending for record in session.operator.records) or session.diagnosis.unseen(now):
         return False
+    if bears_trouble:
+        return True
     missed = (at for service in session.services for at in service.judge.meters.missed_at.values())
     return max(missed, default=-REST_US) <= now - MISSED_US and not any(service.hurt for service in session.services)
 

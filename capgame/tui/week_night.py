@@ -20,12 +20,10 @@ from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
 from capgame.tui.settings import HELP_KEY, Keys, Options
 from capgame.tui.shift_picture import ScreenState, ShiftPicture
-from capgame.tui.shift_screen import Playback, is_probed
+from capgame.tui.shift_screen import Playback
 from capgame.values.units import SECOND_US
 from capgame.week import Cost, Week, day_name
 from capgame.words import later, say
-
-CALM_US = 6 * SECOND_US  # for so long nothing has rung or been done: one has seen what came of it
 
 
 class NightAttempt(Attempt):
@@ -77,7 +75,7 @@ class NightView(LiveView):
 
     def _whole(self, session: Session) -> ShiftView:
         week = self._week
-        seen = weeks.from_dusk(super()._whole(session), week.day)
+        seen = weeks.from_dusk(weeks.with_boots(super()._whole(session), week), week.day)
         tally = standing(session, unprojected).live[weeks.ORDERS]
         left = Cost(int(tally.uptime.left), int(tally.truth.left))
         self.top = NightTop(left, tuple((debt, week.is_due(debt)) for debt in week.debts), " · ".join(_weather(week)))
@@ -88,6 +86,7 @@ class NightView(LiveView):
         if not seen.now:
             told = (
                 say("week.dusk.primary", primary=week.tonight.aim.primary, seconds=_restart_s(week)),
+                *(say(f"week.dusk.{field}") for field in week.night.fields),
                 *(say("week.dusk.async"),) * (week.night.troubles[0][1].sets == "async"),
                 *(say("week.dusk.fog"),) * week.tonight.fog,
                 *(say("week.dusk.sunday"),) * week.night.is_last,
@@ -112,28 +111,19 @@ def _restart_s(week: Week) -> int:
     return round((VERBS["restart"].takes_us + week.tonight.boot_us) / SECOND_US)
 
 
-def _last_turn(session: Session) -> int:
-    """When the pager rang last, or a move takes effect; before the first page, now."""
-    turns = [page.at for page in session.pages_between(-1, session.now)] or [session.now]
-    return max(*turns, 0, *(one.due for one in session.operator.records if one.accepted))
-
-
 class NightPlayback(Playback):
-    """Between two pages a night hurries, once the last move has had its time. Any key slows it down."""
+    """The best play leaves some customers unserved all night, so that is no reason to go slowly."""
+
+    bears_trouble = True
 
     def start(self) -> None:
         if not self._seen.view.now and self._attempt.live.paused:
             self.pause()
 
-    def hurry(self) -> None:
-        session = self._attempt.live.session
-        calm = session.now > _last_turn(session) + CALM_US and not is_probed(session)
-        self._awake = self._awake and calm
-        self._state.quiet = calm and not self._awake
-        self._set_speed()
-
 
 class NightPicture(ShiftPicture):
+    kit: Callable[[], str]  # the one that could be used now
+
     def _keys(self, view: ShiftView, console: Console, state: ScreenState, *, running: bool) -> Keys:
         if console.doing is not Doing.NOTHING:
             return super()._keys(view, console, state, running=running)
@@ -141,6 +131,7 @@ class NightPicture(ShiftPicture):
             ("space", say("keys.pause") if running else say("keys.resume")),
             ("h", say("week.key.runbook")),
             ("l", say("week.key.loan")),
+            *((("k", say(f"week.key.{kit}")),) if (kit := self.kit()) else ()),
             ("i", later("keys.inspect")),
             *(
                 (("g", later("keys.pager")),)

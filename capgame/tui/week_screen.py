@@ -47,7 +47,7 @@ from capgame.tui.shift_screen import ShiftRenderer, ShiftScreen
 from capgame.tui.week_night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.values.units import sayable
 from capgame.week import Cost, Saving, Week, WeekRecord, day_name
-from capgame.words import later, say
+from capgame.words import joined, later, say
 
 
 @dataclass(slots=True)
@@ -105,7 +105,7 @@ def opening(name: str, game: Game) -> Screen[None]:
 def linked(text: str, progress: Progress) -> Screen[None]:
     """The week of a seed or a date, where it was left. Raises BadInput."""
     name = weeks.week_named(text, "week")
-    record = weeks.kept(progress, name)
+    record = weeks.kept(progress, name) if "/" in text else weeks.meant(progress, name)
     go = Go.at(progress, record or WeekRecord(name))
     return (go if record else replace(go, warning=weeks.passed_over(progress))).screen
 
@@ -116,7 +116,7 @@ def pasted(text: str) -> LongPageScreen | None:
         return None
 
     def play(screen: LongPageScreen, name: str) -> None:
-        screen.app.post_message(Follow(f"week={name}"))
+        screen.app.post_message(Follow(f"week={weeks.bare(name)}/{weeks.edition_in(name)}"))
 
     async def judge_it(screen: LongPageScreen) -> None:
         view = await judge(text, screen.game.platform, by=weeks.judged)
@@ -182,7 +182,7 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
         self._progress, self.top = progress, 0
         records = {record.name: record for record in weeks.all_kept(progress)}
         this, *earlier = weeks.dated_weeks()
-        own = [one for one in reversed(records) if not weeks.is_dated(one)]
+        own = [one for one in reversed(records) if one not in (this, *earlier)]
         self._rows = [WeekRow(one, records.get(one)) for one in (this, "", *own, *earlier)]
         self._here = next((place for place, row in enumerate(self._rows) if name and row.name == name), 0)
 
@@ -202,7 +202,9 @@ class WeeksScreen(PageScreen, inherit_bindings=False):
         self.repaint()
 
     def action_play(self) -> None:
-        self.app.switch_screen(opening(self._rows[self._here].name or _new_seed(self._progress), self.game))
+        row = self._rows[self._here]
+        go = Go.at(self._progress, row.record or WeekRecord(row.name or _new_seed(self._progress)))
+        self.app.switch_screen(go.screen)
 
     def action_practise(self) -> None:
         """One that is under way goes on."""
@@ -262,6 +264,10 @@ class DayScreen(PageScreen, inherit_bindings=False):
         Binding("enter", "go_on", later("week.key.next"), id="day.go_on"),
         Binding("up,k", "turn(-1)", later("keys.up"), id="day.up"),
         Binding("down,j", "turn(1)", later("keys.down"), id="day.down"),
+        Binding("pageup", "scroll_by(-10)", later("keys.page-up"), id="day.page_up"),
+        Binding("pagedown", "scroll_by(10)", later("keys.page-down"), id="day.page_down"),
+        Binding("home", "scroll_by(-1000)", later("keys.to-the-top"), id="day.top"),
+        Binding("end", "scroll_by(1000)", later("keys.to-the-end"), id="day.end"),
         *(Binding(str(n), f"mark({n - 1})", later("game.choice-n", n=n), id=f"day.choice{n}") for n in range(1, 5)),
         Binding("left,backspace", "dawn", later("keys.last-night"), id="day.dawn"),
         Binding("c", "coffee", later("keys.coffee-last-night-again"), id="day.coffee"),
@@ -309,7 +315,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
     def paint(self, size: Size) -> Canvas:
         week, record, look = self.go.week, self.go.record, self.look()
         title = " · ".join((say("week.name"), weeks.title_of(record.name), *record.notes))
-        if weeks.is_dated(record.name) and record.name != weeks.this_week() and not record.late:
+        if weeks.is_dated(record.name) and weeks.bare(record.name) != weeks.this_week() and not record.late:
             title += f" · {say('week.note.late')}"
         leave, runbook = ("esc", say("week.key.leave")), ("h", say("week.key.runbook"))
         back = ("←", say("week.key.last-night"))
@@ -348,6 +354,13 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.top += by
         self.repaint()
 
+    def action_scroll_by(self, by: int) -> None:
+        """Where there are offers, the first or the last one is marked."""
+        if self._chooses:
+            self._here = 0 if by < 0 else len(self.go.week.offers) - 1
+        self.top += by
+        self.repaint()
+
     def action_mark(self, place: int) -> None:
         if self._chooses and place < len(self.go.week.offers):
             self._here = place
@@ -369,7 +382,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
         self.app.push_screen(_rules())
 
     def action_runbook(self) -> None:
-        self.app.push_screen(_runbook())
+        self.app.push_screen(_runbook(self.go.week))
 
     def action_share(self) -> None:
         _share(self, self.go)
@@ -402,8 +415,8 @@ def _rules() -> LongPageScreen:
     return LongPageScreen("rules", say("week.name"), rules_page, offer_marks)
 
 
-def _runbook(first: str = "") -> LongPageScreen:
-    return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, first))
+def _runbook(week: Week, first: str = "") -> LongPageScreen:
+    return LongPageScreen("runbook", say("week.runbook"), partial(runbook_page, week, first))
 
 
 # ── the night
@@ -414,14 +427,14 @@ class NightScreen(ShiftScreen):
 
     BINDINGS = [
         Binding("l", "loan", later("keys.borrow-attention"), id="night.loan"),
+        Binding("k", "kit", later("week.key.kit"), id="night.kit"),
         Binding("question_mark", "rules", later("keys.help"), id="night.help"),
     ]
     is_saved = True
 
     def __init__(self, go: Go) -> None:
-        super().__init__(go.week.session.level, seed=go.week.seed)
+        super().__init__(go.week.session.level, seed=weeks.bare(go.week.seed))
         self.go, self._tonight = go, go.week.tonight
-        self._offered: Headline | None = None  # the loan, while it is on the screen
 
     def compose(self) -> ComposeResult:
         game, options = self.game, self.game.options
@@ -430,7 +443,8 @@ class NightScreen(ShiftScreen):
         self.orders = Orders(self.attempt, seen, waits=lambda: options.stop_while_typing, changed=self.look_anew)
         self.playback = NightPlayback(self.attempt, seen, self._state, game.progress, anew=True)
         self.renderer = ShiftRenderer(self.attempt, seen, self.orders, self._state, options, lambda: game.appearance)
-        self.renderer.picture = NightPicture(draw_top=lambda to, view, look: draw_night_top(to, view, look, seen.top))
+        picture = NightPicture(draw_top=lambda to, view, look: draw_night_top(to, view, look, seen.top))
+        picture.kit, self.renderer.picture = lambda: self.go.week.kit, picture
         yield from self.renderer.picture.parts.values()
         yield self.orders.line
 
@@ -478,22 +492,38 @@ class NightScreen(ShiftScreen):
     def action_hint(self) -> None:
         tonight = self._tonight
         rung = [alert for at, alert in sorted(tonight.alerts.items()) if at <= tonight.now]
-        self.app.push_screen(_runbook(rung[-1] if rung else ""))
+        self.app.push_screen(_runbook(self.go.week, rung[-1] if rung else ""))
 
     def action_loan(self) -> None:
         """Asked for once, it says what it costs; twice, it is taken. With GPS clocks it costs nothing."""
         week = self.go.week
-        if why := week.no_loan:
-            self.orders.say(why, refused=True)
-        elif "time" in week.owned or (self._offered is not None and self._state.told is self._offered):
-            week.submit(weeks.BORROW)
+        caps = (Suggestion("l", say("week.loan-yes")), Suggestion("esc", say("week.loan-no")))
+        asking = None if week.has("time") else Headline(say("week.loan"), "you", say("week.loan-is"), caps)
+        self._take(weeks.BORROW, week.no_loan, asking, say("week.loan-taken" if asking else "week.loan-free"))
+
+    def action_kit(self) -> None:
+        """Asked for twice, too: it is gone afterwards."""
+        week, kit = self.go.week, self.go.week.kit
+        if not kit:
+            self._take("", say("week.refused.kit"), None, "")
+            return
+        caps = (Suggestion("k", say("week.kit-yes")), Suggestion("esc", say("week.kit-no")))
+        more = len(weeks.may_help(week.seed, week.day + 1, kit))
+        left = say("week.kit-later", count=more) if more else say("week.kit-last")
+        asking = Headline(say(f"week.kit.{kit}"), "you", joined(say("week.kit-is"), left), caps)
+        self._take(weeks.USE + kit, week.no_kit(kit), asking, say(f"week.uses.{kit}"))
+
+    def _take(self, move: str, why_not: str, asking: Headline | None, done: str) -> None:
+        if why_not:
+            self.orders.say(why_not, refused=True)
+        elif asking is None or self._state.told == asking:
+            self.go.week.submit(move)
             self.go.save()
             self._state.told = None
-            self.orders.say(say("week.loan-free" if "time" in week.owned else "week.loan-taken"))
+            self.orders.say(done)
         else:
             self.attempt.go(False)
-            caps = (Suggestion("l", say("week.loan-yes")), Suggestion("esc", say("week.loan-no")))
-            self._state.told = self._offered = Headline(say("week.loan"), "you", say("week.loan-is"), caps)
+            self._state.told = asking
         self.look_anew()
 
     async def action_back(self) -> None:

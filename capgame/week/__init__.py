@@ -2,12 +2,11 @@
 
 from capgame.week._debts import Debt
 from capgame.week._desk import SHIPPED, Desk, load_policy, play_week
+from capgame.week._editions import EDITION, KITS, PAY, bare, may_help
 from capgame.week._measure import measure, summary, tasks
-from capgame.week._mornings import PAY
-from capgame.week._night import WeekSession
+from capgame.week._night import BORROW, WeekSession
 from capgame.week._record import (
     BROKEN,
-    EDITION,
     PENDING,
     WON,
     WeekRecord,
@@ -16,12 +15,14 @@ from capgame.week._record import (
     code_of,
     dated_weeks,
     day_name,
+    edition_in,
     is_dated,
     is_week,
     keep,
     kept,
     lines,
     mark_of,
+    meant,
     open_nights,
     passed_over,
     resume,
@@ -41,6 +42,7 @@ from capgame.week._story import (
     cost_told,
     course_of,
     from_dusk,
+    helps,
     is_same_week,
     judged,
     moves_told,
@@ -48,14 +50,16 @@ from capgame.week._story import (
     parted,
     saving,
     ways,
+    with_boots,
 )
 from capgame.week._troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, Aim
-from capgame.week._week import BORROW, Booking, Cost, Week
+from capgame.week._week import USE, Booking, Cost, Week
 
 __all__ = [
     "BORROW",
     "BROKEN",
     "EDITION",
+    "KITS",
     "NIGHTS",
     "ORDERS",
     "PAY",
@@ -63,6 +67,7 @@ __all__ = [
     "PROFILES",
     "SHIPPED",
     "SUNDAY",
+    "USE",
     "WON",
     "Aim",
     "Booking",
@@ -75,6 +80,7 @@ __all__ = [
     "WeekSession",
     "all_kept",
     "as_json",
+    "bare",
     "called_told",
     "came",
     "causes",
@@ -83,7 +89,9 @@ __all__ = [
     "course_of",
     "dated_weeks",
     "day_name",
+    "edition_in",
     "from_dusk",
+    "helps",
     "is_dated",
     "is_same_week",
     "is_week",
@@ -93,6 +101,8 @@ __all__ = [
     "lines",
     "load_policy",
     "mark_of",
+    "may_help",
+    "meant",
     "measure",
     "moves_told",
     "name_of",
@@ -112,4 +122,5 @@ __all__ = [
     "verified",
     "ways",
     "week_named",
+    "with_boots",
 ]

@@ -22,8 +22,10 @@ from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week._debts import Debt
-from capgame.week._troubles import NIGHT_US, TROUBLES, Aim
-from capgame.week._week import BORROW, Cost, Week
+from capgame.week._editions import bare, may_help
+from capgame.week._night import BORROW
+from capgame.week._troubles import NIGHT_US, Aim, dice, pick
+from capgame.week._week import USE, Cost, Week
 
 T = TypeVar("T")
 
@@ -36,7 +38,7 @@ class Desk:
 
     def __init__(self, week: Week) -> None:
         self._week = week
-        self.alert = ""  # of the page: silent, writes, some, old, debt or over
+        self.alert = ""  # of the page: silent, writes, some, slow, old, dark, debt or over
         self.page = ""  # what it reads
 
     @property
@@ -64,7 +66,12 @@ class Desk:
 
     @property
     def debts(self) -> tuple[Debt, ...]:
-        return self._week.debts
+        """Those that are due tonight first."""
+        return tuple(sorted(self._week.debts, key=lambda debt: not self._week.is_due(debt)))
+
+    @property
+    def due(self) -> tuple[Debt, ...]:
+        return tuple(filter(self._week.is_due, self._week.debts))
 
     @property
     def owned(self) -> tuple[str, ...]:
@@ -80,11 +87,37 @@ class Desk:
         tally = self._week.session.tally
         return Cost(int(tally.uptime.left), int(tally.truth.left))
 
-    def plays(self, cause: str) -> list[list[str]]:
-        """The runbook's moves for a cause: the safe play, then the fast one if there is one."""
-        if cause not in TROUBLES:
-            raise BadInput(Problem("cause", str(cause), "one of the runbook", nearest(str(cause), list(TROUBLES))))
-        return TROUBLES[cause].plays(self.aim)
+    @property
+    def calendar(self) -> list[tuple[str, ...]]:
+        """For each night of the week, where work is planned: `datacenter`, `network` or `release`."""
+        return self._week.calendar
+
+    @property
+    def kit(self) -> str:
+        """The move that uses a kit which is left and fits tonight; nothing, if there is none."""
+        return USE + self._week.kit if self._week.by_night and self._week.kit else ""
+
+    @property
+    def causes(self) -> tuple[str, ...]:
+        """All that the runbook of this week's edition has."""
+        return tuple(self._week.edition.troubles)
+
+    def may_help(self, improvement: str) -> list[int]:
+        """The nights to come on which, by the calendar, it might."""
+        return may_help(self._week.seed, self.day, improvement)
+
+    def any_of(self, things: Sequence[T], name: str = "") -> T:
+        """At random, but the same for one seed, day and name."""
+        return pick(dice(bare(self._week.seed), f"policy/{self.day}/{name}"), things)
+
+    def plays(self, cause: str, *sick: str) -> list[list[str]]:
+        """The runbook's moves for a cause: the safe play, then the fast one if there is one. Some causes pick one or
+        two backups, which are to be named."""
+        troubles = self._week.edition.troubles
+        if cause not in troubles:
+            raise BadInput(Problem("cause", str(cause), "one of the runbook", nearest(str(cause), list(troubles))))
+        aim = self.aim.picking(" ".join((*sick, *" ".join(troubles[cause].victims[:1]).split()[len(sick) :])))
+        return self._week.tonight.book(troubles[cause], aim) if self._week.by_night else troubles[cause].plays(aim)
 
     def look(self, product: str = "orders") -> ShiftView:
         """All that the screen shows of a product, fog included."""
@@ -98,7 +131,7 @@ class Desk:
     def move(self, *moves: str) -> bool:
         """Whether the console has taken them all. Raises BadInput for what is no move."""
         for text in moves:
-            if text != BORROW:
+            if text != BORROW and not text.startswith(USE):
                 parse_now(text)
         taken = [self._week.submit(text).accepted for text in moves if self._week.by_night]
         return len(taken) == len(moves) and all(taken)

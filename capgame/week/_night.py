@@ -21,6 +21,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import OK
 from capgame.levels.level import PageCall
 from capgame.moves import Attention, Move, parse_now
+from capgame.nemesis.script import Turn
 from capgame.nemesis.words import Fault
 from capgame.sim.clients import Clients
 from capgame.sim.timeline import FAULT
@@ -28,14 +29,15 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import WRITE
 from capgame.values.units import SECOND_US
 from capgame.week._debts import CLOCK, HINTS, Debt, debts_of, deliver, keepers
-from capgame.week._mornings import ENDS
+from capgame.week._editions import ENDS, KITS, Edition, bare, edition_of, effects
 from capgame.week._troubles import (
-    JUMP,
     MORNING_US,
     NIGHT_US,
     ORDERS,
     PROFILES,
     QUERY,
+    SEMI_SYNC,
+    SLOPPY,
     Aim,
     Night,
     Trouble,
@@ -48,11 +50,12 @@ from capgame.workloads.register import RegisterWorkload
 
 MORE = 2  # attention on Sunday, and with a colleague
 RECENT = 50  # customers look up one of the last so many orders
-NOTICE_US, PAGER_US = 3 * SECOND_US, 3 * SECOND_US // 2  # until the pager rings, and the better one
-ENDED_US = 10 * SECOND_US  # until an improvement has ended a trouble
+NOTICE_US = 3 * SECOND_US  # until the pager rings
+KIT_US = 2 * SECOND_US  # until a kit has done its work
 ROUND_US = SECOND_US // 2  # between two looks of whatever works by itself
 FIBER, SNAPSHOTS = 4, 3  # times less lag, and less of the log to replay
 EXCUSED = 6  # wrong answers that par allows for each clock that is off at dusk: the budget pays for them, not the night
+BORROW = "borrow"  # as it is written among the moves
 CRAWL = "500"  # times slower is a machine whose repair is overdue
 
 Moves = tuple[tuple[int, str], ...]  # as they are written, with their instants from dusk
@@ -79,7 +82,11 @@ class WeekSession(Session):
     operator: NightOperator
 
     def __init__(self, seed: str, *, watched: bool) -> None:
-        super().__init__(choose(whole_week(seed), seed=seed), traced=False, watched=watched)
+        self.edition: Edition = edition_of(seed)
+        self.boots: dict[int, str] = {}  # who began to replay its log, and when
+        self._is_lossy = False
+        level = whole_week(bare(seed), self.edition.budgets)
+        super().__init__(choose(level, seed=bare(seed)), traced=False, watched=watched)
         self.operator = NightOperator(self.setting, self.services, self.nemesis, self._hear_operator)
         self.orders, self.profiles = self.services[ORDERS], self.services[PROFILES]
         assert isinstance(self.orders.judge.workload, RegisterWorkload)
@@ -105,7 +112,7 @@ class WeekSession(Session):
 
     def open_night(self, *, more: int, fog: bool) -> None:
         """With more attention than the cluster's own."""
-        base, dawn = cluster(), self.now + NIGHT_US
+        base, dawn = cluster(self.edition.budgets), self.now + NIGHT_US
         moves = replace(base.moves, budget=base.moves.budget + more)
         place = replace(base.cluster, fog=fog, lag_us=self.lag_us)
         self.level = replace(base, cluster=place, moves=moves, duration_us=dawn)
@@ -120,6 +127,25 @@ class WeekSession(Session):
             for crowd in service.clients.values():
                 assert isinstance(crowd, Clients), "nobody works under locks"
                 crowd.spread()  # who has left a dead machine would never come back to it
+
+    def set_internet(self, *, lossy: bool) -> None:
+        """It is no fault: customers who are sent to the other region always come that way."""
+        network, loss = self.orders.cluster.network, {"loss_ppm": self.edition.internet_ppm}
+        if self.edition.internet_ppm and lossy != self._is_lossy:
+            us, eu = self.level.cluster.regions
+            ways = [(f"c:{one.name}", name) for one, other in ((us, eu), (eu, us)) for name in other.nodes]
+            (network.disturb if lossy else network.calm)([*ways, *(way[::-1] for way in ways)], loss)
+            self._is_lossy = lossy
+
+    def _hear_nemesis(self, turn: Turn, fault: str) -> None:
+        """A machine that replays its log is paused, but to whoever has restarted it that is part of the restart."""
+        node = fault.removeprefix("pause ")
+        if turn != "ends" or node not in self.boots.values():
+            super()._hear_nemesis(turn, fault)
+            return
+        for service in self.services:
+            service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
+        self.log.say(self.now, "info", say("week.booted", node=node))
 
     def close_night(self) -> None:
         """Fog lifts, and the copies catch up."""
@@ -137,23 +163,29 @@ class Tonight:
     """Composed at dusk, which is now. `owned` are the improvements."""
 
     def __init__(self, session: WeekSession, night: Night, owned: Collection[str]) -> None:
+        owned = effects(owned)
         self._session, self._owned, self._dusk = session, owned, session.now
         self.night, place = night, Aim.at(session.primary, {})
         lags = (lag // (FIBER if "fiber" in owned else 1) for lag in night.lags_us)
         self.lags_us = dict(zip((place.beside, place.far, place.other), lags, strict=True))
-        self.aim = Aim.at(session.primary, self.lags_us)
+        self.aim = Aim.at(session.primary, self.lags_us).picking(night.victims)
         self.boot_us = night.boot_us // (SNAPSHOTS if "snapshots" in owned else 1)
         self.fog = night.fog and "monitor" not in owned
         self.alerts: dict[int, str] = {}  # what sort of page each is, by its instant from dusk
         self.helped: list[tuple[str, int]] = []  # improvements that did something by themselves, and when
+        self.averted: list[str] = []  # troubles that a kit has kept from coming
         self.called: Debt | None = None
-        self._missing: tuple[str, ...] = ()
+        self._facts: dict[int, str] = {}  # what a page reads beside its alert, by the session's time
         self._query: Fault | None = None  # a runaway one, which slows whoever is primary
         self._standing = [debt.fix for debt in debts_of(session.profiles)]
+        self.due = due_of(session, night)
         excused = EXCUSED * sum(fix.startswith(CLOCK) for fix in self._standing)
         self.par = tuple((uptime, truth + excused) for uptime, truth in night.par)
         self.booting = ("", 0)  # the machine that was restarted last, and until when it replays its log
         self._due: dict[str, Fault] = {}  # what a debt has broken, by the move that ends it
+        self._faults: dict[str, list[Fault]] = {}  # of each trouble that is not over
+        self._undone: set[str] = set()  # the fields of the kits that were used
+        session.set_internet(lossy="edge" not in owned)
         session.open_night(more=MORE * (night.is_last + ("colleague" in owned)), fog=self.fog)
         session.orders.cluster.turn("failover", "auto" if "robot" in owned else "manual")
         session.orders.cluster.turn("reads", "primary")
@@ -162,7 +194,10 @@ class Tonight:
         session.lag_us.update(self.lags_us)
         session.more, session.operator.on_done = self._more, self._done
         for at, trouble in night.troubles:
-            self._bring(at, trouble)
+            if trouble is night.troubles[0][1].then:
+                self._at(at - 1, partial(self._follow, at, trouble))
+            else:
+                self._bring(at, trouble)
         session.operator.opens_at = self._dusk + self.paged
         if night.calls:
             self._at(night.calls_at, self._call_in)
@@ -182,8 +217,21 @@ class Tonight:
     def plays(self) -> list[Moves]:
         """The runbook's, by somebody who knows the causes: each at its page, the safe one first."""
         pages = [at + self._notice_us for at, _ in self.night.troubles]
-        each = product(*(trouble.plays(self.aim) for _, trouble in self.night.troubles))
-        return [tuple((at, move) for at, moves in zip(pages, way, strict=True) for move in moves) for way in each]
+        each = product(*(self.book(trouble, self.aim) for _, trouble in self.night.troubles))
+        at, first = self.night.troubles[0]
+        undo = ((at + first.lasts_s * SECOND_US + ROUND_US, self.aim.fill(first.undo)),) if first.undo else ()
+        return [(*((at, move) for at, moves in zip(pages, way, strict=True) for move in moves), *undo) for way in each]
+
+    def book(self, trouble: Trouble, aim: Aim) -> list[list[str]]:
+        """Its plays without what is needless tonight: a loan where attention is enough, a restart beside a watchdog."""
+        sloppy = "sloppy" in self._owned
+        enough = self.night.is_last or sloppy or "colleague" in self._owned
+        needless = (
+            *(BORROW,) * enough,
+            *(SLOPPY,) * sloppy,
+            *(f"restart {aim.primary}",) * (ENDS.get(trouble.id) in self._owned),
+        )
+        return [[move for move in play if move not in needless] for play in trouble.plays(aim)]
 
     @property
     def debts(self) -> tuple[Debt, ...]:
@@ -201,32 +249,71 @@ class Tonight:
     def neglect_clocks(self) -> None:
         """Two go wrong, one in each region, and are a debt."""
         for name in (self.aim.beside, self.aim.far):
-            self._add({CLOCK: name, "jump": JUMP}, self.now + 1)
+            self._add({CLOCK: name, "jump": self._session.edition.jump}, self.now + 1)
             self._standing.append(f"{CLOCK} {name}")
+
+    def use(self, kit: str) -> None:
+        self._session.log.say(self._session.now, "you", say(f"week.uses.{kit}"))
+        self._at(self.now + KIT_US, partial(self._undo, kit))
+
+    def _undo(self, kit: str) -> None:
+        """End those troubles that it is for and that have begun, and what would follow of them."""
+        session = self._session
+        begun = [one for at, one in self.night.troubles if at < self.now and one.field == KITS[kit]]
+        ended = begun if begun and begun[0].id in session.edition.improvements[kit] else []
+        for trouble in ended:
+            self._undone.add(trouble.field)
+            for fault in self._faults.pop(trouble.id, ()):
+                session.nemesis.lift(fault)
+            if QUERY in trouble.faults and self._query:
+                session.nemesis.lift(self._query)
+                self._query = None
+            if trouble.sets == "sync":
+                session.do(SEMI_SYNC)
+        if ended:
+            self.tell(kit)
+        self._page(self.now + ROUND_US, "over", say("week.page.undone" if ended else "week.page.in-vain"))
 
     # ── faults and pages
 
+    def _follow(self, at: int, trouble: Trouble) -> None:
+        if trouble.field in self._undone:
+            self.averted.append(trouble.id)
+        else:
+            self._bring(at, trouble)
+
     def _bring(self, at: int, trouble: Trouble) -> None:
-        ender = ENDS.get(trouble.id, "")
+        ender, ended_us = ENDS.get(trouble.id, ""), self._session.edition.ended_us
         for keys in trouble.faults:
             if "loss" not in keys or "edge" not in self._owned:
                 aimed = {key: self.aim.fill(text) for key, text in keys.items()}
-                fault = self._add(aimed, at, ENDED_US * (ender in self._owned))
-                if "slow" in keys:
+                fault = self._add(aimed, at, ended_us if ender in self._owned else trouble.lasts_s * SECOND_US)
+                self._faults.setdefault(trouble.id, []).append(fault)
+                if keys is QUERY:
                     self._query = fault
         if trouble.page == "silent":
             self._at(at + self._notice_us - 1, self._count_missing)
+        if trouble.page in ("some", "writes"):
+            self._at(at + self._notice_us - 1, self._find_stuck)
         if ender in self._owned:
-            self._at(at + ENDED_US, partial(self.tell, ender))
-            self._page(at + ENDED_US + ROUND_US, "over", say("week.page.over"))
+            self._at(at + ended_us, partial(self.tell, ender))
+            self._page(at + ended_us + ROUND_US, "over", say("week.page.over"))
+        elif trouble.lasts_s:
+            self._page(at + trouble.lasts_s * SECOND_US + ROUND_US, "over", say("week.page.power"))
         if trouble.sets:  # copies need time to fall behind
             turn = partial(self._session.orders.cluster.turn, "replication", trouble.sets)
             self._at(1 if trouble.sets == "async" else at, turn)
-        self._page(at + self._notice_us, trouble.page, say(f"week.page.{trouble.page}"))
+        self._page(at + self._notice_us, trouble.page, self._page_of(trouble))
+
+    def _page_of(self, trouble: Trouble) -> str:
+        if trouble.page != "slow":
+            return say(f"week.page.{trouble.page}")
+        is_here = self.aim.fill(trouble.faults[0]["slow"]) == self.aim.beside
+        return say("week.page.slow-in", region=self.aim.here if is_here else self.aim.there)
 
     @property
     def _notice_us(self) -> int:
-        return PAGER_US if "pager" in self._owned else NOTICE_US
+        return self._session.edition.pager_us if "pager" in self._owned else NOTICE_US
 
     def _add(self, keys: dict[str, str], at: int, for_us: int = 0) -> Fault:
         """For so long, or until the morning; a clock stays wrong."""
@@ -244,8 +331,19 @@ class Tonight:
         """What has worked by itself since the page before."""
         before = max((other.at for other in self._session.pages if other.at < page.at), default=0)
         acted = dict.fromkeys(name for name, at in self.helped if before < at <= page.at)
-        missing = self._missing * (self.alerts[page.at - self._dusk] == "silent")
-        return (*(say(f"week.acts.{name}") for name in acted), *missing)
+        facts = (fact for at, fact in self._facts.items() if before < at <= page.at)
+        return (*(say(f"week.acts.{name}") for name in acted), *facts)
+
+    def _find_stuck(self) -> None:
+        """The backups that cannot take what the primary ships. So soon, the map may show no lag."""
+        orders, primary = self._session.orders.cluster, self._session.primary
+        stuck = [
+            name
+            for name, machine in orders.machines.items()
+            if name != primary and (machine.disk.full or orders.network.links[primary, name].down)
+        ]
+        if stuck:
+            self._facts[self._session.now] = say("week.page.stuck", backups=listed(stuck))
 
     def _count_missing(self) -> None:
         """The confirmed orders that promoting each backup would lose: with the primary down the map cannot tell."""
@@ -256,7 +354,7 @@ class Tonight:
                 count = sum(op.f == WRITE and machine.node.copy_of(op.key) != op.value for op in confirmed)
                 lacks.append(say("week.page.lacks", node=name, count=count))
         if lacks and self._session.primary == self.aim.primary:
-            self._missing = (say("week.page.missing", backups=listed(lacks, "")),)
+            self._facts[self._session.now] = say("week.page.missing", backups=listed(lacks, ""))
 
     def _at(self, at: int, do: Callable[[], object]) -> None:
         timeline = self._session.timeline
@@ -286,14 +384,23 @@ class Tonight:
                 session.nemesis.lift(active.fault)
 
     def _done(self, move: Move) -> None:
-        if move.verb == "restart" and self.now < NIGHT_US:
+        if move.verb == "restart" and (dark_us := self._dark_us(move.args[0])):
+            self._add({"crash": move.args[0]}, self.now + 1, dark_us)
+            self._page(self.now + ROUND_US, "dark", say("week.page.dark", node=move.args[0], region=self.aim.here))
+        elif move.verb == "restart" and self.now < NIGHT_US:
             self.booting = move.args[0], self.now + self.boot_us
+            self._session.boots[self._session.now + 1] = move.args[0]
             self._add({"pause": move.args[0]}, self.now + 1, min(self.boot_us, NIGHT_US + MORNING_US - self.now))
         if self._query and move.text == f"restart {self._query.target}":
             self._session.nemesis.lift(self._query)
             self._query = None
         if fault := self._due.pop(move.text, None):
             self._session.nemesis.lift(fault)
+
+    def _dark_us(self, node: str) -> int:
+        """For how much longer a machine has no power."""
+        (at, trouble), here = self.night.troubles[0], (self.aim.primary, self.aim.beside) * (not self._undone)
+        return max(0, at + trouble.lasts_s * SECOND_US - self.now - 1) if trouble.dark and node in here else 0
 
     def _check_health(self) -> None:
         """Drain a machine whose disk is full or that is cut off from all others, where the one beside it is fine."""
@@ -302,6 +409,7 @@ class Tonight:
             name
             for name, machine in orders.machines.items()
             if machine.disk.full
+            or (machine.slowness > 1 and "outliers" in self._owned and name != self._session.primary)
             or all(orders.network.links[name, peer].down for peer in orders.machines if peer != name)
         ]
         for name in sick:
@@ -315,20 +423,39 @@ class Tonight:
     def _call_in(self) -> None:
         """The first overdue repair of a machine that is due tonight; the primary and dead machines are spared. A wrong
         clock needs no calling: it does its harm all night."""
-        session, debts = self._session, [debt for debt in self.debts if debt.kind != CLOCK]
-        for debt in (debt for node in self.night.calls for debt in debts if debt.node == node):
-            kept = keepers(session.profiles, debt.node)
-            whom = max(kept, key=lambda name: kept[name]) if debt.kind == HINTS else debt.node
+        session, debts = self._session, self.debts
+        for debt in (debt for fix in self.due for debt in debts if debt.fix == fix):
+            whom = _victim(session, debt)
             if whom == session.primary or not all(session.orders.cluster.machines[it].up for it in (whom, debt.node)):
                 continue
             fault = self._add(
                 {"disk-full": whom} if debt.kind == HINTS else {"slow": whom, "factor": CRAWL}, self.now + 1
             )
             self.called, self._due[debt.fix] = debt, fault
+            self.par = tuple((uptime + session.edition.overdue, truth) for uptime, truth in self.par)
             self._page(self.now + self._notice_us, "debt", say(f"week.called.{debt.kind}", node=debt.node, whom=whom))
             return
 
 
+def due_of(session: WeekSession, night: Night) -> list[str]:
+    """The repairs that a night may call in, in that order."""
+    if not session.edition.one_due:
+        return [f"repair {node}" for node in night.calls]
+    debts = [debt for debt in debts_of(session.profiles) if debt.kind != CLOCK]
+    felt = {debt.node: debt.fix for debt in debts if _victim(session, debt) != session.primary}
+    return [felt[node] for node in night.calls if node in felt][:1]
+
+
+def _victim(session: WeekSession, debt: Debt) -> str:
+    """The replica that is behind, or the node that keeps most hints; where one debt is due, rather a backup."""
+    kept = keepers(session.profiles, debt.node)
+    backups = {name: count for name, count in kept.items() if count and name != session.primary}
+    among = backups if backups and session.edition.one_due else kept
+    return max(among, key=lambda name: among[name]) if debt.kind == HINTS else debt.node
+
+
 def cause_of(trouble: str, aim: Aim) -> str:
-    """What it was, in a sentence."""
-    return say(f"week.was.{trouble}", **aim._asdict())
+    """What it was, in a sentence. In the first edition a trouble always picked the same parts."""
+    trouble = {"near-door": "door", "creep": "spread"}.get(trouble, trouble)
+    usual = {"port": "beside far", "deploy": "other", "clocks": "beside other"}
+    return say(f"week.was.{trouble}", **(aim if aim.sick else aim.picking(usual.get(trouble, "")))._asdict())

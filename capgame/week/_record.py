@@ -1,7 +1,8 @@
 """A week as it is kept and shown: in the save, as a code, as lines for a chat; and which week a date has.
 
 Rules:
-1. A week has a name: the date of its Monday (UTC), or its seed. The seeds of dates stand in `dates.txt`, each checked
+1. A week has a name: the date of its Monday (UTC), or its seed. A date has the edition of its time, a seed the latest;
+   a name says so where it means another (`KIWI/1`). The seeds of dates stand in a file for each edition, each checked
    (`_measure.py`); a line there never changes. Beyond the last one a date draws its own.
 2. Of the week of the date, a night opens on its day. The first go at a week is the one that counts and is kept; any
    later one is practice, and reaches no further than the first has come.
@@ -29,13 +30,13 @@ from capgame.records import calendar
 from capgame.records.code import WEEK, codes_in, framed, is_code, unframed
 from capgame.records.progress import Progress
 from capgame.values.units import canonical, seed_of_name
+from capgame.week._editions import EDITIONS, bare
 from capgame.week._night import Moves
 from capgame.week._troubles import NIGHT_US, NIGHTS
 from capgame.week._week import MOVES_MOST, Booking, Week
 from capgame.words import languages, listed, say, speaking
 
-EDITION = 1  # of how nights are composed, and what mornings and debts do
-FIRST = date(2026, 11, 30)
+FIRST = EDITIONS[1].since
 KEPT, PRACTISED = "weeks", "weeks-practised"  # in the save
 WON, LOST, BROKEN = "✓", "✗", "†"  # a night
 PENDING = "pending"
@@ -69,6 +70,15 @@ def dated_weeks() -> list[str]:
 
 def week_named(text: str, thing: str = "--seed") -> str:
     """The name of the week of a seed, or of any date in it. Raises BadInput."""
+    text, slash, edition = text.partition("/")
+    if slash:
+        if edition.strip() not in map(str, EDITIONS):
+            editions = listed([str(number) for number in EDITIONS], "or")
+            raise BadInput(
+                Problem(thing, f"{text}/{edition}", say("week.an-edition"), say("week.editions", editions=editions))
+            )
+        name = named(week_named(text, thing), int(edition))
+        return name if _is_name(name) else bare(name)
     if "-" not in text and thing != "--date":
         canonical(text, thing)
         return text.strip().upper()
@@ -83,20 +93,34 @@ def is_dated(name: str) -> bool:
     return "-" in name
 
 
+def edition_in(name: str) -> int:
+    if name != bare(name):
+        return int(name.partition("/")[2])
+    began = (one.number for one in EDITIONS.values() if not is_dated(name) or str(one.since) <= name)
+    return max(began, default=1)
+
+
+def named(name: str, edition: int) -> str:
+    """The name of a seed or a date in an edition."""
+    return bare(name) if edition_in(bare(name)) == edition else f"{bare(name)}/{edition}"
+
+
 def seed_of(name: str) -> str:
+    """With its edition, unless that is the latest."""
     if not is_dated(name):
         return name
-    place = (date.fromisoformat(name) - FIRST).days // 7
-    return _checked()[place] if place < len(_checked()) else seed_of_name(name)
+    edition = edition_in(name)
+    place, seeds = (date.fromisoformat(bare(name)) - EDITIONS[edition].since).days // 7, _checked(edition)
+    return named(seeds[place] if place < len(seeds) else seed_of_name(bare(name)), edition)
 
 
 @cache
-def _checked() -> list[str]:
-    return (Path(__file__).parent / "dates.txt").read_text(encoding="ascii").split()
+def _checked(edition: int) -> list[str]:
+    return (Path(__file__).parent / f"dates-{edition}.txt").read_text(encoding="ascii").split()
 
 
 def title_of(name: str) -> str:
-    return say("week.title.dated", name=name) if is_dated(name) else say("week.title.seed", name=name)
+    return say("week.title.dated" if is_dated(name) else "week.title.seed", name=name)
 
 
 def day_name(day: int) -> str:
@@ -131,7 +155,7 @@ class WeekRecord:
 
     def of(self, week: Week) -> WeekRecord:
         """As far as that week has come."""
-        late = self.late or (is_dated(self.name) and self.name != this_week())
+        late = self.late or (is_dated(self.name) and bare(self.name) != this_week())
         nights = tuple(Played(night.pick, night.moves) for night in week.booked)
         if week.by_night:
             return replace(
@@ -185,23 +209,29 @@ def open_nights(record: WeekRecord, progress: Progress | None = None) -> int:
     first = kept(progress, record.name) if progress and record.practice else None
     if first is not None and first.outcome == PENDING:
         return len(first.nights)
-    return calendar.today().weekday() + 1 if record.name == this_week() else NIGHTS
+    return calendar.today().weekday() + 1 if bare(record.name) == this_week() else NIGHTS
 
 
 def _text(record: WeekRecord) -> str:
-    fields = [EDITION, *(getattr(record, name) for name in WeekRecord.__slots__)]
+    fields = [edition_in(record.name), bare(record.name), *(getattr(record, name) for name in WeekRecord.__slots__[1:])]
     return json.dumps(fields, separators=(",", ":"), ensure_ascii=False)
 
 
 def _read(text: object) -> WeekRecord | None:
-    """None for whatever is no record of this edition."""
+    """None for whatever is no record of an edition that is known here."""
     with suppress(ValueError, TypeError, RecursionError, BadInput):
         match json.loads(text) if isinstance(text, str) else None:
             case [
-                edition, str(name), list(nights), tonight, int(until), int() | None as coffee, bool(practice),
+                int(edition), str(word), list(nights), tonight, int(until), int() | None as coffee, bool(practice),
                 bool(late), "won" | "lost" | "pending" as outcome, int(score), str(marks), str(digest),
-            ] if edition == EDITION and len(nights) <= NIGHTS and coffee in (None, *range(NIGHTS)):  # fmt: skip
-                if _is_name(name) and 0 <= until <= NIGHT_US and re.fullmatch(f"[{WON}{LOST}{BROKEN}]{{,7}}", marks):
+            ] if edition in EDITIONS and len(nights) <= NIGHTS and coffee in (None, *range(NIGHTS)):  # fmt: skip
+                name = named(word, edition)
+                if (
+                    word == bare(word)
+                    and _is_name(name)
+                    and 0 <= until <= NIGHT_US
+                    and re.fullmatch(f"[{WON}{LOST}{BROKEN}]{{,7}}", marks)
+                ):
                     left = None if tonight is None else _night(tonight)
                     played = tuple(map(_night, nights))
                     return WeekRecord(name, played, left, until, coffee, practice, late, outcome, score, marks, digest)
@@ -210,8 +240,9 @@ def _read(text: object) -> WeekRecord | None:
 
 def _is_name(name: str) -> bool:
     if is_dated(name):
-        return str(monday_of(day := date.fromisoformat(name))) == name and day >= FIRST
-    return week_named(name) == name
+        day = date.fromisoformat(bare(name))
+        return str(monday_of(day)) == bare(name) and day >= EDITIONS[edition_in(name)].since
+    return week_named(bare(name)) == bare(name)
 
 
 def _night(found: Any) -> Played:
@@ -226,7 +257,14 @@ def _night(found: Any) -> Played:
 
 def keep(progress: Progress, record: WeekRecord) -> None:
     """One text a week: two saves that are joined must not make one week of two. Each edition has its own."""
-    progress.choose(**{PRACTISED if record.practice else KEPT: {f"{record.name}/{EDITION}": _text(record)}})
+    key = f"{bare(record.name)}/{edition_in(record.name)}"
+    progress.choose(**{PRACTISED if record.practice else KEPT: {key: _text(record)}})
+
+
+def meant(progress: Progress, name: str) -> WeekRecord | None:
+    """The first try at a week; where there is none, one at its seed or date in another edition that is under way."""
+    others = (kept(progress, named(name, edition)) for edition in EDITIONS)
+    return kept(progress, name) or next((one for one in others if one and one.outcome == PENDING), None)
 
 
 def kept(progress: Progress, name: str, *, practice: bool = False) -> WeekRecord | None:
@@ -239,7 +277,7 @@ def all_kept(progress: Progress, *, practice: bool = False) -> list[WeekRecord]:
 
 
 def passed_over(progress: Progress) -> str:
-    """What to say of saved weeks that this edition cannot read; nothing, if there are none."""
+    """What to say of saved weeks that this version cannot read; nothing, if there are none."""
     table = progress.chosen(KEPT)
     names = [key.partition("/")[0] for key, text in table.items() if not _read(text)] if isinstance(table, dict) else []
     return say("week.other-edition", count=len(names), names=shorten(listed(names), 60)) if names else ""
@@ -247,7 +285,7 @@ def passed_over(progress: Progress) -> str:
 
 def seed_name(name: str) -> str:
     """The same for all spellings of one week's name."""
-    return name if is_dated(name) else canonical(name)
+    return name if is_dated(name) else named(canonical(bare(name)), edition_in(name))
 
 
 # ── codes
@@ -273,11 +311,11 @@ def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, Wee
     with suppress(zlib.error, UnicodeDecodeError):
         text = zlib.decompressobj(-15, zdict=_USUAL).decompress(content, _TEXT_MOST).decode()
     claimed = _read(text)
-    if claimed is None and re.match(r"\[\d+,", text) and not text.startswith(f"[{EDITION},"):
+    if claimed is None and re.match(r"\[\d+,", text) and text[1:].partition(",")[0] not in map(str, EDITIONS):
         raise Undecided(say("week.code.edition", name=name))
     if claimed is None or claimed.tonight is not None or (claimed.coffee or 0) > max(0, len(claimed.nights) - 1):
         raise BadInput(Problem(name, "", say("week.code.none"), say("week.code.ours")))
-    if is_dated(claimed.name) and (claimed.name > this_week() or len(claimed.nights) > open_nights(claimed)):
+    if is_dated(claimed.name) and (bare(claimed.name) > this_week() or len(claimed.nights) > open_nights(claimed)):
         raise NotVerified(say("week.code.early", name=name))
     week, found = resume(claimed)
     if found != claimed and rules != RULES:
@@ -306,6 +344,7 @@ def _is_told_truly(before: str, week: Week, record: WeekRecord) -> bool:
 
 def _begins_as(claim: str, line: str) -> bool:
     """Apart from what a chat does that wraps and quotes it. A table may have lost all that is not ASCII."""
+    claim = claim.replace("夜", "晚")  # the word for a night in the lines that the first edition shared
     noise = r"[^%0-9a-z]" if claim.isascii() else rf"[^%\w{WON}{LOST}{BROKEN}█░]"
     return re.sub(noise, "", claim.lower()).startswith(re.sub(noise, "", line.lower()))
 
@@ -313,7 +352,7 @@ def _begins_as(claim: str, line: str) -> bool:
 def came(record: WeekRecord) -> str:
     """`won, 3,912 served`."""
     how = say(f"week.outcome.{record.outcome}", count=len(record.nights))
-    return ", ".join((how, say("week.served", score=f"{record.score:,}"), *record.notes))
+    return say("words.pause").join((how, say("week.served", score=f"{record.score:,}"), *record.notes))
 
 
 def lines(week: Week, record: WeekRecord) -> list[str]:
@@ -323,7 +362,7 @@ def lines(week: Week, record: WeekRecord) -> list[str]:
         + f" {say('week.coffee')}" * (night.day == record.coffee)
         for night in week.booked
     ]
-    return [f"#capgame {title_of(record.name)}: {came(record)}", *nights]
+    return [f"#capgame {title_of(bare(record.name))}: {came(record)}", *nights]
 
 
 def _bar(night: Booking) -> str:

@@ -14,6 +14,7 @@ from capgame.telling.shared_code import PASTED, CodeView, verdict
 from capgame.telling.shift_view import SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock
 from capgame.week._desk import aside
+from capgame.week._editions import bare, effects
 from capgame.week._night import Moves, cause_of
 from capgame.week._record import (
     WeekRecord,
@@ -27,17 +28,16 @@ from capgame.week._record import (
     seed_of,
     verified,
 )
-from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, dusk_of
+from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, Aim, dusk_of
 from capgame.week._week import Booking, Cost, Week
-from capgame.words import joined, listed, say
+from capgame.words import joined, listed, phrase, say
 
 FORMAT = "capgame-week-1"
 FELT = 10  # requests: a morning that has saved fewer has saved no night
-SEEN = ("robot", "cable", "watchdog", "checks", "replay")  # they help only on nights on which they act
 
 
 def causes(night: Booking) -> str:
-    return " ".join(cause_of(trouble, night.aim) for trouble in night.troubles)
+    return joined(*(cause_of(trouble, night.aim) for trouble in night.troubles if trouble not in night.averted))
 
 
 @garbage.ignored()
@@ -53,7 +53,7 @@ def ways(seed: str, booked: tuple[Booking, ...]) -> list[tuple[str, Cost]]:
     def way(moves: Moves, copy: Week) -> tuple[str, Cost]:
         copy.play(moves)
         night = copy.end()
-        return ", ".join(move for _, move in night.moves), night.cost  # those that were taken: Sunday lends nothing
+        return ", ".join(move for _, move in night.moves), night.cost  # those that were taken
 
     return [aside(week, partial(way, moves)) for moves in week.tonight.plays]
 
@@ -64,7 +64,7 @@ def moves_told(moves: Moves) -> str:
 
 def cost_told(cost: Cost) -> str:
     told = say("week.cost", uptime=cost.uptime, truth=cost.truth)
-    return f"{told}, {say('week.lost', count=cost.split)}" if cost.split else told
+    return phrase("{}, {}", told, say("week.lost", count=cost.split)) if cost.split else told
 
 
 def called_told(night: Booking) -> str:
@@ -73,6 +73,10 @@ def called_told(night: Booking) -> str:
 
 def name_of(pick: str) -> str:
     return say(f"week.name.{pick}") if pick else say("week.unused")
+
+
+def helps(week: Week, name: str) -> str:
+    return say(f"week.helps.{name}", seconds=week.edition.ended_us // SECOND_US)
 
 
 # ── which morning saved which night
@@ -88,44 +92,65 @@ class Saving(NamedTuple):
     without: Cost = Cost(0, 0, 0)
     saves: bool = False  # that night is won with it, and would be lost without
     others: tuple[int, ...] = ()  # nights on which it was felt as well
+    spared: Cost = Cost(0, 0, 0)  # on all nights together
+    acted: tuple[int, ...] = ()  # nights on which it did something by itself
+    enabled: int = 0  # moves that would have been refused without it
+
+    @property
+    def is_felt(self) -> bool:
+        return self.night is not None or self.spared.damage >= FELT
 
     @property
     def told(self) -> str:
         morning, name = day_name(self.morning), name_of(self.pick)
         if self.pick == "monitor":  # what one knows does not show where the moves are the same
             return say("week.saved.fog", morning=morning, name=name)
-        if self.night is None:
-            return say("week.saved.none", morning=morning, name=name)
-        without, night = cost_told(self.without), day_name(self.night)
-        if self.saves:
-            told = say("week.saved.night", morning=morning, name=name, night=night, without=without)
-        else:
-            told = say("week.saved.helped", morning=morning, name=name, night=night, without=without)
-        others = listed([day_name(day) for day in self.others]) if self.others else ""
-        return joined(told, say("week.saved.also", nights=others)) if others else told
+        spared = cost_told(Cost(max(0, self.spared.uptime), max(0, self.spared.truth)))
+        if self.night is not None:
+            how = "week.saved.night" if self.saves else "week.saved.helped"
+            told = say(how, morning=morning, name=name, night=day_name(self.night), without=cost_told(self.without))
+            return joined(told, say("week.saved.also", nights=_days(self.others)) if self.others else "")
+        if self.is_felt:
+            return say("week.saved.little", morning=morning, name=name, spared=spared)
+        if self.acted:
+            return say("week.saved.acted", morning=morning, name=name, nights=_days(self.acted))
+        if self.enabled:
+            return say("week.saved.moves", morning=morning, name=name, count=self.enabled)
+        return say("week.saved.none", morning=morning, name=name)
+
+
+def _days(days: tuple[int, ...]) -> str:
+    return listed([day_name(day) for day in days])
 
 
 @garbage.ignored()
 def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
     """It is found by playing the week again without that morning, with the same moves as long after each page."""
-    pick = morning.pick
-    helped = [night for night in booked[morning.day :] if pick in night.helped or pick not in SEEN]
-    week, found = Week(seed, without=morning.day), []
-    for night in booked[: helped[-1].day + 1] if helped else ():
+    pick, week, found, enabled = morning.pick, Week(seed, without=morning.day), [], 0
+    for night in booked:
         week.begin(night.pick)
-        if week.tonight.aim != night.aim:
-            break  # another machine is primary: the same moves mean something else
         later = week.tonight.paged - night.paged
-        week.play(tuple((at + later, move) for at, move in night.moves))
+        week.play(tuple((at + later, _aimed(move, night.aim, week.tonight.aim)) for at, move in night.moves))
         other = week.end()
-        if night in helped:
-            saves = night.won and not other.won
-            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost, saves))
+        if night.day >= morning.day:
+            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost, night.won and not other.won))
+            enabled += len(night.moves) - len(other.moves)
         if week.over:
             break
     felt = [one for one in found if _saved(one) >= FELT]
     best = max(felt, key=lambda one: (one.saves, _saved(one)), default=Saving(morning.day, pick))
-    return best._replace(others=tuple(one.night for one in felt if one is not best and one.night is not None))
+    return best._replace(
+        others=tuple(one.night for one in felt if one is not best and one.night is not None),
+        spared=Cost(*(sum(one.without[part] - one.cost[part] for one in found) for part in (0, 1))),
+        acted=tuple(night.day for night in booked if effects([pick]).intersection(night.helped)),
+        enabled=max(0, enabled),
+    )
+
+
+def _aimed(move: str, was: Aim, now: Aim) -> str:
+    """Where another machine has come to be primary, the same move names those that have the same parts."""
+    names = dict(zip(was[:6], now[:6], strict=True))
+    return " ".join(names.get(word, word) for word in move.split())
 
 
 def _saved(found: Saving) -> int:
@@ -166,8 +191,9 @@ def as_json(week: Week, record: WeekRecord) -> dict[str, Any]:
     tally = week.session.tally
     return {
         "format": FORMAT,
-        "week": record.name,
-        "seed": None if is_dated(record.name) else week.seed,
+        "week": bare(record.name),
+        "edition": week.edition.number,
+        "seed": None if is_dated(record.name) else bare(week.seed),
         "outcome": outcome_of(week),
         "score": week.score,
         "uptime": {"spent": int(tally.uptime.spent), "budget": int(tally.uptime.size)},
@@ -229,11 +255,18 @@ def from_dusk(seen: ShiftView, day: int, *, whole: bool = True) -> ShiftView:
     )
 
 
+def with_boots(seen: ShiftView, week: Week) -> ShiftView:
+    """The pause in which a machine replays its log is shown as its restart."""
+    boots = week.session.boots
+    faults = (one._replace(label=f"restart {boots[one.begins]}") if one.begins in boots else one for one in seen.faults)
+    return replace(seen, faults=tuple(faults))
+
+
 def course_of(week: Week) -> ShiftView:
     """Last night without fog, with the seconds of both products together."""
     views = []
     for product in (PROFILES, ORDERS):
         week.session.shown = product
-        views.append(from_dusk(view(week.session), week.day - 1))
+        views.append(from_dusk(with_boots(view(week.session), week), week.day - 1))
     pairs = zip(*(seen.seconds for seen in views), strict=True)
     return replace(views[-1], seconds=tuple(SecondView(*map(sum, zip(*pair, strict=True))) for pair in pairs))

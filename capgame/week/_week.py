@@ -27,8 +27,8 @@ from capgame.sim.stepped import step
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import WRITE
 from capgame.week._debts import CLOCK, Debt, debts_of, deliver
-from capgame.week._mornings import IMPROVEMENTS, PAY, offers
-from capgame.week._night import Moves, Tonight, WeekSession
+from capgame.week._editions import KITS, PAY, edition_of, effects, nights_of, offers
+from capgame.week._night import BORROW, KIT_US, Moves, Tonight, WeekSession, due_of
 from capgame.week._troubles import (
     DAY_US,
     MORNING_US,
@@ -41,12 +41,12 @@ from capgame.week._troubles import (
     Par,
     dusk_of,
     machines,
-    nights_of,
 )
 from capgame.words import say
 
 WRONG = 3  # unserved requests that a wrong answer counts for where two costs are compared
-BORROW, LOAN = "borrow", 2  # what is written for it among the moves; the attention that it brings
+LOAN = 2  # attention
+USE, KIT = "use ", 2  # what is written before the name of a kit; the attention that it takes
 DELIVERED_US = 300_000  # until hints are home
 MOVES_MOST = 60  # a night; some cost nothing
 
@@ -63,8 +63,13 @@ class Cost(NamedTuple):
     def damage(self) -> int:
         return self.uptime + WRONG * self.truth
 
-    def within(self, pars: Sequence[Par]) -> bool:
-        return any(self.uptime <= uptime and self.truth <= truth for uptime, truth in pars) and not self.split
+    def within(self, pars: Sequence[Par], *, trades: bool = False) -> bool:
+        """Where one `trades`, so is what lies between two pars, and uptime that is spared pays for wrong answers."""
+        (most, few), (least, many) = pars[0], pars[-1]
+        allowed = [truth + trades * (uptime - self.uptime) / WRONG for uptime, truth in pars if self.uptime <= uptime]
+        if trades and least < self.uptime <= most:
+            allowed.append(few + (many - few) * (most - self.uptime) / (most - least))
+        return any(self.truth <= truth for truth in allowed) and not self.split
 
 
 class Booking(NamedTuple):
@@ -86,10 +91,15 @@ class Booking(NamedTuple):
     debts: tuple[Debt, ...]  # that it leaves
     lost: int  # orders that were confirmed, and are gone
     loss: str  # what the checker says of the first that a split brain has cost
+    trades: bool
+    averted: tuple[str, ...]  # of its troubles, those that never came
 
     @property
     def won(self) -> bool:
-        return self.cost.within(self.par)
+        return self.is_par(self.cost)
+
+    def is_par(self, cost: Cost) -> bool:
+        return cost.within(self.par, trades=self.trades)
 
     @property
     def score(self) -> int:
@@ -103,13 +113,13 @@ class Week:
     tonight: Tonight  # or last night
 
     def __init__(self, seed: str, *, watched: bool = False, owned: Sequence[str] = (), without: int = 0) -> None:
-        self.seed = seed
+        self.seed, self.edition = seed, edition_of(seed)
         self.session = WeekSession(seed, watched=watched)
         self.owned, self._given, self._without = list(owned), tuple(owned), without
         self.booked: list[Booking] = []
         self.by_night = False
         self.pick = ""  # of this morning
-        self.loan: tuple[int, int] | None = None  # tonight's: after how many moves it was taken, and when
+        self._own: list[tuple[int, int, str]] = []  # tonight's loan and kits: after how many moves, when, and what
 
     # ── how it stands
 
@@ -150,9 +160,33 @@ class Week:
     def debts(self) -> tuple[Debt, ...]:
         return self.tonight.debts if self.by_night else self.booked[-1].debts if self.booked else ()
 
+    def has(self, effect: str) -> bool:
+        return effect in effects(self.owned)
+
+    @property
+    def spent(self) -> tuple[str, ...]:
+        """The kits that have been used."""
+        made = [text for night in self.booked for _, text in night.moves] + [text for *_, text in self._own]
+        return tuple(name for name in KITS if USE + name in made)
+
+    @property
+    def kits(self) -> tuple[str, ...]:
+        return tuple(name for name in self.owned if name in KITS and name not in self.spent)
+
+    @property
+    def kit(self) -> str:
+        """The one for tonight, if there is one; of two, that for the trouble that was paged last."""
+        begun = [trouble.field for at, trouble in self.night.troubles if at < self.tonight.now] or self.night.fields[:1]
+        return next((name for field in reversed(begun) for name in self.kits if KITS[name] == field), "")
+
+    @property
+    def calendar(self) -> list[tuple[str, ...]]:
+        """For each night, the fields in which its troubles lie. The first edition has none."""
+        return [night.fields for night in nights_of(self.seed)]
+
     def is_due(self, debt: Debt) -> bool:
         """Whether it may be called in on the night that is on, or comes next."""
-        return not self.over and debt.kind != CLOCK and debt.node in self.night.calls
+        return not self.over and debt.fix in (self.tonight.due if self.by_night else due_of(self.session, self.night))
 
     @property
     def choices_ahead(self) -> int:
@@ -164,8 +198,8 @@ class Week:
         """Tonight's."""
         dusk = dusk_of(self.day)
         made = [(record.at - dusk, record.move.text) for record in self.session.operator.records if record.accepted]
-        if self.loan is not None:
-            made.insert(self.loan[0], (self.loan[1], BORROW))
+        for place, at, text in self._own:
+            made.insert(place, (at, text))
         return tuple(made)
 
     def cost(self) -> Cost:
@@ -184,12 +218,12 @@ class Week:
         assert not self.by_night, "a night begins after a day"
         if pick and pick not in self.offers and not self._without:
             raise BadInput(Problem("morning", pick, "on offer", f"there is {', '.join(self.offers) or 'nothing'}"))
-        if pick in IMPROVEMENTS and self.day != self._without:
+        if pick in self.edition.improvements and self.day != self._without:
             self.owned.append(pick)
-        if pick == PAY and self.day != self._without:
+        if pick in (PAY, "upkeep") and self.day != self._without:
             self._pay(self.debts)
         self._run_to(dusk_of(self.day))
-        self.by_night, self.pick, self.loan = True, pick, None
+        self.by_night, self.pick, self._own = True, pick, []
         self.tonight = Tonight(self.session, self.night, self.owned)
 
     def advance(self, until: int) -> None:
@@ -197,9 +231,11 @@ class Week:
         step(self.session.advance(max(self.session.now, dusk_of(self.day) + until)))
 
     def submit(self, text: str) -> Answer:
-        """A move as it is written, or `borrow`."""
+        """A move as it is written, `borrow`, or `use` and a kit."""
         if len(self.moves) >= MOVES_MOST:
             return Answer(False, say("week.refused.many"))
+        if text.startswith(USE):
+            return self._use(text.removeprefix(USE).strip())
         return self._borrow() if text.strip() == BORROW else self.session.submit(text)
 
     def play(self, moves: Moves, until: int = 0) -> None:
@@ -226,16 +262,35 @@ class Week:
         """Why nothing can be borrowed now; nothing, if it can."""
         if self.day == SUNDAY or self.tonight.now >= NIGHT_US:
             return say("week.refused.sunday")
-        return say("week.refused.borrowed") if self.loan else self.session.operator.too_soon(self.session.now)
+        borrowed = any(text == BORROW for *_, text in self._own)
+        return say("week.refused.borrowed") if borrowed else self.session.operator.too_soon(self.session.now)
 
     def _borrow(self) -> Answer:
         """Attention now, for two clocks that go wrong: their alerts are silenced."""
         if why := self.no_loan:
             return Answer(False, why)
-        self.loan, operator = (len(self.moves), self.tonight.now), self.session.operator
+        self._own.append((len(self.moves), self.tonight.now, BORROW))
+        operator = self.session.operator
         purse = operator.attention.at(self.session.now)
         operator.attention = replace(purse, most=purse.most + LOAN, have=purse.have + LOAN)
         self.tonight.neglect_clocks()
+        return Answer(True)
+
+    def no_kit(self, kit: str) -> str:
+        """Why it cannot be used now; nothing, if it can."""
+        operator, now = self.session.operator, self.session.now
+        if kit not in self.kits or KITS[kit] not in self.night.fields or self.tonight.now + KIT_US >= NIGHT_US:
+            return say("week.refused.kit")
+        return operator.too_soon(now) or (
+            say("week.refused.dear", cost=KIT) if operator.attention.at(now).have < KIT else ""
+        )
+
+    def _use(self, kit: str) -> Answer:
+        if why := self.no_kit(kit):
+            return Answer(False, why)
+        self._own.append((len(self.moves), self.tonight.now, USE + kit))
+        self.session.operator.attention = self.session.operator.attention.spend(KIT, self.session.now)
+        self.tonight.use(kit)
         return Answer(True)
 
     # ── dawn
@@ -272,6 +327,8 @@ class Week:
             debts=debts_of(session.profiles),
             lost=len(gone),
             loss=split[0].sentence if split else "",
+            trades=self.edition.trades,
+            averted=tuple(tonight.averted),
         )
         self.by_night = False
         self.booked.append(booking)
@@ -286,7 +343,7 @@ class Week:
             session.do(f"promote {max(seen, key=lambda name: (seen[name].epoch, seen[name].newest))}")
         if "replay" in self.owned and session.do("reconcile all replay"):
             self.tonight.tell("replay")
-        repairs = [debt for debt in debts_of(session.profiles) if debt.kind != CLOCK and "handoff" in self.owned]
+        repairs = [debt for debt in debts_of(session.profiles) if debt.kind != CLOCK and self.has("handoff")]
         if repairs:
             self._pay(repairs)
             self.tonight.tell("handoff")

@@ -1,6 +1,7 @@
 """A week on call, headless: what a seed brings, what carries over, what mornings and debts do, and its code."""
 
 import json
+import re
 import shutil
 from dataclasses import replace
 from datetime import date, timedelta
@@ -12,6 +13,7 @@ import pytest
 from capgame import week as weeks
 from capgame.cli.app import run
 from capgame.cli.week import _page
+from capgame.draw.week_page import RUNBOOKS
 from capgame.errors import BadInput, NotVerified
 from capgame.records import calendar
 from capgame.records.progress import Progress
@@ -19,19 +21,28 @@ from capgame.tui.terminal import command_of
 from capgame.values.units import sayable
 from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
-from capgame.week._measure import is_fit
-from capgame.week._mornings import IMPROVEMENTS, offers
+from capgame.week._editions import _GREAT, _LESSER, EDITIONS, nights_of, offers
+from capgame.week._measure import BLIND, is_fit
+from capgame.week._night import cause_of
 from capgame.week._record import _checked
-from capgame.week._troubles import ANSWERS, NEAREST, TROUBLES, Night, nights_of
-from capgame.words import catalogue, speaking
+from capgame.week._troubles import NEAREST, Night
+from capgame.words import catalogue, say, speaking
 
 SECOND = 1_000_000
+LATEST = EDITIONS[weeks.EDITION]
+TROUBLES, IMPROVEMENTS = LATEST.troubles, LATEST.improvements
+RELEASED = Path(__file__).parents[1] / "released"
 
 
 def only(monkeypatch, *troubles, calls=()):
     """A week of these troubles, one a night."""
-    lags = (2 * SECOND, 3 * SECOND, 4 * SECOND)
-    nights = [Night(((6 * SECOND, TROUBLES[name]),), lags, 8 * SECOND, False, calls, 19 * SECOND) for name in troubles]
+
+    def night_of(trouble):
+        lags = (0, 0, 0) if trouble.victims else (2 * SECOND, 3 * SECOND, 4 * SECOND)
+        both = ((6 * SECOND, trouble), *([(15 * SECOND, trouble.then)] if trouble.then else []))
+        return Night(both, lags, 8 * SECOND, False, calls, 19 * SECOND, victims=" ".join(trouble.victims[:1]))
+
+    nights = [night_of(TROUBLES[name]) for name in troubles]
     monkeypatch.setattr(_week, "nights_of", lambda _: (*nights, nights[-1]))
 
 
@@ -56,11 +67,25 @@ def night(week, *moves, pick=""):
 
 def test_every_night_needs_a_new_answer_and_sunday_two():
     for seed in map(sayable, range(200)):
-        needed = [[trouble.answer for _, trouble in one.troubles] for one in nights_of(seed)]
-        assert [len(answers) for answers in needed] == [1] * 6 + [2]
-        assert sorted(answers[0] for answers in needed) == sorted(ANSWERS)
-        assert not [pair for pair in pairwise(nights_of(seed)) if len({one.troubles[0][1].safe for one in pair}) == 1]
-        assert sum(len(one.par) > 1 for one in nights_of(seed)) == 4
+        nights = nights_of(seed)
+        assert len({one.troubles[0][1].answer for one in nights}) == 7
+        assert len({trouble.answer for _, trouble in nights[-1].troubles}) == 2
+        assert not [pair for pair in pairwise(nights) if len({one.troubles[0][1].safe for one in pair}) == 1]
+        assert [len(one.par) for one in (nights[0], nights[-1])] == [2, 2]
+
+
+@pytest.mark.parametrize("habit", ["restart {primary}", "promote", NEAREST])
+def test_no_habit_is_a_play_on_two_weekdays(habit):
+    for seed in map(sayable, range(200)):
+        firsts = [one.troubles[0][1] for one in nights_of(seed)[:-1]]
+        assert sum(habit in f"{one.safe} {one.fast}" for one in firsts) <= 1
+
+
+def test_blind_scripts_name_parts_and_hold_every_play_of_a_weekday():
+    assert not [script for script in BLIND if re.search(r"\bn\d|\b(us|eu)\b", script)]
+    for _, trouble in (one.troubles[0] for seed in map(sayable, range(50)) for one in nights_of(seed)):
+        for play in filter(None, (trouble.safe, trouble.fast)):
+            assert play.replace("{sick}", "{beside}").replace("{also}", "{far}") in BLIND
 
 
 def test_behind_one_page_there_are_causes_with_different_answers():
@@ -68,14 +93,16 @@ def test_behind_one_page_there_are_causes_with_different_answers():
         assert len({trouble.answer for trouble in TROUBLES.values() if trouble.page == page}) > 1
 
 
-def test_every_trouble_and_improvement_has_its_words():
-    wanted = {f"week.was.{name}" for name in TROUBLES}
-    wanted |= {f"week.runbook.{name}" for name in TROUBLES if name != "freeze"}  # it looks like a blackout
-    wanted |= {f"week.{part}.{name}" for name in (*IMPROVEMENTS, "pay") for part in ("name", "helps", "not")}
+@pytest.mark.parametrize("edition", EDITIONS.values(), ids=EDITIONS)
+def test_every_trouble_and_improvement_has_its_words(edition):
+    for name, trouble in edition.troubles.items():
+        assert (bool(cause_of(name, weeks.Aim.at("n1", {}))), trouble.page in RUNBOOKS[edition.number]) == (True, True)
+    wanted = {f"week.runbook.{name}" for names in RUNBOOKS[edition.number].values() for name in names}
+    wanted |= {f"week.{part}.{name}" for name in (*edition.improvements, "pay") for part in ("name", "helps", "not")}
     assert wanted <= set(catalogue("week"))
 
 
-@pytest.mark.parametrize("name", TROUBLES)
+@pytest.mark.parametrize("name", [name for name in (*_GREAT, *_LESSER) if name != "clocks"])
 def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(name, monkeypatch):
     only(monkeypatch, name)
     safe = played(Week("A"))
@@ -84,7 +111,7 @@ def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(
         fast = played(Week("A"), -1)
         assert fast.won
         assert fast.cost.uptime + 30 < safe.cost.uptime
-        assert fast.cost.truth > safe.cost.truth + 5
+        assert fast.cost.truth > safe.cost.truth + 5 or "clock" in [debt.kind for debt in fast.debts]
 
 
 @pytest.mark.parametrize(
@@ -94,6 +121,27 @@ def test_a_wrong_answer_costs_truth_and_loses_the_night(name, move, monkeypatch)
     only(monkeypatch, name)
     booked = night(Week("A"), move)
     assert (booked.won, booked.cost.truth > 0) == (False, True)
+
+
+def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monkeypatch):
+    only(monkeypatch, "crash", "blackout")
+    week = Week("A", watched=True)
+    primary = played(week).aim.primary
+    assert say("week.booted", node=primary) in [line.text for line in week.session.log.lines]
+    assert not [line for line in week.session.log.lines if "pause" in line.text]
+    assert [span.label for span in weeks.course_of(week).faults] == [f"crash {primary}", f"restart {primary}"]
+    week.begin()
+    week.play(((week.tonight.paged, f"restart {primary}"),), 20 * SECOND)
+    assert "dark" in week.tonight.alerts.values()
+    assert not week.session.orders.cluster.machines[primary].up
+    assert not week.end().won
+
+
+def test_what_lies_between_two_pars_makes_par_and_spared_uptime_pays_for_wrong_answers():
+    pars = ((150, 4), (50, 44))
+    costs = [(150, 4), (100, 24), (20, 54), (151, 0), (100, 25), (20, 55)]
+    assert [weeks.Cost(*cost).within(pars, trades=True) for cost in costs] == [True] * 3 + [False] * 3
+    assert [weeks.Cost(*cost).within(pars) for cost in costs[:3]] == [True, False, False]
 
 
 def test_the_page_says_how_many_orders_a_failover_loses(monkeypatch):
@@ -121,7 +169,7 @@ def test_the_console_opens_with_each_nights_page_and_attention_is_full_again(mon
 
 
 def test_one_budget_pays_for_all_nights_and_then_customers_count_half(monkeypatch):
-    only(monkeypatch, "blackout", "blackout")
+    only(monkeypatch, "freeze", "freeze")
     week = Week("A")
     first, second = night(week), night(week)
     assert week.session.tally.uptime.spent == first.cost.uptime + second.cost.uptime
@@ -138,7 +186,7 @@ def test_a_split_brain_ends_the_week_unless_its_orders_are_replayed(monkeypatch)
 
 
 def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
-    only(monkeypatch, "crash", "blackout")
+    only(monkeypatch, "crash", "freeze")
     week = Week("A")
     assert [(one.lost > 0, one.cost.split) for one in (played(week, -1), played(week, -1))] == [(True, 0)] * 2
 
@@ -150,13 +198,32 @@ def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
     ("name", "trouble", "way"),
     [
         ("robot", "dead-disk", 0), ("snapshots", "crash", 0), ("fiber", "crash", -1), ("replay", "blackout", -1),
-        ("cable", "cable", -1), ("edge", "door", 0), ("watchdog", "query", -1), ("checks", "port", 0),
-        ("pager", "blackout", 0), ("time", "blackout", -1),
+        ("cable", "cable", -1), ("edge", "door", 0), ("watchdog", "query", 0), ("balancer", "rollout", 0),
+        ("tracing", "freeze", 0), ("upkeep", "freeze", -1), ("colleague", "freeze", -1),
     ],
 )  # fmt: skip
 def test_an_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch):
     only(monkeypatch, trouble)
     assert played(Week("A", owned=[name]), way).cost.damage + 5 < played(Week("A"), way).cost.damage
+
+
+@pytest.mark.parametrize(
+    ("kit", "trouble"), [("circuit", "cable"), ("rollback", "query"), ("rollback", "rollout"), ("hands", "freeze")]
+)
+def test_a_kit_ends_a_trouble_of_its_field_once(kit, trouble, monkeypatch):
+    only(monkeypatch, "door" if kit == "hands" else "crash", trouble, trouble)
+    week = Week("A", owned=[kit])
+    week.begin()
+    week.play(week.tonight.plays[0])
+    assert (week.kit, week.submit(f"use {kit}").accepted) == ("", False)
+    week.end()
+    by_the_book = played(week.copy())
+    used = night(week, f"use {kit}")
+    assert (used.helped, used.cost.damage < by_the_book.cost.damage) == ((kit,), True)
+    assert week.copy().booked == week.booked
+    week.begin()
+    week.advance(week.tonight.paged)
+    assert not week.submit(f"use {kit}").accepted
 
 
 def test_nothing_is_offered_whose_troubles_are_past():
@@ -177,8 +244,9 @@ def test_repairs_that_are_left_come_due_and_those_that_are_paid_do_not(monkeypat
     left = played(week)
     assert (len(left.debts) > 1, left.called) == (True, None)
     by_day, by_night = week.copy(), week.copy()
+    (named,) = filter(week.is_due, week.debts)
     due, paid = played(week), played(by_day, pick="pay")
-    assert (due.called.node in [debt.node for debt in left.debts], paid.called, paid.debts) == (True, None, ())
+    assert (due.called.fix == named.fix, paid.called, paid.debts) == (True, None, ())
     assert due.cost.uptime > paid.cost.uptime + 10
     assert night(by_night, *(debt.fix for debt in left.debts)).debts == ()
 
@@ -206,6 +274,17 @@ def test_the_story_says_which_morning_saved_which_night_and_dawn_what_each_play_
     assert (cable.night, watchdog.night) == (2, None)
     assert "Tuesday: A second undersea cable. It saved Wednesday" in cable.told
     assert weeks.ways(week.seed, tuple(week.booked))[1][1] == played(fast, -1, "watchdog").cost
+
+
+def test_the_story_follows_a_morning_that_has_made_another_machine_primary(monkeypatch):
+    only(monkeypatch, "door", "dead-disk", "dead-disk")
+    monkeypatch.setattr(_week, "offers", lambda *_: ("robot",))
+    week = Week("A")
+    played(week)
+    night(week, pick="robot")
+    night(week)
+    robot = weeks.saving(week.seed, tuple(week.booked), week.booked[1])
+    assert {robot.night, *robot.others} == {1, 2}
 
 
 # ── the same to the last byte
@@ -251,13 +330,23 @@ def test_a_code_that_claims_more_is_refused():
         weeks.verified(weeks.code_of(replace(record, score=record.score + 1)))
 
 
-def test_a_released_week_still_verifies_and_goes_on(tmp_path):
-    released = Path(__file__).parents[1] / "released"
-    assert run(["replay", str(released / "week-1.txt")]) == 0
-    shutil.copy(released / "week-1.json", tmp_path / "progress.json")
-    record = weeks.kept(Progress(tmp_path), "KIWI")
+@pytest.mark.parametrize(("edition", "name"), [(1, "KIWI/1"), (2, "KIWI")])
+def test_a_released_week_still_verifies_and_goes_on(edition, name, tmp_path):
+    assert run(["replay", str(RELEASED / f"week-{edition}.txt")]) == 0
+    shutil.copy(RELEASED / f"week-{edition}.json", tmp_path / "progress.json")
+    record = weeks.meant(Progress(tmp_path), "KIWI")
     week, found = weeks.resume(record)
-    assert (found, week.day, week.by_night) == (record, 1, True)
+    assert (found, found.name, week.edition.number, week.day, week.by_night) == (record, name, edition, 1, True)
+
+
+def test_released_lines_in_chinese_still_verify():
+    assert run(["replay", str(RELEASED / "week-1.zh.txt")]) == 0
+
+
+@pytest.mark.soak
+def test_released_weeks_of_every_trouble_still_verify_and_are_ranked(capsys):
+    assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 0
+    assert [row["rank"] for row in json.loads(capsys.readouterr().out)["weeks"]] == [1] * 7
 
 
 def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
@@ -272,9 +361,25 @@ def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
 
 def test_the_seeds_of_dates_stay_and_differ():
     seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
-    assert seeds[:4] == ["SATE9", "JENO8", "VIJE7", "NIWO6"]
+    assert seeds[:5] == ["SATE9/1", "JENO8/1", "VIJE7/1", "NIWO6/1", _checked(2)[0]]
     assert len(set(seeds)) == len(seeds)
-    assert len(_checked()) >= 52
+    assert len(_checked(2)) >= 8
+
+
+def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, monkeypatch):
+    monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 29))
+    progress = Progress(tmp_path)
+    progress.choose(weeks={"2026-12-28/1": '[1,"2026-12-28",[],["",[]],5,null,false,false,"pending",0,"",""]'})
+    record = weeks.meant(progress, weeks.this_week())
+    assert (record.name, weeks.seed_of(record.name)) == ("2026-12-28/1", f"{_checked(1)[4]}/1")
+    assert (weeks.open_nights(record), record.of(weeks.resume(record)[0]).late) == (2, False)
+
+
+def test_a_name_says_its_edition_only_where_that_is_not_the_usual_one():
+    names = ["kiwi/1", "kiwi/2", "2026-12-08/1", "2026-12-08/2"]
+    assert list(map(weeks.week_named, names)) == ["KIWI/1", "KIWI", "2026-12-07", "2026-12-07"]
+    with pytest.raises(BadInput, match="1 or 2"):
+        weeks.week_named("KIWI/9")
 
 
 def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeypatch):
@@ -307,15 +412,14 @@ def test_what_is_no_week_in_a_save_is_passed_over(tmp_path):
     assert weeks.all_kept(progress) == []
 
 
-def test_a_week_of_another_edition_is_named_and_stays_in_the_save(tmp_path, monkeypatch):
+def test_a_week_of_another_edition_is_named_and_stays_in_the_save(tmp_path):
     progress = Progress(tmp_path)
     weeks.keep(progress, WeekRecord("KIWI", score=7))
     assert weeks.passed_over(progress) == ""
-    with monkeypatch.context() as later:
-        later.setattr("capgame.week._record.EDITION", weeks.EDITION + 1)
-        assert "Saved week KIWI is from another version" in weeks.passed_over(progress)
-        weeks.keep(progress, WeekRecord("KIWI"))
-    assert weeks.kept(progress, "KIWI").score == 7
+    progress.choose(weeks={"KIWI/9": '[9,"KIWI"]'})
+    assert "Saved week KIWI is from another version" in weeks.passed_over(progress)
+    weeks.keep(progress, WeekRecord("KIWI/1"))
+    assert (weeks.kept(progress, "KIWI").score, len(progress.chosen("weeks"))) == (7, 3)
 
 
 def test_a_crash_in_a_week_advises_a_command_that_exists():
@@ -380,7 +484,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
 
 @pytest.mark.soak
 def test_the_weeks_of_dates_are_fit():
-    for on in (0, 4, 40):
+    for on in (4, 5, 9):
         assert is_fit(weeks.measure("check", weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on)))))
 
 

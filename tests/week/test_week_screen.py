@@ -14,8 +14,11 @@ from capgame.records.progress import Progress
 from capgame.tui.events import CodePasted, Follow
 from capgame.tui.week_screen import DayScreen, NightScreen, WeeksScreen, opening
 from capgame.week import Week, WeekRecord
-from capgame.week._troubles import TROUBLES, Night
+from capgame.week._editions import EDITIONS
+from capgame.week._troubles import Night
+from capgame.words import say
 
+TROUBLES = EDITIONS[weeks.EDITION].troubles
 FRAME_US = 1_500_000  # few frames: where they cut a night cannot be seen in it
 
 
@@ -64,6 +67,8 @@ def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
             if go.week.over:
                 await player.press("enter")
                 await player.until(lambda: "the same moves without it" in player.text)
+                await player.press("pagedown")
+                assert player.app.screen.top > 0
             return go.week
 
     played = asyncio.run(play())
@@ -108,6 +113,28 @@ def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
     asyncio.run(play())
 
 
+def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
+    nights = [Night(((4_000_000, TROUBLES["door"]),), (0, 0, 0), 1)] * 7
+    monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
+    monkeypatch.setattr("capgame.week._week.offers", lambda *_: ("circuit",))
+    a_week_of(tmp_path, "KIWI", 1)
+
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            await player.press("enter")
+            await player.until(lambda: "Tue network" in player.text)
+            await player.press("enter")
+            await to_the_next_stop(player)
+            await player.press("k")
+            await player.until(lambda: say("week.kit.circuit") in player.text)
+            assert not player.app.screen.go.week.moves
+            await player.press("k")
+            await player.until(lambda: player.app.screen.go.week.moves)
+
+    asyncio.run(play())
+    assert [move for _, move in weeks.kept(Progress(tmp_path), "KIWI").tonight.moves] == ["use circuit"]
+
+
 def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
@@ -130,7 +157,7 @@ def test_one_coffee_gives_one_night_again(tmp_path):
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
             assert "OVER PAR" in player.text
-            await player.until(lambda: "wrong: restart n" in player.text)
+            await player.until(lambda: say("week.label.fast") + "  " in player.text)
             await player.press("c")
             await to_dawn(player)
             assert "MONDAY: MADE PAR" in player.text

@@ -1,29 +1,42 @@
 """Search: try plays on a copy of the night, and make the one that the two budgets can best afford. People cannot."""
 
 from capgame.week import Desk
-from capgame.week.policies.spare import plays
+from capgame.week.policies.spare import kit, payments, plays, undoing
+
+# What an improvement saves on a night on which the calendar says that it may help; a kit does so once.
+WORTH = {
+    "circuit": 60, "rollback": 50, "hands": 50, "robot": 30, "snapshots": 30, "replay": 30, "edge": 25, "cable": 25,
+    "watchdog": 25, "fiber": 25, "sloppy": 20, "balancer": 20, "tracing": 18, "upkeep": 18, "colleague": 16,
+}  # fmt: skip
+KITS = ("circuit", "rollback", "hands")
 
 
 def morning(desk: Desk) -> str:
-    return "pay" if len(desk.debts) > 3 else desk.offers[:2][-1]
+    def merit(name: str) -> int:
+        if name == "pay":
+            return 40 * len(desk.due) + 10 * len(desk.debts)
+        return WORTH.get(name, 10) * len(desk.may_help(name)[: 1 if name in KITS else None])
+
+    return max(desk.offers, key=merit)
 
 
 def page(desk: Desk) -> None:
-    fixes = [debt.fix for debt in desk.debts if desk.alert != "debt" or debt.fix in desk.page]
-    if desk.alert == "debt" and not desk.attention:
-        desk.move("borrow")
-    elif desk.alert not in ("debt", "over"):
-        found = plays(desk)
-        if found[0][:1] == [f"restart {desk.aim.primary}"]:  # something can be served while it boots
-            found += [
-                [*found[0], more] for more in (f"route {desk.aim.here} {desk.aim.far}", "tune orders.reads nearest")
-            ]
+    if desk.alert == "over":
+        desk.move(*undoing(desk))
+    elif desk.alert == "debt":
+        found = [[], ["borrow", *payments(desk)]]
+        desk.move(*([] if desk.attention else min(found, key=lambda moves: price(desk, moves))))
+    elif desk.alert != "dark":
+        found = [*plays(desk), *([[desk.kit]] if kit(desk) else [])]
         desk.move(*(min(found, key=lambda moves: price(desk, moves)) if len(found) > 1 else found[0]))
-    desk.move(*fixes)
+    desk.move(*payments(desk))
 
 
 def price(desk: Desk, moves: list[str]) -> float:
-    """The shares that it takes of what is left."""
+    """The shares that it takes of what the nights to come leave over. A kit is worth keeping while they may need it."""
     cost, left = desk.trial(moves), desk.left
-    truth = cost.truth + 5 * ("borrow" in moves and "time" not in desk.owned)
-    return cost.uptime / max(1, left.uptime) + 0.6 * truth / max(1, left.truth) + 1000 * cost.split
+    truth = cost.truth + 8 * ("borrow" in moves and not {"time", "upkeep"} & {*desk.owned})
+    uptime = cost.uptime + 40 * (desk.kit in moves and len(desk.may_help(desk.kit.split()[-1])) > 1)
+    nights = 6 - desk.day
+    spare_uptime, spare_truth = left.uptime - 45 * nights, left.truth - 3 * nights
+    return uptime / max(20, spare_uptime) + truth / max(3, spare_truth) + 1000 * cost.split

@@ -6,33 +6,92 @@ SLOPPY = "tune profiles.sloppy on"
 
 
 def morning(desk: Desk) -> str:
-    return "pay" if len(desk.debts) > 2 else desk.offers[:3][-1]
+    return "pay" if len(desk.debts) > 3 else desk.any_of([name for name in desk.offers if name != "pay"], "spare")
 
 
 def page(desk: Desk) -> None:
-    if desk.alert not in ("debt", "over"):
-        desk.move(*plays(desk)[0])
-    desk.move(*(debt.fix for debt in desk.debts if desk.alert != "debt" or debt.fix in desk.page))
+    if desk.alert == "over":
+        desk.move(*undoing(desk))
+    elif desk.alert not in ("debt", "dark"):
+        desk.move(*(kit(desk) or plays(desk)[0]))
+    desk.move(*payments(desk))
 
 
-def plays(desk: Desk, *, patient: bool = True) -> list[list[str]]:
-    """For the cause that the screen points to, as the runbook tells them apart."""
+def payments(desk: Desk) -> list[str]:
+    """None on a night on which a release may hit a second node."""
+    if desk.alert == "debt":
+        return [debt.fix for debt in desk.debts if debt.fix in desk.page]
+    waits = desk.alert in ("slow", "writes") and desk.now < 14
+    return [] if waits else [debt.fix for debt in desk.debts]
+
+
+def kit(desk: Desk) -> list[str]:
+    """At the first chance. Remote hands can do nothing about a clock, or a disk that is gone, or after a failover."""
+    if desk.kit != "use hands":
+        return [desk.kit] if desk.kit else []
+    found = plays(desk, careful=False) if desk.alert == "silent" else []
+    return [desk.kit] if len(found) > 1 else []
+
+
+def undoing(desk: Desk) -> list[str]:
+    """When a trouble is over."""
+    seen = desk.look()
+    nearest = any((knob.name, knob.value) == ("reads", "nearest") for knob in seen.knobs)
+    return [*("tune orders.reads primary",) * nearest, *(f"route {one.name} home" for one in seen.groups if one.routed)]
+
+
+def plays(desk: Desk, *, careful: bool = True) -> list[list[str]]:
+    """For the cause that the screen points to, as the runbook tells them apart. Only who is `careful` probes."""
+    if desk.alert == "silent":
+        return _of_silence(desk, careful=careful)
+    if desk.alert in ("some", "slow") and {"tracing", "pager"} & {*desk.owned}:  # it is too early to tell
+        desk.wait(1)
     aim, seen = desk.aim, desk.look()
-    nodes = {node.name: node for node in seen.nodes}
-    gone = [name for name, node in nodes.items() if node.state in ("down", "paused") or node.seen_us_ago]
+    stuck = [node.name for node in seen.nodes if node.name in desk.page]
+    backups = [node for node in seen.nodes if node.name != aim.primary and "drained" not in node.flags]
+    if desk.alert == "some":
+        return _of_some(desk, stuck)
+    if desk.alert == "writes":
+        return desk.plays("deploy", *stuck[:1])
+    if desk.alert == "slow":
+        backups.sort(key=lambda node: (node.state != "slow", node.lag))
+        sick = [node.name for node in backups if f" {node.region} " in desk.page][:1]
+        if "balancer" in desk.owned:  # it has drained that one
+            return [[SLOPPY] if desk.now > 14 else []]
+        return desk.plays("rollout" if desk.now < 14 else "spread", *sick * 2)
+    for pair in (backups[:2], backups[2:]) if seen.fog else ():  # whose clock? A wrong guess is refunded
+        desk.move(*(f"clock {node.name}" for node in pair))
+        desk.wait(0.5)
+    return [[f"clock {node.name}" for node in seen.nodes if node.clock_us and not seen.fog]]
+
+
+def _of_some(desk: Desk, stuck: list[str]) -> list[list[str]]:
+    aim, seen = desk.aim, desk.look()
+    if aim.beside in stuck:
+        return desk.plays("switch" if "switch" in desk.causes else "port", *stuck)
+    if stuck:
+        return desk.plays("cable")
+    if desk.day == 6 and desk.now > 14:  # on top of the primary's trouble: profiles tell whose load balancer it is
+        dark = min(desk.look("profiles").groups, key=lambda group: (not group.cut_off, group.ok - group.unanswered))
+        well = [node for node in seen.nodes if node.region != dark.region]
+        way = max(well, key=lambda it: (it.state == "ok" and not it.seen_us_ago, it.name != aim.primary))
+        return [[f"route {dark.name} {way.name}"]]
+    here = next(group for group in seen.groups if group.name == aim.here)
+    return desk.plays("door" if here.cut_off or (here.unanswered and not here.ok) else "slow-sea")
+
+
+def _of_silence(desk: Desk, *, careful: bool) -> list[list[str]]:
+    aim, seen = desk.aim, desk.look()
+    states = {node.name: node.state for node in seen.nodes}
+    gone = [node.name for node in seen.nodes if node.state in ("down", "paused") or node.seen_us_ago]
     at_risk = any((knob.name, knob.value) == ("replication", "async") for knob in seen.knobs)
-    here, there = sorted(seen.groups, key=lambda group: group.name != aim.here)
-    if desk.alert in ("old", "writes"):
-        return desk.plays("clocks" if desk.alert == "old" else "deploy")
+    if aim.primary in gone and aim.beside in gone:
+        if seen.fog and careful and desk.move(f"probe {aim.primary}"):  # a hang looks like a blackout
+            desk.wait(1)
+            states = {node.name: node.state for node in desk.look().nodes}
+        return desk.plays("freeze" if states[aim.primary] == "paused" else "blackout")
     if aim.primary in gone:
-        return desk.plays("blackout" if aim.beside in gone else "crash" if at_risk else "dead-disk")
+        return desk.plays("crash" if at_risk else "dead-disk")
     if gone:  # the robot has promoted
         return [[f"route {aim.there} {aim.primary}", SLOPPY] if len(gone) > 1 else []]
-    if desk.alert == "silent":
-        return desk.plays("query" if at_risk else "isolated")
-    if seen.fog and "pager" in desk.owned and patient:  # it is too early to tell
-        desk.wait(1.5)
-        return plays(desk, patient=False)
-    if here.cut_off or (here.unanswered and not here.ok):
-        return desk.plays("door")
-    return desk.plays("port" if nodes[aim.beside].lag < 0 else "slow-sea" if there.late else "cable")
+    return desk.plays("query" if at_risk else "isolated")
