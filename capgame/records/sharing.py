@@ -30,7 +30,7 @@ from capgame.levels.value_types import read_slug
 from capgame.records.capreplay import Replay
 from capgame.records.code import TEXT_MAX, encode, is_code
 from capgame.values.units import canonical
-from capgame.words import ENGLISH, later, say, speaking
+from capgame.words import later, say
 
 if TYPE_CHECKING:
     from importlib.metadata import Distribution
@@ -44,7 +44,9 @@ ENDINGS = {
     "lost": later("records.ended-lost"),
     "pending": later("records.ended-stopped"),
 }
-OUTCOMES = {said: outcome for outcome, said in ENDINGS.items()}
+# A shared line is read back, by a game of any language and age: its words are in no catalogue.
+WRITTEN = {"won": "won", "lost": "lost", "pending": "stopped"}
+OUTCOMES = {said: outcome for outcome, said in WRITTEN.items()}
 
 _BETWEEN = re.compile(r"[>\s]+")  # chats wrap anywhere, and quote
 _HEAD = re.compile(
@@ -58,8 +60,7 @@ def told(result: Result, level: Level, home: str = "", site: str = "", went_back
     large for a code."""
     uptime, truth = result.uptime, result.truth
     unserved, wrong = map(_spark, budgets_spent(result))
-    with speaking(ENGLISH):  # it is read back, by a game in any language
-        ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back))
+    ending = came(result.outcome, result.stars, result.score, went_back=bool(went_back), endings=WRITTEN)
     code = encode(result, level, went_back)
     code = Link(code).at(site) if site else code
     game = where("" if site else home)
@@ -85,10 +86,10 @@ def where(home: str) -> list[str]:
     return [f"#the game is at {home}"] if home else []
 
 
-def came(outcome: str, won: int, score: object, *, went_back: bool = False) -> str:
+def came(outcome: str, won: int, score: object, *, went_back: bool = False, endings: dict[str, str] = ENDINGS) -> str:
     """`won ★★★ 861`; stars are for a shift that is over, and hollow where its player went back."""
     shown = stars(won).replace("★", "✧") if went_back else stars(won)
-    return f"{ENDINGS[outcome]} {score}" if outcome == Outcome.PENDING else f"{ENDINGS[outcome]} {shown} {score}"
+    return f"{endings[outcome]} {score}" if outcome == Outcome.PENDING else f"{endings[outcome]} {shown} {score}"
 
 
 def stars(won: int) -> str:
