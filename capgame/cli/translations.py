@@ -9,7 +9,9 @@ import argparse
 import re
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
+from string import Formatter
 
 import polib
 
@@ -21,7 +23,7 @@ from capgame.draw.cells import clip
 from capgame.errors import BadInput, Problem
 from capgame.levels.catalogue import every, puzzles
 from capgame.levels.level import Level
-from capgame.words import ENGLISH, PROSE, language_named, languages, later, names_in, own_name, say, translation
+from capgame.words import ENGLISH, PROSE, language_named, languages, later, names_in, own_name, plural, say, translation
 
 FORMAT = "capgame-words-1"
 DONE, MISSING, OLDER, FAULTY = STATES = ("done", "missing", "older", "faulty")
@@ -48,7 +50,7 @@ def act(options: argparse.Namespace) -> int:
 
 
 def _language(name: str, *, new: bool) -> str:
-    known = name if new else language_named(name)
+    known = name if new and "_" in name else language_named(name)  # a folder `zh` would take the place of zh_CN
     if known in languages()[1:]:
         return known
     if new and re.fullmatch("[a-z]{2,3}(_[A-Z]{2})?", name) and name not in {ENGLISH, words.MADE_UP}:
@@ -106,25 +108,45 @@ def prose_of(level: Level) -> Iterator[tuple[str, str]]:
 
 def states(language: str, english: dict[str, list[polib.POEntry]]) -> Iterator[tuple[str, str, polib.POEntry]]:
     """How it stands with each sentence: its state, its room, its English."""
+    forms = _plural_forms(language)[1]
     for room, entries in english.items():
-        said = translation(language, room)
         begun = {entry.msgctxt for entry in _file(language, room) if _forms(entry)}
+        said = translation(language, room)
         for entry in entries:
             own = said.get(entry.msgid if room == PROSE else entry.msgctxt)
             if own is None:
                 yield OLDER if entry.msgctxt in begun else MISSING, room, entry
             else:
-                yield DONE if room == PROSE or _fits(own, entry) else FAULTY, room, entry
+                yield DONE if room == PROSE or _fits(own, entry, forms) else FAULTY, room, entry
 
 
-def _fits(own: tuple[str, ...], english: polib.POEntry) -> bool:
-    """Whether it tells of the same things; a number may go unsaid where it has chosen the form."""
+def _plural_forms(language: str) -> tuple[str, int]:
+    """As the language's header has them, and how many they are."""
+    header = _file(language, "words").metadata.get("Plural-Forms", TWO_FORMS)
+    count = int(match[1]) if (match := re.search(r"nplurals=(\d)", header)) else 2
+    with suppress(ValueError, ZeroDivisionError):
+        if all(0 <= plural(language)(number) < count for number in range(200)):
+            return header, count
+    thing = f"{language}/words.po: Plural-Forms"
+    raise BadInput(Problem(thing, header, say("words.a-rule"), say("words.rule-advice", example=TWO_FORMS)))
+
+
+def _fits(own: tuple[str, ...], english: polib.POEntry, forms: int) -> bool:
+    """Whether it has every form and tells of the same things, written as they can be; a number may go unsaid where it
+    has chosen the form."""
     free = {"count"} if english.msgid_plural else set()
     wanted = names_in(english.msgid) | names_in(english.msgid_plural) | free
     try:
-        return all(names_in(form) | free == wanted for form in own)
+        whole = len(own) == (forms if english.msgid_plural else 1)
+        written = _specs(english.msgid, english.msgid_plural) | {("count", ",")}
+        return whole and all(names_in(form) | free == wanted for form in own) and _specs(*own) <= written
     except ValueError:
         return False
+
+
+def _specs(*texts: str) -> set[tuple[str | None, str]]:
+    """The `,` of `{count:,}`, with its name."""
+    return {(name, spec) for text in texts for _, name, spec, _ in Formatter().parse(text) if spec}
 
 
 def _forms(entry: polib.POEntry) -> list[str]:
@@ -144,9 +166,8 @@ def write(language: str) -> int:
     at the end of its file where nobody says it any more."""
     english = originals()
     known = {room: _file(language, room) for room in english}  # all are read before one is written
-    plural = known["words"].metadata.get("Plural-Forms", TWO_FORMS)
-    count = int(match[1]) if (match := re.search(r"nplurals=(\d)", plural)) else 2
-    head = {"Language": language, "Content-Type": "text/plain; charset=UTF-8", "Plural-Forms": plural}
+    header, count = _plural_forms(language)
+    head = {"Language": language, "Content-Type": "text/plain; charset=UTF-8", "Plural-Forms": header}
     for room, entries in english.items():
         old, new = known[room], polib.POFile(wrapwidth=0)
         new.header, new.metadata = old.header, old.metadata | head

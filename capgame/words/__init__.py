@@ -10,7 +10,17 @@ Rules:
 5. The language may change while the game is open. So nothing is said at import: a table holds `later(id)`.
 """
 
-from capgame.words._catalogues import ENGLISH, FOLDER, MADE_UP, PROSE, catalogue, languages, names_in, translation
+from capgame.words._catalogues import (
+    ENGLISH,
+    FOLDER,
+    MADE_UP,
+    PROSE,
+    catalogue,
+    languages,
+    names_in,
+    plural,
+    translation,
+)
 from capgame.words._speech import (
     VARIABLE,
     clauses,
@@ -51,6 +61,7 @@ __all__ = [
     "names_in",
     "own_name",
     "phrase",
+    "plural",
     "prose",
     "reason",
     "say",

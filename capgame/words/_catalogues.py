@@ -6,7 +6,6 @@ The first picture of the game cannot wait for a library that knows all of PO; a 
 from __future__ import annotations
 
 import gettext
-import json
 import re
 from collections.abc import Callable, Iterator
 from functools import cache
@@ -26,6 +25,7 @@ _ENTRY = re.compile(
     rf"((?:msgstr(?:\[\d\])? {_TEXT})*)",
     re.MULTILINE,
 )
+_ESCAPED = {"n": "\n", "t": "\t", "r": "\r"}
 _FORM = re.compile(rf"msgstr(?:\[\d\])? ({_TEXT})")
 
 
@@ -38,7 +38,7 @@ def languages() -> tuple[str, ...]:
 @cache
 def catalogue(room: str) -> dict[str, Forms]:
     """All sentences of a room in English, by id."""
-    return {id_: english for id_, english, _ in _entries(FOLDER / f"{room}.po")}
+    return {id_: english for id_, english, _ in _entries((FOLDER / f"{room}.po").read_text(encoding="utf-8"))}
 
 
 @cache
@@ -47,8 +47,7 @@ def translation(language: str, room: str) -> dict[str, Forms]:
     from another English than today's may say what is no longer true, and is left out."""
     if language == MADE_UP:
         return {id_: tuple(map(made_up, forms)) for id_, forms in catalogue(room).items()}
-    path = FOLDER / language / f"{room}.po"
-    entries = [entry for entry in _entries(path) if entry[2]] if path.is_file() else []
+    entries = [entry for entry in _entries(_read(FOLDER / language / f"{room}.po")) if entry[2]]
     read = [(id_, english, tuple(map(_text, _FORM.findall(own)))) for id_, english, own in entries]
     if room == PROSE:
         return {english[0]: own for _, english, own in read if all(own)}
@@ -58,9 +57,9 @@ def translation(language: str, room: str) -> dict[str, Forms]:
 
 @cache
 def plural(language: str) -> Callable[[int], int]:
-    """Which form a number takes."""
-    path = FOLDER / language / "words.po"
-    rule = re.search(r"\bplural=([^;\\]+)", path.read_text(encoding="utf-8")) if path.is_file() else None
+    """Which form a number takes. Raises ValueError where the language's rule is none."""
+    header = _read(FOLDER / language / "words.po").replace('"\n"', "")  # editors wrap it
+    rule = re.search(r"\bplural=([^;\\]+)", header)
     return gettext.c2py(rule[1] if rule else "n != 1")
 
 
@@ -69,15 +68,23 @@ def names_in(text: str) -> set[str]:
     return {name for _, name, _, _ in Formatter().parse(text) if name is not None}
 
 
-def _entries(path: Path) -> Iterator[tuple[str, Forms, str]]:
+def _read(path: Path) -> str:
+    """Of a translation. A file that cannot be read ends no game: `capgame words` tells of it."""
+    try:
+        return path.read_text(encoding="utf-8")
+    except (OSError, UnicodeError):
+        return ""
+
+
+def _entries(text: str) -> Iterator[tuple[str, Forms, str]]:
     """Each id with its English, and its translation as it is written, unless a translator has marked it as unsure."""
-    for unsure, id_, one, many, own in _ENTRY.findall(path.read_text(encoding="utf-8") + "\n"):
+    for unsure, id_, one, many, own in _ENTRY.findall(text + "\n"):
         yield id_, (_text(one), _text(many)) if many else (_text(one),), "" if unsure else own
 
 
 def _text(quoted: str) -> str:
-    lines = quoted.rstrip().split("\n")
-    return "".join([json.loads(line, strict=False) if "\\" in line else line.strip()[1:-1] for line in lines])
+    text = "".join([line.strip()[1:-1] for line in quoted.rstrip().split("\n")])
+    return re.sub(r"\\(.)", lambda it: _ESCAPED.get(it[1], it[1]), text) if "\\" in text else text
 
 
 _ACCENTS = str.maketrans("aeiouyAEIOUY", "áéîõüýÁÉÎÕÜÝ")

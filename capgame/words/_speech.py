@@ -249,6 +249,7 @@ def language_of_locale(environment: Mapping[str, str] = os.environ) -> str:
 
 
 def own_name(language: str) -> str:
-    """What a language calls itself."""
-    with speaking(language):
-        return say("words.own-name")
+    """What a language calls itself; its code, until it says."""
+    if language == ENGLISH:
+        return _english("words.own-name", {})
+    return translation(language, "words").get("words.own-name", (language,))[0]

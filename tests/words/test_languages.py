@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import json
 import pickle
+import re
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
 import polib
 import pytest
+from command import capgame
+from quotes import refusal
 
 from capgame import words
 from capgame.cli import translations
 from capgame.cli.app import language_chosen
-from capgame.errors import BadInput
 from capgame.pool import Processes
 from capgame.records.progress import Progress
 from capgame.words import _catalogues, joined, language_of_locale, later, listed, prose, say, speak, speaking, spoken
@@ -30,8 +32,9 @@ def forget() -> None:
 
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Catalogues of the test's own, with the rooms `words` and `any`, and no levels."""
-    shutil.copy(words.FOLDER / "words.po", tmp_path)
+    """Catalogues of the test's own, with the room `any` and those of the command, and no levels."""
+    for room in ("words", "errors", "cli", "usage"):
+        shutil.copy(words.FOLDER / f"{room}.po", tmp_path)
     write(tmp_path / "any.po", ("any.hello", "Hello, {name}.", ""), ("any.bye", "Bye.", ""))
     monkeypatch.setattr(words, "FOLDER", tmp_path)
     monkeypatch.setattr(_catalogues, "FOLDER", tmp_path)
@@ -93,7 +96,7 @@ def test_what_is_meant_for_another_program_stays() -> None:
 
 @pytest.mark.parametrize("line", [["--lang", "klingon"], ["--lang"], ["--lang="]])
 def test_a_language_that_there_is_not_is_refused(line: list[str]) -> None:
-    with pytest.raises(BadInput, match="name one: en or zh_CN"):
+    with refusal("words.name-one", languages=listed(words.languages(), "or")):
         language_chosen(line)
 
 
@@ -128,7 +131,7 @@ def test_a_table_made_at_import_follows_the_language() -> None:
     label = pickle.loads(pickle.dumps(later("settings.language")))
     with speaking(ZH):
         assert str(label) == f"{label}" == say("settings.language") != label == json.loads(json.dumps(label))
-    assert str(label) == "language"
+    assert str(label) == say("settings.language")
 
 
 def test_chinese_has_blanks_beside_latin_only() -> None:
@@ -156,7 +159,7 @@ def test_the_made_up_language_is_a_third_longer_and_keeps_names() -> None:
         made_up = say("words.written", count=3, folder="here")
     assert made_up.endswith(" here")
     assert not made_up.isascii()
-    assert len(made_up) - len(english) >= len("files written to") // 3
+    assert len(made_up) - len(english) >= (len(english) - len("3 here")) // 3
 
 
 # ── the files
@@ -178,6 +181,50 @@ def test_a_new_language_is_begun_and_kept_up_to_date(folder: Path) -> None:
         assert states() == {"any.bye": "older"}
         translations.write("de")
     assert [entry.msgstr for entry in polib.pofile(str(folder / "de" / "any.po"))] == ["Tschüss.", "Hallo."]
+
+
+POLISH = "nplurals=3; plural=(n==1 ? 0 : n%10>=2 && n%10<=4 && (n%100<12 || n%100>14) ? 1 : 2);"
+
+
+def in_polish(folder: Path, *forms: str, rule: str = POLISH, encoding: str = "utf-8") -> list[str]:
+    """What is said of 1, 2 and 5 with these forms, from files as Poedit writes them."""
+    entry = '\nmsgctxt "any.moves"\nmsgid "{count} move"\nmsgid_plural "{count} moves"\n'
+    (folder / "any.po").write_text(HEAD.format(POLISH) + entry + 'msgstr[0] ""\n', encoding="utf-8")
+    (folder / "pl").mkdir(exist_ok=True)
+    (folder / "pl" / "words.po").write_text(HEAD.format(rule.replace("&& (", '&& "\n"(')), encoding="utf-8")
+    own = "".join(f'msgstr[{place}] "{form}"\n' for place, form in enumerate(forms))
+    (folder / "pl" / "any.po").write_text(HEAD.format(rule) + entry + own, encoding=encoding)
+    forget()
+    with speaking("pl"):
+        return [say("any.moves", count=count) for count in (1, 2, 5)]
+
+
+@pytest.mark.parametrize(
+    ("forms", "said", "state"),
+    [
+        (("ruch", "{count} ruchy", "{count} ruchów"), ["ruch", "2 ruchy", "5 ruchów"], "done"),
+        (("ruch", r"ru\'chy", "ruchów"), ["ruch", "ru'chy", "ruchów"], "done"),
+        (("ruch", "{count} ruchy"), ["ruch", "2 ruchy", "5 moves"], "faulty"),
+        (("ruch", "{count:s} ruchy", "ruchów"), ["ruch", "2 moves", "ruchów"], "faulty"),
+    ],
+)
+def test_a_language_has_as_many_forms_as_its_header_says(folder: Path, forms, said: list[str], state: str) -> None:
+    assert in_polish(folder, *forms) == said
+    assert [one for one, room, _ in translations.states("pl", translations.originals()) if room == "any"] == [state]
+
+
+@pytest.mark.parametrize("how", [{"encoding": "iso-8859-2"}, {"rule": "nplurals=3; plural=(n ? ? 1);"}])
+def test_a_file_that_cannot_be_read_is_english_in_the_game_and_named_to_its_translator(folder: Path, how) -> None:
+    assert in_polish(folder, "ruch", "ruchy", "ruchów", **how) == ["1 move", "2 moves", "5 moves"]
+    refused = capgame("words", "pl")
+    assert refused.returncode == 2
+    assert re.search(r"pl.(any|words)\.po", refused.stderr)
+
+
+def test_a_language_is_not_begun_twice_and_has_its_code_for_a_name_at_first(folder: Path) -> None:
+    for name in ("pt_BR", "pt"):
+        capgame("words", name, "--write")
+    assert [words.own_name(language) for language in words.languages()[1:]] == ["pt_BR"]
 
 
 @pytest.mark.parametrize("language", words.languages()[1:])
