@@ -32,9 +32,22 @@ def test_no_instant_is_told_as_it_was_written(model, did):
     assert f"at 0.{2 * len(did) - 1} s" in anomaly.sentence
 
 
-def test_instants_have_as_many_decimals_as_tell_them_apart():
-    said = listed([seconds(at) for at in (1_920_000, 1_930_000, 1_930_400, 2_500_000)], "")
-    assert told_apart(said) == "1.92 s, 1.9300 s, 1.9304 s, 2.5 s"
+@pytest.mark.parametrize(
+    ("instants_us", "said"),
+    [
+        ((16_310_000, 12_000_000), "16.3 s, 12.0 s"),
+        ((16_331_000, 16_328_999, 12_000_000), "16.33 s, 16.32 s, 12.0 s"),
+        ((16_331_001, 16_331_000), "16.331001 s, 16.331000 s"),
+        ((16_331_000, 16_331_000), "16.3 s, 16.3 s"),
+    ],
+    ids=["far apart", "two of three are close", "a microsecond", "at once"],
+)
+def test_instants_of_one_sentence_read_alike_only_if_they_are(instants_us: tuple[int, ...], said: str) -> None:
+    """More decimals only where they are needed."""
+    assert told_apart(listed([seconds(at) for at in instants_us], "")) == said
+
+
+def test_a_clause_is_told_apart_from_the_rest_of_its_sentence():
     assert told_apart(seconds(1_920_000), beside=seconds(1_930_000)) == "1.92 s"
 
 

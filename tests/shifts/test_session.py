@@ -10,9 +10,9 @@ import pytest
 from quotes import Heard, quote
 from world import level, played
 
-from capgame.game.headless import Run, frontier, in_process, left_alone, run_level
+from capgame.game.headless import Run, frontier, left_alone, run_level
 from capgame.game.result import score
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, load_text, with_level
 from capgame.words import say
 
 S = 1_000_000
@@ -123,7 +123,7 @@ def test_the_frontier_is_every_offer_left_alone() -> None:
     assert (found.level, found.seed) == ("first-cut", "MANGO")
     assert [point.offer for point in found.offers] == ["raft", "pb-async"]
     assert found.offers[1] == left_alone(play(strategy="pb-async", seed="MANGO").result)
-    assert in_process(FIRST_CUT.source, FIRST_CUT.path, "MANGO") == found
+    assert with_level(frontier, FIRST_CUT.source, FIRST_CUT.path, "MANGO") == found
 
 
 # ── moves

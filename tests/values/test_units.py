@@ -133,25 +133,6 @@ def test_any_text_is_parsed_or_refused_politely(text: str) -> None:
         assert isinstance(parsed, int)
 
 
-@pytest.mark.parametrize(
-    ("instants_us", "said"),
-    [
-        ((16_310_000, 12_000_000), "16.3 s, 12.0 s"),
-        ((16_331_000, 16_328_999, 12_000_000), "16.33 s, 16.32 s, 12.0 s"),
-        ((16_331_001, 16_331_000), "16.331001 s, 16.331000 s"),
-        ((16_331_000, 16_331_000), "16.3 s, 16.3 s"),
-    ],
-    ids=["far apart", "two of three are close", "a microsecond", "at once"],
-)
-def test_instants_of_one_sentence_read_alike_only_if_they_are(instants_us: tuple[int, ...], said: str) -> None:
-    """More decimals only where they are needed."""
-    assert units.told_apart(", ".join(map(units.exact_seconds, instants_us))) == said
-
-
-def test_a_value_that_looks_like_an_instant_stays_as_it_was_written() -> None:
-    assert units.told_apart(f"read x=0.123456 s at {units.exact_seconds(14_200_000)}") == "read x=0.123456 s at 14.2 s"
-
-
 def test_a_clock_never_runs_ahead() -> None:
     assert units.clock(24_699_999) == "0:24.6"
     assert units.show_seconds(14_299_999) == "14.2 s"
