@@ -23,6 +23,7 @@ from capgame.draw.look import Look
 from capgame.draw.page import draw_page
 from capgame.draw.score_page import star_spans
 from capgame.draw.shift import TALL
+from capgame.draw.time_axis import Axis, jagged
 from capgame.telling.chair_view import STEP_US, ChairView, Lane, Outcome, PuzzleView, Survivor, TrackView
 from capgame.values.units import SECOND_US, clock
 from capgame.words import joined, say
@@ -40,12 +41,12 @@ STANDS = {"down": ("✕", " "), "paused": ("‖", "·")}
 
 def column_at(width: int, duration: int, at: int) -> int:
     """Of a screen of this width."""
-    return LEFT + max(0, min(at, duration)) * (width - LEFT - RIGHT) // duration
+    return Axis(LEFT, width - LEFT - RIGHT, duration).column(min(at, duration))
 
 
 def instant_at(width: int, duration: int, x: int) -> int:
     """What a click in this column means."""
-    return max(0, min(duration, (x - LEFT) * duration // (width - LEFT - RIGHT)))
+    return max(0, min(duration, Axis(LEFT, width - LEFT - RIGHT, duration).instant(x)))
 
 
 # ── the puzzle
@@ -139,7 +140,7 @@ def _track(canvas: Canvas, y: int, duration: int, track: TrackView, place: int) 
     canvas.put(3, y, coins(track.price), paint.unanswered)
     canvas.put(LEFT, y, "·" * (canvas.width - LEFT - RIGHT), paint.faint)
     hue, ground = (paint.background, paint.you) if track.chosen else (paint.fault, paint.fault_band)
-    canvas.put(begins, y, ("╱╲" * length)[:length], hue, ground)
+    canvas.put(begins, y, jagged(length), hue, ground)
     name = f" {track.label} "
     if width_of(name) + 2 <= length:
         canvas.put(begins + 1, y, name, hue if track.chosen else paint.text, ground, bold=True)

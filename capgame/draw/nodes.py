@@ -12,7 +12,6 @@ Space-time and sequence diagrams are the game's own painters; here they are only
 from __future__ import annotations
 
 import math
-import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -397,10 +396,9 @@ def _why_page(canvas: Canvas, scene: Scene, _: Moment, __: Look) -> None:
     view = _sequence(scene, labels=roomy)
     spacing = 2 if sequence_rows(view, 2) + len(steps) < canvas.height else 1
     if sequence_rows(view, spacing) + 4 < canvas.height and 5 * len(steps) + 9 <= canvas.width:
-        draw_sequence(canvas, Rect(0, 0, canvas.width, sequence_rows(view, spacing)), view, spacing)
+        # Without room the instants would be cut, and the list has them.
+        draw_sequence(canvas, Rect(0, 0, canvas.width, sequence_rows(view, spacing)), view, spacing, timed=roomy)
         top = sequence_rows(view, spacing) + 1
-        if not roomy:  # the instants would be cut, and the list has them
-            canvas.put(0, 0, re.sub(r"\d*\.\d*…?|\d*…", lambda cut: " " * len(cut[0]), canvas.text().split("\n")[0]))
     told = [Line(f"{number:>2} {seconds(it.at, 3):>7} s  ", it.sentence, it.kind) for number, it in enumerate(steps, 1)]
     scene.scroll = _text(canvas, Rect(0, top, canvas.width, canvas.height - top), told, scene.scroll)
 

@@ -36,11 +36,12 @@ def sequence_rows(view: SequenceView, spacing: int) -> int:
     return 2 + (len(view.lines) - 1) * spacing + 1
 
 
-def draw_sequence(canvas: Canvas, rect: Rect, view: SequenceView, spacing: int = 2) -> None:
+def draw_sequence(canvas: Canvas, rect: Rect, view: SequenceView, spacing: int = 2, *, timed: bool = True) -> None:
+    """Steps are numbered, and if it is `timed` have their instants beside that."""
     names = min(NAME_MOST, max(width_of(line.name) for line in view.lines)) + 2
     each = max(1, (rect.width - names) // len(view.steps))
     picture = Picture(canvas, rect, view, rect.x + names, each, spacing)
-    picture.instants()
+    picture.heads(timed=timed)
     picture.wall()
     picture.lifelines()
     for place, step in enumerate(view.steps):
@@ -60,11 +61,12 @@ class Picture:
     def _x(self, place: int) -> int:
         return self._left + self._each * place
 
-    def instants(self) -> None:
+    def heads(self, *, timed: bool) -> None:
         paint = self._canvas.palette
         for place, (step, said) in enumerate(zip(self._view.steps, instants(self._view.steps), strict=True)):
             x = self._canvas.put(self._x(place), self._rect.y, str(place + 1), step_hue(self._canvas, step), bold=True)
-            self._canvas.put(x + 1, self._rect.y, clip(said, max(0, self._each - 3)), paint.muted)
+            if timed:
+                self._canvas.put(x + 1, self._rect.y, clip(said, max(0, self._each - 3)), paint.muted)
 
     def wall(self) -> None:
         """How long the fault held."""
