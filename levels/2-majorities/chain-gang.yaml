@@ -32,9 +32,15 @@ duration: 44s
 seed: CHAIN
 
 causes:
-  tired: {was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.}
-  busy: {was: n2 wasn't just busy. It was running 40 times slower.}
-  full: {was: "The tail, n4, had a full disk. n2 was just busy."}
+  tired:
+    was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.
+    third-star: 950
+  busy:
+    was: n2 wasn't just busy. It was running 40 times slower.
+    third-star: 965
+  full:
+    was: "The tail, n4, had a full disk. n2 was just busy."
+    third-star: 965
   cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
 
 faults:
@@ -54,7 +60,7 @@ score:
   weights: {write: 3}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 935]
+  stars: [700, 945]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
@@ -72,16 +78,16 @@ plays:
   - name: reference
     strategy: craq
     moves:
-      - page 1 + 2s probe n3 if tired
-      - page 1 + 2s probe n2 if busy or cable
-      - page 1 + 2s probe n4 if full
-      - page 1 + 3s reconfigure n1 n2 n4 if tired
-      - page 1 + 3s reconfigure n1 n3 n4 if busy
-      - page 1 + 3s reconfigure n1 n2 n3 if full
-      - page 1 + 3s reconfigure n2 n3 n4 if cable
-      - page 1 + 3.5s route c n1 if tired
-      - page 1 + 3.5s route b n1 if busy
-      - page 1 + 3.5s route d n1 if full
+      - page 1 + 0s probe n3 if tired
+      - page 1 + 0s probe n2 if busy or cable
+      - page 1 + 0s probe n4 if full
+      - page 1 + 1s reconfigure n1 n2 n4 if tired
+      - page 1 + 1s reconfigure n1 n3 n4 if busy
+      - page 1 + 1s reconfigure n1 n2 n3 if full
+      - page 1 + 1s reconfigure n2 n3 n4 if cable
+      - page 1 + 1s route c n1 if tired
+      - page 1 + 1s route b n1 if busy
+      - page 1 + 1s route d n1 if full
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 

@@ -31,14 +31,18 @@ duration: 72s
 seed: PEACH
 
 causes:
-  machine: {was: "n1 was cut off, but its customers weren't. Later the b-c cable failed, then all of zone c."}
+  machine:
+    was: "n1 was cut off, but its customers weren't. Later the b-c cable failed, then all of zone c."
+    third-star: 850
   street:
     was: n1 was cut off, and zone a could only reach n2. Later the b-c cable failed, then all of zone b.
+    third-star: 850
     clients: {b: {0s: 12/s, 55s: 10/s}, c: {0s: 10/s, 55s: 30/s}}
   zone:
     was: Zone a went dark, customers and all, so there was no one to rescue. Later the a-c cable failed, then all of zone c.
   across:
     was: n3 was cut off, and its zone had most of the customers. Later the a-b cable failed, then all of zone a.
+    third-star: 875
     clients: {a: {0s: 12/s, 55s: 10/s}, c: {0s: 26/s, 55s: 40/s}}
 
 faults:
@@ -92,14 +96,16 @@ plays:
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 2s route a n3 if machine
-      - page 1 + 2s route a n2 if street
-      - page 1 + 2s route c n1 if across
-      - page 3 + 2s transfer n1 if machine or street
-      - page 3 + 2.5s route a home if machine or street
-      - page 2 + 2s transfer n2 if zone
-      - page 2 + 2s transfer n3 if across
-      - page 2 + 2.5s route c home if across
+      - page 1 + 0s probe n1 if machine or street or zone
+      - page 1 + 0s probe n3 if across
+      - page 1 + 1s route a n3 if machine
+      - page 1 + 1s route a n2 if street
+      - page 1 + 1s route c n1 if across
+      - page 3 + 1s transfer n1 if machine or street
+      - page 3 + 1s route a home if machine or street
+      - page 2 + 1s transfer n2 if zone
+      - page 2 + 1s transfer n3 if across
+      - page 2 + 1s route c home if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
 lesson: {without: [route]}
 

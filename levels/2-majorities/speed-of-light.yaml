@@ -29,7 +29,9 @@ duration: 70s
 seed: SKY
 
 causes:
-  sun: {was: "It was an ordinary day. Traffic moved from America to Europe, then on to Asia."}
+  sun:
+    was: "It was an ordinary day. Traffic moved from America to Europe, then on to Asia."
+    third-star: 840
   launch:
     was: A new game launched in Tokyo. Traffic peaked in Asia first, then in Europe.
     clients:
@@ -37,11 +39,13 @@ causes:
       eu: {0s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
   holiday:
     was: It was a holiday in Asia. Traffic moved from Europe back to America.
+    third-star: 855
     clients:
       us: {0s: 18/s, 25s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
       ap: 0.5/s
   overtime:
     was: The big game went into overtime, and America stayed up. Europe stirred early but only got busy after the second page.
+    third-star: 865
     clients:
       us: {0s: 18/s, 50s: 0.5/s}
       eu: {0s: 0.5/s, 14s: 3/s, 25s: 1/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
@@ -57,7 +61,7 @@ score:
   uptime: 74%
   truth: 99%
   prices: {stale-read: 3, lost-write: 8}
-  stars: [700, 810]
+  stars: [700, 835]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "page 1 + 1s served(us, 2s) >= 95%", "page 2 + 1s served(eu, 2s) < 40%"]}
@@ -81,11 +85,11 @@ plays:
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 7s transfer n3 if sun or holiday
-      - page 1 + 7s transfer n5 if launch
-      - page 2 + 7s transfer n5 if sun
-      - page 2 + 7s transfer n3 if launch or overtime
-      - page 2 + 7s transfer n1 if holiday
+      - page 1 + 5.5s transfer n3 if sun or holiday
+      - page 1 + 5.5s transfer n5 if launch
+      - page 2 + 5.5s transfer n5 if sun
+      - page 2 + 5.5s transfer n3 if launch or overtime
+      - page 2 + 5.5s transfer n1 if holiday
     expect: [stars is 3, "page 2 + 1s served(eu, 2s) >= 95%", "page 2 + 20s served(ap, 2s) >= 95%"]
 lesson: {without: [transfer]}
 

@@ -28,15 +28,19 @@ duration: 60s
 seed: KING
 
 causes:
-  deposed: {was: "n1 was cut off and replaced, but it kept responding."}
+  deposed:
+    was: "n1 was cut off and replaced, but it kept responding."
+    third-star: 840
   last:
     was: n2 and n3 couldn't even reach each other. No one could replace n1, so its responses were correct.
+    third-star: 840
     clients: {a: {0s: 36/s, 38s: 12/s}, b: {0s: 1/s, 38s: 10/s}, c: {0s: 1/s, 38s: 10/s}}
   deaf:
     was: n1 could send heartbeats but not receive. It couldn't commit anything, and no one ran against it.
     clients: {a: 3/s, b: 16/s, c: 16/s}
   spare:
     was: n1 was replaced, then came back on a slow spare switch. Most customers were in its zone.
+    third-star: 835
     clients: {a: {0s: 10/s, 28s: 32/s}, b: {0s: 13/s, 28s: 2/s}, c: {0s: 13/s, 28s: 2/s}}
 
 faults:
@@ -63,7 +67,7 @@ score:
   uptime: 60%
   truth: 97.3%
   prices: {stale-read: 0.4, lost-write: 8}
-  stars: [700, 800]
+  stars: [700, 825]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, uptime >= 95%, counts.stale-read >= 120]}
@@ -77,18 +81,18 @@ plays:
     expect: [outcome is lost]
   - name: a king who counts his subjects
     strategy: raft
-    moves: [page 1 + 3s tune check-quorum on]
+    moves: [page 1 + 1s tune check-quorum on]
     expect: [stars is 3]
   - {name: a lease that nobody can renew, strategy: raft, cause: last, moves: [page 1 + 3s tune reads lease], expect: [outcome is lost]}
   - {name: a deaf king with a lease, strategy: raft, cause: deaf, moves: [page 1 + 3s tune reads lease], expect: [outcome is lost]}
   - name: reference
     strategy: raft
     moves:
-      - page 1 + 2s probe n1
-      - page 1 + 3s tune reads lease if deposed or spare
-      - page 1 + 3s tune check-quorum on if deaf
-      - page 2 + 3s tune reads lease if last
-      - page 2 + 2.5s transfer n1 if spare
+      - page 1 + 0s probe n1
+      - page 1 + 1s tune reads lease if deposed or spare
+      - page 1 + 1s tune check-quorum on if deaf
+      - page 2 + 1s tune reads lease if last
+      - page 2 + 1s transfer n1 if spare
     expect: [stars is 3, uptime < 92%]
 lesson: {without: [tune]}
 

@@ -29,9 +29,15 @@ duration: 62s
 seed: HALL
 
 causes:
-  n4-wiped: {was: "n4 lost its disk during the outage, so only n5 had all the hints."}
-  n5-wiped: {was: "n5 lost its disk during the outage, so only n4 had all the hints."}
-  alone: {was: "n4 stayed down. That left one machine on the right, not enough for a quorum of two."}
+  n4-wiped:
+    was: "n4 lost its disk during the outage, so only n5 had all the hints."
+    third-star: 890
+  n5-wiped:
+    was: "n5 lost its disk during the outage, so only n4 had all the hints."
+    third-star: 895
+  alone:
+    was: "n4 stayed down. That left one machine on the right, not enough for a quorum of two."
+    third-star: 910
   window:
     was: The cable only held for a few seconds. The data center took its machines back during the second outage.
     clients: {left: 13/s, right: 2.5/s}
@@ -68,7 +74,7 @@ score:
   uptime: 78%
   truth: 99%
   prices: {lost-write: 6, stale-read: 0.005}
-  stars: [700, 865]
+  stars: [700, 885]
 
 plays:
   - {name: idle and strict, strategy: strict, expect: [outcome is lost, truth is 100%, "page 1 + 12s served(right, 5s) is 0%"]}
@@ -92,13 +98,13 @@ plays:
   - name: reference
     strategy: sloppy
     moves:
-      - page 2 + 2s tune r 1 if alone
-      - page 2 + 2.5s tune w 1 if alone
+      - page 2 + 0s tune r 1 if alone
+      - page 2 + 0s tune w 1 if alone
       - page 2 + 3s repair n5 if window
       - page 2 + 4s tune sloppy off if window
-      - page 3 + 2s repair n5 if n4-wiped or alone
-      - page 3 + 2s repair n4 if n5-wiped
-      - page 3 + 3s route right n1 if n4-wiped or n5-wiped or alone
+      - page 3 + 0s repair n5 if n4-wiped or alone
+      - page 3 + 0s repair n4 if n5-wiped
+      - page 3 + 1s route right n1 if n4-wiped or n5-wiped or alone
     expect: [stars is 3, counts.lost-write is 0]
 lesson: {without: [repair]}
 

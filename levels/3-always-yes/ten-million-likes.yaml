@@ -33,12 +33,15 @@ causes:
   atlantic: {was: "The eu-us cable kept cutting out, so when n2 died, eu traffic had to go to ap."}
   suez:
     was: The eu-ap cable kept cutting out, so when n2 died, eu had to use the us region.
+    third-star: 935
     clients: {us: {0s: 5/s, 44s: 10/s}, eu: {0s: 11/s, 44s: 22/s}, ap: {0s: 9/s, 44s: 18/s}}
   america:
     was: n1 died. Its region's cable to eu kept cutting out, so traffic had to go to ap.
+    third-star: 930
     clients: {us: {0s: 11/s, 44s: 22/s}, eu: {0s: 9/s, 44s: 18/s}}
   pacific:
     was: n3 died. The ap-us cable kept cutting out, so ap traffic had to go to eu.
+    third-star: 940
     clients: {us: {0s: 10/s, 44s: 20/s}, eu: {0s: 5/s, 44s: 10/s}, ap: {0s: 10/s, 44s: 20/s}}
 
 faults:
@@ -88,10 +91,10 @@ faults:
 moves: {budget: 3, allow: [probe, route, repair], from: page}
 
 score:
-  uptime: 91%
+  uptime: 90.8%
   truth: 99%
   prices: {lost-add: 1, double-add: 1, stale-read: 0.001}  # a like may be seen late; zero is not a price
-  stars: [700, 875]
+  stars: [700, 925]
 
 plays:
   - {name: ask the majority, strategy: raft, expect: [outcome is lost, truth is 100%, uptime < 80%]}
@@ -121,11 +124,11 @@ plays:
   - name: reference
     strategy: one-slot-each
     moves:
-      - page 1 + 2s probe n2
-      - page 2 + 2s route eu n3 if atlantic
-      - page 2 + 2s route eu n1 if suez
-      - page 2 + 2s route us n3 if america
-      - page 2 + 2s route ap n2 if pacific
+      - page 1 + 0s probe n2
+      - page 2 + 0s route eu n3 if atlantic
+      - page 2 + 0s route eu n1 if suez
+      - page 2 + 0s route us n3 if america
+      - page 2 + 0s route ap n2 if pacific
       - page 2 + 25s route eu home if atlantic or suez
       - page 2 + 25s route us home if america
       - page 2 + 25s route ap home if pacific

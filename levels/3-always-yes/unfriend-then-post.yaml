@@ -13,8 +13,8 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: us-lists us-posts, clients: {0s: 20/s, 34s: 8/s}}
-    eu: {nodes: eu-door eu-lists eu-posts, clients: {0s: 16/s, 34s: 8/s}}
+    us: {nodes: us-lists us-posts, clients: 18/s}
+    eu: {nodes: eu-door eu-lists eu-posts, clients: 20/s}
   rtt: {inside: 2ms, us~eu: 80ms}
   shards: {acl: [us-lists, eu-lists], posts: [us-posts, eu-posts]}
 
@@ -25,49 +25,57 @@ strategies:
 
 workload: {kind: feed, users: 2, hot: 90%, own: on, read: 64%, post: 18%, set-acl: 18%}
 deadline: {read: 700ms, write: 700ms}
-duration: 62s
+duration: 70s
 seed: FEED
 
 causes:
-  posts:
-    was: The first spinner was a GC pause on eu-lists. The second was eu-posts, which had frozen.
   lists:
-    was: The first spinner was eu-lists, which had frozen. The second was a GC pause on us-lists.
+    was: The first spinner was eu-lists, which had frozen. The second was us-posts, which someone had unplugged.
+  posts:
+    was: The first spinner was a GC pause on us-lists. The second was eu-posts, which someone had unplugged.
+    third-star: 885
   america:
-    was: The first spinner was a GC pause on eu-posts. The second was us-lists, which had frozen.
-  again:
-    was: The first spinner was a GC pause on us-lists. The second was eu-lists, which had frozen.
+    was: The first spinner was us-posts, which had frozen. The second was eu-lists, which someone had unplugged.
+  door:
+    was: The first spinner was eu-posts, which had frozen. The second was eu-door, cut off from its neighbors.
+    third-star: 895
 
 faults:
-  - {at: 5s..7s, for: 9s, cut: us | eu, say: The us-eu cable has been cut.}
-  - {at: fault 1 + 22s, for: 30s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now arrive late.}
-  - {at: fault 1 + 22s, for: 30s, link: us-posts -> eu-posts, delay: 1500ms, say: "On the us-eu link, posts are lagging behind lists."}
-  - {at: fault 1 + 30s, for: 2s, pause: eu-lists, unseen: 6s, if: posts, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
-  - {at: fault 1 + 30s, pause: eu-lists, unseen: 6s, if: lists, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
-  - {at: fault 1 + 30s, for: 2s, pause: eu-posts, unseen: 6s, if: america, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
-  - {at: fault 1 + 30s, for: 2s, pause: us-lists, unseen: 6s, if: again, page: 1s, say: "Customers are staring at a spinner. Is it a GC pause or a hang?"}
-  - {at: fault 1 + 37s, pause: eu-posts, unseen: 6s, if: posts, page: 1s, say: The spinner is back.}
-  - {at: fault 1 + 37s, for: 2s, pause: us-lists, unseen: 6s, if: lists, page: 1s, say: The spinner is back.}
-  - {at: fault 1 + 37s, pause: us-lists, unseen: 6s, if: america, page: 1s, say: The spinner is back.}
-  - {at: fault 1 + 37s, pause: eu-lists, unseen: 6s, if: again, page: 1s, say: The spinner is back.}
+  - {at: 3s..5s, for: 13s, cut: us | eu, say: The us-eu cable has been cut.}
+  - {at: fault 1 + 24s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now arrive late.}
+  - {at: fault 1 + 24s, link: us-posts <-> eu-posts, delay: 1500ms, page: 10m}  # the pager has enough to say
+  - {at: fault 1 + 24s, link: "c:eu -> [us-lists us-posts]", loss: 15%, page: 10m}
+  - {at: fault 1 + 24s, link: "c:us -> [eu-door eu-lists eu-posts]", loss: 15%, page: 10m}
+  - {at: fault 1 + 31s, for: 2s, pause: us-lists, unseen: 10s, if: posts, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 31s, pause: eu-lists, unseen: 10s, if: lists, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 31s, pause: us-posts, unseen: 10s, if: america, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 31s, pause: eu-posts, unseen: 10s, if: door, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 45s, cut: eu-posts | *, unseen: 10s, if: posts, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 45s, cut: us-posts | *, unseen: 10s, if: lists, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 45s, cut: eu-lists | *, unseen: 10s, if: america, page: 1s, say: The spinner is back.}
+  - {at: fault 1 + 45s, cut: eu-door | *, unseen: 10s, if: door, page: 1s, say: The spinner is back.}
 pages:
-  - at: fault 1 + 11s
-    say: >-
-      The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
+  - at: fault 1 + 15s
+    say: The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
 
-moves: {budget: 3, refill: 14s, allow: [tune, restart], knobs: [get-transactions, dependency-wait, replication], from: page}
+moves: {budget: 4, refill: 7s, allow: [probe, tune, restart, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
-  uptime: 92%
+  uptime: 83.5%
   truth: 99%
   prices: {leak: 15}
   contracts: [no-leaks]
-  stars: [700, 830]
+  stars: [700, 845]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost, uptime >= 95%]}
   - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 5s served(us, 2s) is 0%"]}
+  - {name: "one order, and a door that stays open", strategy: raft, moves: [page 4 + 0s route us us-lists], expect: [stars is 2]}
+  - name: every machine tended, and two reads in a row
+    strategy: causal
+    moves: [page 4 + 1s restart eu-lists, page 5 + 1s route us eu-posts]
+    expect: [outcome is lost, uptime >= 85%, counts.leak >= 1]
   - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 6s served(eu, 3s) >= 99%", counts.leak >= 1]}
   - name: tempting, fresher must be safer
     strategy: causal
@@ -76,32 +84,59 @@ plays:
   - {name: let them wait longer, strategy: causal, moves: [page 2 + 3s tune dependency-wait 5s], expect: [outcome is lost, counts.leak >= 1]}
   - name: last night's machine
     strategy: causal
-    cause: america
-    moves: [page 2 + 3s tune get-transactions on, page 5 + 2s restart eu-posts]
+    cause: posts
+    moves: [page 2 + 0s tune get-transactions on, page 4 + 1s restart eu-lists, page 5 + 1s route us eu-posts]
     expect: [outcome is lost, counts.leak is 0]
-  - name: a restart for a hiccup, and no attention left for the hang
+  - name: off and on again, with the cable on the floor
     strategy: causal
-    moves: [page 2 + 0s tune get-transactions on, page 4 + 0s restart eu-lists, page 4 + 14s restart eu-posts]
+    cause: posts
+    moves: [page 2 + 0s tune get-transactions on, page 5 + 1s restart eu-posts]
+    expect: [stars < 3]
+  - name: customers who wait for posts that will never arrive
+    strategy: causal
+    moves: [page 2 + 0s tune get-transactions on, page 4 + 1s restart eu-lists, page 5 + 1s route us eu-posts]
     expect: [stars is 2]
+  - name: stop waiting while posts are still on their way
+    strategy: causal
+    seed: E4
+    moves:
+      - page 2 + 0s tune get-transactions on
+      - page 4 + 1s restart eu-lists
+      - page 5 + 1s route us eu-posts
+      - page 5 + 1s tune dependency-wait off
+    expect: [outcome is lost, counts.leak >= 1]
   - name: reference
     strategy: causal
     moves:
-      - page 2 + 3s tune get-transactions on
-      - page 4 + 2s restart eu-lists if lists
-      - page 5 + 2s restart eu-posts if posts
-      - page 5 + 2s restart us-lists if america
-      - page 5 + 2s restart eu-lists if again
+      - page 2 + 0s tune get-transactions on
+      - page 4 + 0s probe us-lists if posts
+      - page 4 + 0s probe eu-lists if lists
+      - page 4 + 0s probe us-posts if america
+      - page 4 + 0s probe eu-posts if door
+      - page 4 + 1s restart eu-lists if lists
+      - page 4 + 1s restart us-posts if america
+      - page 4 + 1s restart eu-posts if door
+      - page 5 + 0s probe eu-posts if posts
+      - page 5 + 0s probe us-posts if lists
+      - page 5 + 0s probe eu-lists if america
+      - page 5 + 0s probe eu-door if door
+      - page 5 + 1s route eu us-lists if posts or america
+      - page 5 + 1s route us eu-posts if lists
+      - page 5 + 1s route eu eu-lists if door
+      - page 5 + 4s tune dependency-wait off if posts or lists or america
     expect: [stars is 3, counts.leak is 0]
-lesson: {without: [tune]}
+lesson: {without: [tune, route]}
 
 hints:
-  - While the cable is cut, one strategy rejects requests and another loses track of their order. What does the third do?
   - >
-    A reader fetches the post, then the list a fifth of a second later. What could Alice do in between? Reading both at
-    once means waiting on both machines.
+    While the cable is cut, one strategy rejects requests and another loses track of their order. Later, a reader fetches
+    the post, then the list a fifth of a second after it. What could Alice do in between?
   - >
-    Choose `causal`, then `tune get-transactions on` before eu-door moves. If you see a spinner, wait 2 s: a GC
-    pause ends on its own, and you can only afford one `restart`. Use it on the machine that stays silent.
+    A silent machine may be in a GC pause, frozen, or unplugged, and a `probe` tells you which. Customers who switch
+    regions wait for what they've already seen. What if it's stuck on the unplugged machine?
+  - >
+    Choose `causal` and `tune get-transactions on` before eu-door moves. Restart a frozen machine. If one is unplugged,
+    route its customers away, give replication 3 s to drain, then `tune dependency-wait off`.
 
 debrief:
   aha: >

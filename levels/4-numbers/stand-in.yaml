@@ -89,13 +89,13 @@ plays:
   - name: reference
     strategy: escrow
     moves:
-      - page 1 + 2s probe b1 if landslide or early or payday
-      - page 1 + 2s tune stand-in-limit 675 if landslide
-      - page 1 + 2s tune stand-in-limit 475 if early
-      - page 1 + 2s tune stand-in-limit 350 if payday
-      - page 1 + 2s rebalance n1 b1 200 if sagging
-      - page 1 + 2s rebalance n2 b1 200 if sagging
-      - page 1 + 2s rebalance n3 b1 200 if sagging
+      - page 1 + 0s probe b1
+      - page 1 + 1s tune stand-in-limit 675 if landslide
+      - page 1 + 1s tune stand-in-limit 475 if early
+      - page 1 + 1s tune stand-in-limit 350 if payday
+      - page 1 + 1s rebalance n1 b1 200 if sagging
+      - page 1 + 1s rebalance n2 b1 200 if sagging
+      - page 1 + 1s rebalance n3 b1 200 if sagging
     expect: [stars is 3, counts.overdraft < 5]
 lesson: {without: [tune]}
 

@@ -27,12 +27,17 @@ duration: 80s
 seed: OWL
 
 causes:
-  ahead: {was: "n2's clock jumped 45 s ahead. Later, n3's fell behind."}
+  ahead:
+    was: "n2's clock jumped 45 s ahead. Later, n3's fell behind."
+    third-star: 890
   server: {was: "n2's time server was 30 s behind, so resetting the clock didn't help. Later, n3 jumped ahead."}
   behind:
     was: "n1's clock fell behind, which left nothing to clean up. Later, n3's jumped ahead."
+    third-star: 920
     clients: {us: 7/s}
-  outvoted: {was: "n1 and n3 both jumped ahead, and only n2 was right. Later, n1 fell behind."}
+  outvoted:
+    was: "n1 and n3 both jumped ahead, and only n2 was right. Later, n1 fell behind."
+    third-star: 925
 
 faults:
   - {at: 12s..15s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
@@ -49,7 +54,7 @@ score:
   uptime: 90%
   truth: 95%
   prices: {lost-write: 1, stale-read: 0.4}
-  stars: [700, 855]
+  stars: [700, 865]
 
 plays:
   - {name: idle, expect: [outcome is lost, uptime is 100%, counts.lost-write >= 10]}
@@ -75,15 +80,16 @@ plays:
     expect: [stars < 3]
   - name: reference
     moves:
-      - page 1 + 2s probe n2 if server
-      - page 1 + 2s clock n2 if ahead
-      - page 1 + 2s clock n1 if behind or outvoted
-      - page 1 + 2s clock n3 if outvoted
-      - page 1 + 3s route eu n1 if server
-      - page 1 + 3s reconcile all lww if ahead or outvoted
-      - page 2 + 2s clock n3 if ahead or server or behind
-      - page 2 + 2s clock n1 if outvoted
-      - page 2 + 3s reconcile all lww if server or behind
+      - page 1 + 0s probe n2 if ahead or server
+      - page 1 + 0s probe n1 if behind
+      - page 1 + 1s clock n2 if ahead
+      - page 1 + 1s clock n1 if behind or outvoted
+      - page 1 + 1s clock n3 if outvoted
+      - page 1 + 1s route eu n1 if server
+      - page 1 + 2s reconcile all lww if ahead or outvoted
+      - page 2 + 1s clock n3 if ahead or server or behind
+      - page 2 + 1s clock n1 if outvoted
+      - page 2 + 2s reconcile all lww if server or behind
     expect: [stars is 3]
 lesson: {without: [reconcile]}
 

@@ -22,14 +22,20 @@ strategies:
 
 workload: {kind: config, read: 60%, write: 20%, cas: 20%, keys: 20}
 deadline: {read: 100ms, write: 200ms}
-duration: 88s
+duration: 86s
 seed: PORT
 
 causes:
-  flapping: {was: "n4 kept calling elections it couldn't win. Later, it was leader but could only reach n2."}
-  deaf: {was: "n3 could send heartbeats but not receive. Later, n4 was leader on a slow port."}
+  flapping:
+    was: "n4 kept calling elections it couldn't win. Later, it was leader but could only reach n2."
+    third-star: 875
+  deaf:
+    was: "n3 could send heartbeats but not receive. Later, n4 was leader on a slow port."
+    third-star: 875
   slow: {was: "n3 was leader on a slow port. Its successor, n4, could only reach n2."}
-  restless: {was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."}
+  restless:
+    was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."
+    third-star: 895
 
 faults:
   - at: 11s..14s
@@ -52,9 +58,9 @@ faults:
 moves: {budget: 2, refill: 14s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
 
 score:
-  uptime: 76.5%
+  uptime: 76.3%
   prices: {stale-read: 3, lost-write: 10}
-  stars: [730, 849]
+  stars: [730, 865]
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 99%]}
@@ -75,14 +81,14 @@ plays:
   - {name: pre-vote against a deaf leader, cause: deaf, moves: [page 1 + 4s tune pre-vote on], expect: [outcome is lost]}
   - name: reference
     moves:
-      - page 1 + 2s tune pre-vote on if flapping or restless
-      - page 1 + 2s tune check-quorum on if deaf
-      - page 1 + 2s transfer n1 if slow
-      - page 1 + 2s drain n1 if restless
-      - page 1 + 2s drain n3 if deaf or slow
+      - page 1 + 0s tune pre-vote on if flapping or restless
+      - page 1 + 0s tune check-quorum on if deaf
+      - page 1 + 0s transfer n1 if slow
+      - page 1 + 1s drain n1 if restless
+      - page 1 + 1s drain n3 if deaf or slow
       - page 1 + 18s tune check-quorum on if flapping or slow
-      - page 3 + 2s transfer n2 if deaf or restless
-      - page 3 + 2s drain n4 if deaf or restless
+      - page 3 + 1s transfer n2 if deaf or restless
+      - page 3 + 1s drain n4 if deaf or restless
     expect: [stars is 3, "page 3 + 25s served(dc, 12s) >= 99%"]
 lesson: {without: [tune]}
 

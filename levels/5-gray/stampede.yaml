@@ -28,10 +28,16 @@ duration: 62s
 seed: OWL
 
 causes:
-  copies: {was: All four new machines came up empty and asked n1 for everything at once.}
+  copies:
+    was: All four new machines came up empty and asked n1 for everything at once.
+    third-star: 875
   hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
-  hot: {was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."}
-  rack: {was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."}
+  hot:
+    was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."
+    third-star: 855
+  rack:
+    was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."
+    third-star: 865
 
 faults:
   - at: 16s..19s
@@ -58,7 +64,7 @@ score:
   uptime: 45%
   prices: {lost-write: 8}
   contracts: [money-conserved]
-  stars: [700, 833]
+  stars: [700, 810]
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
@@ -82,18 +88,19 @@ plays:
     expect: [stars < 3]
   - name: reference
     moves:
-      - page 1 + 2s probe n1 if hot
-      - page 1 + 2s shed dc 100
-      - page 1 + 2s tune resync-slots 1 if copies
-      - page 1 + 2s restart n1 if hung
-      - page 1 + 3s promote n2 if hot
-      - page 1 + 2s promote n3 if rack
-      - page 1 + 3s drain n1 if hot or rack
-      - page 1 + 3s drain n2 if rack
-      - page 1 + 5s shed dc 0 if copies or rack
-      - page 1 + 6s shed dc 0 if hot or hung
+      - page 1 + 0s probe n1
+      - page 1 + 0s shed dc 100
+      - page 1 + 1s tune resync-slots 1 if copies
+      - page 1 + 1s restart n1 if hung
+      - page 1 + 1s promote n2 if hot
+      - page 1 + 1s promote n3 if rack
+      - page 1 + 1s drain n1 if hot or rack
+      - page 1 + 1s drain n2 if rack
+      - page 1 + 3s shed dc 0 if copies
+      - page 1 + 4s shed dc 0 if hot or rack
+      - page 1 + 5s shed dc 0 if hung
       - page 2 + 3s shed dc 40
-      - page 3 + 2s shed dc 0
+      - page 3 + 0s shed dc 0
     expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
 
@@ -105,8 +112,8 @@ hints:
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
     Customers retry when they have to wait, so a primary needs headroom.
   - >
-    `shed dc 100` while you fix it, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
-    slow: promote a fast replica and drain the slow ones. Just before the rush, `shed dc 40`.
+    `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
+    slow: promote a fast replica and drain the slow ones. At 0:43, `shed dc 40`; at 0:52, `shed dc 0`.
 
 debrief:
   aha: >

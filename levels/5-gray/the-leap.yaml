@@ -23,16 +23,20 @@ strategies:
 
 workload: {kind: register, read: 90%, write: 10%, keys: fresh}
 deadline: {read: 400ms, write: 600ms}
-duration: 78s
+duration: 76s
 seed: OWL
 
 causes:
-  apart: {was: "Only c1 and c2 were dead. The other three were a majority, just waiting on a cable."}
+  apart:
+    was: "Only c1 and c2 were dead. The other three were a majority, just waiting on a cable."
+    third-star: 830
   asia:
     was: c5 was destroyed too. Europe had every write, and nobody else was coming back.
+    third-star: 845
     clients: {eu: 4/s, ap: 9/s}
   europe:
     was: c3 and c4 were destroyed too. c5 had every write, and nobody else was coming back.
+    third-star: 845
     clients: {eu: 11/s, ap: 1.5/s}
   blackout:
     was: c3 and c4 had only lost power. They had the latest writes, which never reached c5.
@@ -70,7 +74,7 @@ score:
   prices: {stale-read: 0.01, lost-write: 15, diverged-write: 10}
   weights: {write: 4}
   contracts: [no-split-brain, no-lost-writes]
-  stars: [700, 812]
+  stars: [700, 815]
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, "page 2 + 50s leader is not none"]}
@@ -92,15 +96,15 @@ plays:
     expect: [stars < 3]
   - name: reference
     moves:
-      - page 2 + 2s reads c3 stale if apart or asia
-      - page 2 + 2s reads c4 stale if apart or asia
-      - page 2 + 2s reads c5 stale if apart or europe or blackout
-      - page 2 + 2s route ap c3 if asia
-      - page 2 + 2s route us c3 if apart or asia
-      - page 2 + 2s route eu c5 if europe or blackout
-      - page 2 + 2s route us c5 if europe or blackout
-      - page 4 + 2s force c3 c4 if asia
-      - page 4 + 2s force c5 if europe
+      - page 2 + 0s reads c3 stale if apart or asia
+      - page 2 + 0s reads c4 stale if apart or asia
+      - page 2 + 0s reads c5 stale if apart or europe or blackout
+      - page 2 + 0s route ap c3 if asia
+      - page 2 + 0s route us c3 if apart or asia
+      - page 2 + 0s route eu c5 if europe or blackout
+      - page 2 + 0s route us c5 if europe or blackout
+      - page 4 + 0s force c3 c4 if asia
+      - page 4 + 0s force c5 if europe
     expect: [stars is 3, counts.diverged-write is 0]
 lesson: {without: [reads]}
 

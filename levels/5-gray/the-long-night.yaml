@@ -44,7 +44,7 @@ causes:
   europe: {was: "n5 lost its disk, and Europe came to collect during the storm."}
   america:
     was: n5 lost its disk, and America came to collect during the storm.
-    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 2.8/s}
+    clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.8/s}
   asia:
     was: n2 lost its disk, and Asia came to collect during the storm.
     clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
@@ -102,21 +102,19 @@ plays:
   - name: reference
     strategy: cart=crdt,bank=escrow
     moves:
-      - page 3 + 2s route ap n1 if europe or america
-      - page 3 + 2s route us n1 if asia
-      - page 3 + 2s route eu n4 if westward
-      - page 3 + 2s tune cart.gossip 1s
-      - page 3 + 3s rebalance n5 n3 2000 if europe
-      - page 3 + 3s rebalance n5 n1 2000 if america
-      - page 3 + 3s rebalance n2 n5 2000 if asia
-      - page 3 + 3s rebalance n3 n1 2000 if westward
-      - page 5 + 4s rebalance n1 n3 500 if europe
-      - page 5 + 5s rebalance n2 n4 500 if europe
-      - page 5 + 4s rebalance n5 n1 600 if westward
-      - page 5 + 4s route ap home if america
-      - page 5 + 5s rebalance n3 n1 450 if america
-      - page 5 + 6s rebalance n4 n2 300 if westward
-      - page 5 + 4s rebalance n1 n5 400 if asia
+      - page 3 + 0s route ap n1 if europe or america
+      - page 3 + 0s route us n1 if asia
+      - page 3 + 0s route eu n4 if westward
+      - page 3 + 0s tune cart.gossip 1s
+      - page 3 + 1s rebalance n5 n3 2000 if europe
+      - page 3 + 1s rebalance n5 n1 2000 if america
+      - page 3 + 1s rebalance n2 n5 2000 if asia
+      - page 3 + 1s rebalance n3 n1 2000 if westward
+      - page 5 + 0s route ap home if america
+      - page 5 + 8s rebalance n2 n4 400 if europe
+      - page 5 + 8s rebalance n1 n3 200 if europe
+      - page 5 + 8s rebalance n4 n2 400 if america
+      - page 5 + 8s rebalance n5 n1 300 if westward
     expect: [stars is 3]
 lesson: {without: [rebalance, tune]}
 

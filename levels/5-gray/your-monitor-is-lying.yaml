@@ -26,14 +26,20 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 78s
+duration: 77s
 seed: OWL
 
 causes:
-  blind: {was: "n1 was fine; the tower just couldn't see it. Later, n1's disk filled up."}
+  blind:
+    was: "n1 was fine; the tower just couldn't see it. Later, n1's disk filled up."
+    third-star: 890
   hung: {was: "n1 was hung, with orders no replica had received. Later, n3's disk filled up."}
-  dead: {was: "n1 ran out of disk space and died. Its replicas had every order. Later, n3 slowed to a crawl."}
-  twins: {was: "The tower just couldn't see n1. Later, both disks in the data center filled up."}
+  dead:
+    was: "n1 ran out of disk space and died. Its replicas had every order. Later, n3 slowed to a crawl."
+    third-star: 920
+  twins:
+    was: "The tower just couldn't see n1. Later, both disks in the data center filled up."
+    third-star: 895
 
 faults:
   - at: 11s..14s
@@ -58,7 +64,7 @@ score:
   uptime: 77%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
-  stars: [700, 850]
+  stars: [700, 880]
 
 plays:
   - name: idle
@@ -88,18 +94,18 @@ plays:
   - name: reference
     strategy: by-hand
     moves:
-      - page 1 + 2s probe n1
-      - page 1 + 2s route tower n2 if blind or twins
-      - page 1 + 3s restart n1 if hung
-      - page 1 + 3s promote n2 if dead
-      - page 1 + 3s route hall n2 if dead
-      - page 2 + 2s probe n2 if blind or twins
-      - page 2 + 3s promote n2 if blind
-      - page 2 + 3s route hall n2 if blind
-      - page 2 + 2s route tower n2 if hung or dead
-      - page 2 + 3s promote n3 if twins
-      - page 2 + 3s route hall n3 if twins
-      - page 2 + 3s route tower n3 if twins
+      - page 1 + 0s probe n1
+      - page 1 + 1s route tower n2 if blind or twins
+      - page 1 + 1s restart n1 if hung
+      - page 1 + 1s promote n2 if dead
+      - page 1 + 1s route hall n2 if dead
+      - page 2 + 0s probe n2 if blind or twins
+      - page 2 + 1s promote n2 if blind
+      - page 2 + 1s route hall n2 if blind
+      - page 2 + 1s route tower n2 if hung or dead
+      - page 2 + 1s promote n3 if twins
+      - page 2 + 1s route hall n3 if twins
+      - page 2 + 1s route tower n3 if twins
     expect: [stars is 3, truth is 100%]
 lesson: {without: [promote]}
 
