@@ -4,7 +4,8 @@ Rules:
 1. In act 1 a preview tells what would follow (`_preview.py`). After that it tells what was last heard of a machine, and
    how old that is: to draw the conclusion is the game.
 2. A move that cannot be undone, and may lose acknowledged updates, is asked for once more, with what they would cost.
-   Only then is that told, and in fog only as the monitor last saw it.
+   Only then is that told, and in fog only as the monitor last saw it; where that saw no lag, how many the budget could
+   bear.
 3. In the playground everything is told, and nothing asked twice: all of it can be undone there.
 """
 
@@ -27,6 +28,7 @@ Args = tuple[str, ...]
 VEILED = ("route", "transfer", "promote", "reconfigure", "force", "restart", "replace", "fence", "freeze", "clock")
 OF_COPIES = ("transfer", "promote", "reconfigure", "force")  # for which it matters how far a copy is
 FOR_GOOD = ("promote", "force", "replace")
+NEVER = "no-lost-writes"
 LATELY_US = 30 * SECOND_US
 
 
@@ -42,6 +44,8 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         else:
             warning = joined(_cost(session, lost), fact.says if fact.harmful else "").strip()
         fact = fact._replace(harmful=True, says=warning if whole else fact.says)
+    elif whole and fact.harmful and verb in FOR_GOOD and session.level.cluster.fog:
+        fact = fact._replace(says=joined(fact.says, _stake(session)))
     node = by_name.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags
     if session.level.act == 1 or (whole and fact.harmful) or undoes:
@@ -121,14 +125,25 @@ def _lost(session: Session, verb: str, args: Args, nodes: dict[str, NodeView]) -
 
 def _cost(session: Session, lost: int) -> str:
     """In terms of the budget."""
-    rules = session.service.level.score
-    if "no-lost-writes" in rules.contracts:
+    if NEVER in session.service.level.score.contracts:
         return say("evidence.breaks-contract", count=lost)
-    prices = amounts(rules.prices)
-    price = next((prices[kind] for kind in LOSSES if kind in prices), Decimal(1))
-    left = session.judge.meters.tally.truth.left
+    price, left = _price(session), session.judge.meters.tally.truth.left
     if left <= 0 or left < lost * price < 2 * left:
         return say("evidence.costs-more", count=lost)
     if lost * price >= 2 * left:
         return say("evidence.costs-times", count=lost, times=int(lost * price / left))
     return say("evidence.costs-part", count=lost, percent=max(1, round(100 * lost * price / left)))
+
+
+def _stake(session: Session) -> str:
+    """Where nobody can tell how many would be lost: how many may be."""
+    bears = session.judge.meters.tally.truth.affords(_price(session))
+    if not bears or NEVER in session.service.level.score.contracts:
+        return say("evidence.stake-none")
+    return say("evidence.stake", count=bears)
+
+
+def _price(session: Session) -> Decimal:
+    """Of one lost update."""
+    prices = amounts(session.service.level.score.prices)
+    return next((prices[kind] for kind in LOSSES if kind in prices), Decimal(1))
