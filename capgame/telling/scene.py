@@ -280,7 +280,8 @@ def _group(session: Session, name: str) -> GroupView:
     clients = session.clients[name]
     lately = session.judge.meters.group_window(name, session.now)
     steps = next(region.clients for region in session.level.cluster.regions if region.name == name)
-    asked = (clients.route,) if clients.route else clients.home
+    undrained = [node for node in clients.home if not session.cluster.machines[node].drained]
+    asked = (clients.route,) if clients.route else undrained or clients.home
     milli = [step.milli for step in steps if step.at <= session.now][-1]
     workers = tuple(clients.everybody.values()) if isinstance(clients, Workers) else ()
     return GroupView(

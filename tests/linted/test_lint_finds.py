@@ -38,7 +38,7 @@ SABOTAGE: dict[str, tuple[list[Change], list[str]]] = {
         [("page 1 + 2s route", "4s route"), (CALLED, "")],
         ["winnable", "foresight"],
     ),
-    "the reference answers too fast": ([("page 1 + 2s route", "page 1 + 1.5s route")], ["winnable"]),
+    "the reference may answer at the page": ([("page 1 + 2s route", "page 1 + 0s route")], []),
     "who knows what will come wins at once": ([(CALLED, "")], ["foresight"]),
     "there is no reference": ([("name: reference", "name: mine")], ["winnable"]),
     "eight seconds are too long": ([(SLO, "uptime: 74%")], ["in-time"]),

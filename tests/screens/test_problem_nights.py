@@ -62,6 +62,22 @@ def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_ab
     assert not fact(LEVEL, "promote n2", whole=True).harmful
 
 
+def test_in_fog_a_promotion_tells_what_the_budget_can_bear_where_the_monitor_saw_no_lag():
+    foggy = replace(LEVEL, cluster=replace(LEVEL.cluster, fog=True))
+    assert quote("evidence.stake") in Heard(fact(foggy, "promote n2", whole=True).says)
+    strict = replace(foggy, score=replace(foggy.score, contracts=("no-lost-writes",)))
+    assert fact(strict, "promote n2", whole=True).says.endswith(say("evidence.stake-none"))
+    assert quote("evidence.stake-none") not in Heard(fact(strict, "promote n2").says)
+
+
+def test_customers_are_not_shown_to_use_a_drained_node_while_they_have_another():
+    used = []
+    moves = ["30s drain n1", *(f"50s drain n{number}" for number in (2, 3))]
+    hooks = [(at * S, lambda session: used.append(view(session).groups[0].asks)) for at in (29, 31, 51)]
+    run_level(find("r-plus-w"), moves=moves, until_us=52 * S, hooks=hooks)
+    assert used == ["n1 n2 n3", "n2 n3", "n1 n2 n3"]
+
+
 async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
     async with playing(tmp_path, level=LAGGING, won=True, at_once=True, seed="OWL") as player:
         await player.press("enter", "space")
