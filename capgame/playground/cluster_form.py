@@ -271,6 +271,8 @@ def of_one_night(text: str) -> str:
         "pages": [_tonight(*each) for each in pages if _is_of(level.cause, each[1])] or None,
         "plays": [_own_play(*each) for each in plays if not each[1].seed] or None,
     }
+    if level.stars_at != level.score.stars and "score" in tree:
+        keys["score"] = {**cast("Keys", tree["score"]), "stars": [str(score) for score in level.stars_at]}
     return fitting(rewritten(text, keys))
 
 

@@ -110,6 +110,7 @@ def test_a_cause_may_ask_more_for_the_third_star_and_the_briefing_does_not_tell_
     assert (easy.stars, hard.stars, hard.score) == (3, 2, easy.score)
     assert (level.stars_at, night(level, CUT).stars_at) == ((600, 990), (600, 800))
     assert contract(level).stars_at == contract(night(level, CUT)).stars_at == (600, 800, 990)
+    assert load_text(of_one_night(level.source)).stars_at == (600, 990)
     assert level.hash != LEVEL.hash
 
 
