@@ -87,7 +87,7 @@ class NightView(LiveView):
             told = (
                 say("week.dusk.primary", primary=week.tonight.aim.primary, seconds=_restart_s(week)),
                 *(say(f"week.dusk.{field}") for field in week.night.fields),
-                *(say("week.dusk.async"),) * (week.night.troubles[0][1].sets == "async"),
+                *(say("week.dusk.async"),) * any(one.sets == "async" for _, one in week.night.troubles),
                 *(say("week.dusk.fog"),) * week.tonight.fog,
                 *(say("week.dusk.sunday"),) * week.night.is_last,
             )

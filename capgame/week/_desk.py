@@ -145,6 +145,7 @@ class Desk:
         """What the night would have cost by the morning, after these moves and no others. Nothing of it happens."""
 
         def tried(week: Week) -> Cost:
+            week.fair = False  # par is not asked for
             Desk(week).move(*moves)
             return week.end().cost
 

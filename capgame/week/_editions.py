@@ -66,7 +66,7 @@ class Edition:
     internet_ppm: int = 0  # packets that are lost, on any night, between customers and the other region
     one_due: bool = False  # a night calls in one debt that is known beforehand, not one of several
     overdue: int = 0  # unserved requests that par allows for a debt that is called in
-    trades: bool = False  # whatever lies between two pars makes par, and spared uptime pays for wrong answers
+    trades: bool = False  # spared uptime pays for wrong answers, and par is never less than the runbook would have cost
 
 
 def _table(*troubles: Trouble) -> dict[str, Trouble]:
@@ -173,63 +173,55 @@ _EDITION_1 = Edition(
 _ACROSS = ("beside far", "beside other", "far beside", "other beside")  # one in each region
 _DETOUR, _FENCE_OFF = "route {here} {far}", f"{SEMI_SYNC}, drain {{sick}}, drain {{also}}"
 _LEAK = "1000"  # times slower
-_JAM = {**_IN, "loss": "15%"}  # without the cable, everybody's traffic is on the public internet
+_JAM = {**_IN, "loss": "11%"}  # without the cable, everybody's traffic is on the public internet
 _SICK, _ALSO = {"slow": "{sick}", "factor": _LEAK}, {"slow": "{also}", "factor": _LEAK}
 _SPREAD = Trouble("spread", "rollout", "slow", ((0, 0),), (_ALSO,), f"drain {{also}}, {SLOPPY}", field=RELEASE)
 _CREEP = replace(_SPREAD, id="creep", safe="drain {also}")
 _SECOND = _table(
-    replace(_FIRST["dead-disk"], par=((72, 4),), field=DATACENTER),
-    replace(_FIRST["isolated"], par=((72, 4),), field=NETWORK),
-    replace(_FIRST["crash"], par=((32, 4), (70, 32)), field=DATACENTER),
-    replace(_FIRST["freeze"], par=((78, 4), (135, 52)), field=DATACENTER),
-    Trouble("blackout", "ride", "silent", ((222, 4), (120, 45)), ({"crash": _HERE},), f"{_DETOUR}, {SLOPPY}",
+    replace(_FIRST["dead-disk"], par=((62, 4),), field=DATACENTER),
+    replace(_FIRST["isolated"], par=((60, 4),), field=NETWORK),
+    replace(_FIRST["crash"], par=((25, 4), (60, 25)), field=DATACENTER),
+    replace(_FIRST["freeze"], par=((50, 4), (122, 40)), field=DATACENTER),
+    Trouble("blackout", "ride", "silent", ((210, 4), (106, 34)), ({"crash": _HERE},), f"{_DETOUR}, {SLOPPY}",
             _FAIL_OVER, field=DATACENTER, lasts_s=20, dark=True, undo="route {here} home"),
-    replace(_FIRST["cable"], par=((142, 5), (80, 88)), faults=(_CUT, _JAM), field=NETWORK),
-    replace(_FIRST["slow-sea"], par=((135, 4), (75, 30)), faults=(_LATE, _JAM), field=NETWORK),
-    replace(_FIRST["query"], par=((38, 4), (100, 42)), field=RELEASE),
-    Trouble("switch", "drain", "some", ((155, 4), (58, 24)), ({"cut": "{sick} | {also} | {primary} {spared}"},),
+    replace(_FIRST["cable"], par=((114, 4), (68, 75)), faults=(_CUT, _JAM), field=NETWORK),
+    replace(_FIRST["slow-sea"], par=((114, 4), (68, 23)), faults=(_LATE, _JAM), field=NETWORK),
+    replace(_FIRST["query"], par=((25, 4), (85, 35)), field=RELEASE),
+    Trouble("switch", "drain", "some", ((108, 4), (45, 14)), ({"cut": "{sick} | {also} | {primary} {spared}"},),
             _FENCE_OFF, f"{_FENCE_OFF}, borrow, {SLOPPY}", sets="sync", field=NETWORK, victims=_ACROSS[:2]),
-    replace(_FIRST["door"], par=((108, 3),), faults=(_DOOR,), field=NETWORK),
-    Trouble("deploy", "tune", "writes", ((85, 8),), ({"disk-full": "{sick}"},), f"{SEMI_SYNC}, drain {{sick}}",
+    replace(_FIRST["door"], par=((88, 3),), faults=(_DOOR,), field=NETWORK),
+    Trouble("deploy", "tune", "writes", ((63, 5),), ({"disk-full": "{sick}"},), f"{SEMI_SYNC}, drain {{sick}}",
             sets="sync", field=RELEASE, victims=_ACROSS, then=_CREEP),
-    Trouble("rollout", "rollout", "slow", ((88, 8),), (_SICK,), "drain {sick}",
+    Trouble("rollout", "rollout", "slow", ((63, 5),), (_SICK,), "drain {sick}",
             field=RELEASE, victims=_ACROSS, then=_SPREAD),
-    Trouble("clocks", "clock", "old", ((5, 9),), tuple({"clock": it, "jump": "-5m"} for it in ("{sick}", "{also}")),
-            "clock {sick}, clock {also}", field=DATACENTER, victims=_ACROSS),
-    # These come only on top of another.
+    # These come only together with another.
     _SPREAD,
     _CREEP,
-    Trouble("near-door", "detour", "some", ((58, 0),), (_DOOR,), _DETOUR, field=NETWORK),
+    Trouble("near-door", "detour", "some", ((55, 0),), (_DOOR,), _DETOUR, field=NETWORK),
     Trouble("far-door", "detour", "some", ((55, 0),), ({"cut": f"c:{{there}} | {_THERE}"},), "route {there} {beside}",
             field=NETWORK),
 )  # fmt: skip
-# As many of the great ones as no habit answers two of, and the others for what is left.
-_GREAT = (*_DEATHS, "dead-disk", "isolated", "query", "cable", "slow-sea", "switch")
-_LESSER = ("door", "deploy", "rollout", "clocks")
-# Sunday's trouble, and what comes on top of it.
-_SUNDAYS = (
-    "crash near-door", "crash far-door", "query near-door", "query far-door",
-    "cable clocks", "slow-sea clocks",
-)  # fmt: skip
+_PRIMARY = (("crash",), ("freeze",), ("query", "blackout"), ("query", "dead-disk"), ("query", "isolated"))
+_SEA, _DOORS = ("cable", "slow-sea"), ("door", "near-door", "far-door")
 
 
 def _draw_second(draw: Draw) -> list[Night]:
-    last, second = (_SECOND[name] for name in pick(draw, _SUNDAYS).split())
-    week: list[Trouble] = []
-    while len(week) < SUNDAY or not any(map(_opens, week)):
-        week = []
-        for trouble in (_SECOND[name] for name in (*shuffled(draw, _GREAT), *shuffled(draw, _LESSER))):
-            # Who ignores wrong clocks may still make par, so such a Sunday counts as a night of its habit.
-            taken = [*week, last] if second.id == "clocks" else week
-            if len(week) < SUNDAY and trouble.answer != last.answer and not any(_is_alike(trouble, it) for it in taken):
-                week.append(trouble)
+    """Until Saturday, a restart of the primary is a play on one night, and so is a promotion. Sunday has both again,
+    but after a load balancer has died: no habit waits for the second page."""
+    primary = pick(draw, (*_PRIMARY, _PRIMARY[0]))
+    last = "query" if "crash" in primary else "crash"
+    others = ("switch", *shuffled(draw, ("deploy", "rollout", *("door",) * ("blackout" not in primary))))
+    week = [_SECOND[name] for name in (*primary, pick(draw, _SEA), *others)[:SUNDAY]]
     week = shuffled(draw, week)
-    while not _opens(week[0]) or _is_alike(week[-1], last) or any(map(_repeats, week, week[1:])):
+    while not _opens(week[0]) or week[-1].id == "door" or any(map(_repeats, week, week[1:])):
         week = shuffled(draw, week)
+    sunday = (_SECOND[pick(draw, _DOORS[1:])], _SECOND[last])
     foggy, nights = shuffled(draw, range(1, NIGHTS))[:FOGGY], []
-    for day, causes in enumerate([*((one, *filter(None, [one.then])) for one in week), (last, second)]):
+    for day, causes in enumerate([*((one, *filter(None, [one.then])) for one in week), sunday]):
         night = _night(draw, day, causes, fog=day in foggy, lags=(4, 3, 6), boot_s=(7, 8))
-        nights.append(night._replace(victims=pick(draw, causes[0].victims or causes[-1].victims or ("",))))
+        if day == SUNDAY:  # so that as much of the night is left as ever when the primary goes
+            night = night._replace(troubles=tuple(zip((2 * SECOND_US, 9 * SECOND_US), causes, strict=True)))
+        nights.append(night._replace(victims=pick(draw, causes[0].victims or ("",))))
     return nights
 
 
@@ -243,18 +235,10 @@ def _repeats(one: Trouble, other: Trouble) -> bool:
     return one.sets == other.sets == "sync"
 
 
-def _is_alike(one: Trouble, other: Trouble) -> bool:
-    """Whether one habit would answer both: restarting the primary, promoting, reading nearby or routing away."""
-    plays = [f"{it.safe}, {it.fast}" for it in (one, other)]
-    shared = any(all(habit in it for it in plays) for habit in (_RESTART, "promote", NEAREST))
-    return shared or one.answer == other.answer or all(_DETOUR in it.safe for it in (one, other))
-
-
-_SEA, _DOORS = ("cable", "slow-sea"), ("door", "near-door", "far-door")
 _EDITION_2 = Edition(
     number=2,
     since=date(2026, 12, 28),
-    budgets="uptime: 87.6%, truth: 98.4%",
+    budgets="uptime: 84.6%, truth: 97.4%",
     troubles=_SECOND,
     draw=_draw_second,
     improvements={
@@ -266,8 +250,8 @@ _EDITION_2 = Edition(
         "tracing": (), "colleague": (), "upkeep": (),
     },
     rare={
-        "circuit": 19, "edge": 10, "tracing": 9, "upkeep": 8, "colleague": 7.5, "sloppy": 7, "snapshots": 6,
-        "balancer": 6, "rollback": 5, "fiber": 3,
+        "snapshots": 9.7, "circuit": 9.6, "tracing": 7, "edge": 7, "sloppy": 6.4, "upkeep": 6.2, "balancer": 5.9,
+        "colleague": 5.8, "fiber": 5.2, "hands": 4.4, "rollback": 4.1, "robot": 3.7, "replay": 3.7, "watchdog": 2.4,
     },
     pager_us=SECOND_US,
     ended_us=8 * SECOND_US,

@@ -22,12 +22,12 @@ from capgame.week._desk import SHIPPED, aside, load_policy, play_week
 from capgame.week._editions import EDITION, EDITIONS, PAY
 from capgame.week._night import Moves
 from capgame.week._troubles import NEAREST, NIGHT_US, NIGHTS, SEMI_SYNC, SLOPPY, dice, shuffled
-from capgame.week._week import Cost, Week
+from capgame.week._week import Cost, Week, raised
 
 Row = dict[str, Any]  # of one seed, as JSON has it
 
 LATEST = EDITIONS[EDITION]
-_RESTART, _PROMOTE, _ONE = "restart {primary}", "promote {fresh}", "tune profiles.r 1, tune profiles.w 1"
+_RESTART, _PROMOTE = "restart {primary}", "promote {fresh}"
 # Each play of the runbook, aimed at its first victims; and shotguns, of several answers at once.
 _PLAYS = (
     play.replace("{sick}", "{beside}").replace("{also}", "{far}")
@@ -37,10 +37,10 @@ _PLAYS = (
 )
 _SHOTGUNS = (
     f"{_RESTART}, drain {{other}}, route {{here}} {{far}}",
-    f"{_RESTART}, drain {{other}}, {SLOPPY}",
     f"{_RESTART}, route {{here}} {{far}}, borrow, {SLOPPY}, {NEAREST}",
+    f"{_PROMOTE}, route {{here}} {{far}}",
     f"{_PROMOTE}, drain {{primary}}, borrow, route {{here}} {{far}}, {SLOPPY}",
-    f"{NEAREST}, {SLOPPY}, drain {{primary}}, borrow, {_ONE}",
+    f"{NEAREST}, {SLOPPY}, drain {{primary}}",
     f"{NEAREST}, drain {{primary}}, tune profiles.r 1",
     f"{SEMI_SYNC}, drain {{beside}}, drain {{other}}",
     f"drain {{beside}}, drain {{other}}, {SLOPPY}",
@@ -56,7 +56,7 @@ ALONE, AGAIN = "left alone", "last night"
 
 def tasks(weeks: int) -> list[tuple[str, str]]:
     """What there is to measure, and of which seed. All weeks are checked, and `PLAYED` of them are played."""
-    seeds = [sayable(number) for number in range(1001, 1001 + weeks)]  # those before were the first edition's
+    seeds = [sayable(number) for number in range(3001, 3001 + weeks)]  # none of them was seen in tuning
     parts = (("check", weeks), ("policies", PLAYED))
     return [(part, seed) for place, seed in enumerate(seeds) for part, most in parts if place < most]
 
@@ -68,7 +68,7 @@ def measure(part: str, seed: str) -> Row:
 @garbage.ignored()
 def _checked(seed: str) -> Row:
     """A script that is drawn is tried on the whole week, and so on as many nights of each sort as it has."""
-    week, nights, scripts = Week(seed), [], shuffled(dice(seed, "scripts"), BLIND)[:DRAWN]
+    week, nights, scripts = Week(seed, fair=False), [], shuffled(dice(seed, "scripts"), BLIND)[:DRAWN]
     while not week.over:
         week.begin(PAY if week.debts else "")
         tonight = week.tonight
@@ -77,13 +77,15 @@ def _checked(seed: str) -> Row:
         if week.booked:
             last = week.booked[-1]
             timed[AGAIN] = tuple((at - last.paged + tonight.paged, move) for at, move in last.moves)
+        costs, table = [aside(week, partial(_cost, moves)) for moves in tonight.plays], tonight.par
+        tonight.par = tuple(
+            raised(par, cost) if cost.is_near(par) else par for par, cost in zip(table, costs, strict=True)
+        )
         tried = {name: aside(week, partial(_makes_par, moves)) for name, moves in timed.items()}
-        safe, *others = tonight.plays
-        costs = [aside(week, partial(_cost, moves)) for moves in others]
-        costs.insert(0, _cost(safe, week))
+        _cost(tonight.plays[0], week)
         night = week.booked[-1]
         ways = [night.is_par(cost) for cost in costs]
-        nights.append({"troubles": night.troubles, "par": night.par, "costs": costs, "ways": ways, "tried": tried})
+        nights.append({"troubles": night.troubles, "par": table, "costs": costs, "ways": ways, "tried": tried})
     return {"nights": nights}
 
 
@@ -109,9 +111,9 @@ def _makes_par(moves: Moves, week: Week) -> bool:
 
 def _played(seed: str) -> Row:
     """By each policy; and by one of them, which the seed draws, once more without any morning."""
-    runs = {name: _told(play_week(Week(seed), load_policy(name))) for name in SHIPPED}
+    runs = {name: _told(play_week(Week(seed, fair=False), load_policy(name))) for name in SHIPPED}
     name = shuffled(dice(seed, "bare"), SHIPPED)[0]
-    return {"runs": runs, "bare": {name: _told(play_week(Week(seed), load_policy(name), improves=False))}}
+    return {"runs": runs, "bare": {name: _told(play_week(Week(seed, fair=False), load_policy(name), improves=False))}}
 
 
 def _told(week: Week) -> Row:
@@ -122,7 +124,6 @@ def _told(week: Week) -> Row:
         "owned": week.owned,
         "offered": int(week.session.tally.uptime.offered),
         "costs": [night.cost for night in week.booked],
-        "marks": [night.won for night in week.booked],
     }
 
 

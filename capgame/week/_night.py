@@ -174,6 +174,7 @@ class Tonight:
         self.alerts: dict[int, str] = {}  # what sort of page each is, by its instant from dusk
         self.helped: list[tuple[str, int]] = []  # improvements that did something by themselves, and when
         self.averted: list[str] = []  # troubles that a kit has kept from coming
+        self.struck: Aim | None = None  # as a second trouble found the cluster, if that had another primary
         self.called: Debt | None = None
         self._facts: dict[int, str] = {}  # what a page reads beside its alert, by the session's time
         self._query: Fault | None = None  # a runaway one, which slows whoever is primary
@@ -196,6 +197,9 @@ class Tonight:
         for at, trouble in night.troubles:
             if trouble is night.troubles[0][1].then:
                 self._at(at - 1, partial(self._follow, at, trouble))
+            elif trouble.page == "silent" and at > night.troubles[0][0]:
+                self._at(1, partial(session.orders.cluster.turn, "replication", trouble.sets))
+                self._at(at - 1, partial(self._find_primary, at, replace(trouble, sets="")))
             else:
                 self._bring(at, trouble)
         session.operator.opens_at = self._dusk + self.paged
@@ -272,21 +276,37 @@ class Tonight:
                 session.do(SEMI_SYNC)
         if ended:
             self.tell(kit)
+            self._drop_all_clears()
         self._page(self.now + ROUND_US, "over", say("week.page.undone" if ended else "week.page.in-vain"))
+
+    def _drop_all_clears(self) -> None:
+        """Those that are still to come."""
+        coming = [at for at, alert in self.alerts.items() if alert == "over" and at > self.now]
+        self.alerts = {at: alert for at, alert in self.alerts.items() if at not in coming}
+        self._session.pages = tuple(page for page in self._session.pages if page.at - self._dusk not in coming)
 
     # ── faults and pages
 
     def _follow(self, at: int, trouble: Trouble) -> None:
+        """A release goes on to a backup that has customers."""
         if trouble.field in self._undone:
             self.averted.append(trouble.id)
-        else:
-            self._bring(at, trouble)
+            return
+        if self._session.orders.cluster.machines[self.aim.also].drained:
+            self.aim = self.aim._replace(also=self.aim.fill("{spared}"))
+        self._bring(at, trouble)
+
+    def _find_primary(self, at: int, trouble: Trouble) -> None:
+        """A failover beforehand does not get round what befalls the primary."""
+        if self._session.primary != self.aim.primary:
+            self.struck = Aim.at(self._session.primary, self.lags_us)
+        self._bring(at, trouble)
 
     def _bring(self, at: int, trouble: Trouble) -> None:
         ender, ended_us = ENDS.get(trouble.id, ""), self._session.edition.ended_us
         for keys in trouble.faults:
             if "loss" not in keys or "edge" not in self._owned:
-                aimed = {key: self.aim.fill(text) for key, text in keys.items()}
+                aimed = {key: (self.struck or self.aim).fill(text) for key, text in keys.items()}
                 fault = self._add(aimed, at, ended_us if ender in self._owned else trouble.lasts_s * SECOND_US)
                 self._faults.setdefault(trouble.id, []).append(fault)
                 if keys is QUERY:

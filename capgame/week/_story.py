@@ -37,13 +37,16 @@ FELT = 10  # requests: a morning that has saved fewer has saved no night
 
 
 def causes(night: Booking) -> str:
-    return joined(*(cause_of(trouble, night.aim) for trouble in night.troubles if trouble not in night.averted))
+    aims = (night.aim, night.struck or night.aim)
+    return joined(
+        *(cause_of(it, aim) for it, aim in zip(night.troubles, aims, strict=False) if it not in night.averted)
+    )
 
 
 @garbage.ignored()
 def ways(seed: str, booked: tuple[Booking, ...]) -> list[tuple[str, Cost]]:
     """The runbook's plays for the last of these nights, the safe one first, and what each would have cost."""
-    week = Week(seed)
+    week = Week(seed, fair=False)
     for night in booked[:-1]:
         week.begin(night.pick)
         week.play(night.moves)
@@ -126,14 +129,16 @@ def _days(days: tuple[int, ...]) -> str:
 @garbage.ignored()
 def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
     """It is found by playing the week again without that morning, with the same moves as long after each page."""
-    pick, week, found, enabled = morning.pick, Week(seed, without=morning.day), [], 0
+    pick, week, found, enabled = morning.pick, Week(seed, without=morning.day, fair=False), [], 0
     for night in booked:
         week.begin(night.pick)
         later = week.tonight.paged - night.paged
         week.play(tuple((at + later, _aimed(move, night.aim, week.tonight.aim)) for at, move in night.moves))
         other = week.end()
         if night.day >= morning.day:
-            found.append(Saving(morning.day, pick, night.day, night.cost, other.cost, night.won and not other.won))
+            found.append(
+                Saving(morning.day, pick, night.day, night.cost, other.cost, night.won and not night.is_par(other.cost))
+            )
             enabled += len(night.moves) - len(other.moves)
         if week.over:
             break

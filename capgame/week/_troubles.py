@@ -188,7 +188,7 @@ class Night(NamedTuple):
         each = product(*(trouble.par for _, trouble in self.troubles))
         (uptime, truth), *fast = ((sum(par[0] for par in pars), sum(par[1] for par in pars)) for pars in each)
         down_s = (RESTART_US + self.boot_us) // SECOND_US
-        return (uptime + self.troubles[0][1].down * down_s, truth), *fast
+        return (uptime + sum(trouble.down for _, trouble in self.troubles) * down_s, truth), *fast
 
     @property
     def fields(self) -> tuple[str, ...]:

@@ -47,6 +47,7 @@ from capgame.words import say
 WRONG = 3  # unserved requests that a wrong answer counts for where two costs are compared
 LOAN = 2  # attention
 USE, KIT = "use ", 2  # what is written before the name of a kit; the attention that it takes
+NEAR, GRACE = (70, 30), (5, 1)  # who misses par by no more is compared with the runbook; and may cost more than it
 DELIVERED_US = 300_000  # until hints are home
 MOVES_MOST = 60  # a night; some cost nothing
 
@@ -64,12 +65,17 @@ class Cost(NamedTuple):
         return self.uptime + WRONG * self.truth
 
     def within(self, pars: Sequence[Par], *, trades: bool = False) -> bool:
-        """Where one `trades`, so is what lies between two pars, and uptime that is spared pays for wrong answers."""
-        (most, few), (least, many) = pars[0], pars[-1]
-        allowed = [truth + trades * (uptime - self.uptime) / WRONG for uptime, truth in pars if self.uptime <= uptime]
-        if trades and least < self.uptime <= most:
-            allowed.append(few + (many - few) * (most - self.uptime) / (most - least))
+        """Where one `trades`, uptime that is spared pays for wrong answers."""
+        allowed = (truth + trades * (uptime - self.uptime) // WRONG for uptime, truth in pars if self.uptime <= uptime)
         return any(self.truth <= truth for truth in allowed) and not self.split
+
+    def is_near(self, par: Par) -> bool:
+        return self.uptime <= par[0] + NEAR[0] and self.truth <= par[1] + NEAR[1] and not self.split
+
+
+def raised(par: Par, runbook: Cost) -> Par:
+    """On a night on which its play was unlucky."""
+    return max(par[0], runbook.uptime + GRACE[0]), max(par[1], runbook.truth + GRACE[1])
 
 
 class Booking(NamedTuple):
@@ -93,6 +99,7 @@ class Booking(NamedTuple):
     loss: str  # what the checker says of the first that a split brain has cost
     trades: bool
     averted: tuple[str, ...]  # of its troubles, those that never came
+    struck: Aim | None  # the parts as its last trouble found them, if the primary was another by then
 
     @property
     def won(self) -> bool:
@@ -108,11 +115,15 @@ class Booking(NamedTuple):
 
 class Week:
     """`begin` a night, `advance` and `submit`, `end` it; until it is `over`. `owned` is had from the start, and
-    nothing comes of the morning of the day `without`: both are for finding out what an improvement is worth."""
+    nothing comes of the morning of the day `without`: both are for finding out what an improvement is worth. Par
+    stays as the tables have it unless the week is `fair`, which may take the time of playing it again."""
 
     tonight: Tonight  # or last night
 
-    def __init__(self, seed: str, *, watched: bool = False, owned: Sequence[str] = (), without: int = 0) -> None:
+    def __init__(
+        self, seed: str, *, watched: bool = False, owned: Sequence[str] = (), without: int = 0, fair: bool = True
+    ) -> None:
+        self.fair = fair
         self.seed, self.edition = seed, edition_of(seed)
         self.session = WeekSession(seed, watched=watched)
         self.owned, self._given, self._without = list(owned), tuple(owned), without
@@ -247,15 +258,34 @@ class Week:
 
     def copy(self) -> Week:
         """The same week up to here, played again."""
-        other = Week(self.seed, owned=self._given, without=self._without)
+        other = self._at_dusk()
+        other.booked, other.fair = list(self.booked), self.fair
+        if self.by_night:
+            other.play(self.moves, self.tonight.now)
+        return other
+
+    def _at_dusk(self) -> Week:
+        other = Week(self.seed, owned=self._given, without=self._without, fair=False)
         for night in self.booked:
             other.begin(night.pick)
             other.play(night.moves)
             other.end()
         if self.by_night:
             other.begin(self.pick)
-            other.play(self.moves, self.tonight.now)
         return other
+
+    def _par_for(self, cost: Cost, moves: Moves) -> tuple[Par, ...]:
+        """Nobody misses par who did as well as the runbook would have on this very night."""
+        pars, trades = list(self.tonight.par), self.edition.trades
+        for place, par in enumerate(self.tonight.par if trades and self.fair else ()):
+            if not cost.within(pars, trades=True) and cost.is_near(par):
+                pars[place] = raised(par, cost if self.tonight.plays[place] == moves else self._cost_of(place))
+        return tuple(pars)
+
+    def _cost_of(self, play: int) -> Cost:
+        other = self._at_dusk()
+        other.play(other.tonight.plays[play])
+        return other.end().cost
 
     @property
     def no_loan(self) -> str:
@@ -310,6 +340,7 @@ class Week:
             for service in session.services
             for op in takewhile(lambda op: op.at >= dawn - NIGHT_US, reversed(service.judge.history.operations))
         ]
+        cost = self.cost()._replace(split=len(split))
         booking = Booking(
             day=self.day,
             pick=self.pick,
@@ -317,8 +348,8 @@ class Week:
             troubles=tuple(trouble.id for _, trouble in tonight.night.troubles),
             paged=tonight.paged,
             moves=moves,
-            cost=self.cost()._replace(split=len(split)),
-            par=tonight.par,
+            cost=cost,
+            par=self._par_for(cost, moves),
             served=sum(rightly),
             offered=len(rightly),
             holds=session.tally.holds,
@@ -329,6 +360,7 @@ class Week:
             loss=split[0].sentence if split else "",
             trades=self.edition.trades,
             averted=tuple(tonight.averted),
+            struck=tonight.struck,
         )
         self.by_night = False
         self.booked.append(booking)

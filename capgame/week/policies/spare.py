@@ -18,10 +18,10 @@ def page(desk: Desk) -> None:
 
 
 def payments(desk: Desk) -> list[str]:
-    """None on a night on which a release may hit a second node."""
+    """None while a second trouble is to be expected."""
     if desk.alert == "debt":
         return [debt.fix for debt in desk.debts if debt.fix in desk.page]
-    waits = desk.alert in ("slow", "writes") and desk.now < 14
+    waits = (desk.alert in ("slow", "writes") and desk.now < 14) or (desk.day == 6 and desk.now < 9)
     return [] if waits else [debt.fix for debt in desk.debts]
 
 
@@ -37,7 +37,8 @@ def undoing(desk: Desk) -> list[str]:
     """When a trouble is over."""
     seen = desk.look()
     nearest = any((knob.name, knob.value) == ("reads", "nearest") for knob in seen.knobs)
-    return [*("tune orders.reads primary",) * nearest, *(f"route {one.name} home" for one in seen.groups if one.routed)]
+    routed = [one.name for one in seen.groups if one.routed and desk.day < 6]  # Sunday's load balancer stays dead
+    return [*("tune orders.reads primary",) * nearest, *(f"route {name} home" for name in routed)]
 
 
 def plays(desk: Desk, *, careful: bool = True) -> list[list[str]]:
@@ -71,13 +72,10 @@ def _of_some(desk: Desk, stuck: list[str]) -> list[list[str]]:
         return desk.plays("switch" if "switch" in desk.causes else "port", *stuck)
     if stuck:
         return desk.plays("cable")
-    if desk.day == 6 and desk.now > 14:  # on top of the primary's trouble: profiles tell whose load balancer it is
-        dark = min(desk.look("profiles").groups, key=lambda group: (not group.cut_off, group.ok - group.unanswered))
-        well = [node for node in seen.nodes if node.region != dark.region]
-        way = max(well, key=lambda it: (it.state == "ok" and not it.seen_us_ago, it.name != aim.primary))
-        return [[f"route {dark.name} {way.name}"]]
-    here = next(group for group in seen.groups if group.name == aim.here)
-    return desk.plays("door" if here.cut_off or (here.unanswered and not here.ok) else "slow-sea")
+    for group in seen.groups:
+        if group.cut_off or (group.name == aim.here and group.unanswered and not group.ok):
+            return desk.plays("door" if group.name == aim.here else "far-door")
+    return desk.plays("far-door" if desk.day == 6 and "far-door" in desk.causes else "slow-sea")
 
 
 def _of_silence(desk: Desk, *, careful: bool) -> list[list[str]]:
