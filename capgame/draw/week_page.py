@@ -145,18 +145,20 @@ def rules_page(width: int, look: Look) -> Canvas:
 
 
 # By edition and page: the entries for the causes that may be behind it.
-_LAST = {"writes": ("deploy",), "old": ("clocks",), "debt": ("debt",)}
 RUNBOOKS = {
     1: {
         "silent": ("dead-disk", "isolated", "crash", "blackout", "query"),
         "some": ("cable", "slow-sea", "port", "door"),
-        **_LAST,
+        "writes": ("deploy",),
+        "old": ("clocks",),
+        "debt": ("debt",),
     },
     2: {
         "silent": ("dead-disk", "isolated", "crash", "freeze", "outage", "query"),
         "some": ("cable", "slow-sea", "switch", "door"),
         "slow": ("rollout",),
-        **_LAST,
+        "writes": ("deploy",),
+        "debt": ("debt",),
     },
 }
 
@@ -242,11 +244,7 @@ def dawn_page(
 def _against_par(night: Booking) -> str:
     lost = say("week.orders-lost", count=night.lost) if night.lost and not night.cost.split else ""
     pars = [weeks.cost_told(Cost(*one)) for one in night.par]
-    par = (
-        pars[0]
-        if len(pars) == 1
-        else say("week.between" if night.trades else "week.either", safe=pars[0], fast=pars[1])
-    )
+    par = pars[0] if len(pars) == 1 else say("week.either", safe=pars[0], fast=pars[1])
     return joined(say("week.par", cost=weeks.cost_told(night.cost), par=par), lost)
 
 

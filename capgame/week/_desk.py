@@ -26,6 +26,7 @@ from capgame.week._editions import bare, may_help
 from capgame.week._night import BORROW
 from capgame.week._troubles import NIGHT_US, Aim, dice, pick
 from capgame.week._week import USE, Cost, Week
+from capgame.words import listed, say
 
 T = TypeVar("T")
 
@@ -115,7 +116,7 @@ class Desk:
         two backups, which are to be named."""
         troubles = self._week.edition.troubles
         if cause not in troubles:
-            raise BadInput(Problem("cause", str(cause), "one of the runbook", nearest(str(cause), list(troubles))))
+            raise BadInput(Problem("cause", str(cause), say("week.desk.a-cause"), nearest(str(cause), list(troubles))))
         aim = self.aim.picking(" ".join((*sick, *" ".join(troubles[cause].victims[:1]).split()[len(sick) :])))
         return self._week.tonight.book(troubles[cause], aim) if self._week.by_night else troubles[cause].plays(aim)
 
@@ -124,7 +125,7 @@ class Desk:
         session = self._week.session
         names = [service.name for service in session.services]
         if product not in names:
-            raise BadInput(Problem("product", str(product), "one of the week", nearest(str(product), names)))
+            raise BadInput(Problem("product", str(product), say("week.desk.a-product"), nearest(str(product), names)))
         session.shown = names.index(product)
         return view(session)
 
@@ -170,22 +171,23 @@ def load_policy(name: str) -> Policy:
     """A shipped one, or that of a file. Raises BadInput."""
     path = FOLDER / f"{name}.py" if name in SHIPPED else Path(name)
     if path.suffix != ".py" or not os.path.isfile(path):  # noqa: PTH113 (this one takes any name)
-        advice = f"name a file that ends in .py, or one of {', '.join(SHIPPED)}"
-        raise BadInput(Problem("--policy", name, "a policy", advice))
-    defined = _guarded(name, "a file that runs", partial(runpy.run_path, str(path)))
+        advice = say("week.desk.name-a-file", names=listed(SHIPPED, ""))
+        raise BadInput(Problem("--policy", name, say("week.desk.a-policy"), advice))
+    defined = _guarded(name, partial(runpy.run_path, str(path)))
     if not callable(defined.get("page")):
-        raise BadInput(Problem("--policy", name, "a policy", "define page(desk); capgame docs week has an example"))
+        raise BadInput(Problem("--policy", name, say("week.desk.a-policy"), say("week.desk.define-page")))
     return Policy(name, defined["page"], defined.get("morning"))
 
 
-def _guarded(name: str, expected: str, call: Callable[[], T]) -> T:
+def _guarded(name: str, call: Callable[[], T]) -> T:
     """The user's own code: whatever it raises is said with its line, not traced."""
     try:
         return call()
     except (Exception, SystemExit) as error:
         lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == name]
         what = str(error) if isinstance(error, CapgameError) else f"{type(error).__name__}: {error}"
-        raise BadInput(Problem("--policy", name, expected, f"line {lines[-1]}: {what}" if lines else what)) from error
+        where = say("week.desk.line", line=lines[-1], what=what) if lines else what
+        raise BadInput(Problem("--policy", name, say("week.desk.runs"), where)) from error
 
 
 @garbage.ignored()
@@ -193,7 +195,7 @@ def play_week(week: Week, policy: Policy, *, improves: bool = True) -> Week:
     """To its end; unless it `improves`, mornings go unused. Raises BadInput where the policy fails."""
     while not week.over:
         desk = Desk(week)
-        ask = partial(_guarded, policy.name, "a policy that runs")
+        ask = partial(_guarded, policy.name)
         chosen = ask(partial(policy.morning, desk)) if policy.morning and improves and week.offers else ""
         week.begin(str(chosen or ""))
         heard = -1

@@ -86,7 +86,8 @@ def week_named(text: str, thing: str = "--seed") -> str:
     with suppress(ValueError):
         if FIRST <= (day := date.fromisoformat(text.strip())) <= today:
             return str(monday_of(day))
-    raise BadInput(Problem(thing, text, f"a date from {FIRST} to {today} (UTC)", f"write for example {today}"))
+    expected = say("records.a-date", first=FIRST, now=today)
+    raise BadInput(Problem(thing, text, expected, say("records.date-advice", now=today)))
 
 
 def is_dated(name: str) -> bool:

@@ -42,7 +42,7 @@ from capgame.week._troubles import (
     dusk_of,
     machines,
 )
-from capgame.words import say
+from capgame.words import listed, say
 
 WRONG = 3  # unserved requests that a wrong answer counts for where two costs are compared
 LOAN = 2  # attention
@@ -228,7 +228,8 @@ class Week:
         """The next night, after the morning's choice; one may leave the morning unused. Raises BadInput."""
         assert not self.by_night, "a night begins after a day"
         if pick and pick not in self.offers and not self._without:
-            raise BadInput(Problem("morning", pick, "on offer", f"there is {', '.join(self.offers) or 'nothing'}"))
+            advice = say("week.offers-are", names=listed(self.offers)) if self.offers else say("week.no-offers")
+            raise BadInput(Problem("morning", pick, say("week.on-offer"), advice))
         if pick in self.edition.improvements and self.day != self._without:
             self.owned.append(pick)
         if pick in (PAY, "upkeep") and self.day != self._without:

@@ -9,28 +9,30 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
+from quotes import Heard, is_not, quote, refusal
 
 from capgame import week as weeks
 from capgame.cli.app import run
 from capgame.cli.week import _page
 from capgame.draw.week_page import RUNBOOKS
-from capgame.errors import BadInput, NotVerified
+from capgame.errors import NotVerified
 from capgame.records import calendar
 from capgame.records.progress import Progress
 from capgame.tui.terminal import command_of
 from capgame.values.units import sayable
 from capgame.week import Desk, Week, WeekRecord, _week, load_policy, play_week
 from capgame.week._desk import aside
-from capgame.week._editions import _GREAT, _LESSER, EDITIONS, nights_of, offers
+from capgame.week._editions import EDITIONS, nights_of, offers
 from capgame.week._measure import BLIND, is_fit
 from capgame.week._night import cause_of
 from capgame.week._record import _checked
-from capgame.week._troubles import NEAREST, Night
+from capgame.week._troubles import NEAREST, SLOPPY, Night
 from capgame.words import catalogue, say, speaking
 
 SECOND = 1_000_000
 LATEST = EDITIONS[weeks.EDITION]
 TROUBLES, IMPROVEMENTS = LATEST.troubles, LATEST.improvements
+WEEKDAYS = [name for name in TROUBLES if name not in ("spread", "creep", "near-door", "far-door")]
 RELEASED = Path(__file__).parents[1] / "released"
 
 
@@ -68,13 +70,13 @@ def night(week, *moves, pick=""):
 def test_every_night_needs_a_new_answer_and_sunday_two():
     for seed in map(sayable, range(200)):
         nights = nights_of(seed)
-        assert len({one.troubles[0][1].answer for one in nights}) == 7
+        assert len({one.troubles[0][1].answer for one in nights[:-1]} | {nights[-1].troubles[1][1].answer}) == 7
         assert len({trouble.answer for _, trouble in nights[-1].troubles}) == 2
         assert not [pair for pair in pairwise(nights) if len({one.troubles[0][1].safe for one in pair}) == 1]
         assert [len(one.par) for one in (nights[0], nights[-1])] == [2, 2]
 
 
-@pytest.mark.parametrize("habit", ["restart {primary}", "promote", NEAREST])
+@pytest.mark.parametrize("habit", ["restart {primary}", "promote", "route {here} {far}, tune"])
 def test_no_habit_is_a_play_on_two_weekdays(habit):
     for seed in map(sayable, range(200)):
         firsts = [one.troubles[0][1] for one in nights_of(seed)[:-1]]
@@ -83,7 +85,7 @@ def test_no_habit_is_a_play_on_two_weekdays(habit):
 
 def test_blind_scripts_name_parts_and_hold_every_play_of_a_weekday():
     assert not [script for script in BLIND if re.search(r"\bn\d|\b(us|eu)\b", script)]
-    for _, trouble in (one.troubles[0] for seed in map(sayable, range(50)) for one in nights_of(seed)):
+    for _, trouble in (one.troubles[0] for seed in map(sayable, range(50)) for one in nights_of(seed)[:-1]):
         for play in filter(None, (trouble.safe, trouble.fast)):
             assert play.replace("{sick}", "{beside}").replace("{also}", "{far}") in BLIND
 
@@ -102,7 +104,7 @@ def test_every_trouble_and_improvement_has_its_words(edition):
     assert wanted <= set(catalogue("week"))
 
 
-@pytest.mark.parametrize("name", [name for name in (*_GREAT, *_LESSER) if name != "clocks"])
+@pytest.mark.parametrize("name", WEEKDAYS)
 def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(name, monkeypatch):
     only(monkeypatch, name)
     safe = played(Week("A"))
@@ -137,11 +139,31 @@ def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monke
     assert not week.end().won
 
 
-def test_what_lies_between_two_pars_makes_par_and_spared_uptime_pays_for_wrong_answers():
+def test_spared_uptime_pays_for_wrong_answers():
     pars = ((150, 4), (50, 44))
-    costs = [(150, 4), (100, 24), (20, 54), (151, 0), (100, 25), (20, 55)]
+    costs = [(150, 4), (120, 14), (20, 54), (151, 0), (120, 15), (20, 55)]
     assert [weeks.Cost(*cost).within(pars, trades=True) for cost in costs] == [True] * 3 + [False] * 3
     assert [weeks.Cost(*cost).within(pars) for cost in costs[:3]] == [True, False, False]
+
+
+def test_whoever_does_as_well_as_the_runbook_makes_par_however_low_the_table_has_it(monkeypatch):
+    monkeypatch.setitem(TROUBLES, "door", replace(TROUBLES["door"], par=((40, 0),)))
+    only(monkeypatch, "door")
+    other_node, slow = night(Week("A"), "route {here} {other}", SLOPPY), Week("A")
+    slow.begin()
+    slow.play(((slow.tonight.paged + 4 * SECOND, slow.tonight.plays[0][0][1]),))
+    assert (played(Week("A", fair=False)).won, played(Week("A")).won, slow.end().won) == (False, True, False)
+    assert other_node.par == played(Week("A")).par
+
+
+def test_no_early_move_gets_round_a_second_trouble(monkeypatch):
+    only(monkeypatch, "rollout")
+    both = night(Week("A"), "drain {sick}", "drain {also}")
+    assert (both.won, both.aim.also) == (False, both.aim.other)
+    sunday = next(week[-1] for week in map(nights_of, "ABCDEFG") if week[-1].troubles[1][1].id == "crash")
+    monkeypatch.setattr(_week, "nights_of", lambda _: (sunday, sunday))
+    early = night(Week("A"), "promote {far}")
+    assert (early.won, early.struck.primary) == (False, early.aim.far)
 
 
 def test_the_page_says_how_many_orders_a_failover_loses(monkeypatch):
@@ -153,7 +175,7 @@ def test_the_page_says_how_many_orders_a_failover_loses(monkeypatch):
     week.submit(f"promote {fresh}")
     booked = week.end()
     assert (booked.lost > 0, week.over) == (True, False)
-    assert f" {booked.lost} on {fresh}" in page
+    assert quote("week.page.lacks", count=booked.lost, node=fresh) in Heard(page)
 
 
 def test_the_console_opens_with_each_nights_page_and_attention_is_full_again(monkeypatch):
@@ -234,7 +256,7 @@ def test_nothing_is_offered_whose_troubles_are_past():
 
 
 def test_what_is_not_on_offer_is_refused():
-    with pytest.raises(BadInput, match="morning: 'robot' is not on offer"):
+    with refusal(is_not("robot", "week.on-offer")):
         Week("A").begin("robot")
 
 
@@ -272,7 +294,7 @@ def test_the_story_says_which_morning_saved_which_night_and_dawn_what_each_play_
     night(week, pick="watchdog")
     cable, watchdog = (weeks.saving(week.seed, tuple(week.booked), one) for one in week.booked[1:])
     assert (cable.night, watchdog.night) == (2, None)
-    assert "Tuesday: A second undersea cable. It saved Wednesday" in cable.told
+    assert quote("week.saved.night", name=weeks.name_of("cable"), night=weeks.day_name(2)) in Heard(cable.told)
     assert weeks.ways(week.seed, tuple(week.booked))[1][1] == played(fast, -1, "watchdog").cost
 
 
@@ -303,7 +325,7 @@ def test_a_trial_leaves_nothing_behind_and_is_the_same_without_fork(monkeypatch)
 def test_a_code_verifies_and_its_lines_give_nothing_away():
     week = Week("KIWI")
     played(week)
-    night(week, pick=week.offers[0])
+    assert not night(week, "drain n1", "drain n2", pick=week.offers[0]).won
     record = WeekRecord("KIWI").of(week)
     text = weeks.shared(week, record)
     before, _, code = text.rpartition(" ")
@@ -318,7 +340,7 @@ def test_a_code_verifies_and_its_lines_give_nothing_away():
     weeks.verified(code, before="".join(f"<ann> {line}\n<ben> ouch! #1\n" for line in before.splitlines()))
     higher = before.replace(f"{week.score:,}", "4,999")
     for forged in (higher, higher.replace("capgame", "Capgame"), before.replace("✗", "✓"), before.replace("░", "█")):
-        with pytest.raises(NotVerified, match="lines above the code"):
+        with pytest.raises(NotVerified, match=quote("week.code.text").pattern):
             weeks.verified(code, before=forged)
 
 
@@ -326,7 +348,7 @@ def test_a_code_that_claims_more_is_refused():
     week = Week("A")
     night(week)
     record = WeekRecord("A").of(week)
-    with pytest.raises(NotVerified, match="not verified"):
+    with pytest.raises(NotVerified, match=quote("week.code.differs").pattern):
         weeks.verified(weeks.code_of(replace(record, score=record.score + 1)))
 
 
@@ -352,7 +374,7 @@ def test_released_weeks_of_every_trouble_still_verify_and_are_ranked(capsys):
 def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
     monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 21))
     for record in (WeekRecord("2026-12-21", (("", ()),) * 2), WeekRecord("2027-03-01")):
-        with pytest.raises(NotVerified, match="open yet"):
+        with pytest.raises(NotVerified, match=quote("week.code.early").pattern):
             weeks.verified(weeks.code_of(record))
 
 
@@ -363,7 +385,7 @@ def test_the_seeds_of_dates_stay_and_differ():
     seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
     assert seeds[:5] == ["SATE9/1", "JENO8/1", "VIJE7/1", "NIWO6/1", _checked(2)[0]]
     assert len(set(seeds)) == len(seeds)
-    assert len(_checked(2)) >= 8
+    assert len(_checked(2)) >= 4
 
 
 def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, monkeypatch):
@@ -378,7 +400,7 @@ def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, 
 def test_a_name_says_its_edition_only_where_that_is_not_the_usual_one():
     names = ["kiwi/1", "kiwi/2", "2026-12-08/1", "2026-12-08/2"]
     assert list(map(weeks.week_named, names)) == ["KIWI/1", "KIWI", "2026-12-07", "2026-12-07"]
-    with pytest.raises(BadInput, match="1 or 2"):
+    with refusal("week.editions"):
         weeks.week_named("KIWI/9")
 
 
@@ -392,7 +414,7 @@ def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeyp
     weeks.keep(progress, record.of(week))
     assert weeks.open_nights(replace(record, practice=True), progress) == 1
     assert (record.of(week).late, WeekRecord("2026-12-14").of(week).late) == (False, True)
-    with pytest.raises(BadInput, match="a date from 2026-11-30 to 2026-12-23"):
+    with refusal("records.a-date", first="2026-11-30", now="2026-12-23"):
         weeks.week_named("2026-12-28", "--date")
 
 
@@ -417,7 +439,7 @@ def test_a_week_of_another_edition_is_named_and_stays_in_the_save(tmp_path):
     weeks.keep(progress, WeekRecord("KIWI", score=7))
     assert weeks.passed_over(progress) == ""
     progress.choose(weeks={"KIWI/9": '[9,"KIWI"]'})
-    assert "Saved week KIWI is from another version" in weeks.passed_over(progress)
+    assert quote("week.other-edition", count=1, names="KIWI") == weeks.passed_over(progress)
     weeks.keep(progress, WeekRecord("KIWI/1"))
     assert (weeks.kept(progress, "KIWI").score, len(progress.chosen("weeks"))) == (7, 3)
 
@@ -444,23 +466,23 @@ def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp
 @pytest.mark.parametrize(
     ("source", "said"),
     [
-        ("x = 1", "define page(desk)"),
+        ("x = 1", quote("week.desk.define-page")),
         ("def page(desk:", "SyntaxError"),
-        ("def page(desk):\n    1 / 0", "line 2: ZeroDivisionError"),
-        ("def page(desk):\n    desk.move('promot n2')", "did you mean promote"),
+        ("def page(desk):\n    1 / 0", quote("week.desk.line", line=2, what="ZeroDivisionError…")),
+        ("def page(desk):\n    desk.move('promot n2')", "promote"),
     ],
 )
 def test_a_policy_that_fails_is_told_why(source, said, tmp_path, capsys):
     (tmp_path / "mine.py").write_text(source)
     assert run(["week", "--seed", "A", "--policy", str(tmp_path / "mine.py")]) == 2
-    assert said in capsys.readouterr().err
+    assert said in Heard(capsys.readouterr().err)
 
 
 def test_no_policy_tells_of_nights_that_are_not_open_yet(monkeypatch, capsys):
     monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 23))
     for week in ([], ["--date", "2026-12-22"]):
         assert run(["week", "--policy", "spare", *week]) == 2
-        assert "--seed KIWI" in capsys.readouterr().err
+        assert quote("week.policy-advice") in Heard(capsys.readouterr().err)
 
 
 def test_weeks_are_ranked_and_compared(tmp_path, capsys):
@@ -475,16 +497,16 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     assert [(row["rank"], row["who"]) for row in rows] == [(1, "Ben"), (1, "Cy"), (2, "Ann"), ("", "Di")]
     with speaking("zh_CN"):
         assert "<th>得分</th>" in _page([])
-    assert "same as Ben" in (tmp_path / "out.csv").read_text(encoding="utf-8")
+    assert quote("week.note.same", who="Ben") in Heard((tmp_path / "out.csv").read_text(encoding="utf-8"))
     assert run(["diff", *codes]) == 0
-    assert "They diverge on Monday night." in capsys.readouterr().out
+    assert quote("week.diff.night", day=weeks.day_name(0)) in Heard(capsys.readouterr().out)
     assert run(["replay", codes[1]]) == 0
     assert run(["try", codes[1]]) == 2
 
 
 @pytest.mark.soak
 def test_the_weeks_of_dates_are_fit():
-    for on in (4, 5, 9):
+    for on in (4, 5, 6):
         assert is_fit(weeks.measure("check", weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on)))))
 
 

@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 from players import playing
+from quotes import quote
 
 from capgame import week as weeks
 from capgame.moves import parse_now
@@ -38,7 +39,7 @@ async def to_dawn(player, *, by_the_runbook=True):
         player.app.screen.attempt.go(True)
         while week.by_night and player.app.screen.live.running:
             await player.app.clock.tick(FRAME_US)
-    await player.until(lambda: isinstance(player.app.screen, DayScreen) and "served correctly" in player.text)
+    await player.until(lambda: isinstance(player.app.screen, DayScreen) and quote("week.rightly") in player.text)
 
 
 def a_week_of(tmp_path, name, nights):
@@ -54,19 +55,19 @@ def a_week_of(tmp_path, name, nights):
 def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
     async def play():
         async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
-            assert "For the whole week" in player.text
+            assert quote("week.brief.budgets") in player.text
             await player.press("enter")
             for day in range(nights):
-                assert f"night {day + 1} of 7" in player.text
+                assert quote("week.night-of", night=day + 1) in player.text
                 await to_dawn(player)
                 go = player.app.screen.go
                 if day + 1 < nights:
                     await player.press("enter")
-                    assert "PICK ONE FOR TODAY" in player.text
+                    assert quote("week.choose") in player.text
                     await player.press("2", "enter")
             if go.week.over:
                 await player.press("enter")
-                await player.until(lambda: "the same moves without it" in player.text)
+                await player.until(lambda: quote("week.end.working") not in player.text)
                 await player.press("pagedown")
                 assert player.app.screen.top > 0
             return go.week
@@ -87,14 +88,14 @@ def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp
             paged = player.app.screen.go.week.tonight.paged
             assert saved().until == paged
             await player.press("left")
-            assert "no rewinding" in player.text
+            assert quote("week.no-way-back") in player.text
             await player.press("r", "e", "1", "l", "l")
             assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
             await player.press("escape")
             assert isinstance(player.app.screen, WeeksScreen)
             await player.press("enter")
-            await player.until(lambda: "PAGE" in player.text)
-            assert "◆◆◆◆◇" in player.text
+            await player.until(lambda: isinstance(player.app.screen, NightScreen) and "◆◆◆◆◇" in player.text)
+            assert player.app.screen.go.week.tonight.now == paged
 
     asyncio.run(play())
 
@@ -108,7 +109,7 @@ def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
             await player.press("enter")
             await to_the_next_stop(player)
             await player.press("h")
-            await player.until(lambda: "Promoting there" in player.text)
+            await player.until(lambda: say("week.runbook.cable")[:40] in player.text)
 
     asyncio.run(play())
 
@@ -122,11 +123,11 @@ def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
             await player.press("enter")
-            await player.until(lambda: "Tue network" in player.text)
+            await player.until(lambda: quote("week.field.network") in player.text)
             await player.press("enter")
             await to_the_next_stop(player)
             await player.press("k")
-            await player.until(lambda: say("week.kit.circuit") in player.text)
+            await player.until(lambda: quote("week.kit.circuit") in player.text)
             assert not player.app.screen.go.week.moves
             await player.press("k")
             await player.until(lambda: player.app.screen.go.week.moves)
@@ -139,13 +140,13 @@ def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
             await player.press("question_mark")
-            assert "borrow" in player.text
+            assert quote("week.rules.debts") in player.text
             await player.press("v")
             await player.until(lambda: player.app.screen.name == "help")
             await player.press("escape", "escape")
             a_week_of(tmp_path, "KIWI", 1)
             await player.press("enter")
-            await player.until(lambda: "MONDAY: OVER PAR" in player.text)
+            await player.until(lambda: quote("week.dawn.lost") in player.text)
 
     asyncio.run(play())
     assert len(weeks.kept(Progress(tmp_path), "KIWI").nights) == 1
@@ -156,11 +157,11 @@ def test_one_coffee_gives_one_night_again(tmp_path):
 
     async def play():
         async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
-            assert "OVER PAR" in player.text
-            await player.until(lambda: say("week.label.fast") + "  " in player.text)
+            assert quote("week.dawn.lost") in player.text
+            await player.until(lambda: quote("week.would", cost=quote("week.cost"), moves="r…") in player.text)
             await player.press("c")
             await to_dawn(player)
-            assert "MONDAY: MADE PAR" in player.text
+            assert quote("week.dawn.won") in player.text
             await player.press("c")
             assert isinstance(player.app.screen, DayScreen)
 
@@ -177,10 +178,10 @@ def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_g
     async def play():
         async with playing(tmp_path, won=True) as player:
             await player.press("t", "enter", "enter")
-            assert "Tuesday night opens for everyone on Tuesday" in player.text
+            assert quote("week.wait.day", day=weeks.day_name(1)) in player.text
             await player.press("escape", "a", "enter")
             await to_dawn(player)
-            assert "practice" in player.text
+            assert quote("week.note.practice") in player.text
 
     asyncio.run(play())
     assert weeks.kept(Progress(tmp_path), "2026-12-21") == first
@@ -194,10 +195,12 @@ def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
     async def play():
         async with playing(tmp_path, won=True) as player:
             player.app.post_message(Follow("week=2026-12-02"))
-            await player.until(lambda: "week of 2026-11-30 · played late" in player.text)
+            await player.until(
+                lambda: quote("week.title.dated", name="2026-11-30") + " · " + quote("week.note.late") in player.text
+            )
             player.app.post_message(CodePasted(f"look: {code}"))
-            await player.until(lambda: "VERIFIED" in player.text)
+            await player.until(lambda: quote("week.key.same") in player.text)
             await player.press("v")
-            await player.until(lambda: "week MANGO" in player.text)
+            await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
 
     asyncio.run(play())
