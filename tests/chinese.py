@@ -2,8 +2,12 @@
 
 from functools import cache
 
+import polib
+import pytest
+
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
+from capgame.words import FOLDER, PROSE, _speech, languages, translation
 
 PAGE = "欧洲来电话了。美国那边毫无察觉。"
 TEXT = f"""
@@ -39,3 +43,18 @@ debrief:
 @cache
 def level() -> Level:
     return load_text(TEXT, "guang-lan.yaml")
+
+
+@cache
+def _last_translated(language: str, room: str) -> dict[str, tuple[str, ...]]:
+    path = FOLDER / language / f"{room}.po"
+    if room == PROSE or language not in languages() or not path.is_file():
+        return translation(language, room)
+    entries = (entry for entry in polib.pofile(str(path)) if entry.msgstr or any(entry.msgstr_plural.values()))
+    return {entry.msgctxt: tuple(entry.msgstr_plural.values()) or (entry.msgstr,) for entry in entries}
+
+
+@pytest.fixture
+def last_translated(monkeypatch: pytest.MonkeyPatch) -> None:
+    """With the translations that are out of date: whoever rewords a sentence need not know Chinese to pass."""
+    monkeypatch.setattr(_speech, "translation", _last_translated)

@@ -124,7 +124,7 @@ def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most:
         head = head if brief.new else [Span(f"{name}  ", paint.muted)]
         after = x + measure(head)
         canvas.spans(x, y, *head)
-        for line in excerpt(says, x + width - after, most, clauses=True) or wrap(says, x + width - after, 3):
+        for line in excerpt(says, x + width - after, most, clauses=True) or wrap(says, x + width - after):
             canvas.put(after, y, line, paint.data)
             y += 1
     return y

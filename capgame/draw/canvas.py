@@ -255,10 +255,10 @@ class Canvas:
             self.put(x + width - 1, row, "│", fg)
 
     def rule(self, x: int, y: int, width: int, title: str, note: str = "") -> None:
-        """A section's head: TITLE ──────── note."""
+        """A section's head: TITLE ──────── note, if that has room."""
         after = self.put(x, y, title, self.palette.text, bold=True) + 1
         self.put(after, y, "─" * (x + width - after), self.palette.faint)
-        if note:
+        if note and after + width_of(note) <= x + width:
             self.right(x + width - 1, y, Span(f" {note}", self.palette.muted))
 
     def mark(self, rect: Rect, meta: Meta) -> None:

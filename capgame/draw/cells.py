@@ -35,7 +35,7 @@ _CLOSING = frozenset(("Pe", "Pf", "Po", "Pd", "Lm"))  # also commas, dashes, and
 _FULL_MARK = r"[\u3001-\u3011\uff01-\uff0f\uff1a-\uff1f]"
 _NO_BLANK = re.compile(f"(?<={_FULL_MARK}) | (?={_FULL_MARK})")  # YAML sets one where the author ended a line
 _LAST_CLAUSE = re.compile(r"(.+)(?:[:;] |[\uff1a\uff1b\uff08]| \().*")
-_WORD = re.compile("( *)([^ ]+)")
+_WORD = re.compile(r"( *)((?:[^ ]|(?<=\d) (?=m?s(?![A-Za-z])))+)")  # a number keeps its unit
 
 
 def width_of(text: str) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, clip_middle, width_of, wrap
+from capgame.draw.cells import clip, clip_middle, fitting, width_of, wrap
 from capgame.draw.regions import ROLES
 from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, GoodDayView, RegionPlan
 from capgame.values.units import SECOND_US, clock, show_ms, show_rate, show_share
@@ -267,7 +267,7 @@ def draw_good_day(canvas: Canvas, rect: Rect, days: tuple[GoodDayView, ...]) -> 
         if len(deadlines) == 1
         else say("screens.deadline")
     )
-    title = say("screens.good-day") if rect.width >= 56 else say("screens.good-day-short")
+    title = fitting(rect.width - width_of(note) - 3, say("screens.good-day")) or say("screens.good-day-short")
     canvas.rule(rect.x, rect.y, rect.width, title, note)
     most = max([day.deadline_us * _PAST[0] // _PAST[1] for day in days] + [day.day.total_us for day in days], default=1)
     y, names = rect.y + 1, names_width(f"{day.group} {term(day.f)}" for day in days)

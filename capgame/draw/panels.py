@@ -418,7 +418,7 @@ def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Sp
         if at + width_of(span.text) <= x + width:
             at = canvas.spans(at, y, span)
             continue
-        for line in wrap(span.text, max(1, width - _LABEL), 2):
+        for line in wrap(span.text.removeprefix(say("words.pause")), max(1, width - _LABEL), 2):
             y += at > x + _LABEL
             at = canvas.spans(x + _LABEL, y, span._replace(text=line))
     return y

@@ -262,11 +262,12 @@ def _right_columns(canvas: Canvas, width: int, cause: CauseView) -> list[Span]:
     points = f"−{cause.points}" if cause.points else "0"
     if width < ROOMY:
         return [Span(f"{points} ", hue, bold=True)]
-    by = clip(cause.word, 11) if cause.charged else ""
+    columns = max(11, width_of(say("causes.by-many", count=9)) + 1)
+    by = clip(cause.word, columns) if cause.charged else ""
     return [
         Span(_when(cause), paint.muted),
         Span(f"{points:>7}", hue, bold=True),
-        Span(f"{pad(by, 11, str.rjust)} ", paint.muted),
+        Span(f"{pad(by, columns, str.rjust)} ", paint.muted),
     ]
 
 

@@ -18,7 +18,7 @@ from capgame.nodes._recording import Op, Recording
 from capgame.nodes._trail import Finding, seconds, trail
 from capgame.nodes._wire import DEFINITE
 from capgame.nodes._workloads import QUESTIONS
-from capgame.words import say
+from capgame.words import phrase, say, term
 
 FORMAT = "capgame-verdict-1"
 TRUTHFUL = {DEFINITE[20], DEFINITE[22], DEFINITE[30]}  # errors that a right program gives, by the luck of the load
@@ -191,7 +191,7 @@ def _section(title: str, body: Sequence[Line]) -> list[Line]:
 def _headline(report: Report) -> Iterator[Line]:
     plan = report.recording.plan
     ran = say("nodes.ran", workload=plan.workload, count=len(plan.nodes), seed=plain(plan.seed))
-    yield Line("", f"{report.verdict}: {ran}", report.verdict)
+    yield Line("", phrase("{}: {}", term(report.verdict), ran), report.verdict)
     if report.verdict == "unknown":
         yield Line("  ", report.untested)
 

@@ -136,4 +136,4 @@ class Recorder:
                 raise self._unwritable(error) from None
 
     def _unwritable(self, error: OSError) -> BadInput:
-        return BadInput(Problem("--out", str(self._path), "a file that can be written", error.strerror or ""))
+        return BadInput(Problem("--out", str(self._path), say("errors.a-writable-file"), error.strerror or ""))

@@ -199,7 +199,7 @@ class Recording:
                     yield line
         except OSError as error:
             raise BadInput(
-                Problem("recording", str(self.path), "a file that can be read", error.strerror or "")
+                Problem("recording", str(self.path), say("errors.a-readable-file"), error.strerror or "")
             ) from None
 
     def _plan(self, line: bytes) -> Plan:

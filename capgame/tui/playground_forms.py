@@ -44,7 +44,7 @@ from capgame.words import later, phrase, say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
-NO, TO_THE_END, EVERY = "no", later("sandbox.to-the-end"), " every "
+NO, TO_THE_END, EVERY = later("sandbox.no"), later("sandbox.to-the-end"), " every "
 LENGTHS = ("1s", "2s", "5s", "10s", "20s", "30s", TO_THE_END)
 FLAPS = (NO, "1s every 2s", "1s every 4s", "2s every 5s", "5s every 10s")
 NOT_ASKED = ("warn", "page", "unseen")  # of any fault: they stay as they are
@@ -211,8 +211,8 @@ def said_of(fault: Keys) -> dict[str, str]:
         "say": str(fault.get("say", "")),
     }
     if word.lasts:
-        said["for"] = str(fault.get("for", TO_THE_END))
-    said |= {option.name: str(fault.get(option.name, option.default or NO)) for option in word.options}
+        said["for"] = str(fault["for"]) if "for" in fault else TO_THE_END  # `str` would translate it
+    said |= {option.name: str(fault.get(option.name, option.default or "")) or NO for option in word.options}
     if flap := fault.get("flap"):
         said["flaps"] = f"{flap['down']}{EVERY}{flap['every']}"
     return said

@@ -29,7 +29,7 @@ from capgame.tui.settings import HELP_KEY, HOME_KEY, Keys
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.workshop import Workshop, edit_file, play_file
 from capgame.values.units import SECOND_US, TENTH_US, clock
-from capgame.words import later, prose, say
+from capgame.words import later, phrase, prose, say
 
 BEGIN, NEW = "begin", later("sandbox.new-cluster")
 
@@ -65,7 +65,9 @@ def _called(number: int, stage: Stage) -> str:
     """Two may have all of it in common but their number."""
     level = stage.level
     faults = say("sandbox.faults", count=len(level.faults))
-    return f"{number}. {prose(level.title)}: {level.offers[0].strategy}, {faults}, {clock(stage.at)}"
+    return f"{number}. " + phrase(
+        "{}: {}, {}, {}", prose(level.title), level.offers[0].strategy, faults, clock(stage.at)
+    )
 
 
 def playground(game: Game, stage: Stage, file: Path | None = None) -> Screen[None]:

@@ -116,3 +116,8 @@ def test_letters_that_need_no_library_have_the_width_that_it_says() -> None:
     sure = [letter for letter in plain if unicodedata.east_asian_width(letter) in ("Na", "A")]
     assert len(sure) > 500
     assert {cell_len(letter) for letter in sure} == {1}
+
+
+def test_a_number_is_not_parted_from_its_unit() -> None:
+    assert wrap("写入早已在 19.1 s 时确认", 15) == ["写入早已在", "19.1 s 时确认"]
+    assert wrap("it took 112 ms, 3 seats", 12) == ["it took", "112 ms, 3", "seats"]

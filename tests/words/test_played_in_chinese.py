@@ -8,6 +8,7 @@ import re
 from pathlib import Path
 
 import pytest
+from chinese import last_translated  # noqa: F401 - a fixture
 from command import capgame
 from players import playing
 
@@ -16,8 +17,11 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find
 from capgame.records.code import encode
 from capgame.records.progress import Progress
+from capgame.tui import playground_forms
 from capgame.tui.settings import Options
 from capgame.words import MADE_UP, phrase, reason, say, speak, speaking, spoken
+
+pytestmark = pytest.mark.usefixtures("last_translated")
 
 ZH = "zh_CN"
 RUN = ("run", "two-rooms", "--move", "19s promote n2", "--move", "20s promote n1", "--until", "26s")
@@ -91,3 +95,10 @@ async def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_p
         await player.frames(1)
         assert say("common.uptime") in player.text
         assert say("screens.attention-head") in player.text
+
+
+def test_a_fault_is_changed_on_its_sheet_as_in_english() -> None:
+    """What it lacks has a word on the sheet, which does not get into the level."""
+    speak(ZH)
+    fault = {"at": "3s", "link": "n1 <-> n2", "delay": "50ms"}
+    assert playground_forms._keys(playground_forms.said_of(fault)) == fault
