@@ -15,7 +15,7 @@ from string import Formatter
 import pytest
 
 from capgame.errors import BadInput
-from capgame.words import catalogue, names_in
+from capgame.words import catalogue, names_in, say
 
 # Between two words: blanks, or the end of a line with whatever stands beside it in other columns or behind a border.
 _APART = r"(?:  |[│┃║|▌▐▏▕█])"
@@ -66,6 +66,12 @@ def quote(id_: str, /, **named: object) -> Quote:
 def is_not(value: object, id_: str, /, **named: object) -> Quote:
     """How most bad input is refused: the value, and the id of what was expected."""
     return quote("errors.is-not", value=repr(value), expected=quote(id_, **named))
+
+
+def dated(instant: str, *, by: str = "", from_: str = "") -> str:
+    """When the judge says that something was answered, and by which node."""
+    at = say("judge.at", instant=instant)
+    return say("judge.by", when=at, node=by) if by else say("judge.from", when=at, node=from_) if from_ else at
 
 
 def refusal(what: Quote | str, /, **named: object) -> AbstractContextManager[pytest.ExceptionInfo[BadInput]]:

@@ -17,6 +17,7 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find, load_text, puzzles
 from capgame.records.code import decode, encode
 from capgame.records.verification import Unverified, verify
+from capgame.words import say
 
 WATCH = find("the-slow-watch")
 PAR = WATCH.chair.script
@@ -102,9 +103,15 @@ def test_attacks_are_ranked_by_price_and_defences_by_score(tmp_path):
     assert run(["rank", str(tmp_path / "chat.txt"), "--jobs", "1", "--csv", str(tmp_path / "all.csv")]) == 0
     rows = list(csv.DictReader((tmp_path / "all.csv").read_text(encoding="utf-8-sig").splitlines()))
     assert [(row["rank"], row["who"], row["outcome"], row["price"], row["level"]) for row in rows] == [
-        ("1", "eve", "won", "", "the-slow-watch, against cleo"),
-        ("2", "dan", "lost", "", "the-slow-watch, against cleo"),
-        ("1", "cleo", "broken", "5", "the-slow-watch, attack for 5 ◆"),
-        ("2", "anna", "broken", "6", "the-slow-watch, attack for 6 ◆"),
-        ("3", "ben", "held", "2", "the-slow-watch, attack for 2 ◆"),
+        ("1", "eve", "won", "", say("chair.rank-defence", puzzle="the-slow-watch", attacker="cleo")),
+        (
+            "2",
+            "dan",
+            "lost",
+            "",
+            say("chair.rank-defence", puzzle="the-slow-watch", attacker="cleo"),
+        ),
+        ("1", "cleo", "broken", "5", say("chair.rank-attack", puzzle="the-slow-watch", price=5)),
+        ("2", "anna", "broken", "6", say("chair.rank-attack", puzzle="the-slow-watch", price=6)),
+        ("3", "ben", "held", "2", say("chair.rank-attack", puzzle="the-slow-watch", price=2)),
     ]

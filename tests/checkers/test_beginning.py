@@ -19,6 +19,7 @@ from capgame.checkers.verdict import Budget
 from capgame.errors import BadInput
 from capgame.history.operation import Completion, Recorded
 from capgame.values.sequential import Answer, Register
+from capgame.words import say
 
 
 class AnyRegister(Register):
@@ -134,7 +135,7 @@ def test_what_was_overwritten_does_not_come_back():
     (anomaly,) = result.anomalies
     assert (str(anomaly.kind), anomaly.operations[0]) == ("stale-read", 3)
     assert quote("judge.read", value="x=71") in Heard(anomaly.sentence)
-    assert begun.notes == ("inferred initial values: x=71",)
+    assert begun.notes == (say("checkers.from-beginning", shown="x=71", more=""),)
 
 
 def test_a_value_may_have_been_there_before_it_was_written():

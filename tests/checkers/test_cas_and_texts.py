@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from quotes import quote
+from quotes import dated, quote
 from recording import Recording
 
 from capgame.checkers import _key_values as append_kv
@@ -10,6 +10,7 @@ from capgame.checkers import register_referee
 from capgame.checkers.cas_register import CasRegisterReferee
 from capgame.checkers.verdict import Budget, Kind, Verdict
 from capgame.history.operation import Completion, Operation, Recorded
+from capgame.words import say
 
 
 def op(number, f, value, called, returned, completion=Completion.OK, no="", key="x"):
@@ -91,8 +92,8 @@ def test_a_cas_of_an_old_value_names_the_newer_one():
             (3, 2),
             quote(
                 "judge.although",
-                answer=quote("judge.changed", who="…3", key="x", old=1, new=3) + " at 5.0 s",
-                proof=quote("judge.was-acknowledged", value=2, when="at 3.0 s"),
+                answer=quote("judge.changed", who="…3", key="x", old=1, new=3) + " " + say("judge.at", instant="5.0 s"),
+                proof=quote("judge.was-acknowledged", value=2, when=dated("3.0 s")),
             ),
         )
     ]
@@ -106,8 +107,8 @@ def test_a_no_that_cannot_be_true_names_what_made_it_false():
             (2, 1),
             quote(
                 "judge.although",
-                answer=quote("judge.was-told-not", who="…2", key="x", old=1) + " at 3.0 s",
-                proof=quote("judge.was-acknowledged", value=1, when="at 1.0 s"),
+                answer=quote("judge.was-told-not", who="…2", key="x", old=1) + " " + say("judge.at", instant="3.0 s"),
+                proof=quote("judge.was-acknowledged", value=1, when=dated("1.0 s")),
             ),
         )
     ]
@@ -121,7 +122,7 @@ def test_a_cas_of_what_nobody_had_written_is_a_phantom():
             (2,),
             quote(
                 "judge.although",
-                answer=quote("judge.changed", who="…2", key="x", old=7, new=2) + " at 3.0 s",
+                answer=quote("judge.changed", who="…2", key="x", old=7, new=2) + " " + say("judge.at", instant="3.0 s"),
                 proof=quote("judge.unwritten", value=7, key="x"),
             ),
         )
@@ -154,7 +155,7 @@ def test_where_one_thing_does_not_prove_it_the_sentence_says_that_no_order_expla
     assert sentences(result)[0] == (
         Kind.NEW_OLD_INVERSION,
         (6,),
-        quote("judge.although", answer="…6…x=2 at 13.0 s", proof=quote("judge.no-order")),
+        quote("judge.although", answer=f"…6…x=2 {dated('13.0 s')}", proof=quote("judge.no-order")),
     )
 
 
@@ -180,8 +181,8 @@ def test_a_get_returns_everything_that_was_appended():
             quote(
                 "checkers.did-although",
                 did=quote("checkers.text-got", who="…3", key="x=", value='"b"'),
-                when="at 5.0 s",
-                reason=quote("checkers.text-appended", value='"a"', when="at 1.0 s"),
+                when=dated("5.0 s"),
+                reason=quote("checkers.text-appended", value='"a"', when=dated("1.0 s")),
             ),
         )
     ]
@@ -195,7 +196,7 @@ def test_a_text_that_nobody_wrote_is_a_phantom():
             quote(
                 "checkers.did-although",
                 did=quote("checkers.text-got", who="…2", key="x=", value='"az"'),
-                when="at 3.0 s",
+                when=dated("3.0 s"),
                 reason=quote("checkers.text-unwritten"),
             ),
         )
@@ -212,8 +213,8 @@ def test_texts_are_appended_in_one_order():
             quote(
                 "checkers.did-although",
                 did=quote("checkers.text-got", who="…4", key="x=", value='"ba"'),
-                when="at 10.0 s",
-                reason=quote("checkers.text-had-got", who="…3", value='"ab"', when="at 8.0 s"),
+                when=dated("10.0 s"),
+                reason=quote("checkers.text-had-got", who="…3", value='"ab"', when=dated("8.0 s")),
             ),
         )
     ]

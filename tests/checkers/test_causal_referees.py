@@ -8,7 +8,7 @@ from dataclasses import replace
 import brute
 import pytest
 from many import seeds
-from quotes import Heard, Quote, quote
+from quotes import Heard, Quote, dated, quote
 from random_service import Service, register_question, scrambled
 from recording import Recording
 
@@ -212,7 +212,7 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
     assert story.verdicts() == [False, True, True, True]
     ((kind, said),) = story.said("sequential")
     assert kind is Kind.STALE_READ
-    assert said == quote("judge.although", answer="eu2…x=v0 at 0.4 s…n2", proof=quote("judge.unordered"))
+    assert said == quote("judge.although", answer=f"eu2…x=v0 {dated('0.4 s')}…n2", proof=quote("judge.unordered"))
 
 
 def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_end():
@@ -220,8 +220,8 @@ def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_e
     assert story.verdicts() == [False, False, True, True]
     ((kind, said),) = story.said("causal-convergence")
     assert kind is Kind.WENT_BACK
-    lost = quote("judge.outvoted", count=1, reads="eu3…x=v2 at 0.4 s from n3")
-    assert said == although("eu4…x=v1 at 0.6 s from n4", lost)
+    lost = quote("judge.outvoted", count=1, reads=f"eu3…x=v2 {dated('0.4 s', from_='n3')}")
+    assert said == although(f"eu4…x=v1 {dated('0.6 s', from_='n4')}", lost)
 
 
 def test_a_session_that_keeps_changing_its_mind_about_two_concurrent_writes_is_only_causal():
@@ -232,8 +232,8 @@ def test_a_session_that_keeps_changing_its_mind_about_two_concurrent_writes_is_o
 def test_an_effect_without_its_cause_is_a_leak_and_no_session_lost_anything():
     story = Story()(1, "w acl 1")(1, "w post 2")(3, "r post 2")(3, "r acl 0")
     assert story.verdicts() == [False, False, False, True]
-    knew = quote("judge.leaked", effect="post=v2", when="at 0.3 s from n3", cause="acl=v1")
-    assert story.said() == [(Kind.LEAK, although("eu3…acl=v0 at 0.4 s from n3", knew))]
+    knew = quote("judge.leaked", effect="post=v2", when=dated("0.3 s", from_="n3"), cause="acl=v1")
+    assert story.said() == [(Kind.LEAK, although(f"eu3…acl=v0 {dated('0.4 s', from_='n3')}", knew))]
 
 
 def test_a_cause_may_come_through_a_third_session():
@@ -244,15 +244,15 @@ def test_a_cause_may_come_through_a_third_session():
 def test_not_seeing_what_one_wrote_oneself():
     story = Story()(1, "w x 1")(1, "r x 0")
     assert story.verdicts() == [False, False, False, False]
-    own = quote("judge.own-acknowledged", value="v1", when="at 0.1 s by n1")
-    assert story.said("sessions") == [(Kind.LOST_OWN_WRITE, although("eu1…x=v0 at 0.2 s from n1", own))]
+    own = quote("judge.own-acknowledged", value="v1", when=dated("0.1 s", by="n1"))
+    assert story.said("sessions") == [(Kind.LOST_OWN_WRITE, although(f"eu1…x=v0 {dated('0.2 s', from_='n1')}", own))]
 
 
 def test_reading_something_older_than_before():
     story = Story()(1, "w x 1")(1, "w x 2")(2, "r x 2")(2, "r x 1")
     assert story.verdicts() == [False, False, False, False]
-    back = quote("judge.it-had-read", value="v2", when="at 0.3 s from n2")
-    assert story.said("sessions") == [(Kind.WENT_BACK, although("eu2…x=v1 at 0.4 s from n2", back))]
+    back = quote("judge.it-had-read", value="v2", when=dated("0.3 s", from_="n2"))
+    assert story.said("sessions") == [(Kind.WENT_BACK, although(f"eu2…x=v1 {dated('0.4 s', from_='n2')}", back))]
 
 
 def test_a_write_that_follows_a_read_is_the_newer_one():
@@ -263,7 +263,9 @@ def test_a_write_that_follows_a_read_is_the_newer_one():
 
 def test_nobody_wrote_it():
     story = Story()(1, "w x 1")(2, "r x 9")
-    said = quote("judge.although", answer="eu2…x=v9…at 0.2 s…n2", proof=quote("judge.unwritten", value="v9", key="x"))
+    said = quote(
+        "judge.although", answer=f"eu2…x=v9…{dated('0.2 s')}…n2", proof=quote("judge.unwritten", value="v9", key="x")
+    )
     for model in ("causal", "sessions", "sequential"):
         assert story.said(model) == [(Kind.PHANTOM_READ, said)]
 
@@ -274,7 +276,7 @@ def test_two_answers_that_are_each_others_cause():
     story = Story()(1, "r x 2")(1, "w y 1")(2, "r y 1")(2, "w x 2")
     assert story.verdicts() == [False, False, False, True]
     later = quote("judge.foreseen", value="v2", at="0.3 s")
-    assert story.said() == [(Kind.PHANTOM_READ, although("eu1…x=v2 at 0.1 s from n1", later))]
+    assert story.said() == [(Kind.PHANTOM_READ, although(f"eu1…x=v2 {dated('0.1 s', from_='n1')}", later))]
 
 
 def test_an_unknown_write_binds_nobody_until_it_is_read():

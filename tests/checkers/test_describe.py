@@ -8,6 +8,7 @@ from recording import Recording
 
 from capgame.checkers.picture import describe, label
 from capgame.history.operation import Literal
+from capgame.words import say
 
 TRANSFER = ((Literal(":amount"), 5), (Literal(":from"), 0), (Literal(":to"), 1))
 
@@ -15,17 +16,17 @@ TRANSFER = ((Literal(":amount"), 5), (Literal(":from"), 0), (Literal(":to"), 1))
 @pytest.mark.parametrize(
     ("end", "did"),
     [
-        (lambda shift, op: shift.end(op), "changed x from v1 to v2"),
-        (lambda shift, op: shift.end(op, no="differs"), "tried to change x from v1 to v2"),
-        (lambda shift, op: shift.fail(op), "tried to change x from v1 to v2"),
-        (lambda shift, op: shift.info(op), "tried to change x from v1 to v2"),
+        (lambda shift, op: shift.end(op), "checkers.did-cas"),
+        (lambda shift, op: shift.end(op, no="differs"), "checkers.tried-cas"),
+        (lambda shift, op: shift.fail(op), "checkers.tried-cas"),
+        (lambda shift, op: shift.info(op), "checkers.tried-cas"),
     ],
 )
 def test_only_a_cas_that_succeeded_has_changed_anything(end, did):
     shift = Recording(key="x")
     op = shift.begin("cas", (1, 2))
     end(shift, op)
-    assert f" {did}, " in describe(op)
+    assert f" {say(did, key='x', old='v1', new='v2')}, " in describe(op)
 
 
 def test_a_transfer_of_jepsen_says_who_pays_whom():
@@ -38,9 +39,9 @@ def test_a_transfer_of_jepsen_says_who_pays_whom():
 
 def test_a_snapshot_says_who_has_what():
     op = Recording(key="").did("read", ((0, 5), (1, 15)))
-    assert " " + quote("checkers.asked-read", what="all: 0=5 and 1=15") + ", " + quote("checkers.answered") in Heard(
-        describe(op)
-    )
+    assert " " + quote("checkers.asked-read", what=say("checkers.all") + ": 0=5 and 1=15") + ", " + quote(
+        "checkers.answered"
+    ) in Heard(describe(op))
     assert label(op) == "r {0=5,1=15}"
 
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, dated, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
+from capgame.words import say
 
 
 @pytest.mark.parametrize(
@@ -28,7 +29,7 @@ from capgame.checkers.verdict import Budget
             quote(
                 "judge.although",
                 answer=quote("judge.with", element=1),
-                proof=quote("judge.its-was-acknowledged", noun="removal", when="at 0.3 s…"),
+                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.remove"), when=f"{dated('0.3 s')}…"),
             ),
         ),
         (
@@ -39,7 +40,7 @@ from capgame.checkers.verdict import Budget
             quote(
                 "judge.although",
                 answer=quote("judge.without", element=1),
-                proof=quote("judge.its-was-acknowledged", noun="add", when="at 0.5 s…"),
+                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.add"), when=f"{dated('0.5 s')}…"),
             ),
         ),
     ],

@@ -195,7 +195,7 @@ def test_what_the_budget_does_not_reach_is_unknown_and_says_which_keys():
     result = register_referee.check(Recorded([*hard("hard", 10, 10), *easy]), Budget(steps=3_000))
     assert (result.verdict, result.anomalies) == (Verdict.UNKNOWN, ())
     assert (result.decided, result.undecided) == (("easy",), ("hard",))
-    assert result.why == "the step budget ran out, leaving 1 of 2 keys undecided"
+    assert result.why == say("checkers.keys-undecided", why=say("checkers.steps-spent"), count=1, all=2)
 
 
 def test_memory_is_a_budget_too():

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from quotes import dated
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -29,7 +30,7 @@ def test_no_instant_is_told_as_it_was_written(model, did):
         shift.did(f, value)
     (anomaly,) = MODELS[model].judge(shift.recorded(), Budget()).anomalies
     assert anomaly.sentence.isprintable()
-    assert f"at 0.{2 * len(did) - 1} s" in anomaly.sentence
+    assert dated(f"0.{2 * len(did) - 1} s") in anomaly.sentence
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from command import capgame
 from jepsen_definitions import kafka
 from log_store import FAULTS, LogStore
 from many import seeds
-from quotes import quote, refusal, verbatim
+from quotes import Quote, quote, refusal, verbatim
 
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
@@ -174,7 +174,7 @@ def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
     )
     found = judged(text)
     assert (found.verdict.value, found.facts) == ("valid", {"allowed": {"int-send-skip": 1}, "unseen": 0})
-    assert found.lines == ("1 int-send-skip, which is allowed here",)
+    assert found.lines == (say("checkers.log-allowed", count=1, kind="int-send-skip"),)
 
 
 def test_a_message_that_was_not_polled_yet_is_told() -> None:
@@ -219,9 +219,19 @@ def test_a_charge_names_all_that_one_looks_for(tmp_path) -> None:
     path = tmp_path / "logs.edn"
     path.write_text(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[1 2] [2 3]]}]]'))
     said = capgame("check", str(path), "--workload", "kafka")
+    who, when = say("judge.process", number=0), say("judge.event", number=1)
+    where = say("checkers.log-key", key="x") + say("checkers.log-offset", offset=0)
     assert said.returncode == 1
-    assert "line 1: " + quote("checkers.log-lost", said="process 0…1 (key x, offset 0)…event 1") in said.stdout
-    assert "line 3: process 1 polled x: 1=2 2=3, answered at event 3" in said.stdout
+    assert say("check.line", line=1) + quote("checkers.log-lost", said=f"{who}…1 ({where})…{when}") in said.stdout
+    assert (
+        say("check.line", line=3)
+        + say("judge.process", number=1)
+        + " "
+        + say("checkers.log-polled")
+        + " x: 1=2 2=3, "
+        + say("checkers.answered", when=say("judge.at", instant=say("judge.event", number=3)))
+        in said.stdout
+    )
     assert quote("check.fitting", fitting="kafka") in capgame("check", str(path)).stderr
 
 
@@ -246,7 +256,7 @@ def test_steps_of_another_form_are_refused() -> None:
     ],
 )
 def test_an_ok_with_other_steps_than_were_asked_is_refused(f: str, told: str) -> None:
-    with refusal(verbatim("logs.edn:2:…line 1")):
+    with refusal(verbatim("logs.edn:2:…") + Quote(r"\b1\b", "1")):
         judged(history(f'0 {f} [[:send "x" 1] [:poll]] {told}'))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, dated, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -42,9 +42,9 @@ def test_the_holder_is_named_although_he_releases_the_lock_later():
     shift.did("acquire", process=2)
     shift.did("release", process=1)
     (anomaly,) = MODELS["mutex"].check(shift.recorded(), Budget()).anomalies
-    assert quote("checkers.although", why=quote("checkers.still-held", who="eu1", when="at 0.1 s by n1")) in Heard(
-        anomaly.sentence
-    )
+    assert quote(
+        "checkers.although", why=quote("checkers.still-held", who="eu1", when=dated("0.1 s", by="n1"))
+    ) in Heard(anomaly.sentence)
 
 
 def test_who_asked_again_in_vain_releases_what_he_has():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, dated, quote
 from recording import Recording
 
 from capgame.checkers.bank_referee import BankReferee
@@ -23,7 +23,7 @@ def test_a_read_below_what_had_been_acknowledged_is_stale():
     shift.did("read", 3, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == quote("judge.read", who="eu1", value="k2=3", when="at 0.3 s…n3") + ", " + quote(
+    assert shift.said == quote("judge.read", who="eu1", value="k2=3", when=f"{dated('0.3 s')}…n3") + ", " + quote(
         "judge.sum-at-least", sum=7
     )
 
@@ -33,7 +33,7 @@ def test_a_read_above_all_that_was_added_counts_something_twice():
     shift.did("add", 7)
     shift.did("read", 14)
     assert shift.kinds == ["double-add"]
-    assert shift.said == quote("judge.read", who="eu1", value="k2=14", when="at 0.3 s…n1") + ", " + quote(
+    assert shift.said == quote("judge.read", who="eu1", value="k2=14", when=f"{dated('0.3 s')}…n1") + ", " + quote(
         "judge.sum-at-most", sum=7
     )
 
@@ -54,8 +54,8 @@ def test_a_read_is_a_phantom_once_the_add_that_it_counted_has_failed():
     assert shift.kinds == ["phantom-read"]
     assert anomaly.operations == (read.id, add.id)
     assert anomaly.at == add.ended
-    assert shift.said == quote("judge.read", who="eu1", value="k2=7", when="at 0.2 s…n1") + ", " + quote(
-        "judge.add-then-refused", who="eu0", value=7, when="at 0.3 s by n2"
+    assert shift.said == quote("judge.read", who="eu1", value="k2=7", when=f"{dated('0.2 s')}…n1") + ", " + quote(
+        "judge.add-then-refused", who="eu0", value=7, when=dated("0.3 s", by="n2")
     )
 
 
@@ -86,9 +86,7 @@ def test_the_referee_says_what_the_world_knows_about_the_node():
     shift = Recording(CounterReferee(lambda node, _: f"{node} had been cut off since 0.0 s"))
     shift.did("add", 7)
     shift.did("read", 3, node="n3")
-    assert shift.said.endswith(
-        """even though the acknowledged adds total at least 7; n3 had been cut off since 0.0 s"""
-    )
+    assert shift.said.endswith(say("judge.sum-at-least", sum=7) + "; n3 had been cut off since 0.0 s")
 
 
 # ── set
@@ -101,8 +99,10 @@ def test_a_view_without_an_acknowledged_element_is_stale():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.without", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.3 s…n1"), element=7),
-        proof=quote("judge.its-was-acknowledged", noun="add", when="at 0.1 s by n2"),
+        answer=quote(
+            "judge.without", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.3 s')}…n1"), element=7
+        ),
+        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.add"), when=dated("0.1 s", by="n2")),
     )
 
 
@@ -114,8 +114,10 @@ def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.without", answer=quote("judge.viewed", who="eu2", key="k2", when="at 0.5 s…n1"), element=7),
-        proof=quote("judge.seen-there", who="eu1", when="at 0.3 s…n2"),
+        answer=quote(
+            "judge.without", answer=quote("judge.viewed", who="eu2", key="k2", when=f"{dated('0.5 s')}…n1"), element=7
+        ),
+        proof=quote("judge.seen-there", who="eu1", when=f"{dated('0.3 s')}…n2"),
     )
 
 
@@ -127,8 +129,10 @@ def test_an_element_that_was_removed_is_there_in_a_view_of_the_past():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.with", answer=quote("judge.viewed", who="eu2", key="k2", when="at 0.5 s…n3"), element=7),
-        proof=quote("judge.its-was-acknowledged", noun="removal", when="at 0.3 s by n2"),
+        answer=quote(
+            "judge.with", answer=quote("judge.viewed", who="eu2", key="k2", when=f"{dated('0.5 s')}…n3"), element=7
+        ),
+        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.remove"), when=dated("0.3 s", by="n2")),
     )
 
 
@@ -142,8 +146,10 @@ def test_an_element_that_was_seen_gone_does_not_come_back():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.with", answer=quote("judge.viewed", who="eu4", key="k2", when="at 0.8 s…n3"), element=7),
-        proof=quote("judge.seen-gone", who="eu3", when="at 0.6 s…n1"),
+        answer=quote(
+            "judge.with", answer=quote("judge.viewed", who="eu4", key="k2", when=f"{dated('0.8 s')}…n3"), element=7
+        ),
+        proof=quote("judge.seen-gone", who="eu3", when=f"{dated('0.6 s')}…n1"),
     )
 
 
@@ -153,7 +159,9 @@ def test_an_element_that_nobody_added_is_a_phantom():
     assert shift.kinds == ["phantom-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.with", answer=quote("judge.viewed", who="eu0", key="k2", when="at 0.1 s…n1"), element=7),
+        answer=quote(
+            "judge.with", answer=quote("judge.viewed", who="eu0", key="k2", when=f"{dated('0.1 s')}…n1"), element=7
+        ),
         proof=quote("judge.never-added"),
     )
 
@@ -166,8 +174,10 @@ def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
     assert shift.charges[0].operations == (view.id, add.id)
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.with", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.2 s…n1"), element=7),
-        proof=quote("judge.its-then-refused", noun="add", when="at 0.3 s by n2"),
+        answer=quote(
+            "judge.with", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.2 s')}…n1"), element=7
+        ),
+        proof=quote("judge.its-then-refused", noun=say("judge.noun.add"), when=dated("0.3 s", by="n2")),
     )
 
 
@@ -187,7 +197,7 @@ def test_an_element_that_is_there_twice_was_added_twice():
     shift.did("view", (7, 7))
     assert shift.kinds == ["double-add"]
     assert shift.said == quote(
-        "judge.twice", answer=quote("judge.viewed", who="eu1", key="k2", when="at 0.3 s…n1"), element=7
+        "judge.twice", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.3 s')}…n1"), element=7
     )
 
 
@@ -223,7 +233,7 @@ def test_more_paid_out_than_there_ever_was_is_an_overdraft_with_its_amount():
         "judge.acknowledged-but",
         who="eu1",
         act="…120…a4",
-        when="at 0.3 s by n2",
+        when=dated("0.3 s", by="n2"),
         why=quote("judge.short", account="a4", amount=70),
     )
 
@@ -246,8 +256,8 @@ def test_a_withdrawal_is_an_overdraft_once_the_deposit_that_covered_it_has_faile
         "judge.acknowledged-but",
         who="eu1",
         act="…10…a4",
-        when="at 0.2 s by n1",
-        why=quote("judge.although-refused", who="eu0", act="…10…a4", when="at 0.3 s by n1"),
+        when=dated("0.2 s", by="n1"),
+        why=quote("judge.although-refused", who="eu0", act="…10…a4", when=dated("0.3 s", by="n1")),
     )
 
 
@@ -257,9 +267,9 @@ def test_a_balance_without_an_acknowledged_deposit_is_stale():
     shift.did("balance", 100, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == quote("judge.found", who="eu1", value=100, account="a4", when="at 0.3 s…n3") + ", " + quote(
-        "judge.balance-at-least", sum=130
-    )
+    assert shift.said == quote(
+        "judge.found", who="eu1", value=100, account="a4", when=f"{dated('0.3 s')}…n3"
+    ) + ", " + quote("judge.balance-at-least", sum=130)
 
 
 def test_a_balance_above_all_that_was_paid_in_is_money_made():
@@ -267,9 +277,9 @@ def test_a_balance_above_all_that_was_paid_in_is_money_made():
     shift.did("deposit", 30)
     shift.did("balance", 160)
     assert shift.kinds == ["money-made"]
-    assert shift.said == quote("judge.found", who="eu1", value=160, account="a4", when="at 0.3 s…n1") + ", " + quote(
-        "judge.balance-at-most", sum=130
-    )
+    assert shift.said == quote(
+        "judge.found", who="eu1", value=160, account="a4", when=f"{dated('0.3 s')}…n1"
+    ) + ", " + quote("judge.balance-at-most", sum=130)
 
 
 def test_a_balance_below_all_that_was_paid_out_is_money_lost():
@@ -284,9 +294,9 @@ def test_it_is_a_double_charge_if_a_withdrawal_was_sent_more_than_once():
     shift.did("withdraw", 30, attempts=2)
     shift.did("balance", 40)
     assert shift.kinds == ["double-charge"]
-    assert shift.said == quote("judge.found", who="eu1", value=40, account="a4", when="at 0.3 s…n1") + ", " + quote(
-        "judge.balance-at-least", sum=70
-    )
+    assert shift.said == quote(
+        "judge.found", who="eu1", value=40, account="a4", when=f"{dated('0.3 s')}…n1"
+    ) + ", " + quote("judge.balance-at-least", sum=70)
 
 
 def test_a_transfer_is_a_debit_here_and_a_credit_there():
@@ -307,7 +317,7 @@ def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_neve
     shift.did("withdraw", 61, no="insufficient")
     assert shift.kinds == ["stale-read", "phantom-read"]
     assert shift.charges[0].sentence == (
-        quote("judge.was-called", who="eu1", act="…20…a4", no="insufficient", when="at 0.3 s…n1")
+        quote("judge.was-called", who="eu1", act="…20…a4", no="insufficient", when=f"{dated('0.3 s')}…n1")
         + ", "
         + quote("judge.balance-at-least", sum=60)
     )
@@ -315,8 +325,8 @@ def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_neve
 
 AT_MOST = quote("judge.balance-at-most", sum=70)
 AT_LEAST = quote("judge.balance-at-least", sum=130)
-FOUND = quote("judge.found", value=100, account="a4", when="at 0.4 s from n2") + ", "
-DECLINED = quote("judge.was-called", no="insufficient", when="at 0.4 s from n2") + ", "
+FOUND = quote("judge.found", value=100, account="a4", when=dated("0.4 s", from_="n2")) + ", "
+DECLINED = quote("judge.was-called", no="insufficient", when=dated("0.4 s", from_="n2")) + ", "
 
 
 @pytest.mark.parametrize(
@@ -361,11 +371,14 @@ def test_snapshots_sum_to_one_total():
     assert shift.charges[0].sentence == quote(
         "judge.read-balances",
         who="eu2",
-        when="at 0.5 s…n1",
+        when=f"{dated('0.5 s')}…n1",
         why=quote("judge.total-changed", total=13, who="eu0", expected=10),
     )
     assert shift.said == quote(
-        "judge.read-balances", who="eu4", when="at 0.9 s…n1", why=quote("judge.holds-less", account="b", balance=-2)
+        "judge.read-balances",
+        who="eu4",
+        when=f"{dated('0.9 s')}…n1",
+        why=quote("judge.holds-less", account="b", balance=-2),
     )
 
 
@@ -375,7 +388,10 @@ def test_a_total_that_is_given_binds_the_first_snapshot_too():
     shift.did("read", (("a", 25), ("b", -5)))
     assert shift.kinds == ["money-lost"]
     assert shift.said == quote(
-        "judge.read-balances", who="eu0", when="at 0.1 s…n1", why=quote("judge.total-wrong", total=10, expected=20)
+        "judge.read-balances",
+        who="eu0",
+        when=f"{dated('0.1 s')}…n1",
+        why=quote("judge.total-wrong", total=10, expected=20),
     )
 
 
@@ -389,11 +405,11 @@ def test_one_reservation_too_many_is_oversold():
     assert shift.kinds == ["oversold"]
     assert shift.charges[0].operations == (1, 0)
     assert shift.said == (
-        say("judge.reserved", who="eu1", ticket=2, key="e1", when="at 0.3 s by n3")
+        say("judge.reserved", who="eu1", ticket=2, key="e1", when=dated("0.3 s", by="n3"))
         + ", "
         + say("judge.no-seat", seats=1)
         + ": "
-        + say("judge.last-seat", who="eu0", when="at 0.1 s by n1")
+        + say("judge.last-seat", who="eu0", when=dated("0.1 s", by="n1"))
     )
 
 
@@ -436,9 +452,9 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     shift.fail(cancel)
     assert shift.kinds == ["oversold"]
     assert shift.said == (
-        say("judge.reserved", who="eu2", ticket=2, key="e1", when="at 0.4 s by n1")
+        say("judge.reserved", who="eu2", ticket=2, key="e1", when=dated("0.4 s", by="n1"))
         + ", "
-        + say("judge.cancellation-refused", ticket=1, when="at 0.5 s by n1")
+        + say("judge.cancellation-refused", ticket=1, when=dated("0.5 s", by="n1"))
     )
 
 
@@ -447,9 +463,9 @@ def test_a_ticket_is_reserved_once():
     shift.did("reserve", 12)
     shift.did("reserve", 12, node="n2")
     assert shift.kinds == ["oversold"]
-    assert shift.said == say("judge.reserved", who="eu1", ticket=12, key="e1", when="at 0.3 s by n2") + ", " + say(
-        "judge.ticket-given", who="eu0", when="at 0.1 s by n1"
-    )
+    assert shift.said == say(
+        "judge.reserved", who="eu1", ticket=12, key="e1", when=dated("0.3 s", by="n2")
+    ) + ", " + say("judge.ticket-given", who="eu0", when=dated("0.1 s", by="n1"))
 
 
 def test_a_list_without_an_acknowledged_reservation_is_stale():
@@ -459,8 +475,10 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.without", answer=quote("judge.listed", who="eu1", key="e1", when="at 0.3 s…n2"), element=1),
-        proof=quote("judge.its-was-acknowledged", noun="reservation", when="at 0.1 s by n1"),
+        answer=quote(
+            "judge.without", answer=quote("judge.listed", who="eu1", key="e1", when=f"{dated('0.3 s')}…n2"), element=1
+        ),
+        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.reserve"), when=dated("0.1 s", by="n1")),
     )
 
 
@@ -471,8 +489,8 @@ def test_so_is_a_cancellation_that_finds_nothing():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when="at 0.3 s…n2"),
-        proof=quote("judge.its-was-acknowledged", noun="reservation", when="at 0.1 s by n1"),
+        answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when=f"{dated('0.3 s')}…n2"),
+        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.reserve"), when=dated("0.1 s", by="n1")),
     )
 
 
@@ -484,7 +502,7 @@ def test_a_list_is_no_longer_than_there_are_seats():
     assert shift.kinds == ["oversold"]
     assert shift.said == quote(
         "judge.too-many-listed",
-        answer=quote("judge.listed", who="eu2", key="e1", when="at 0.3 s…n1"),
+        answer=quote("judge.listed", who="eu2", key="e1", when=f"{dated('0.3 s')}…n1"),
         count=2,
         seats=quote("judge.seats", count=1),
     )
@@ -503,7 +521,7 @@ def test_a_sold_out_that_was_never_true_is_a_phantom_and_one_that_is_true_no_lon
         who="eu0",
         no="sold-out",
         key="e1",
-        when="at 0.1 s…n1",
+        when=f"{dated('0.1 s')}…n1",
         why=quote("judge.seats-free", taken=0, seats=quote("judge.seats", count=1)),
     )
 
@@ -533,9 +551,9 @@ def test_a_job_after_one_of_a_newer_holder_is_done_twice():
     assert shift.kinds == ["double-execution"]
     assert shift.charges[0].operations == (3, 1, 2, 0)
     assert shift.said == (
-        say("judge.job-done", who="dc3", key="l1", when="at 0.7 s by r1")
+        say("judge.job-done", who="dc3", key="l1", when=dated("0.7 s", by="r1"))
         + ", "
-        + say("judge.newer-job", who="dc5", when="at 0.3 s by n2", done="at 0.5 s")
+        + say("judge.newer-job", who="dc5", when=dated("0.3 s", by="n2"), done=dated("0.5 s"))
     )
 
 
@@ -571,9 +589,9 @@ def test_two_hold_a_mutex_at_once():
     shift.did("acquire", process=2, node="n2")
     assert shift.kinds == ["double-execution"]
     assert shift.said == (
-        say("judge.acquired", who="eu2", key="l1", when="at 0.3 s by n2")
+        say("judge.acquired", who="eu2", key="l1", when=dated("0.3 s", by="n2"))
         + ", "
-        + say("judge.lock-held", who="eu1", when="at 0.1 s by n1")
+        + say("judge.lock-held", who="eu1", when=dated("0.1 s", by="n1"))
     )
 
 
@@ -595,7 +613,7 @@ def test_nobody_is_told_that_a_free_lock_is_held():
     shift.did("acquire", process=2, no="held")
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
-        "judge.was-told", who="eu2", no="held", key="l1", when="at 0.7 s…n1", why=quote("judge.lock-free")
+        "judge.was-told", who="eu2", no="held", key="l1", when=f"{dated('0.7 s')}…n1", why=quote("judge.lock-free")
     )
 
 
@@ -624,7 +642,9 @@ def test_a_mutex_that_others_may_release_is_not_judged():
     shift.did("acquire", process=3)
     assert shift.kinds == []
     assert shift.referee.unjudged == {
-        "l1": """stopped checking l1: eu2 released it at 0.3 s by n1 without having acquired it"""
+        "l1": say(
+            "checkers.unjudged", key="l1", why=say("checkers.released-unheld", who="eu2", when=dated("0.3 s", by="n1"))
+        )
     }
 
 
@@ -634,5 +654,10 @@ def test_tokens_grow():
     shift.did("acquire", 7, process=2)
     assert shift.kinds == ["stale-read"]
     assert shift.said == (
-        """eu2 acquired l1 at 0.3 s by n1 with token 7, even though eu1 had been issued 7 at 0.1 s by n1"""
+        say(
+            "judge.with-token",
+            answer=say("judge.acquired", who="eu2", key="l1", when=dated("0.3 s", by="n1")),
+            token=7,
+            why=say("judge.token-given", who="eu1", token=7, when=dated("0.1 s", by="n1")),
+        )
     )

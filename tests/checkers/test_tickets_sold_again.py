@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from quotes import quote
+from quotes import dated, quote
 from recording import Recording
 
 from capgame.checkers.models import MODELS
@@ -32,14 +32,17 @@ def test_its_second_sale_is_a_sale_like_any_other():
     missing, twice = sold_again(), sold_again()
     missing.did("list", ())
     twice.did("reserve", "A1")
-    listed = quote("judge.listed", who="eu3", key="hall", when="at 0.7 s from n1")
+    listed = quote("judge.listed", who="eu3", key="hall", when=dated("0.7 s", from_="n1"))
     answer, why = (
         quote("judge.without", answer=listed, element="A1"),
-        quote("judge.its-was-acknowledged", when="at 0.5 s by n1"),
+        quote("judge.its-was-acknowledged", when=dated("0.5 s", by="n1")),
     )
     assert judged(missing) == ("invalid", [quote("judge.although", answer=answer, proof=why)])
-    answer = quote("judge.reserved", who="eu3", ticket="A1", key="hall", when="at 0.7 s by n1")
-    assert judged(twice) == ("invalid", [answer + ", " + quote("judge.ticket-given", who="eu2", when="at 0.5 s by n1")])
+    answer = quote("judge.reserved", who="eu3", ticket="A1", key="hall", when=dated("0.7 s", by="n1"))
+    assert judged(twice) == (
+        "invalid",
+        [answer + ", " + quote("judge.ticket-given", who="eu2", when=dated("0.5 s", by="n1"))],
+    )
 
 
 def test_a_list_that_overlaps_both_sales_is_not_decided():

@@ -51,7 +51,7 @@ def test_unknown_argument_names_the_nearest() -> None:
 @pytest.mark.parametrize("words", [[], ["first-cut", "--seed"]])
 def test_missing_argument_points_at_help(words: list[str]) -> None:
     """argparse's sentence, our next step."""
-    with pytest.raises(CapgameError, match="see capgame run --help"):
+    with pytest.raises(CapgameError, match=quote("cli.see-help", prog="capgame run").pattern):
         parse("capgame run", [arguments.LEVEL, arguments.SEED], words)
 
 
@@ -113,7 +113,7 @@ def test_full_disk_is_no_traceback() -> None:
     with Path("/dev/full").open("w") as full:
         said = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)
     assert said.returncode == 2
-    assert said.stderr.startswith(b"standard output: ")
+    assert Heard(said.stderr.decode()).startswith(quote("cli.stdout-failed"))
     assert said.stderr.count(b"\n") == 1
 
 
@@ -122,7 +122,7 @@ def test_locale_without_glyphs_still_prints() -> None:
     environment = os.environ | {"PYTHONIOENCODING": "ascii", "PYTHONUTF8": "0"}
     said = subprocess.run([*CAPGAME, "fault"], cwd=ROOT, env=environment, capture_output=True, check=False)
     assert said.returncode == 2
-    assert b"did you mean faults" in said.stderr
+    assert quote("errors.did-you-mean", names="faults") in Heard(said.stderr.decode())
 
 
 @pytest.mark.parametrize("name", ["faults", "moves", "strategies", "levels"])

@@ -17,7 +17,7 @@ from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdi
 from capgame.cli import check
 from capgame.cli.app import run
 from capgame.history.operation import Recorded
-from capgame.words import say
+from capgame.words import listed, say
 
 VALID = """
 {:process 1, :type :invoke, :f :write, :value 5, :time 1000}
@@ -58,7 +58,7 @@ def test_invalid_is_1_with_a_sentence_for_each_anomaly(at, capsys) -> None:
     first, second, *_ = capsys.readouterr().out.splitlines()
     assert Heard(first).startswith(quote("check.headline-invalid"))
     assert Heard(first).endswith(quote("check.headline-invalid", count=2, model="register") + ": 1 stale-read")
-    assert second.startswith("  line 4: ")
+    assert second.startswith("  " + say("check.line", line=4))
 
 
 def test_what_is_left_of_the_same_kind_is_another_one(at, capsys) -> None:
@@ -98,7 +98,11 @@ def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
     assert run(["check", at(VALID), "--model", "register", "--steps", "1000"]) == 3
     lines = capsys.readouterr().out.splitlines()
     assert Heard(lines[0]).startswith(quote("check.headline-unknown"))
-    assert lines[1:4] == ["  " + say("checkers.steps-spent"), "  decided: k1", "  undecided: k2"]
+    assert lines[1:4] == [
+        "  " + say("checkers.steps-spent"),
+        "  " + say("check.decided", names="k1"),
+        "  " + say("check.undecided", names="k2"),
+    ]
 
 
 def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) -> None:
@@ -108,7 +112,7 @@ def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) ->
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].endswith("5,000 stale-read")
     assert lines[11] == say("check.more-anomalies", count=4990)
-    assert lines[12:14] == ["", "First anomaly: number 0"]
+    assert lines[12:14] == ["", say("check.first", sentence="number 0")]
     assert len(lines) < 30
 
 
@@ -252,7 +256,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         (["--model", "register", "--steps", "0"], "--steps: " + is_not("0", "cli.a-count")),
         (
             ["--model", "register", "--values", "k"],
-            "--values: " + quote("errors.is-not", value="'k'", expected="keyed or plain"),
+            "--values: " + quote("errors.is-not", value="'k'", expected=listed(("keyed", "plain"), "or")),
         ),
         (
             ["--model", "register", "--initial", "["],

@@ -11,6 +11,7 @@ from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
+from capgame.words import say
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"
 INVALID = VALID.replace(":ok :read 5", ":ok :read 7")
@@ -40,16 +41,22 @@ def test_the_exit_code_is_that_of_the_worst(files, capsys, texts, code) -> None:
     told = capsys.readouterr().out.splitlines()
     assert len(told) == len(texts) + 1
     assert Heard(told[0]).startswith(quote("check.headline-valid"))
-    assert told[-1].startswith(f"{len(texts)} histories: ")
+    assert told[-1] == quote("check.histories", count=len(texts))
 
 
 def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
     run(["check", *files(INVALID, EMPTY), "--model", "register"])
     wrong, refused, total = capsys.readouterr().out.splitlines()
-    assert " register: 1 phantom-read — line 3: " + quote("judge.read", who="process 1", value=7) in Heard(wrong)
+    assert " register: 1 phantom-read — " + say("check.line", line=3) + quote(
+        "judge.read", who=say("judge.process", number=1), value=7
+    ) in Heard(wrong)
     assert Heard(refused).startswith(quote("cli.refused"))
     assert quote("checkers.no-clients") in Heard(refused)
-    assert total == "2 histories: 1 rejected, 1 invalid"
+    assert total == say(
+        "check.histories",
+        count=2,
+        total=say("check.total-refused", count=1) + ", " + say("check.total-invalid", count=1),
+    )
 
 
 def test_whoever_is_refused_is_named(files, capsys) -> None:
@@ -57,7 +64,7 @@ def test_whoever_is_refused_is_named(files, capsys) -> None:
     names = files(VALID, EMPTY)
     assert run(["check", *names, "nowhere.edn"]) == 2
     for name, line in zip([*names, "nowhere.edn"], capsys.readouterr().out.splitlines(), strict=False):
-        assert line.startswith(f"refused: {name}: ")
+        assert line == quote("cli.refused", why=f"{name}: …")
 
 
 def test_several_are_one_json_document(files, capsys) -> None:
@@ -93,17 +100,18 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
         (
             "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n",
             ["--model", "cas-register"],
-            quote("checkers.cas-did-nothing", verdict="invalid"),
+            quote("checkers.cas-did-nothing", verdict=say("pages.verdict-invalid")),
         ),
         (
             "0 :invoke :read nil\n0 :ok :read 0\n",
             ["--model", "register"],
-            quote("checkers.other-beginning", taken="nil", spelt=0, verdict="valid") + ": --initial 0",
+            quote("checkers.other-beginning", taken="nil", spelt=0, verdict=say("pages.verdict-valid"))
+            + ": --initial 0",
         ),
         (
             VALID.replace(":read 5", ':read "5"'),
             ["--model", "register"],
-            quote("checkers.look-alike", value='…"5"', written="… 5", where=" (line 1)"),
+            quote("checkers.look-alike", value='…"5"', written="… 5", where=say("checkers.in-line", line=1)),
         ),
     ],
 )
@@ -117,7 +125,7 @@ def test_what_a_verdict_leans_on_is_said(files, capsys, text, words, said) -> No
 def test_more_steps_are_proposed_where_they_were_spent(files, capsys) -> None:
     text = "".join(f"{n} :invoke :cas [{n % 3} {n % 2}]\n" for n in range(20)) + "0 :ok :cas [0 0]\n"
     assert run(["check", *files(text), "--model", "cas-register", "--steps", "1"]) == 3
-    assert "; --steps 10 might settle it" in capsys.readouterr().out
+    assert say("check.may-decide", more="--steps 10") in capsys.readouterr().out
 
 
 def test_every_model_has_a_row(capsys) -> None:

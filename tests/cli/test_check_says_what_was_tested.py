@@ -10,6 +10,7 @@ from quotes import Heard, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
+from capgame.words import say
 
 REGISTER = ("write 1 1", "read nil 1")
 READS, WRITES = "txn [[:r 1 nil] [:r 2 nil]] [[:r 1 5] [:r 2 nil]]", "txn [[:w 1 5]] [[:w 1 5]]"
@@ -85,7 +86,9 @@ def test_a_system_that_never_served_is_not_valid(model, check) -> None:
         code, said = check(ended(ASKED[model], ending, ending), "--model", model)
         assert code == 3, said
         assert Heard(said).startswith(quote("check.headline-unknown"))
-        assert Heard(said.splitlines()[1]).startswith(("  no ", " " + quote("checkers.untested-failed")))
+        assert Heard(said.splitlines()[1]).startswith(
+            tuple("  " + quote(why) for why in ("txn.none-ok", "checkers.log-unpolled", "checkers.untested-failed"))
+        )
 
 
 @pytest.mark.parametrize("model", ASKED)
@@ -146,7 +149,14 @@ def test_every_kind_has_its_numbers(check) -> None:
     history = ended(asked, "ok", "ok", "ok", "", "fail")
     _, said = check(history, "--model", "register")
     assert said.splitlines()[-3:] == [
-        "  operation  ok  failed  unsure",
+        "  "
+        + say("check.column-operation")
+        + "  "
+        + say("check.column-ok")
+        + "  "
+        + say("check.column-failed")
+        + "  "
+        + say("check.column-unsure"),
         "  read        2       0       1",
         "  write       1       1       0",
     ]
@@ -176,7 +186,9 @@ def test_of_several_histories_each_line_and_case_has_them(tmp_path, capsys) -> N
         + quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-failed", count=1))
     )
     for case in ElementTree.parse(tmp_path / "j.xml").getroot()[0]:
-        assert "operation  ok  failed  unsure" in case.findtext("system-out")
+        assert say("check.column-operation") + "  " + say("check.column-ok") + "  " + say(
+            "check.column-failed"
+        ) + "  " + say("check.column-unsure") in case.findtext("system-out")
 
 
 def test_what_only_an_option_makes_telling_is_named(check) -> None:
@@ -184,5 +196,5 @@ def test_what_only_an_option_makes_telling_is_named(check) -> None:
     history = ended(("write 1 1", "cas [1 2] nil"), "ok", "fail")
     code, said = check(history, "--model", "cas-register")
     assert code == 3
-    assert quote("checkers.cas-did-nothing", verdict="invalid") in Heard(said)
+    assert quote("checkers.cas-did-nothing", verdict=say("pages.verdict-invalid")) in Heard(said)
     assert check(history, "--model", "cas-register", "--failed-cas", "differs")[0] == 1

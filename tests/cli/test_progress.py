@@ -10,6 +10,7 @@ import pytest
 
 from capgame.cli import output
 from capgame.cli.output import Bar, Waiting
+from capgame.words import say
 
 
 class Stream(io.StringIO):
@@ -72,7 +73,8 @@ def test_a_long_name_leaves_the_figures_their_room(stderr_is, monkeypatch):
     with Bar("runs", 60) as bar:
         bar.done("folder/" * 20)
     shown = re.sub(r"\x1b\[[\d;?]*[a-zA-Z]", "", stderr.getvalue())
-    assert re.search(r" 1 of 60 runs \d:\d\d:\d\d left: [\d-]:[\d-]{2}:[\d-]{2} folder/", shown)
+    done = say("cli.bar-of", done=1, total=60, kind=say("cli.bar-kind-runs"))
+    assert re.search(rf" {done} \d:\d\d:\d\d {say('cli.bar-left')} [\d-]:[\d-]{{2}}:[\d-]{{2}} folder/", shown)
 
 
 def test_a_bar_never_goes_back(stderr_is, monkeypatch):

@@ -12,6 +12,7 @@ from quotes import is_not, quote
 
 from capgame.game.result import RULES
 from capgame.levels.catalogue import find
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -29,7 +30,13 @@ def test_verified_says_what_was_played(saved: str) -> None:
     said = capgame("replay", "-", given=saved)
     assert (said.returncode, said.stderr) == (0, "")
     assert said.stdout.startswith(
-        quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how=quote("cli.outcome", outcome="won"))
+        quote(
+            "cli.verified",
+            id="first-cut",
+            offer="raft",
+            seed="KIWI",
+            how=quote("cli.outcome", outcome=say("records.ended-won")),
+        )
     )
 
 

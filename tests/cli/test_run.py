@@ -33,7 +33,11 @@ def test_plain_output_is_a_page(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["run", "first-cut", "--strategy", "raft"]) == 0
     page = capsys.readouterr().out
     assert page.count("\n") <= 40
-    assert page.startswith("The First Cut (first-cut) · raft · night KIWI\nlost")
+    assert page.startswith(
+        say("pages.headline", title="The First Cut", id="first-cut", offer="raft", seed="KIWI")
+        + "\n"
+        + say("records.ended-lost")
+    )
     assert page.endswith("\ncapgame run first-cut\n")
 
 
@@ -68,7 +72,10 @@ def test_a_failed_claim_says_how_to_see_it_again(capsys: pytest.CaptureFixture[s
     assert run([*SHORT, "--json", "--expect", "13s leader is n3", "--expect", "truth is 100%"]) == 1
     said = capsys.readouterr()
     json.loads(said.out)
-    assert said.err == "expected 13s leader is n3, got n1\n  capgame run first-cut --until 14s\n"
+    assert (
+        said.err
+        == say("loader.expected-got", expected="13s leader is n3", got="n1") + "\n  capgame run first-cut --until 14s\n"
+    )
 
 
 def test_a_play_is_run_whole(capsys: pytest.CaptureFixture[str]) -> None:
@@ -114,7 +121,7 @@ def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFix
         (["--move", "90s route eu n1"], quote("console.within-shift")),
         (["--moves", "missing"], quote("errors.a-readable-file")),
         (["--until", "1:30"], "1m30s"),
-        (["--expect", "stars are nice"], "PATH OP VALUE"),
+        (["--expect", "stars are nice"], quote("loader.an-expectation")),
         (["--history", "run.txt"], ".edn or .jsonl"),
         (["--save", "no/such/folder"], quote("errors.a-writable-file")),
     ],
@@ -138,12 +145,18 @@ def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypa
     """As a table, and as a document; a person sees a picture as well."""
     assert run(["frontier", "first-cut"]) == 0
     table = capsys.readouterr().out
-    assert table.splitlines()[0].split() == ["offer", "outcome", "score", "uptime", "truth"]
+    assert table.splitlines()[0].split() == [
+        say("cli.head-offer"),
+        say("cli.head-outcome"),
+        say("cli.head-score"),
+        say("cli.head-uptime"),
+        say("cli.head-truth"),
+    ]
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     assert run(["frontier", "first-cut"]) == 0
     picture = capsys.readouterr().out.removeprefix(table)
     assert "● raft" in picture
-    assert "uptime →" in picture
+    assert say("screens.uptime") + " →" in picture
     found = document(["frontier", "first-cut", "--json"], capsys)
     assert [point["offer"] for point in found["offers"]] == ["raft", "pb-async"]
 

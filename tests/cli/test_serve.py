@@ -13,6 +13,7 @@ from quotes import Heard, quote
 from capgame.cli.app import run
 from capgame.levels.catalogue import find
 from capgame.web.http_server import Players, Server
+from capgame.words import say
 
 
 def test_without_its_extra_it_says_how_to_get_it(
@@ -28,8 +29,8 @@ def test_without_its_extra_it_says_how_to_get_it(
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        (["--players", "0"], "a whole number from 1 to 500"),
-        (["--port", "http"], "a whole number from 1 to 65535"),
+        (["--players", "0"], say("errors.a-number-between", least=1, most=500)),
+        (["--port", "http"], say("errors.a-number-between", least=1, most=65535)),
         (["--url", "class.example"], quote("cli.address-advice")),
         (["--url", "http://[class/"], quote("cli.address-advice")),
         (["--level", "first-cut", "--seed", "KIWI", "--seed-per"], quote("cli.leave-one-out")),

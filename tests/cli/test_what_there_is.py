@@ -11,6 +11,7 @@ from capgame.cli.app import run
 from capgame.moves import VERBS
 from capgame.nemesis.words import FAULTS
 from capgame.strategies import STRATEGIES
+from capgame.words import say
 
 TABLES = (
     "strategies",
@@ -75,8 +76,8 @@ def test_a_move_says_in_words_too_which_strategies_know_it(capsys: pytest.Captur
 @pytest.mark.parametrize(
     ("words", "told"),
     [
-        ("moves freeze", "undone by thaw NODE"),
-        ("faults cut", "example cut:"),
+        ("moves freeze", say("cli.head-undone") + " thaw NODE"),
+        ("faults cut", say("cli.head-example") + " cut:"),
         ("strategies raft", "election-timeout"),
     ],
 )

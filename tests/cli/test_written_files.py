@@ -27,7 +27,9 @@ def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.Captur
         assert run([*QUICK, str(path)]) == 2
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
-    assert "mine.capreplay' is not " + quote("errors.a-writable-file") in Heard(capsys.readouterr().err)
+    assert quote("errors.is-not", value="…mine.capreplay'", expected=quote("errors.a-writable-file")) in Heard(
+        capsys.readouterr().err
+    )
     assert [file.read_text() for file in tmp_path.iterdir()] == ["old"]
     assert run([*QUICK, str(path)]) == 0
     assert path.read_text().startswith("capgame replay 1")

@@ -10,6 +10,7 @@ from capgame.draw.shift import draw_keys
 from capgame.tui.painting import caps_in
 from capgame.tui.playground_screen import WAYS
 from capgame.tui.settings import HOME_KEY
+from capgame.words import say
 
 
 def strings(path):
@@ -39,4 +40,4 @@ def test_there_is_room_for_the_way_home_from_ones_own_levels():
     """Whoever has a mouse alone needs it; longer names of keys had pushed it out."""
     footer = Look(ink=Ink.ASCII, caps=caps_in(Ink.ASCII, {})).canvas(80, 1)
     draw_keys(footer, (*WAYS, HOME_KEY))
-    assert footer.text().endswith("esc home")
+    assert footer.text().endswith("esc " + say("keys.home"))

@@ -17,6 +17,7 @@ from capgame.draw.look import Look
 from capgame.levels.acts import introduced
 from capgame.levels.catalogue import every
 from capgame.telling.briefing_view import briefing_view
+from capgame.words import term
 
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
@@ -44,7 +45,7 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
         assert f"[{knob.value}]" in shown
     for day in view.good_day:
         assert f"{day.group[:6]}" in shown
-        assert f"{day.f}  " in shown
+        assert f"{term(day.f)}  " in shown
     for words in (
         quote("screens.may-fail"),
         quote("screens.room-for"),
@@ -86,7 +87,7 @@ def test_who_may_only_watch_is_told_no_price() -> None:
     text = Heard(
         draw_briefing((120, 40), replace(view, purse=replace(view.purse, verbs=())), Look(), BriefingLook()).text()
     )
-    assert "just watch" in text
+    assert quote("screens.only-watch") in Heard(text)
     assert quote("screens.pay-with") not in text
 
 

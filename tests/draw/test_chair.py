@@ -95,6 +95,6 @@ def test_the_marked_puzzle_is_always_there(size: tuple[int, int]) -> None:
 def test_a_table_tells_survivors_from_the_others() -> None:
     rows = [Survivor("Raft", "reads=log"), Survivor("CRDT", "", "a1 read v1, although " + "v2 was acknowledged " * 9)]
     text = survivors_page(80, rows, Look(), more=False).text()
-    assert re.search("Raft reads=log +holds", text)
-    assert re.search("CRDT +breaks  a1 read v1", text)
+    assert re.search(f"Raft reads=log +{say('chair.survives')}", text)
+    assert re.search(f"CRDT +{say('chair.broke')}  a1 read v1", text)
     assert all(len(line) <= 80 for line in text.splitlines())

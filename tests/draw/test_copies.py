@@ -25,7 +25,7 @@ def test_a_term_is_marked_as_one() -> None:
 
 
 def test_either_side_of_a_fork_may_die_until_one_is_committed() -> None:
-    assert drawn(OLD, NEW)[-1].strip() == "▓ 3 or ╳ 5 " + say("screens.dropped")
+    assert drawn(OLD, NEW)[-1].strip() == "▓ 3 " + say("screens.or") + " ╳ 5 " + say("screens.dropped")
     assert drawn(OLD, replace(NEW, committed=16))[-1].strip() == "╳ 5 " + say("screens.dropped")
 
 

@@ -10,10 +10,11 @@ from shift_views import first_cut, look
 from capgame.draw.shift import draw_moves
 from capgame.telling._headline import requests
 from capgame.telling.shift_view import AttentionView
+from capgame.words import say
 
 
 def test_a_few_in_two_seconds_are_not_none_in_one() -> None:
-    assert requests(1, 28) == "1 of 14 requests per second"
+    assert requests(1, 28) == say("headline.requests", count=1, total=14)
 
 
 def test_who_only_watches_is_shown_no_purse() -> None:

@@ -13,6 +13,7 @@ from capgame.draw.shift import draw_shift
 from capgame.draw.time_axis import MARKS, column_of, draw_timeline
 from capgame.nemesis.words import FAULTS
 from capgame.telling.shift_view import FaultSpan
+from capgame.words import term
 
 
 @pytest.mark.parametrize("word", FAULTS)
@@ -35,4 +36,4 @@ def test_a_slow_machine_says_so_on_its_chip() -> None:
     for ink, glyph in ((Ink.LINE, "≈"), (Ink.ASCII, "=")):
         text = draw_shift((120, 40), slow, look(ink)).text()
         assert f"{glyph} n1" in text
-        assert "slow" in text
+        assert term("slow") in text

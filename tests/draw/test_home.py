@@ -23,7 +23,8 @@ def test_after_the_last_level_there_is_more_to_do(size: tuple[int, int]) -> None
     view = replace(home(), stations=stations, unwon=(("A Small Cut", ("pb-async",)),))
     text = Heard(draw_home(size, view, Look(ink=Ink.LINE)).text())
     for words in (
-        quote("screens.all-won"), "6 stars to go", "A Small Cut with pb-async",
+        quote("screens.all-won"), quote("screens.stars-left", count=6),
+        quote("screens.level-with", title="A Small Cut", offers="pb-async"),
         "capgame new my-level.yaml", "capgame soak --seconds 2000", "capgame check history.edn --model register",
     ):  # fmt: skip
         assert words in text, text
@@ -44,7 +45,7 @@ def test_every_deed_has_room(size: tuple[int, int]) -> None:
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int, int]) -> None:
     idle, played = (draw_home(size, replace(home(), week=marks), Look(ink=Ink.LINE)).text() for marks in ("", "✓✗"))
-    assert "tonight" in idle
+    assert say("week.home" if size[0] > 80 else "screens.tonight") in idle
     assert "✓✗·····" in played
     assert "·····" not in idle
 

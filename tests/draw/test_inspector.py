@@ -6,6 +6,7 @@ from shift_views import fork, look
 
 from capgame.draw.canvas import Rect
 from capgame.draw.panels import draw_inspector
+from capgame.words import say
 
 
 def test_a_log_stands_above_that_of_the_leader_whose_history_counts() -> None:
@@ -15,6 +16,6 @@ def test_a_log_stands_above_that_of_the_leader_whose_history_counts() -> None:
         canvas = look().canvas(40, 18)
         draw_inspector(canvas, Rect(0, 0, 40, 18), fork(), name)
         rows = canvas.text().splitlines()
-        log = next(y for y, row in enumerate(rows) if row.startswith("LOG"))
+        log = next(y for y, row in enumerate(rows) if row.startswith(say("screens.log")))
         beside[name] = [row.split()[0] for row in rows[log + 1 : log + 3]]
     assert beside == {"n1": ["n1", "n4"], "n3": ["n3", "n1"], "n5": ["n5", "n1"]}

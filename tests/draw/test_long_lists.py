@@ -11,6 +11,7 @@ from capgame.draw.look import Look
 from capgame.draw.page import SettingRow, draw_settings
 from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import DeedView
+from capgame.words import say
 
 SIZE = (100, 24)
 
@@ -32,4 +33,4 @@ def test_the_last_of_many_levels_leaves_no_room_empty() -> None:
 def test_settings_say_that_there_are_others(here: int, more: str) -> None:
     rows = [SettingRow(f"setting {n}", "on") for n in range(40)]
     shown = draw_settings(SIZE, rows, here, "", Look()).text()
-    assert "".join(arrow for arrow in "↑↓" if f"{arrow} more" in shown) == more
+    assert "↑" * (say("screens.more-above") in shown) + "↓" * (say("screens.more-below") in shown) == more

@@ -10,6 +10,7 @@ from report_views import LEVEL, result
 from capgame.game.result import MoveMade, Result
 from capgame.moves import MoveFate
 from capgame.telling.comparison import both_view
+from capgame.words import say
 
 S = 1_000_000
 
@@ -27,6 +28,12 @@ def test_runs_part_at_the_first_move_that_one_of_them_has_alone() -> None:
         quote(
             "comparison.alike-until",
             at="0:20",
-            moves=quote("comparison.moves", old="shed eu 50 at 0:20, shed eu 0 at 0:40", name="the run before"),
+            moves=quote(
+                "comparison.moves",
+                old=say("common.move-at", move="shed eu 50", at="0:20")
+                + ", "
+                + say("common.move-at", move="shed eu 0", at="0:40"),
+                name="the run before",
+            ),
         )
     )

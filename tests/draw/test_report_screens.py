@@ -37,7 +37,7 @@ from capgame.draw.score_page import DIGITS, draw_digits
 from capgame.game.result import CeilingShares, MoveMade
 from capgame.telling.causes import COULD
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, OfferView, PointKind, postmortem_view
-from capgame.words import say
+from capgame.words import say, term
 
 HALF = st.integers(0, 1000)  # points
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
@@ -78,7 +78,7 @@ def test_every_cause_can_be_opened(size: tuple[int, int]) -> None:
 def test_the_worst_cause_is_open_at_once() -> None:
     """Without a selection the dearest cause is, and at 80 columns it alone has a sentence."""
     text = Heard(draw_postmortem((80, 24), report(lost_by_uptime()), Look()).text())
-    assert "▸  268 – refused, eu" in text
+    assert "▸  268 – " + term("refused") + ", eu" in text
     assert quote("refusals.unanswered", subject="writes") not in text
 
 
@@ -103,7 +103,7 @@ def test_offers_of_two_products_all_fit_on_their_row(size: tuple[int, int]) -> N
     row = draw_postmortem(size, replace(report(won()), offers=offers), Look(ink=Ink.LINE)).text().splitlines()[-2]
     shown = re.split(r" [1-4]  ", row)[1:]
     assert len(set(shown)) == 4
-    assert row.rstrip().endswith("new")
+    assert row.rstrip().endswith(say("screens.new"))
 
 
 def test_one_offer_is_no_choice() -> None:
@@ -178,7 +178,9 @@ def test_the_bar_of_what_was_served_has_one_scale() -> None:
     assert [bar.count(glyph) for glyph in "█╱▒░"] == [88, 7, 3, 2]
     assert (
         legend
-        == "█ served 88    ╱ "
+        == "█ "
+        + say("postmortem.served")
+        + " 88    ╱ "
         + say("postmortem.majority-could")
         + " 7    ▒ "
         + say("postmortem.one-side-could")
@@ -250,7 +252,7 @@ def test_a_roomy_frontier_names_every_run() -> None:
         quote("postmortem.you"),
         quote("screens.won-corner"),
         "★★★",
-        "uptime →",
+        say("screens.uptime") + " →",
         "100%",
     ):
         assert word in text
@@ -280,13 +282,13 @@ def test_an_unknown_frontier_shows_the_player_alone() -> None:
     view = postmortem_view(lost_by_truth(), LEVEL, None, None)
     text = Heard(draw_postmortem((120, 40), view, Look()).text())
     assert quote("postmortem.only-you") in text
-    assert "◉ you" in text
+    assert "◉ " + say("postmortem.you") in text
 
 
 def test_another_seed_is_said() -> None:
     """A frontier of another seed is not passed off as the same."""
     view = postmortem_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
-    assert view.frontier_note == "no moves, night MOSS7"
+    assert view.frontier_note == say("postmortem.alone-on", night="MOSS7")
 
 
 def test_a_move_that_came_to_nothing_is_not_counted() -> None:

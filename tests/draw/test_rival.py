@@ -11,6 +11,7 @@ from shift_views import first_cut, look, two_products
 from capgame.draw.shift import draw_shift
 from capgame.moments.past import OLD, Rival, Sample
 from capgame.telling.shift_view import ShiftView
+from capgame.words import say
 
 
 def top(view: ShiftView, ahead: int, size: tuple[int, int] = (120, 40)) -> list[str]:
@@ -21,9 +22,12 @@ def top(view: ShiftView, ahead: int, size: tuple[int, int] = (120, 40)) -> list[
 
 def test_it_stands_over_both_budgets_and_says_who_is_ahead() -> None:
     title, _, bars, _ = top(first_cut(), 40)
-    assert "40 points ahead of the old run" in title
+    assert say("screens.ahead-of", points=say("screens.count-points", count=40), name=say("console.old-run")) in title
     assert bars.count("│") == 2
-    assert "7 points behind the old run" in top(first_cut(), -7)[0]
+    assert (
+        say("screens.behind", points=say("screens.count-points", count=7), name=say("console.old-run"))
+        in top(first_cut(), -7)[0]
+    )
     assert "40 " not in top(first_cut(), 40, (80, 24))[0]  # no room to say than whom
 
 

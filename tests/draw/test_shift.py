@@ -19,6 +19,7 @@ from capgame.draw.roads import pieces, walk
 from capgame.draw.shift import draw_headline, draw_shift, shift_parts
 from capgame.draw.time_axis import column_of, draw_timeline, second_at
 from capgame.telling.shift_view import CutView, Headline, MoveMark, NodeView, RegionView, ShiftView, Suggestion
+from capgame.words import say, term
 
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
@@ -56,12 +57,12 @@ def test_how_many_customers_and_whom_they_ask_never_touch(width: int) -> None:
 def test_what_the_player_has_set_is_on_a_narrow_chip_too(nodes: int) -> None:
     view = many(3, nodes)
     told = replace(view, nodes=tuple(replace(node, flags=("stale",), load=(2, 3)) for node in view.nodes))
-    assert draw_shift((120, 40), told, look()).text().count("stale") == len(view.nodes)
+    assert draw_shift((120, 40), told, look()).text().count(term("stale")) == len(view.nodes)
 
 
 @pytest.mark.parametrize(
     ("size", "words"),
-    [((120, 40), "57% " + quote("screens.of-budget-left")), ((80, 24), "57% left")],
+    [((120, 40), "57% " + quote("screens.of-budget-left")), ((80, 24), "57% " + quote("screens.left"))],
     ids=["120", "80"],
 )
 def test_the_share_of_a_budget_says_that_it_is_what_is_left(size: tuple[int, int], words: str) -> None:
@@ -75,7 +76,7 @@ def test_customers_who_hear_nothing_are_told_from_those_who_hear_no(size: tuple[
     us, eu = view.groups
     hurt = replace(eu, refused=5, unanswered=15)
     said = draw_shift(size, replace(view, groups=(us, hurt)), look()).text()
-    assert "5 refused 15 unanswered" in said.replace("refused  ", "refused ")
+    assert "5 " + term("refused") + " 15 " + term("unanswered") in " ".join(said.split())
 
 
 @settings(deadline=None, max_examples=30)
@@ -156,10 +157,17 @@ def test_trouble_is_told_without_colour() -> None:
 def test_the_words_are_those_of_the_screens_page() -> None:
     """Budgets, ages and prices are said in people's words."""
     page = Heard(draw_shift((120, 40), fork(), look()).text())
-    for words in ("UPTIME 98.1% " + quote("screens.promised", share="95%"), "62% " + quote("screens.of-budget-left"),
-        quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"), quote("screens.wall-cut")
-        + " 4.6s",
-                  "score 705", "▸ 0:24.6 / 1:30  1×", "+1 in 7s", "#418 +9", quote("screens.who-holds")):  # fmt: skip
+    for words in (
+        say("common.uptime") + " 98.1% " + quote("screens.promised", share="95%"),
+        "62% " + quote("screens.of-budget-left"),
+        quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"),
+        quote("screens.wall-cut") + " 4.6s",
+        say("screens.score") + " 705",
+        "▸ 0:24.6 / 1:30  1×",
+        say("screens.refill-in", seconds=7),
+        "#418 +9",
+        quote("screens.who-holds"),
+    ):
         assert words in page
     assert quote("screens.budget-spent", percent=140) in Heard(draw_shift((80, 24), three_regions(), look()).text())
 

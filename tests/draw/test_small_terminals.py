@@ -12,6 +12,7 @@ from capgame.draw.look import Look
 from capgame.draw.palette import NIGHT
 from capgame.draw.panels import draw_top
 from capgame.draw.shift import draw_keys
+from capgame.words import say
 
 
 def test_a_long_name_keeps_the_end_by_which_it_differs():
@@ -33,4 +34,5 @@ def test_what_is_left_of_a_budget_stands_beside_what_was_promised(width):
     budget = replace(view.truth, left_count="56 truth left = 568 stale reads", value_ppm=999_000, left_ppm=980_000)
     canvas = Canvas(width, 4, NIGHT)
     draw_top(canvas, replace(view, truth=budget), Look())
-    assert re.search(r"TRUTH  99\.9%(  promised 99\.5%)? +98% of budget left", canvas.text())
+    promised, left = re.escape(say("screens.promised", share="99.5%")), say("screens.of-budget-left")
+    assert re.search(rf"{say('common.truth')}  99\.9%(  {promised})? +98% {left}", canvas.text())

@@ -42,7 +42,7 @@ def test_a_wrong_answer_stands_with_what_proves_it() -> None:
     assert any(message.lost for message in view.messages)
     assert re.search("✕ +┊ +✕", text)  # on both sides of the customers who stand between
     assert any(call.lit for call in view.calls)
-    assert f"at {view.led_since // S}.{view.led_since % S // 1000:03} by" in view.proof[0]
+    assert f" {view.led_since // S}.{view.led_since % S // 1000:03} " in view.proof[0]
     assert [column for column in view.columns if column in text.splitlines()[2]] == list(view.columns)
 
 

@@ -18,6 +18,7 @@ from capgame.levels.catalogue import find
 from capgame.moments.keeper import SpaceTime
 from capgame.telling.causes import CauseView
 from capgame.telling.shift_view import FaultSpan, MoveMark
+from capgame.words import say
 
 S = 1_000_000
 LOOK = Look(NIGHT, Ink.FULL)
@@ -48,7 +49,7 @@ def test_faults_and_moves_are_named_whole_or_counted() -> None:
     assert " pause ╲" in rows[1]
     assert " crash holder " in rows[1]
     assert "…" not in rows[1]
-    assert rows[-1].strip() == "tune replication semi10 · tune replication semi20 · 2 more"
+    assert rows[-1].strip() == "tune replication semi10 · tune replication semi20 · " + say("screens.more", count=2)
 
 
 def test_long_names_of_many_nodes_are_told_apart_in_space_time() -> None:

@@ -6,11 +6,15 @@ import pytest
 
 from capgame.game.refusals import Cause, Ceiling, causes
 from capgame.history.operation import Completion, Operation
-from capgame.words import say
+from capgame.words import listed, say, term
 from capgame.workloads import WORKLOADS
 
 MS = 1_000
 S = 1_000_000
+
+
+def plurals(*names: str) -> str:
+    return listed([term(name) for name in names])
 
 
 def op(
@@ -48,7 +52,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             20 * S,
             23 * S,
             Ceiling.MAJORITY,
-            "reads and writes failed: no primary in reach.",
+            say("refusals.had", subject=plurals("reads", "writes"), why="no primary in reach"),
         ),
         Cause(
             "late",
@@ -66,7 +70,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             60 * S,
             60 * S,
             Ceiling.NOBODY,
-            "reads failed: no primary in reach.",
+            say("refusals.had", subject=plurals("reads"), why="no primary in reach"),
         ),
     )
 
@@ -84,7 +88,7 @@ def test_silence_names_whom_was_asked() -> None:
     silent = [op(1, 0, Completion.INFO, f="write"), op(2, 1, Completion.FAIL), op(3, 2, None, asked="n2")]
     (cause,) = causes(silent, [Ceiling.MAJORITY] * 3)
     assert (cause.cause, cause.count) == ("unanswered", 3)
-    assert cause.sentence == "reads and writes got no response from n1 and n2."
+    assert cause.sentence == say("refusals.unanswered", subject=plurals("reads", "writes"), nodes="n1 and n2")
     many = [op(number, number, None, asked=f"n{number}") for number in range(1, 4)]
     assert causes(many, [Ceiling.MAJORITY] * 3)[0].sentence == say(
         "refusals.unanswered", subject="reads", nodes=say("refusals.any-replica")
@@ -124,14 +128,14 @@ def test_the_largest_comes_first_and_ties_go_by_name() -> None:
 @pytest.mark.parametrize(
     ("workload", "asked", "subject"),
     [
-        ("register", ("read", "write", "cas"), "conditional writes, reads and writes"),
-        ("bank", ("withdraw", "deposit"), "deposits and withdrawals"),
-        ("bank", ("balance", "transfer"), "balances and transfers"),
-        ("tickets", ("reserve", "cancel", "list"), "cancellations, listings and reservations"),
-        ("cart", ("view", "add", "remove"), "adds, removals and views"),
-        ("counter", ("add", "read"), "adds and reads"),
-        ("feed", ("post", "set-acl"), "posts and list changes"),
-        ("lock", ("work",), "jobs"),
+        ("register", ("read", "write", "cas"), plurals("conditional writes", "reads", "writes")),
+        ("bank", ("withdraw", "deposit"), plurals("deposits", "withdrawals")),
+        ("bank", ("balance", "transfer"), plurals("balances", "transfers")),
+        ("tickets", ("reserve", "cancel", "list"), plurals("cancellations", "listings", "reservations")),
+        ("cart", ("view", "add", "remove"), plurals("adds", "removals", "views")),
+        ("counter", ("add", "read"), plurals("adds", "reads")),
+        ("feed", ("post", "set-acl"), plurals("posts", "list changes")),
+        ("lock", ("work",), plurals("jobs")),
     ],
 )
 def test_every_workload_has_a_word_for_many_of_what_is_asked(

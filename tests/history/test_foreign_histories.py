@@ -12,6 +12,7 @@ from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Budget
 from capgame.errors import BadInput
 from capgame.history.read import read
+from capgame.words import say
 
 WRITE = "{:process 0, :type :invoke, :f :write, :value 1}\n"
 WROTE = WRITE.replace(":invoke", ":ok")
@@ -177,7 +178,10 @@ REFUSED = {
         + ": "
         + quote("errors.is-not", value="'txn'", expected="read or write"),
     ),
-    "another operation": (calls((":write", "1", "1"), (":enqueue", "1", "1")), "h:3: register: operation 2: 'enqueue'"),
+    "another operation": (
+        calls((":write", "1", "1"), (":enqueue", "1", "1")),
+        f"h:3: {say('checkers.operation-of', model='register', id=2)}: 'enqueue'",
+    ),
     "a test": (
         "{:valid? true, :history [" + WRITE + "]}",
         "h:1:1: :process: " + quote("formats.in-map", known=":valid? :history"),

@@ -37,9 +37,12 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
         ),
         (
             gzip.compress(INVOKE, mtime=0)[:-9],
-            "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected="complete"),
+            "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected=quote("formats.whole")),
         ),
-        (b"\x1f\x8b" + INVOKE, "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected="complete")),
+        (
+            b"\x1f\x8b" + INVOKE,
+            "bad:1:1: history: " + quote("errors.is-not", value="'gzip'", expected=quote("formats.whole")),
+        ),
         (INVOKE + b"; \xe2\x82", "bad:2:3: history: " + is_not("byte 0xe2", "formats.text-in", encoding="UTF-8")),
         (INVOKE + INVOKE, "bad:2:1: process: " + is_not("3", "formats.free", first=1)),
         (b"{:process 3, :type :ok, :f :write, :value 1}", "bad:1:1: process: " + is_not("3", "formats.waiting")),
@@ -105,8 +108,14 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
             + " — "
             + quote("formats.still-open", begin="[", line=1),
         ),
-        (b"{:process 3", quote("errors.is-not-at-all", expected="complete") + " — " + quote("formats.ends-early")),
-        (INVOKE + b"#_", quote("errors.is-not-at-all", expected="complete") + " — " + quote("formats.ends-early")),
+        (
+            b"{:process 3",
+            quote("errors.is-not-at-all", expected=quote("formats.whole")) + " — " + quote("formats.ends-early"),
+        ),
+        (
+            INVOKE + b"#_",
+            quote("errors.is-not-at-all", expected=quote("formats.whole")) + " — " + quote("formats.ends-early"),
+        ),
         (b"[1 2 3]", "bad:1:2: history: " + is_not("1", "formats.an-operation") + " — " + quote("formats.each-a-map")),
         (b"{:a " + b"[" * 200_000, quote("errors.is-not", expected=quote("formats.nested", depth=100))),
         (b"[" * 1_000_000, "bad:1:2: history: " + is_not("[", "formats.an-operation")),
@@ -154,7 +163,7 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
         (b"INFO jepsen.util - 3\t:invoke\tread\tnil\n", "bad:1:30: f: " + is_not("read", "formats.an-f")),
         (
             b"INFO jepsen.util - 3\t:invoke\t:cas\t[1 2\n",
-            "bad:1:35: EDN: " + quote("errors.is-not-at-all", expected="complete"),
+            "bad:1:35: EDN: " + quote("errors.is-not-at-all", expected=quote("formats.whole")),
         ),
         (b"INFO jepsen.util - 3\t:invoke\t:cas\t1 2\n", "bad:1:35: value: " + is_not("1 2", "check.one-value")),
         (

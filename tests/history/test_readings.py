@@ -15,6 +15,7 @@ from capgame.checkers.verdict import Budget
 from capgame.errors import BadInput
 from capgame.history.operation import Recorded
 from capgame.history.read import DEFAULT, read
+from capgame.words import say
 
 
 def history(text: str | bytes, **how: object) -> Recorded:
@@ -216,7 +217,10 @@ def test_a_key_that_stands_in_the_answer_alone_is_that_of_the_question() -> None
     read = ('1,"type":"invoke","f":"read"', '1,"type":"ok","f":"read","key":"x","value":1')
     assert judged(lines_of(*first, *read), "register") == "valid"
     assert judged(lines_of(*first, *written, *read), "register") == "invalid"
-    assert """the key is missing on line 3; it was taken from the response""" in history(lines_of(*first, *read)).notes
+    assert (
+        say("formats.key-missing", lines="3", what=say("formats.key-from-answer"), count=1)
+        in history(lines_of(*first, *read)).notes
+    )
 
 
 def test_an_answer_about_another_key_is_refused() -> None:

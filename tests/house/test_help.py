@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from capgame.cli.app import COMMANDS, run
+from capgame.words import say
 
 
 @pytest.mark.parametrize("words", [[], *([name] for name in COMMANDS)], ids=["capgame", *COMMANDS])
@@ -14,7 +15,7 @@ def test_help_fits_a_screen_and_ends_with_two_examples(words: list[str], capsys:
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) <= 24
     assert max(map(len, lines)) <= 80
-    assert lines[-3] == "examples:"
+    assert lines[-3] == say("usage.examples")
     assert all(line.startswith("  capgame") for line in lines[-2:])
 
 

@@ -9,13 +9,16 @@ import sys
 from pathlib import Path
 
 import pytest
+from chinese import last_translated  # noqa: F401 - a fixture
 from command import capgame
 from golden import hold
 from quotes import quote
 
 from capgame.cli.reference import manual_page, narrow, topics
 from capgame.levels.guide import rows
-from capgame.words import speak
+from capgame.words import say, speak
+
+pytestmark = pytest.mark.usefixtures("last_translated")
 
 ROOT = Path(__file__).parents[2]
 
@@ -39,8 +42,10 @@ def test_the_reference_of_levels_names_every_key() -> None:
 
 def test_the_page_of_commands_is_in_the_readers_language() -> None:
     english, chinese = (capgame("docs", "commands", "--lang", language).stdout for language in ("en", "zh"))
-    assert "## capgame rank\n\nVerify many runs and rank them." in english
-    assert "## capgame rank\n\n批量验证回放，并按成绩排名。" in chinese
+    for language, page in ("en", english), ("zh_CN", chinese):
+        speak(language)
+        assert "## capgame rank\n\n" + say("usage.rank") in page
+    assert english != chinese
     assert re.findall("- `.+?`", english) == re.findall("- `.+?`", chinese), "what is typed stays"
 
 

@@ -97,7 +97,7 @@ def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
     assert {rule for rule, _ in findings} == {"blind"}
     assert report.nights.blind >= 5  # half of all nights have its own cause
     harmless, _ = found(changed("for: 20s, cut: north | south", "for: 20s, pause: n1"))
-    assert ("causes", "the fix for dead") in harmless
+    assert ("causes", say("lint.one-answer", cause="dead")) in harmless
 
 
 def test_the_lint_tells_of_a_long_quiet_end():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -17,7 +16,6 @@ from capgame.levels.guide import editor_schema, table
 LEVELS = Path(__file__).parents[2] / "levels"
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 SCHEMA = editor_schema()
-HINT = re.compile(r'("(?:description|patternErrorMessage)"): "(?:\\.|[^"])+"')
 
 
 def complaints(text: str) -> list[str]:
@@ -50,13 +48,10 @@ def test_mistakes_do_not(was: str, now: str, complaint: str) -> None:
 
 
 def test_the_files_beside_the_levels_are_of_today(capsys: pytest.CaptureFixture[str]) -> None:
-    """The table of `levels/README.md` and the schema there; `ACCEPT_GOLDENS=1` writes both. The schema's hints are the
-    table's sentences: their wording is held there, and here it follows when a rule changes."""
+    """The table of `levels/README.md` and the schema there; `ACCEPT_GOLDENS=1` writes both."""
     readme = LEVELS / "README.md"
     text = readme.read_text(encoding="utf-8")
     start = text.index("| key | takes |")
     hold(readme, text[:start] + "\n".join(table()) + text[text.index("\n\n", start) :])
     assert run(["schema"]) == 0
-    schema, now = LEVELS / "level.schema.json", capsys.readouterr().out
-    if HINT.sub(r"\1", now) != HINT.sub(r"\1", schema.read_text(encoding="utf-8")):
-        hold(schema, now)
+    hold(LEVELS / "level.schema.json", capsys.readouterr().out)

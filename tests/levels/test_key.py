@@ -43,7 +43,13 @@ def test_a_file_spells_the_fields_that_are_keys() -> None:
             + " — "
             + quote("cli.in-digits"),
         ),
-        ("boils-in: 1s", "k.yaml:1:1: kettle: not complete: litres is missing — add `litres: 2`"),
+        (
+            "boils-in: 1s",
+            "k.yaml:1:1: kettle: "
+            + quote("errors.is-not-at-all", expected=quote("loader.missing", key="litres"))
+            + " — "
+            + quote("loader.add", example="litres: 2"),
+        ),
         (
             "litres: 1\nowner: me",
             "k.yaml:2:1: key: "
@@ -61,7 +67,7 @@ def test_what_is_wrong_is_said_with_its_place(text: str, complaint: str) -> None
 
 def test_authors_and_editors_are_told_of_it() -> None:
     assert [declared.row() for declared in keys_of(Kettle).values()] == [
-        Row("", "1 to 5", "", "how much it holds"),
+        Row("", say("reference.between", low=1, high=5), "", "how much it holds"),
         Row("", say("reference.a-time"), "1m30s", "how long one waits"),
     ]
     schema = model_of(Kettle).model_json_schema()

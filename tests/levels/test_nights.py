@@ -93,11 +93,14 @@ def test_the_console_may_open_with_the_pager() -> None:
 @pytest.mark.parametrize(
     ("was", "now", "told"),
     [
-        ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: " + is_not("12s..8s", "faults.ascending")),
-        ("at: 8s..12s", "at: 30s..50s", "x:17:10: faults[0].at: '30s..50s' is not within the 40s shift"),
+        ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: "
+         + is_not("12s..8s", "faults.ascending")),
+        ("at: 8s..12s", "at: 30s..50s", "x:17:10: faults[0].at: "
+         + is_not("30s..50s", "loader.within-shift-of", duration="40s")),
         ("fault 1 + 20s", "fault 2 + 20s",
-         "faults[1].at: 'fault 2 + 20s' is not relative to a fault listed earlier"),
-        ("fault 1 + 20s", "fault 1 + 30s", "x:18:10: faults[1].at: 'fault 1 + 30s' is not within the 40s shift"),
+         "faults[1].at: " + is_not("fault 2 + 20s", "loader.after-earlier-fault")),
+        ("fault 1 + 20s", "fault 1 + 30s", "x:18:10: faults[1].at: "
+         + is_not("fault 1 + 30s", "loader.within-shift-of", duration="40s")),
         ("fault 1 + 20s", "fault 1 + 1s, say: x", quote("errors.is-not", expected=quote("faults.read"))),
         ("crash: n1 or n2", "crash: n1 or n7", "x:18:57: faults[1].crash: " + is_not("n7", "faults.node-or-region")),
         ("page 1 + 2s route", "page 0 + 2s route", "moves[0]: "

@@ -40,7 +40,9 @@ def test_a_level_that_would_run_for_hours_is_refused_with_what_to_do():
         shift(nodes=15)
     (problem,) = refused.value.problems
     assert problem.where == "shift.yaml:13:1"
-    assert problem.value == "1,800,000 operations, 15 nodes, 1 fault"
+    assert problem.value == say(
+        "loader.work", asked=1800000, nodes=say("soak.nodes", count=15), faults=say("soak.faults", count=1)
+    )
     assert problem.expected == say("loader.too-much-work", most="12m", takes="17m")
     assert quote("loader.work-advice") in Heard(problem.advice)
 

@@ -12,6 +12,7 @@ from capgame.lint._criteria import evenness, robust
 from capgame.lint.linter import Lint, Remembered
 from capgame.lint.tries import Found, Trial, TrialOutcome, elsewhere, reference, trial_of
 from capgame.pool import ThisProcess
+from capgame.words import say
 
 LEVEL = find("first-cut")
 PLAY = reference(LEVEL)
@@ -29,7 +30,9 @@ def scored(*scores: int) -> dict[Trial, TrialOutcome]:
 def test_nights_are_as_even_as_their_scores() -> None:
     """The lowest, the median and the highest; nothing of a level that is not won at all."""
     known = scored(905, 880, 910, 890, 930, 850, 900, 901)
-    told = "the reference wins on 8 of 8 other nights: scores 850 to 930, median 901"
+    told = quote(
+        "linter.nights", won=8, tried=8, scores=say("linter.scores", lowest=850, highest=930, median=901), blind=""
+    )
     assert str(evenness(LEVEL, known)) == told
     assert list(robust(LEVEL, known)) == []
     assert evenness(LEVEL, {}) is None

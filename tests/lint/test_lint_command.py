@@ -55,7 +55,7 @@ def test_findings_can_be_read_and_pasted(quick: Path, capsys: pytest.CaptureFixt
     assert run(["lint", str(quick), "--jobs", "1"]) == 1
     lines = capsys.readouterr().out.splitlines()
     assert say("pages.lint-ok", rule="schema") in lines
-    assert [line for line in lines if line.startswith("  left-alone  FOUND")]
+    assert [line for line in lines if line.startswith("  left-alone  " + say("pages.lint-found"))]
     assert [line for line in lines if line.strip().startswith(f"{quick}:")]
     long = [line for line in lines if len(line) > 80]
     assert all(line.strip().startswith(("capgame run ", str(quick), "quick (")) for line in long)
@@ -100,7 +100,7 @@ def test_what_cannot_be_read_is_no_finding(
 def test_an_empty_folder_has_no_levels(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Nothing found is not the same as clean."""
     assert run(["lint", str(tmp_path)]) == 2
-    assert """a folder of levels: it has no .yaml files""" in capsys.readouterr().err
+    assert say("cli.a-folder-of-levels", suffix=".yaml") in capsys.readouterr().err
 
 
 def test_one_document_does_not_go_on(capsys: pytest.CaptureFixture[str]) -> None:
@@ -123,13 +123,13 @@ def test_watching_sees_a_change_and_ends_with_130(tmp_path: Path) -> None:
         assert shell.stderr is not None
         try:
             assert shell.stdout.readline().startswith("mine (")
-            assert shell.stdout.readline() == "  schema      ok\n"
+            assert shell.stdout.readline() == say("pages.lint-ok", rule="schema") + "\n"
             path.write_text(begin("mine").replace("act: 1", "act: one"), encoding="utf-8")
-            assert """1 issue""" in shell.stdout.readline()
+            assert say("pages.lint-findings", count=1) in shell.stdout.readline()
             time.sleep(0.1)
             shell.send_signal(signal.SIGINT)
             assert shell.wait(timeout=10) == 130
-            assert shell.stderr.read() == "interrupted\n"
+            assert shell.stderr.read() == say("cli.interrupted") + "\n"
         finally:
             shell.kill()
 

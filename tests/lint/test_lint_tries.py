@@ -187,7 +187,8 @@ def test_an_ending_says_by_what() -> None:
     assert ending(lost) == (
         say(
             "linter.lost",
-            reasons="uptime "
+            reasons=say("cli.head-uptime")
+            + " "
             + say("linter.of-promised", value="92.99%", slo="93%")
             + ", "
             + say("pages.contract-broken", name="no-lost-writes"),

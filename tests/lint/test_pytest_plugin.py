@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from capgame.levels.catalogue import begin
+from capgame.words import say
 
 pytest_plugins = ["pytester"]
 ROOT = Path(__file__).parents[2]
@@ -90,6 +91,10 @@ def test_a_folder_of_levels_needs_no_configuration(project: pytest.Pytester) -> 
     found.stdout.fnmatch_lines(["levels/mine.yaml::reference", "3 tests collected*"])
 
 
+def got(expected: str, found: str) -> str:
+    return say("loader.expected-got", expected=expected, got=found)
+
+
 def test_a_failure_says_expected_got_when_and_how_to_see_it(project: pytest.Pytester) -> None:
     """And nothing else: no traceback of ours."""
     found = project.runpytest_inprocess(*PLUGIN, "mine.playtest.yaml")
@@ -97,8 +102,8 @@ def test_a_failure_says_expected_got_when_and_how_to_see_it(project: pytest.Pyte
     found.stdout.fnmatch_lines(
         [
             "*mine.playtest.yaml:4:5: mine, wishful: it was won with *",
-            "  expected stars is 0, got *, at 2?.? s, when all was over",
-            "  expected 11s served(south, 2s) >= 99%, got *, at 11.0 s",
+            f"  {got('stars is 0', '*')}, at 2?.? s, when all was over",
+            f"  {got('11s served(south, 2s) >= 99%', '*')}, at 11.0 s",
             "again: capgame run *mine.yaml --move '12s route south n1' --expect 'stars is 0' --expect '11s served*",
         ]
     )
@@ -110,7 +115,7 @@ def test_a_levels_own_play_is_named_by_its_command(project: pytest.Pytester) -> 
     """`--play`."""
     found = project.runpytest_inprocess(*PLUGIN, "mine.yaml::idle")
     found.assert_outcomes(failed=1)
-    found.stdout.fnmatch_lines(["  expected outcome is lost, got won, *", "again: capgame run *mine.yaml --play idle"])
+    found.stdout.fnmatch_lines([f"  {got('outcome is lost', 'won')}, *", "again: capgame run *mine.yaml --play idle"])
 
 
 def test_a_broken_file_is_one_error_with_every_place(project: pytest.Pytester) -> None:
@@ -135,8 +140,9 @@ plays:
     path = project.makefile(".playtest.yaml", figures=text)
     first = project.runpytest_inprocess(*PLUGIN, "--capgame-update", path.name)
     first.assert_outcomes(passed=1, failed=1)
+    now = say("loader.figure-now", figure="*")
     first.stdout.fnmatch_lines(
-        [f"*{path.name}:4:15: calm: score>=1001: now *", "*wishful: uptime.offered > 9000: now *"]
+        [f"*{path.name}:4:15: calm: score>=1001: {now}", f"*wishful: uptime.offered > 9000: {now}"]
     )
     now = path.read_text(encoding="utf-8")
     assert len(now.splitlines()) == len(text.splitlines())

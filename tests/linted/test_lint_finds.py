@@ -8,7 +8,7 @@ from typing import TypeAlias
 
 import pytest
 from many import some
-from quotes import Heard, quote
+from quotes import Heard, quote, verbatim
 
 from capgame.levels.catalogue import load_text
 from capgame.lint.linter import Remembered, Report, lint
@@ -118,8 +118,8 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
     """The command can be pasted."""
     changes, _ = SABOTAGE["eight seconds are too long"]
     (finding,) = [finding for finding in report(*changes).findings if not finding.note]
-    assert finding.tried == "the reference, responding 8s after each page"
-    assert finding.happened.startswith("lost: uptime 7")
+    assert finding.tried == say("linter.answering-late", play=say("linter.the-reference"), late="8s")
+    assert finding.happened == quote("linter.lost", reasons=say("cli.head-uptime") + " 7" + verbatim("…"))
     assert Heard(finding.happened).endswith(
         quote("linter.of-promised", value="72.88%", slo="74%") + " — " + quote("linter.in-time-advice")
     )

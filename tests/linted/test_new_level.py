@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from capgame.cli.app import run
+from capgame.words import say
 
 
 def test_a_new_level_is_clean(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -16,5 +17,7 @@ def test_a_new_level_is_clean(tmp_path: Path, capsys: pytest.CaptureFixture[str]
     assert f"capgame lint {path}" in capsys.readouterr().out
     assert run(["lint", path, "--jobs", "2", "--no-cache"]) == 0
     said = capsys.readouterr()
-    assert said.out.startswith(f"my-level ({path}): clean, 13 runs\n")
+    assert said.out.startswith(
+        f"my-level ({path}): {say('pages.lint-runs', verdict=say('pages.lint-clean'), count=13)}\n"
+    )
     assert said.err == ""

@@ -25,7 +25,7 @@ def test_a_move_may_have_a_time() -> None:
         ("-1s route eu n1", is_not("-1s", "values.not-negative", expected=quote("values.instant"))),
         ("rout eu n1", quote("errors.did-you-mean", names="route…")),
         ("ROUTE eu n1", quote("errors.did-you-mean", names="route…")),
-        ("zzz", "choose from route, tune"),
+        ("zzz", quote("errors.choices", names="route, tune…", count=2)),
         ("route eu", quote("moves.write-usage", usage="route GROUP NODE|home")),
         ("fence", quote("moves.whole-move", name="fence", count=0, least=1)),
         ("fence n1 n2", quote("moves.whole-move", name="fence", count=2, least=1)),

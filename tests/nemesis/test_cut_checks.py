@@ -7,6 +7,7 @@ from quotes import Heard, quote
 
 from capgame.nemesis.cuts import Topology, parse_cut, parse_machines
 from capgame.nemesis.fault import check_cut, check_machines
+from capgame.words import say
 
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, groups=("us", "eu"))
 
@@ -37,11 +38,11 @@ def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
 @pytest.mark.parametrize(
     ("text", "beside"),
     [
-        ("us | n1", "n1 is already listed as us"),
-        ("n1 | n2 n1", "n1 is already listed"),
-        ("* | *", "* is already listed"),
-        ("us | n3 c:us", "c:us is already listed as us"),
-        ("[n1] ~n3~ [n3]", "n3 is already listed"),
+        ("us | n1", say("faults.there-as", end="n1", taken="us")),
+        ("n1 | n2 n1", say("faults.there-already", end="n1")),
+        ("* | *", say("faults.there-already", end="*")),
+        ("us | n3 c:us", say("faults.there-as", end="c:us", taken="us")),
+        ("[n1] ~n3~ [n3]", say("faults.there-already", end="n3")),
     ],
 )
 def test_nothing_stands_on_two_sides(text: str, beside: str) -> None:

@@ -11,6 +11,7 @@ from capgame.nemesis.fault import Mapped, parse_fault
 from capgame.nemesis.sentences import label, sentence
 from capgame.nemesis.words import FAULTS, Fault, Flap, OptionKind, Target
 from capgame.values.units import parse_instant
+from capgame.words import say
 
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, groups=("us", "eu"))
 
@@ -81,20 +82,24 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
     ("mapping", "thing", "told"),
     [
         ({"at": "1s"}, "fault", quote("faults.no-word")),
-        ({"cut": "n3 | n1"}, "fault", "complete: at is missing"),
+        ({"cut": "n3 | n1"}, "fault", quote("faults.lacks", key="at")),
         ({"at": "1s", "cutt": "n3 | n1"}, "cutt", quote("errors.did-you-mean", names="cut")),
         ({"at": "1s", "cut": "n3 | n1", "crash": "n1"}, "crash", quote("faults.only-word")),
-        ({"at": "1s", "link": "n1 <-> n3"}, "link", "add one or more of delay, loss"),
-        ({"at": "1s", "clock": "n1"}, "clock", "add one or more of jump, skew, drift"),
+        ({"at": "1s", "link": "n1 <-> n3"}, "link", quote("faults.add-some", names="delay, loss…")),
+        ({"at": "1s", "clock": "n1"}, "clock", quote("faults.add-some", names="jump, skew, drift")),
         ({"at": "1s", "link": "n1 <-> n3", "loss": "0.3"}, "loss", quote("moves.write-usage", usage="30%")),
         ({"at": "1s", "link": "n1 <-> n3", "bandwidth": "0/s"}, "bandwidth", quote("faults.rate")),
-        ({"at": "1s", "slow": "n1"}, "slow", "add factor"),
+        ({"at": "1s", "slow": "n1"}, "slow", quote("faults.add", names="factor")),
         ({"at": "1s", "slow": "n1", "factor": "1"}, "factor", quote("faults.factor", factor_max=1000)),
         ({"at": "1s", "slow": "n1", "factor": "20x"}, "factor", quote("moves.for-example", example=20)),
         ({"at": "1s", "clock": "n1", "drift": "-95%"}, "drift", quote("faults.slowest", slowest="-80%")),
-        ({"at": "1s", "slow": "holder", "factor": "2"}, "slow", "a node or region (column 1)"),
+        (
+            {"at": "1s", "slow": "holder", "factor": "2"},
+            "slow",
+            quote("faults.column", expected=quote("faults.node-or-region"), column=1),
+        ),
         ({"at": "1s", "crash": "n1, n2"}, "crash", quote("faults.column", column=3)),
-        ({"at": "1s", "load": "n1"}, "load", "add rate"),
+        ({"at": "1s", "load": "n1"}, "load", quote("faults.add", names="rate")),
         ({"at": "1s", "load": "n1", "rate": "72"}, "rate", quote("moves.write-usage", usage="72/s")),
         ({"at": "1s", "transfer": "n1 n2"}, "transfer", "a single node (column 4)"),
         ({"at": "1s", "transfer": "us"}, "transfer", "a node (column 1)"),
@@ -155,5 +160,5 @@ def test_every_example_of_the_table_parses() -> None:
 
 def test_the_pager_names_who_it_turned_out_to_be() -> None:
     fault = parse_fault({"at": "1s", "pause": "leader"}, LEVEL)
-    assert sentence(fault, "n2") == "n2 is paused."
+    assert sentence(fault, "n2") == say("faults.pause-say", target="n2", count=1)
     assert label(fault, "n2") == "pause n2"

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 from harness import MS, THREE, Lab, S
+from quotes import quote
 
 from capgame.nemesis.cuts import Topology, tell_cut
 from capgame.nemesis.script import Nemesis
@@ -90,7 +91,7 @@ def test_whose_link_it_was_is_told() -> None:
     fault = Fault(1 * S, "link", "leader <-> n3", options=(("loss", 300_000),))
     lab, nemesis = staged(fault, leader="n2")
     lab.advance(1 * S)
-    assert befell(nemesis.begun[0]) == "Messages between n2 and n3 were dropped"
+    assert befell(nemesis.begun[0]) == quote("faults.messages-loss", road=say("faults.between", sides="n2 and n3"))
     with speaking("zh_CN"):
         assert befell(nemesis.begun[0]).startswith("n2 ")  # here the name comes first, and takes no capital
 

@@ -93,8 +93,8 @@ def test_a_node_may_be_called_or() -> None:
         ("10s to 16s", quote("moves.write-usage", usage="10s..16s")),
         ("fault 0 + 2s", quote("faults.after-fault")),
         ("fault one + 2s", quote("faults.after-fault")),
-        ("fault 1", quote("moves.for-example", example=quote("game.fault-n", n=1) + " + 20s")),
-        ("fault 1 5s", quote("moves.for-example", example=quote("game.fault-n", n=1) + " + 5s")),
+        ("fault 1", quote("moves.for-example", example="fault 1 + 20s")),
+        ("fault 1 5s", quote("moves.for-example", example="fault 1 + 5s")),
         ("1:30", quote("moves.write-usage", usage="1m30s")),
     ],
 )

@@ -126,7 +126,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
     [
         ("-w broadcats --bin sh", quote("errors.did-you-mean", names="broadcast")),
         ("--bin sh --latency 100ms", quote("nodes.no-unit")),
-        ("--bin sh --rate nan", "a number from 0"),
+        ("--bin sh --rate nan", quote("cli.a-decimal", least=0)),
         ("--bin sh --concurrency 0n", quote("nodes.concurrency-expected")),
         ("--bin sh --nemesis partition,clock", quote("errors.choices", names="partition, kill, pause", count=3)),
         ("--bin sh --nodes a,lin-kv", quote("nodes.name-expected")),
@@ -140,7 +140,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         ("-w echo", quote("nodes.bin-wanted")),
         ("--bin ./nothing", quote("nodes.bin-missing")),
         ("--bin .", quote("nodes.bin-folder")),
-        ("--bin plain.py", "it isn't executable; run chmod +x plain.py"),
+        ("--bin plain.py", quote("nodes.bin-not-executable", path="plain.py")),
         ("--bin foreign.py", quote("nodes.bin-shebang", named="/nowhere/python")),
         ("--bin dos.py", quote("nodes.bin-crlf")),
         ("--bin bare.py", quote("nodes.bin-no-shebang", interpreter="python3")),

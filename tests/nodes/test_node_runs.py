@@ -19,7 +19,7 @@ from quotes import Heard, quote
 
 from capgame import nodes
 from capgame.nodes import _runner
-from capgame.words import say
+from capgame.words import say, term
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="capgame test needs process groups")
 ECHO = "-w echo --node-count 1 --time-limit 0.2 --rate 50"
@@ -91,7 +91,9 @@ def test_a_new_node_passes_the_first_challenge_and_the_save_knows(tmp_path: Path
     assert capgame("new", "node.py").returncode == 0
     assert capgame("new", "node.py").returncode == 2
     said = capgame("test", "--challenge", "echo", "--bin", "node.py", "--saves", "saves")
-    assert "Challenge passed: echo\nNext: capgame test --challenge unique-ids" in said.stdout
+    assert (
+        say("nodes.passed", names="echo", count=1) + "\n" + quote("nodes.path-next", name="unique-ids") in said.stdout
+    )
     assert "✓ echo" in capgame("test", "--challenges", "--saves", "saves").stdout
     assert capgame("test", "--look", "store/latest.captest").returncode == 0
 
@@ -145,7 +147,7 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
         ("continue", 255, quote("nodes.init-silent", node="n0")),
         ("sys.exit('no module named x')", 255, "no module named x"),
         ("print('{\"src\": 1}', end=''); sys.exit()", 255, quote("nodes.no-newline")),
-        ("if kind == 'echo': sys.exit(3)", 1, "n0 exited with status 3"),
+        ("if kind == 'echo': sys.exit(3)", 1, quote("nodes.died", node="n0", status=3)),
         (
             "if kind == 'echo': reply(); continue",
             1,
@@ -294,4 +296,4 @@ def test_on_a_terminal_it_is_live_and_leaving_prints_the_verdict(tmp_path: Path)
     terminal.type(b"q")
     code, said = terminal.ended()
     assert (code, terminal.left_behind()) == (0, [])
-    assert b"valid: echo on 2 nodes" in said
+    assert term("valid") + ": " + quote("nodes.ran", workload="echo", count=2) in Heard(said.decode())

@@ -9,9 +9,10 @@ from pathlib import Path
 import pytest
 from command import capgame
 from programs import Story, lost_in_a_cut, text
-from quotes import Heard, quote
+from quotes import Heard, dated, quote
 
 from capgame import nodes
+from capgame.words import say
 
 RELEASED = sorted(Path(__file__).parents[1].glob("released/*.captest"))
 
@@ -20,16 +21,21 @@ def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: P
     """Neither 17 nor a msg_id of 7 is taken for it."""
     report = lost_in_a_cut(tmp_path).end()
     (finding,) = report.findings
-    assert (
-        finding.sentence
-        == "n0 acknowledged broadcast 7 at 0.4 s, but it was missing from the final read on n1 at 1.1 s."
+    assert finding.sentence == say(
+        "nodes.lost",
+        had=say("nodes.had-acknowledged", node="n0", f="broadcast", element=7, at="0.4"),
+        nodes="n1",
+        count=1,
+        end="1.1",
     )
     because, steps = nodes.trail(report.recording, finding)
     assert Heard(because).startswith(
         quote("nodes.because-lost", node="n1", element=7, at="0.6", how=quote("nodes.how-cut"), count=1)
     )
     assert [step.kind for step in steps] == ["fault", "ok", "message", "lost", "repair", "wrong"]
-    assert "n1 is cut off from n0 and n2: 1 write during the fault (1 acknowledged)" in text(report)
+    assert say("nodes.fault-cut", nodes="n1", count=1, others=say("nodes.and", first="n0", last="n2")) + ": " + say(
+        "nodes.hit", count=1, acknowledged=1
+    ) in text(report)
 
 
 @pytest.mark.parametrize(("finals", "differs"), [(([], [1], [1]), True), (([1], [1], []), False)])
@@ -95,8 +101,8 @@ def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
     story.fault("restart", "n1")
     story.op(1, "read", None, None, key=0)
     said = Heard(text(story.end()))
-    assert quote("judge.read", value="k0=nil", when="at 0.6 s…n1") in said
-    assert "n1 had been killed at 0.4 s" in said
+    assert quote("judge.read", value="k0=nil", when=f"{dated('0.6 s')}…n1") in said
+    assert quote("nodes.because-restarted", node="n1", at="0.4") in Heard(said)
     assert quote("nodes.maelstrom-nil") in said
 
 
@@ -241,4 +247,6 @@ def test_nodes_that_no_client_asks_leave_a_set_unknown(tmp_path: Path) -> None:
     story = Story(tmp_path, plan=nodes.Plan("g-set", ("./node",), nodes.numbered(3), 1))
     story.op(0, "add", 1)
     story.finals([1])
-    assert Heard(story.end().untested).startswith(quote("nodes.untested-unasked", nodes="n1 and n2"))
+    assert Heard(story.end().untested).startswith(
+        quote("nodes.untested-unasked", nodes=say("nodes.and", first="n1", last="n2"))
+    )

@@ -19,6 +19,7 @@ from capgame.tui.clock import HandClock
 from capgame.tui.game import CapgameApp
 from capgame.tui.nodes_screen import NodesScreen
 from capgame.tui.settings import Options
+from capgame.words import say
 
 
 class Orders(list):
@@ -46,7 +47,7 @@ def test_a_wrong_answer_is_followed_back_page_by_page(tmp_path: Path) -> None:
         after_each(screen, tmp_path, "5", "1", "right_square_bracket", "3", "i", "1", "question_mark")
     )
     assert '{"type":"gossip","elements":[7]} ' + quote("nodes.lost-cut") in Heard(why)
-    assert "╱ cut off" in at_the_cut
+    assert "╱ " + say("nodes.state-cut") in at_the_cut
     assert quote("nodes.fault-heal") in Heard(healed)
     assert "╱ cut off" not in healed + end
     assert "n0 ✕ n1" in messages
@@ -66,7 +67,7 @@ def test_keys_become_orders_and_undo_what_holds(tmp_path: Path) -> None:
 def test_the_map_says_who_holds_what(tmp_path: Path) -> None:
     recording = lost_in_a_cut(tmp_path).end().recording
     picture = draw_nodes((80, 24), Scene(nodes.Playback(recording), recording.now), Look()).text()
-    assert (picture.count("2 of 2"), picture.count("1 of 2")) == (2, 1)
+    assert (picture.count(say("nodes.holds", has=2, all=2)), picture.count(say("nodes.holds", has=1, all=2))) == (2, 1)
 
 
 @pytest.mark.parametrize("count", [1, 2, 9, 25, 200])

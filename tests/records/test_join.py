@@ -73,7 +73,9 @@ def test_playgrounds_move_along(tmp_path: Path, capsys: pytest.CaptureFixture[st
     assert run(["save", "export", file, "--saves", str(here)]) == 0
     for _ in range(2):
         assert run(["save", "import", file, "--saves", str(there)]) == 0
-    assert capsys.readouterr().out.endswith(f"0 runs and 6 playgrounds are in {there}\n")
+    assert capsys.readouterr().out.endswith(
+        say("building.runs-and-playgrounds-in", runs=say("building.runs", count=0), count=6, place=there) + "\n"
+    )
     assert [stage for _, stage in Drafts(there).all] == [ours, *reversed(theirs)]
     mine = Drafts(there)
     mine.keep(next_one)

@@ -27,6 +27,7 @@ from capgame.records.code import codes_in, decode, encode
 from capgame.records.sharing import told
 from capgame.records.verification import Recording, recordings, told_apart, verify
 from capgame.values.units import ALPHABET
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -136,7 +137,7 @@ def test_all_codes_of_a_text_are_verified(
     assert run(["replay", str(chat)]) == 1
     said = capsys.readouterr()
     verified = [line.split(": verified")[0] for line in said.out.splitlines()]
-    assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", "3 of 5 verified"]
+    assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", say("cli.verified-of", count=5, good=3)]
     assert quote("records.not-verified", name=f"{chat}:2") + " " + quote(
         "records.claim-differs", key="score", claimed=31
     ) in Heard(said.err)
@@ -193,7 +194,7 @@ def test_a_shell_without_quotes_is_understood(blink: Result, capsys: pytest.Capt
     code = encode(blink, FIRST)
     assert run(["replay", "look:", code[:30], code[30:], "★★★", "861", "night", "KIWI"]) == 0
     assert Heard(capsys.readouterr().out).startswith(
-        quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how="pending…")
+        quote("cli.verified", id="first-cut", offer="raft", seed="KIWI", how=say("records.ended-pending") + "…")
     )
     assert run(["replay", "nowhere.txt", code]) == 2
     assert is_not("nowhere.txt", "errors.a-readable-file") in Heard(capsys.readouterr().err)

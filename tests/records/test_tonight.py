@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 from golden import hold
+from quotes import refusal
 from results import made
 
-from capgame.errors import BadInput
 from capgame.levels.catalogue import find_edition
 from capgame.records import calendar as of
 from capgame.records.calendar import Kept, day_named, keep, kept, last_days, line, tonight
@@ -51,12 +51,12 @@ def test_the_best_of_a_date_stays_and_tries_are_counted(tmp_path):
     assert kept(progress, DAY - timedelta(days=1)) is None
     assert line(DAY, Kept(2, 750, 1, 2)) == "#capgame tonight --date 2026-12-20: ★★☆ " + say(
         "pages.of-1000", score=750
-    ) + ", 1 move" + ", " + say("records.tries", count=2)
+    ) + ", " + say("soak.moves", count=1) + ", " + say("records.tries", count=2)
 
 
 @pytest.mark.parametrize("text", ["2026-11-30", "9999-01-01", "20.12.2026", "soon", "2026-02-30", ""])
 def test_a_date_without_a_shift_is_refused_with_those_that_have_one(text):
-    with pytest.raises(BadInput, match="from 2026-12-01 to"):
+    with refusal("records.a-date", first="2026-12-01"):
         day_named(text)
 
 

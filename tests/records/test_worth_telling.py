@@ -105,7 +105,7 @@ def test_what_was_not_done_is_half_told_or_hidden() -> None:
     """Nobody can read a surprise beforehand; what was done comes first, with its level."""
     views = deed_views({"by-a-hair": "Two Rooms"})
     assert (views[0].name, views[0].says, views[0].where) == (
-        "By a Hair", say("home.deed-done", told=say("deeds.by-a-hair.told")), "Two Rooms",
+        say("deeds.by-a-hair.name"), say("home.deed-done", told=say("deeds.by-a-hair.told")), "Two Rooms",
     )  # fmt: skip
     hidden = [deed for deed in DEEDS if not deed.hint]
     assert [view.name for view in views[-len(hidden) :]] == [""] * len(hidden)

@@ -71,7 +71,10 @@ def test_what_older_rules_judged_otherwise_is_told(
             + say("records.came", ended=say("records.stopped-at", stop="25s"), score=861, stars=0, count=0),
         )
         + "\n  "
-        + say("records.by-today", came=say("records.came", ended="stopped", score=861, stars=3, count=0))
+        + say(
+            "records.by-today",
+            came=say("records.came", ended=say("records.ended-stopped"), score=861, stars=3, count=0),
+        )
         + "\n  "
         + say("records.night-again", command="capgame play first-cut --seed KIWI")
         + "\n"
@@ -92,7 +95,7 @@ def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.Capt
     said = capsys.readouterr()
     assert said.out == ""
     assert quote("records.other-edition", level="two-rooms") in Heard(said.err)
-    assert quote("records.came", ended="won", score=868, stars=3) + " " in Heard(said.err)
+    assert quote("records.came", ended=say("records.ended-won"), score=868, stars=3) + " " in Heard(said.err)
     assert Heard(said.err).endswith(quote("records.night-again", command="capgame play two-rooms --seed MANGO") + " ")
 
 

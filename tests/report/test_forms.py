@@ -60,7 +60,7 @@ def test_a_refused_move_is_in_the_timeline() -> None:
     run = shot().run
     told = Shot(replace(run, result=replace(run.result, moves=(refused,))), shot().views)
     vars(told)["summary"] = shot().summary
-    assert "| 0:04.0 | refused: promote n2 (n2 leads already) |" in markdown(told)
+    assert "| 0:04.0 | " + say("pages.move-refused", text="promote n2", why="n2 leads already") + " |" in markdown(told)
 
 
 def test_of_each_kind_the_first_wrong_answer_is_told() -> None:

@@ -9,6 +9,7 @@ from results import made
 from capgame.errors import BadInput
 from capgame.records.verification import Judged, Recording, ranked
 from capgame.report.html import ranking_page as page
+from capgame.words import say
 
 
 def judged(name: str, score: int) -> Judged:
@@ -20,10 +21,10 @@ def test_everybody_is_seen_and_what_is_double_is_named() -> None:
     """A full score stands in the last column; a name that is markup is a name."""
     lie = Judged(Recording("Zoe", BadInput()), None, why="Zoe: not verified")
     written = page(ranked([judged("Ann", 1000), judged("<i>Ben</i>", 1000), judged("Cem", 0), lie]))
-    assert "3 of 4 runs verified" in written
+    assert say("pages.rank-verified", good=3, count=4) in written
     assert re.findall(r'x="([\d.]+)"[^>]* text-anchor="middle">(\d+)', written) == [("28.0", "1"), ("532.0", "2")]
     assert "<i>" not in written
     for name in ("Ann", "&lt;i&gt;Ben&lt;/i&gt;", "Cem"):
         assert written.count(f"<title>{name}: ") == 2
-    assert """same run as Ann""" in written
+    assert say("records.same-run", other="Ann") in written
     assert "<li>Zoe: not verified</li>" in written

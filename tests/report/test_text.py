@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 import pytest
@@ -24,6 +23,7 @@ from capgame.levels.level import (
 )
 from capgame.report.text import fewest_line, postmortem
 from capgame.telling.postmortem_view import Summary
+from capgame.words import say
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_says_how_it_ended(level: Level) -> None:
     """Outcome, score, both budgets and the counts stand on the first lines."""
     page = Heard(postmortem(result(), level))
     for shown in (
-        quote("pages.outcome", outcome="lost", score=412),
+        quote("pages.outcome", outcome=say("records.ended-lost"), score=412),
         "85.61%",
         "93%",
         "258",
@@ -116,8 +116,8 @@ def test_longest_page_fits(level: Level) -> None:
     shown = " ".join(page.split())
     assert shown.count("It went wrong.") == 15
     assert shown.count("Try it again.") == 16
-    assert re.search(r"and \d more causes", page)
-    assert re.search(r"and \d more kinds", page)
+    assert quote("pages.more-causes") in Heard(page)
+    assert quote("pages.more-kinds") in Heard(page)
 
 
 def test_nothing_a_terminal_obeys_is_printed(level: Level) -> None:

@@ -153,6 +153,6 @@ async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
         assert editor(player).cursor_location[0] == 25
         await player.press("6", "0", "end", "enter")
         await player.click("plan:")
-        await player.click("ctrl+s save")
+        await player.click("ctrl+s " + say("keys.save"))
         await player.until((tmp_path / "night.yaml").exists)
         assert "duration: 60s\nplan: \n" in (tmp_path / "night.yaml").read_text()

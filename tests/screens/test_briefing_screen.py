@@ -21,6 +21,7 @@ from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 S = 1_000_000
 
@@ -158,7 +159,7 @@ async def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
         await player.click("◉")
         assert screen_of(player) is BriefingScreen
         assert quote("screens.you-promised") in player.text
-        await player.click(" plan ")
+        await player.click(f" {say('screens.plan')} ")
         await player.click("pb-sync")
         assert "[pb-sync]" in player.text
         await player.click("[pb-sync]", times=2)
@@ -174,7 +175,7 @@ async def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
         await player.press("tab")
         assert quote("screens.good-day") in player.text
         assert quote("screens.you-promised") not in player.text
-        assert "esc home" in player.text
+        assert "esc " + say("keys.home") in player.text
         await player.resize(120, 40)
         assert quote("screens.you-promised") in player.text
         assert quote("screens.good-day") in player.text
@@ -232,7 +233,12 @@ async def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) ->
             if shift.live.session.now > 7 * S:
                 break
         assert shift.live.running
-        for words in ("Watching Two Rooms", quote("game.left-alone"), "4×", quote("game.only-watching")):
+        for words in (
+            quote("game.watching", title="Two Rooms"),
+            quote("game.left-alone"),
+            "4×",
+            quote("game.only-watching"),
+        ):
             assert words in player.text, words
         await player.press("r", "colon")
         await shift.orders.submit(parse_move("promote n2"))
@@ -245,7 +251,7 @@ async def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) ->
             if screen_of(player) is PostmortemScreen:
                 break
         assert quote("screens.postmortem") in player.text
-        assert "best" not in player.text
+        assert say("screens.best") not in player.text
         await player.press("p", "w", "escape")
         assert screen_of(player) is BriefingScreen
     assert not Progress(tmp_path).best("two-rooms").played

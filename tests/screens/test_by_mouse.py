@@ -10,16 +10,19 @@ from capgame.draw.shift import draw_keys
 from capgame.tui.home_screen import HomeScreen, keys_at
 from capgame.tui.painting import caps_in
 from capgame.tui.playground_screen import PlaygroundScreen
+from capgame.words import say
 
 
 async def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
-        await player.click("b build")
+        await player.click("b " + say("keys.build"))
         await player.click(quote("sandbox.start"))
-        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc home" in player.text)
-        await player.click("esc home")
+        await player.until(
+            lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc " + say("keys.home") in player.text
+        )
+        await player.click("esc " + say("keys.home"))
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
-        await player.click("q quit")
+        await player.click("q " + say("keys.quit"))
         assert player.app._exit
 
 

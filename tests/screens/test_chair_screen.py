@@ -68,7 +68,9 @@ def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
         await player.press("3", "2", "tab", "tab", "greater_than_sign")
         await player.until(lambda: quote("chair.tag-true") in player.text and quote("chair.took-over") in player.text)
         await player.press("up", "tab", "tab")
-        await player.until(lambda: quote("chair.par") in player.text and "5 of 5 nights" in player.text)
+        await player.until(
+            lambda: quote("chair.par") in player.text and quote("chair.nights", broken=5, nights=5) in player.text
+        )
         assert "≠" in player.text
         assert "By its own watch." in player.text
         assert won(player.app.progress) == {"small": 3}
@@ -108,7 +110,7 @@ def test_whoever_says_that_it_holds_is_right_or_loses_a_star(tmp_path: Path) -> 
 
     async def play(player: Player) -> None:
         await player.press("H")
-        await player.until(lambda: "SURE?" in player.text)
+        await player.until(lambda: quote("chair.tag-sure") in player.text)
         await player.press("H")
         await player.until(lambda: quote("chair.it-breaks") in player.text)
         await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
@@ -193,9 +195,11 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
         await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
         await player.press("y")
         await player.until(lambda: sent)
-        assert sent[0].startswith("#capgame I broke Small for 5 ◆. Can you defend it?\ncapgame try cap1:")
+        assert sent[0].startswith("#capgame " + say("chair.chat-dare", puzzle="Small", price=5) + "\ncapgame try cap1:")
         player.app.post_message(CodePasted(sent[0]))
-        await player.until(lambda: "defend it" in player.text and say("shared.tag-verified") in player.text)
+        await player.until(
+            lambda: quote("chair.defend-it") in player.text and say("shared.tag-verified") in player.text
+        )
         assert "clock n1" not in player.text
         await player.press("v")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))

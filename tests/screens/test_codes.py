@@ -146,9 +146,13 @@ async def test_what_is_pasted_at_home_is_judged(
 ) -> None:
     """A true one, one with a typo, one of other rules; and what is none at all."""
     cases = [
-        (f"`{encode(result, FIRST)}`\n", "VERIFIED", quote("shared.of-1000", outcome="won ★★★ 861")),
-        (encode(result, FIRST)[:-9], "NOT A RUN", quote("records.whole")),
-        ("cap9:0000", "NOT JUDGED", quote("records.newer-form", version=9)),
+        (
+            f"`{encode(result, FIRST)}`\n",
+            say("shared.tag-verified"),
+            quote("shared.of-1000", outcome=say("records.ended-won") + " ★★★ 861"),
+        ),
+        (encode(result, FIRST)[:-9], say("shared.tag-none"), quote("records.whole")),
+        ("cap9:0000", say("shared.tag-undecided"), quote("records.newer-form", version=9)),
     ]
 
     monkeypatch.setattr(code_screen, "judge", partial(code_screen.judge, limit_s=300))  # a busy machine takes longer

@@ -116,11 +116,13 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
 def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
-    assert picked(console, console.picking).note == "only primary   costs ◆◆◆   takes 8s"
+    assert picked(console, console.picking).note == say("preview.tag-only-primary") + "   " + say(
+        "game.price", price="◆◆◆", seconds=8.0
+    )
     assert console.follows is not None
     assert console.follows.says == say("preview.only-primary", node="n1")
     assert press(console, session, ["w", "2"]) is None
-    assert picked(console, console.picking).note == "costs ◆◆◆   takes 8s"
+    assert picked(console, console.picking).note == say("game.price", price="◆◆◆", seconds=8.0)
 
 
 def press(console: Console, session: Session, keys: list[str]) -> Move | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from players import AWAKE, Player, left_alone, playing
-from quotes import quote
+from quotes import quote, verbatim
 
 from capgame.draw.canvas import Ink
 from capgame.game.result import Result
@@ -15,7 +15,7 @@ from capgame.tui.home_screen import HomeScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 
@@ -38,16 +38,16 @@ async def test_the_first_run_opens_the_shift_stopped_at_the_start(tmp_path: Path
         assert quote("game.on-call") in player.text
         assert "space " + quote("game.coach-start") in player.text
         assert "r " + quote("game.coach-move") in player.text
-        assert "space resume " in player.text.splitlines()[-1]
+        assert "space " + say("keys.resume") + " " in player.text.splitlines()[-1]
         await player.press("space")
         await player.frames(2)
-        assert "space pause " in player.text.splitlines()[-1]
+        assert "space " + say("keys.pause") + " " in player.text.splitlines()[-1]
         await player.frames(1, 13_000_000)
         await player.press("r")
         assert quote("console.too-soon") in player.text
         await player.until_it_stops()
         await player.frames(5)
-        assert "  page " in player.text.splitlines()[0]
+        assert "  " + say("game.stop-page") + " " in player.text.splitlines()[0]
         assert quote("console.too-soon") not in player.text  # it is time now
 
 
@@ -57,7 +57,7 @@ async def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=AWAKE, options=options) as player:
         await player.press("space")
         await player.until_it_stops()
-        assert "/ 0:46  eu under half  " in player.text
+        assert "/ 0:46  " + say("game.stop-fall", who="eu") + "  " in player.text
         await player.press("space", "space")
         assert "/ 0:46  1×  " in player.text
         await player.press("space")
@@ -65,7 +65,7 @@ async def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), options=options) as player:
         await player.press("space")
         await player.until_it_stops()
-        assert "/ 0:46  page  " in player.text
+        assert "/ 0:46  " + say("game.stop-page") + "  " in player.text
 
 
 async def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
@@ -80,14 +80,16 @@ async def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
         assert "ROUTE EU " + quote("moves.route-to") in player.text
         assert "112 ms ✓" in player.text
         assert (
-            quote("preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84))
+            quote(
+                "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation=term("read"), usual=84)
+            )
             in player.text
         )
         await player.press("1")
         await player.press("space")
         await player.until_it_is_over()
         assert result_of(player).stars == 3
-        assert "Won" in player.text
+        assert say("report.won") in player.text
     assert Progress(tmp_path).best("first-cut").stars == 3
 
 
@@ -96,7 +98,9 @@ async def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path
         await player.burst("re")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
         assert (
-            quote("preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation="read", usual=84))
+            quote(
+                "preview.served", group="eu", pace=quote("plan.detour", time="112 ms", operation=term("read"), usual=84)
+            )
             in player.text
         )
 
@@ -129,9 +133,9 @@ async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
         assert player.shift.live.running
         await player.until_it_stops()
         await player.click("r  route ◆")
-        await player.click("10/s customers")
+        await player.click("10/s " + say("screens.customers"))
         assert quote("moves.route-to") in player.text
-        await player.click("n1   leader")
+        await player.click("n1 " + verbatim(term("leader")))
         assert moves(player) == ["route eu n1"]
         await player.click(quote("keys.resume"))
         assert player.shift.live.running

@@ -8,6 +8,7 @@ from players import Player, playing
 
 from capgame.levels.catalogue import load_text
 from capgame.moves import VERBS
+from capgame.words import term
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")
@@ -32,7 +33,7 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         await player.press("plus", "plus")
         assert player.shift.live.speed == 4
         await until(player, 27)
-        assert "♛ n4  primary" in player.text, player.text
+        assert "♛ n4  " + term("primary") in player.text, player.text
         assert player.shift.live.speed == 1
         await until(player, 33)
         assert player.shift.live.speed == 4

@@ -137,7 +137,7 @@ async def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
         await player.press("tab")
         await player.until(lambda: "⌂ eu" in player.text)
         await player.press("k")
-        assert "only k" in player.text
+        assert quote("game.only") in player.text
         await player.press("k")
         assert quote("game.only", shown="k7") not in player.text
         await player.press("escape")

@@ -15,6 +15,7 @@ from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.playground_screen import OwnScreen, PlaygroundScreen
+from capgame.words import say
 
 
 def written(folder: Path) -> Path:
@@ -32,9 +33,9 @@ async def test_a_level_of_ones_own_is_opened_from_home(key: str, opened: type[Sc
     async with playing(tmp_path) as player:
         player.app.switch_screen(HomeScreen(player.app.campaign))
         await player.pilot.pause()
-        assert "yours: Night" in player.text
+        assert say("screens.yours", titles="Night") in player.text
         await player.press("m")
-        assert "never played" in player.text
+        assert say("screens.never-played") in player.text
         await player.press(key)
         await player.until(lambda: isinstance(player.app.screen, opened))
         if opened is AuthorScreen:

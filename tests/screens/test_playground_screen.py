@@ -138,14 +138,14 @@ def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pyt
             assert isinstance(player.app.screen, HomeScreen)
             await player.press("b")
             await player.pilot.pause()
-            assert "raft, 1 fault" in player.text
+            assert "raft, " + say("sandbox.faults", count=1) in player.text
             file.write_text(file.read_text().replace("title: Dead", "title: Edited"))
             await player.press("enter")
             await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
             live = (await built(player)).live
             assert (live.session.now > 0, live.speed) == (True, 1.0)  # nobody saw it a moment ago
             await player.press("ctrl+s", "enter")
-            await player.until(lambda: "SAVED" in player.text)
+            await player.until(lambda: say("sandbox.saved") in player.text)
 
     asyncio.run(main())
     assert [load_file(tmp_path / name).title for name in ("dead.yaml", "dead-2.yaml")] == ["Edited", "Dead"]
@@ -209,7 +209,7 @@ async def test_a_new_fault_is_drawn_at_once_and_the_clock_waits_for_it(tmp_path:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(Rewind, "approach", look)
             await screen.workshop.go_on(added(screen.workshop.stage.text, {"at": "1s", "crash": "n2"}))
-        assert seen[0] == ("WAIT", True)
+        assert seen[0] == (say("sandbox.wait"), True)
         await player.until(lambda: quote("sandbox.fault") in player.text)
         assert "‹ pause ›" in player.text
         await player.press("escape")

@@ -10,6 +10,7 @@ from quotes import Heard, quote
 
 from capgame.game.result import Result
 from capgame.tui.home_screen import HomeScreen
+from capgame.words import say
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +38,7 @@ async def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behin
         await player.press("escape")
         assert quote("report.to-try") in player.text
         for number in range(1, 4):
-            assert "h hint" in player.text
+            assert "h " + say("keys.hint") in player.text
             await player.press("h")
             assert quote("screens.hint-of", number=number, most=3) in player.text
         assert "h hint" not in player.text
@@ -71,6 +72,6 @@ async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path
         first = player.text
         await player.press("d")
         for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
-            assert "not counted" in head
+            assert say("screens.not-counted") in head
             assert "★" not in head
             assert "best" not in head

@@ -46,7 +46,7 @@ def fact(level, move, *, seed="", whole=False):
 
 
 def test_after_act_one_a_target_says_what_was_heard_of_it_and_not_what_would_follow():
-    assert fact(replace(LEVEL, act=1), "promote n2", seed=CUT).text == "two primaries"
+    assert fact(replace(LEVEL, act=1), "promote n2", seed=CUT).text == say("preview.tag-two-primaries")
     veiled = fact(LEVEL, "promote n2", seed=CUT)
     assert "primar" not in veiled.text + veiled.says
     assert quote("evidence.answered", node="n1") in Heard(fact(LEVEL, "route south n1").says)
@@ -103,14 +103,14 @@ async def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(
         await player.press("c")
         await player.until(lambda: "n1 was dead." in player.text)
         rows = {words: next(row for row in player.text.splitlines() if words in row) for words in ("cable", "dead")}
-        assert (rows["cable"].split()[0], rows["dead"].split()[0]) == ("lost", "won")
+        assert (rows["cable"].split()[0], rows["dead"].split()[0]) == (say("verdict.lost"), say("verdict.won"))
         await player.press("escape")
         await player.end_with(lost)
         await player.until(lambda: player.app.screen.report.lines)
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
         await player.frames(3)
-        assert "LAST NIGHT  n1 was dead." in player.text
+        assert say("evidence.last-night") + "  n1 was dead." in player.text
 
 
 async def test_a_run_that_went_back_is_known_as_one(tmp_path):
@@ -148,16 +148,16 @@ def test_a_shared_code_says_how_it_was_played(went_back, said):
     (recording,) = recordings(text, "chat")
     assert ("✧" in text) == bool(went_back)
     assert verify(recording.replay).result.stars == 3
-    how = dict(judged(text).facts).get("played")
+    how = dict(judged(text).facts).get(say("verdict.fact-how"))
     assert how is None if said is None else Heard(how).startswith(said)
 
 
 async def test_the_plan_marks_what_nobody_wins_with_and_home_says_what_is_next(tmp_path):
     async with playing(tmp_path, won=True) as player:
-        assert "next: Two Rooms" in player.text
+        assert say("verdict.next-elsewhere", level="Two Rooms") in player.text
         await player.press("enter")
         await player.until(lambda: quote("screens.choose", par=" · " + quote("verdict.par", count=1)) in player.text)
-        marked = [row for row in player.text.splitlines() if "no known win" in row]
+        marked = [row for row in player.text.splitlines() if say("verdict.no-known-win") in row]
         assert ["pb-async" in row for row in marked] == [True]
         await player.press("escape", "down")
         await player.until(lambda: quote("verdict.next-brings", things="promote…") in player.text)

@@ -9,6 +9,7 @@ from players import playing
 from quotes import quote
 
 from capgame.levels.catalogue import find
+from capgame.words import say
 
 ROOMS = find("two-rooms")
 CUT = replace(ROOMS.faults[0], at=200_000, chance=None)
@@ -22,7 +23,7 @@ async def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warni
         await player.burst("p2\r")
         records = player.shift.live.session.operator.records
         assert not records
-        assert quote("preview.two-primaries", nodes="n1", updates="writes", count=1) in player.text
+        assert quote("preview.two-primaries", nodes="n1", updates=say("trouble.writes"), count=1) in player.text
         await player.frames(8)
         await player.press("enter")
         assert [record.move.text for record in records] == ["promote n2"]

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from players import left_alone, playing
-from quotes import quote
+from quotes import Heard, quote
 
 from capgame.draw.canvas import Ink
 from capgame.tui.home_screen import HomeScreen
@@ -70,7 +70,7 @@ async def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
         await player.press("question_mark")
         first = player.text
         await player.press("end")
-        assert "exact." in player.text.splitlines()[-2]
+        assert quote("help.stretched") in Heard(player.text.splitlines()[-2])
         await player.press("up", "home")
         assert player.text == first
 

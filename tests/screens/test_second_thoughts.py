@@ -92,7 +92,7 @@ async def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path)
         while shift.live.session.now < shift.live.session.duration:
             if shift.live.stop is not None and shift.live.stop.kind == "loss":
                 stops.append(shift.live.session.now)
-                assert "UPTIME BUDGET GONE" in player.text
+                assert say("game.budget-gone", name=say("screens.uptime")).upper() in player.text
                 footer = player.text.splitlines()[-1]
                 keys = {"backspace": "keys.back", "ctrl+r": "keys.again", "h": "keys.hint"}
                 assert all(f"{key} {say(does)}" in footer for key, does in keys.items())
@@ -115,7 +115,7 @@ async def test_a_page_is_read_whole(tmp_path: Path) -> None:
             await until(player, page.at)
             shown = " ".join(player.text.split())
             assert all(word in shown for says in page.says for word in says.split()), player.text
-            assert " PAGE " in player.text
+            assert " " + say("game.page") + " " in player.text
 
 
 async def test_a_question_takes_answers_only(tmp_path: Path) -> None:
@@ -124,7 +124,7 @@ async def test_a_question_takes_answers_only(tmp_path: Path) -> None:
         await player.press("space")
         await player.frames(5)
         await player.press("escape")
-        assert "LEAVE" in player.text
+        assert quote("game.leave-question") in player.text
         for key in ("enter", "space", "h", "full_stop", "escape"):
             await player.press(key)
             assert "LEAVE" not in player.text
@@ -163,7 +163,7 @@ async def test_leaving_a_shift_whose_strategy_breaks_then_says_so(
         monkeypatch.setattr(Session, "settle", breaks)
         await player.press("escape", "y")
         await player.frames(2)
-        assert "THE STRATEGY CRASHED  n1: KeyError: 'lost'. Press esc to leave." in player.text
+        assert say("game.broke") + "  " + say("game.broke-why", error="n1: KeyError: 'lost'") in player.text
         await player.press("escape")
         await player.pilot.pause()
         assert isinstance(player.app.screen, HomeScreen)

@@ -31,8 +31,10 @@ async def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Pa
             + quote("report.one-of")
         )
         said = player.text
-        wrong = quote("judge.although", answer="eu2 read k2=v91 from n3", proof="v102…by n1")
-        assert said.index(wrong) > said.index("wrote k2=v102")
+        wrong = quote(
+            "judge.although", answer=quote("judge.read", who="eu2", value="k2=v91", when="…n3"), proof="v102…n1"
+        )
+        assert said.index(wrong) > said.index(quote("checkers.did-write", value="k2=v102"))
         await player.press("right")
         await player.pilot.pause()
         assert quote("harm.stale-read.name", count=178) not in Heard(player.text.splitlines()[0])

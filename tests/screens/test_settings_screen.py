@@ -9,6 +9,7 @@ from textual.command import CommandList
 from capgame.draw.canvas import Ink
 from capgame.tui.settings import Options
 from capgame.tui.settings_screen import SettingsScreen
+from capgame.words import say
 
 
 async def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
@@ -39,10 +40,10 @@ async def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
         await player.press("right")
         assert player.app.theme == "cap-day"
         assert player.app.appearance.palette != before.palette
-        _, y = player.where("ink ")
+        _, y = player.where(f" {say('settings.ink')} ")
         await player.pilot.click(offset=(42, y))
         assert player.app.appearance.ink is Ink.LINE
-        assert "lines" in player.text.splitlines()[y]
+        assert say("settings.lines") in player.text.splitlines()[y]
         await player.press("escape")
     async with playing(tmp_path, won=True, options=Options()) as player:
         assert (player.app.theme, player.app.appearance.ink) == ("cap-day", Ink.LINE)

@@ -16,6 +16,7 @@ from capgame.records.progress import Progress
 from capgame.tui import code_screen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.campaign import COURSES, Campaign
+from capgame.words import say
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -39,7 +40,7 @@ async def test_y_shares_the_best_run_if_it_still_comes_to_its_score(
 
     async with playing(tmp_path, size=(80, 24), at_once=True) as player:
         assert isinstance(player.app.screen, BriefingScreen)
-        assert "y share" in player.text
+        assert "y " + say("keys.share") in player.text
         await player.press("y")
         await player.until(lambda: quote("game.sent") in player.text)
         assert decode(sent.pop()).claims["digest"] == result.digest

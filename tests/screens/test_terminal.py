@@ -11,7 +11,10 @@ from pathlib import Path
 import pytest
 from terminals import ALTERNATE_OFF, ROOT, Terminal
 
-SHIFT = b"ATTENTION"  # is on the screen, once a shift is
+from capgame.words import say
+
+SHIFT = say("screens.attention-head").encode()  # is on the screen, once a shift is
+QUIT = say("game.quit-question").encode()
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
@@ -103,7 +106,7 @@ def test_ctrl_c_asks_before_it_throws_a_shift_away(tmp_path: Path) -> None:
     terminal.type(b" ")
     terminal.read(0.5)
     terminal.type(b"\x03")
-    assert b"QUIT CAPGAME?" in terminal.read(10, b"QUIT CAPGAME?")
+    assert QUIT in terminal.read(10, QUIT)
     terminal.type(b"\x03")
     code, last = terminal.ended()
     assert code == 0

@@ -33,7 +33,10 @@ def test_customers_who_were_sent_away_are_no_riddle() -> None:
     little, much = (RootCause(move=run.result.moves[0], without=run, much=much) for much in (False, True))
     assert _next(level, run, little, worst, 0) == said  # what would hardly have mattered is no advice
     assert _next(level, run, much, worst, 0).startswith(
-        """Without your “tune resync-slots 1” at 0:01, you still would have lost"""
+        say(
+            "summary.then-lost",
+            without=say("summary.but-for-move", move=say("summary.move-at", move="tune resync-slots 1", at="0:01")),
+        )
     )
     risk = RESYNC_SLOTS.risk(1)
     assert risk is not None

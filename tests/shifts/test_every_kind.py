@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 import pytest
@@ -118,4 +119,5 @@ def test_a_night_brings_out_its_kind(kind: Kind) -> None:
     found = run_level(level, moves=night.moves).result
     assert found.counts.get(kind, 0) > 0, found.counts
     sentences = [anomaly.sentence for anomaly in found.anomalies if anomaly.kind == kind]
-    assert all(" at " in sentence for sentence in sentences)
+    dated = [sentence for sentence in sentences if re.search(r"\d\.\d+ s\b", sentence)]
+    assert dated == sentences or (dated and kind == "double-charge"), "only what was never answered has no time"

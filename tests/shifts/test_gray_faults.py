@@ -18,6 +18,7 @@ from capgame.levels.catalogue import load_bytes, load_text
 from capgame.nemesis.words import FAULTS
 from capgame.sim.stepped import run
 from capgame.telling.scene import view
+from capgame.words import say
 
 S = 1_000_000
 PATH = Path(__file__).parents[1] / "levels" / "brown-night.yaml"
@@ -60,8 +61,8 @@ def test_what_befell_whom_is_told() -> None:
     """A fault begins and ends in the log; what came to nothing says why."""
     session, _ = played("majority", "stepped", 1)
     told = [line.text for line in session.log.lines]
-    assert """Cleared: slow n3 n5.""" in told
-    assert """Cleared: crash n4 n5.""" in told
+    assert say("console.fault-over", fault="slow n3 n5") in told
+    assert say("console.fault-over", fault="crash n4 n5") in told
     assert any(Heard(line).startswith(quote("console.fault-failed", fault="transfer n3: …")) for line in told)
     assert any(Heard(line).startswith(quote("console.fault-failed", fault="stale-plan 18s: …")) for line in told)
 
@@ -93,8 +94,10 @@ def test_a_slow_machine_is_seen() -> None:
     ("was", "now", "told"),
     [
         ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: "
-         + quote("errors.is-not-at-all", expected=quote("faults.does-nothing")) + " — add factor"),
-        ("factor: 20}", "factor: 20x}", "32:42: faults[0].factor: '20x' is not a whole number from 2 to 1000"),
+         + quote("errors.is-not-at-all", expected=quote("faults.does-nothing")) + " — "
+         + quote("faults.add", names="factor")),
+        ("factor: 20}", "factor: 20x}", "32:42: faults[0].factor: "
+         + is_not("20x", "faults.factor", factor_max=1000)),
         ("slow: [n3, n5]", "slow: [n3, n9]", "33:36: faults[1].slow: " + is_not("n9", "faults.node-or-region") + " — "
          + quote("errors.choices", names="n1…")),
         ("slow: [n3, n5]", "slow: [[n3], n5]", "33:31: faults[1].slow: " + is_not("[...]", "faults.a-text")),

@@ -14,7 +14,7 @@ from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 GRAY = str(Path(__file__).parent.parent / "levels" / "brown-night.yaml")  # n3 is 20 times slower from 5 s on
@@ -80,8 +80,11 @@ def misled(group: str, why: Quote, tag: str = "workloads.past") -> Quote:
     return quote(tag, group=group) + ": " + quote("headline.wrong", why=why)
 
 
+SO_FAR = quote("headline.thrown-away", count=Quote("([0-9]+)", "N")).pattern
+
+
 def primary(node: str) -> Quote:
-    return quote("trouble.with-role", node=node, role="primary")
+    return quote("trouble.with-role", node=node, role=term("primary"))
 
 
 def dear() -> Level:
@@ -97,7 +100,7 @@ def test_a_room_that_is_cut_off_from_the_writer_is_told_so() -> None:
     """Two copies have no majority to miss: n2 cannot reach n1, and nothing that may be done would help."""
     (refused,) = heads("two-rooms", "pb-async", 20)
     assert said(refused) == troubled(
-        "SOUTH", "unanswered", "leader-out-of-reach", node="n2", leader="n1", role="primary"
+        "SOUTH", "unanswered", "leader-out-of-reach", node="n2", leader="n1", role=term("primary")
     )
 
 
@@ -105,7 +108,7 @@ def test_what_takes_most_of_its_budget_is_told_first() -> None:
     """A stale price costs a tenth of a request here, and 20 requests elsewhere."""
     (refused,), (wrong,) = heads("two-rooms", "pb-async", 20), heads(dear(), "pb-async", 20)
     assert refused.tag == say("headline.tag-unanswered", group="SOUTH")
-    assert said(wrong) == misled("SOUTH", quote("trouble.leader-unheard", node="n2", leader="n1", role="primary"))
+    assert said(wrong) == misled("SOUTH", quote("trouble.leader-unheard", node="n2", leader="n1", role=term("primary")))
 
 
 def test_a_crash_is_told_from_a_cut_and_who_could_take_over_is_named() -> None:
@@ -126,7 +129,13 @@ def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
 def test_customers_of_a_backup_hear_about_the_primary() -> None:
     """Sent to n2, they read there; their writes go on to a primary that is down."""
     (refused,) = heads("two-rooms", "pb-async", 53, moves=("45.5s route north n2",))
-    assert said(refused) == "TIMEOUTS IN NORTH: n1, the primary, is down: N."
+    assert (
+        said(refused)
+        == say("headline.tag-unanswered", group="NORTH")
+        + ": "
+        + say("trouble.is-down", who=say("trouble.with-role", node="n1", role=term("primary")))
+        + ": N."
+    )
 
 
 def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
@@ -134,9 +143,11 @@ def test_two_primaries_that_both_answer_are_worse_than_anything_else() -> None:
     early, late = heads("two-rooms", "pb-async", 22, 28, moves=("19s promote n2",))
     assert early.tag == late.tag == say("headline.tag-two-primaries")
     assert Heard(early.sentence).startswith(
-        quote("headline.both-take", nodes="n1 and n2", updates="writes", fate=quote("headline.thrown-away"))
+        quote(
+            "headline.both-take", nodes="n1 and n2", updates=say("trouble.writes"), fate=quote("headline.thrown-away")
+        )
     )
-    counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in (early, late)]
+    counts = [int(re.findall(SO_FAR, headline.sentence)[0]) for headline in (early, late)]
     assert 0 < counts[0] < counts[1]
 
 
@@ -145,7 +156,7 @@ def test_a_long_split_stays_the_headline_until_it_is_over() -> None:
     long_cut = load_text(Path(ROBOT).read_text(encoding="utf-8").replace("for: 6s", "for: 30s"), "robot-awake.yaml")
     found = heads(long_cut, "pb-async", *range(25, 50))
     assert {headline.tag for headline in found} == {say("headline.tag-two-primaries")}
-    counts = [int(re.findall(r"([0-9]+) so far", headline.sentence)[0]) for headline in found]
+    counts = [int(re.findall(SO_FAR, headline.sentence)[0]) for headline in found]
     assert counts == sorted(counts)
     assert counts[-1] > 200
 
@@ -154,7 +165,7 @@ def test_a_group_served_elsewhere_says_where_and_what_became_of_its_home() -> No
     (served,) = heads("two-rooms", "pb-async", 55, moves=("45.5s promote n2", "46s route north n2"))
     assert said(served) == say("headline.tag-served", group="NORTH") + ": " + say(
         "headline.served-by", node="n2", region="south"
-    ) + ": " + say("plan.detour", time="40 ms", operation="read", usual=2) + ". " + say(
+    ) + ": " + say("plan.detour", time="40 ms", operation=term("read"), usual=2) + ". " + say(
         "headline.still-down", nodes="n1", count=1
     )
     assert served.mood == "you"
@@ -163,24 +174,34 @@ def test_a_group_served_elsewhere_says_where_and_what_became_of_its_home() -> No
 def test_a_one_way_cut_is_told_in_words_and_the_first_who_wait_are_unanswered() -> None:
     """At 15.9 s nobody has been told no, and two thirds of the last two seconds are overdue."""
     fresh, waiting = heads(AUTHORS, "pb-async", 15.05, 15.9)
-    assert said(fresh) == "CUT: " + say("faults.hears-nobody", target="n1", count=1) + ". " + say("headline.unfelt")
+    assert said(fresh) == say("headline.tag-cut") + ": " + say(
+        "faults.hears-nobody", target="n1", count=1
+    ) + ". " + say("headline.unfelt")
     assert waiting.tag == say("headline.tag-unanswered", group="MID")
 
 
 def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain() -> None:
     """Above "1 unanswered" there is somebody who feels it, and a cause that will bring more."""
     nobody, first, few = heads("two-rooms", "pb-sync", 15.3, 15.5, 17)
-    assert said(nobody) == "CUT: north is cut off from south. Customers haven't noticed yet."
+    assert said(nobody) == say("headline.tag-cut") + ": " + say(
+        "headline.cut-off", count=1, nodes="north", others="south"
+    ) + ". " + say("headline.unfelt")
     assert (
-        said(first) == said(few) == troubled("NORTH", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2")
+        said(first)
+        == said(few)
+        == troubled("NORTH", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2")
     )
 
 
 def test_all_is_well_only_when_the_last_seconds_were() -> None:
     """The link is back, and what it kept from an answer still stands under the headline."""
     nearly, well = heads("two-rooms", "pb-sync", 30.5, 31.5)
-    assert said(nearly) == "MOSTLY FINE: n1 is the primary. Not served on time: N."
-    assert said(well) == "ALL GOOD: n1 is the primary. 24 requests per second, all served."
+    assert said(nearly) == say("headline.tag-most-well") + ": " + say(
+        "headline.leads", node="n1", role=term("primary")
+    ) + " " + say("headline.felt", requests="N")
+    assert said(well) == say("headline.tag-well") + ": " + say(
+        "headline.leads", node="n1", role=term("primary")
+    ) + " " + say("headline.served", rate=24.0)
 
 
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
@@ -203,14 +224,14 @@ def test_a_group_sent_to_a_copy_without_a_primary_is_not_served_yet() -> None:
     """Until n2 is promoted its readers are answered and its writers are not; before any of them waits, too."""
     moves = ("45.5s route north n2", "48.5s promote n2")
     fresh, waiting, served = heads("two-rooms", "pb-async", 46.2, 48.4, 52, moves=moves)
-    assert fresh.tag == "N1 IS OUT"
+    assert fresh.tag == say("headline.tag-out", node="N1")
     assert said(waiting) == troubled("NORTH", "unanswered", "is-down", who=primary("n1"))
     assert served.tag == say("headline.tag-served", group="NORTH")
 
 
 def test_a_group_is_not_said_to_be_served_before_an_answer_can_be_back() -> None:
     under_way, served = heads("first-cut", "raft", 16.55, 16.65, moves=("16s route eu n1",))
-    assert (under_way.tag, served.tag) == ("CUT", say("headline.tag-served", group="EU"))
+    assert (under_way.tag, served.tag) == (say("headline.tag-cut"), say("headline.tag-served", group="EU"))
 
 
 def test_a_detour_is_compared_with_what_the_plan_said_of_home() -> None:
@@ -218,13 +239,13 @@ def test_a_detour_is_compared_with_what_the_plan_said_of_home() -> None:
     (ocean,) = heads("first-cut", "raft", 20, moves=("16s route eu n1",))
     assert said(ocean) == say("headline.tag-served", group="EU") + ": " + say(
         "headline.served-by", node="n1", region="us"
-    ) + ": " + say("plan.detour", time="112 ms", operation="read", usual=84) + ". " + say(
+    ) + ": " + say("plan.detour", time="112 ms", operation=term("read"), usual=84) + ". " + say(
         "headline.still-alone", nodes="n3", count=1
     )
     (zone,) = heads("odd-one-out", "raft", 35, moves=("24.5s route a n3",))
     assert said(zone) == say("headline.tag-served", group="A") + ": " + say(
         "headline.served-by", node="n3", region="c"
-    ) + ": " + say("plan.detour", time="34 ms", operation="read", usual=14) + ". " + say(
+    ) + ": " + say("plan.detour", time="34 ms", operation=term("read"), usual=14) + ". " + say(
         "headline.still-alone", nodes="n1", count=1
     )
 
@@ -240,9 +261,13 @@ def test_next_door_is_not_told_as_a_detour() -> None:
 def test_writes_that_wait_for_a_backup_name_it() -> None:
     """In step: n1 is up and may write, and waits for who cannot answer."""
     (waits,) = heads("two-rooms", "pb-sync", 21)
-    assert said(waits) == troubled("NORTH", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2")
+    assert said(waits) == troubled(
+        "NORTH", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2"
+    )
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
-    assert said(waits) == troubled("A", "unanswered", "wait-for", updates="writes", node="n1", nodes="n2 and n3")
+    assert said(waits) == troubled(
+        "A", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2 and n3"
+    )
 
 
 def test_a_frozen_primary_is_said_to_be_frozen_at_every_copy() -> None:
@@ -267,7 +292,13 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert said(refused) == "A REFUSED: n1 is isolated and can't serve requests: N."
+    assert (
+        said(refused)
+        == say("headline.tag-refused", group="A")
+        + ": "
+        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n1"))
+        + ": N."
+    )
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
@@ -278,7 +309,7 @@ def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
 def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None:
     """n2 and n3 hear each other, which is a majority of no use to them."""
     (wrong,) = heads("odd-one-out", "pb-async", 26)
-    assert said(wrong) == misled("B", quote("trouble.leader-unheard", node="n2", leader="n1", role="primary"))
+    assert said(wrong) == misled("B", quote("trouble.leader-unheard", node="n2", leader="n1", role=term("primary")))
 
 
 def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
@@ -292,7 +323,9 @@ def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:
     """The same machine twice: before customers ask more of it than it can, and after."""
     slow, refused = heads(GRAY, "raft", 5.1, 7)
-    assert said(slow) == "N3 IS SLOW: n3 is slow. All requests are being served."
+    assert said(slow) == say("headline.tag-slow", node="N3") + ": " + say(
+        "headline.slow", nodes="n3", count=1
+    ) + " " + say("headline.all-served")
     assert said(refused).startswith(troubled("EU", "refused", "is-slow", who="n3"))
 
 
@@ -342,14 +375,14 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
 def test_a_chain_that_waits_names_its_slow_member() -> None:
     """It may be far behind whoever is asked."""
     (slow,) = heads(level("chain", faults=("at: 5s, slow: n5, factor: 400",)), "it", 9)
-    assert said(slow) == troubled("US", "refused", "wait-for", updates="writes", node="n1", nodes="n5")
+    assert said(slow) == troubled("US", "refused", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n5")
 
 
 def test_workers_wait_for_a_resource_that_stands_still() -> None:
     """They have their locks, and cannot do their jobs."""
     (stuck,) = heads(level("raft", "lock", faults=("at: 5s, pause: r1",), rates=("4/s", "2/s")), "it", 12)
     assert said(stuck) == troubled(
-        "US", "unanswered", "is-paused", who=say("trouble.with-role", node="r1", role="resource")
+        "US", "unanswered", "is-paused", who=say("trouble.with-role", node="r1", role=term("resource"))
     )
 
 
@@ -357,7 +390,7 @@ def test_two_clusters_made_by_force_are_not_said_to_be_one_again() -> None:
     """The cut is over at 15 s, and both leaders go on."""
     shift = level("raft", faults=("at: 5s, for: 10s, cut: n1 n2 | n3 n4 n5",))
     (apart,) = heads(shift, "it", 28, moves=("7s force n1 n2",))
-    assert apart.tag == "TWO LEADERS"
+    assert apart.tag == say("headline.tag-two", role=term("leader").upper())
     assert quote("headline.stay-apart") in Heard(apart.sentence)
 
 
@@ -365,22 +398,24 @@ def test_what_a_fault_has_done_is_not_denied() -> None:
     """Who is answered again has felt it."""
     shift = level("raft", faults=("at: 5s, cut: n1 | *",))
     (over,) = heads(shift, "it", 14, moves=("8s drain n1",))
-    assert said(over) == "CUT: " + say(
-        "headline.cut-off", nodes="n1", others=say("faults.all-others"), count=1
+    assert said(over) == say("headline.tag-cut") + ": " + say(
+        "headline.cut-off", nodes="n1", others=say("headline.all-others"), count=1
     ) + ". " + say("headline.all-answered")
 
 
 def test_of_several_products_one_is_well_while_another_is_not() -> None:
     """All is not well then."""
     (well,) = heads(load_text(TWO, "two.yaml"), "", 8)
-    assert well.tag == "BANK IS FINE"
-    assert well.sentence.endswith("There's trouble in cart.")
+    assert well.tag == say("headline.tag-product-well", product="BANK")
+    assert well.sentence.endswith(say("headline.trouble-in", products="cart"))
 
 
 def test_after_a_route_what_somebody_else_had_answered_is_past() -> None:
     """The window still counts n3's wrong answers; n1 gives none."""
     fresh, served = heads("first-cut", "pb-async", 16.4, 17, moves=("16s route eu n1",))
-    assert said(fresh).startswith(misled("EU", quote("trouble.leader-unheard", node="n3", leader="n1", role="primary")))
+    assert said(fresh).startswith(
+        misled("EU", quote("trouble.leader-unheard", node="n3", leader="n1", role=term("primary")))
+    )
     assert served.tag == say("headline.tag-served", group="EU")
 
 

@@ -8,12 +8,12 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, dated, quote
 
 from capgame.game.headless import Run, run_level
 from capgame.history.operation import Completion, Operation
 from capgame.levels.catalogue import load_file, load_text
-from capgame.words import say
+from capgame.words import say, term
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
 LEVEL = replace(WHOLE, faults=WHOLE.faults[:2], duration_us=45_000_000)  # one sleeps, and one dies
@@ -33,9 +33,9 @@ def test_a_sleeper_whose_lease_ran_out_writes_over_its_successor() -> None:
     run = played("raft")
     assert run.result.counts == {"double-execution": 1}
     assert run.result.anomalies[0].sentence == (
-        say("judge.job-done", who="dc1", key="l3", when="at 28.0 s by r1")
+        say("judge.job-done", who="dc1", key="l3", when=dated("28.0 s", by="r1"))
         + ", "
-        + say("judge.newer-job", who="dc4", when="at 27.8 s by n1", done="at 27.9 s")
+        + say("judge.newer-job", who="dc4", when=dated("27.8 s", by="n1"), done=dated("27.9 s"))
     )
 
 
@@ -136,7 +136,7 @@ def test_a_grant_that_was_not_shipped_is_given_again_and_no_token_tells() -> Non
     assert kept.result.counts == {}
     (wrong,) = lost.result.anomalies
     assert Heard(wrong.sentence).startswith(
-        quote("judge.job-done", who="dc1", key="l2", when="at 17.5 s by r1")
+        quote("judge.job-done", who="dc1", key="l2", when=dated("17.5 s", by="r1"))
         + ", "
         + quote("judge.newer-job", who="dc8")
     )
@@ -172,8 +172,8 @@ def test_without_the_resource_nobody_could_have_served_and_no_replica_was_silent
     said = {cause.sentence for cause in run.result.refusals if cause.ceiling == "nobody"}
     late = say("refusals.late-once", took=808, promised=500)  # asked for just before r1 was back
     assert said == {
-        say("refusals.unanswered", subject="jobs", nodes="r1"),
-        say("refusals.had", subject="jobs", why="no lock in time"),
+        say("refusals.unanswered", subject=term("jobs"), nodes="r1"),
+        say("refusals.had", subject=term("jobs"), why="no lock in time"),
         late,
     }
 

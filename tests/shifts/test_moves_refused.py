@@ -13,7 +13,7 @@ from capgame.game.headless import Run, run_level
 from capgame.levels.catalogue import load_file
 from capgame.moves import MoveFate, parse_move
 from capgame.telling.scene import view
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 CUT = ("at: 5s, for: 20s, cut: us | eu",)
@@ -56,26 +56,29 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
 @pytest.mark.parametrize(
     ("moves", "why"),
     [
-        (("2s freeze n1", "4s freeze n1"), "n1 is already frozen"),
-        (("4s thaw n1",), "n1 isn't frozen"),
-        (("2s fence n1", "24s fence n1"), "n1 is already fenced"),
-        (("4s unfence n1",), "n1 isn't fenced"),
-        (("2s fence n4", "4s transfer n4"), "n4 is fenced"),
-        (("2s fence n4", "4s reconfigure n3 n4 n5"), "n4 is fenced"),
-        (("2s drain n1", "4s drain n1"), "n1 is already drained"),
-        (("4s undrain n1",), "n1 isn't drained"),
+        (("2s freeze n1", "4s freeze n1"), say("console.set-already", node="n1", flag=term("frozen"))),
+        (("4s thaw n1",), say("console.not-set", node="n1", flag=term("frozen"))),
+        (("2s fence n1", "24s fence n1"), say("console.set-already", node="n1", flag=term("fenced"))),
+        (("4s unfence n1",), say("console.not-set", node="n1", flag=term("fenced"))),
+        (("2s fence n4", "4s transfer n4"), say("console.fenced", nodes="n4", count=1)),
+        (("2s fence n4", "4s reconfigure n3 n4 n5"), say("console.fenced", nodes="n4", count=1)),
+        (("2s drain n1", "4s drain n1"), say("console.set-already", node="n1", flag=term("drained"))),
+        (("4s undrain n1",), say("console.not-set", node="n1", flag=term("drained"))),
         (("2s drain n1", "4s route eu n1"), say("console.drained", node="n1")),
         (("2s route eu n1", "4s route eu n1"), say("console.asks-already", group="eu", node="n1")),
         (("4s route eu home",), say("console.at-home-already", group="eu")),
-        (("2s shed eu 30", "4s shed eu 30"), "you're already shedding 30% of eu's traffic"),
-        (("4s reads n1 strong",), "n1 is already serving strong reads"),
-        (("2s reads n1 stale", "4s reads n1 stale"), "n1 is already serving stale reads"),
+        (("2s shed eu 30", "4s shed eu 30"), say("console.shed-already", percent=30, group="eu")),
+        (("4s reads n1 strong",), say("console.reads-already", node="n1", manner=term("strong"))),
+        (("2s reads n1 stale", "4s reads n1 stale"), say("console.reads-already", node="n1", manner=term("stale"))),
         (("4s tune pre-vote on",), say("console.tuned-already", name="pre-vote", text="on")),
-        (("4s mend us eu",), "the link between us and eu is fine"),
-        (("4s mend n1 n4",), "the link between n1 and n4 is fine"),
+        (("4s mend us eu",), say("console.nothing-to-mend", one="us", other="eu")),
+        (("4s mend n1 n4",), say("console.nothing-to-mend", one="n1", other="n4")),
         (("4s clock n1",), say("console.clock-right", node="n1", time_server="")),
         (("4s probe n1",), say("console.no-fog")),
-        (("2s force n1 n2 n3", "8s fence n1"), "fence costs 2, but you only have 0 (ready in 34.0 s)"),
+        (
+            ("2s force n1 n2 n3", "8s fence n1"),
+            say("console.too-dear", verb="fence", cost=2, have=0, wait=say("console.enough-in", when="34.0 s")),
+        ),
         (("28s mend us eu",), say("console.too-late", verb="mend", takes="12s")),
         (
             ("4s promote n2",),
@@ -102,7 +105,10 @@ def test_who_has_one_node_is_not_sent_there() -> None:
 
 def test_the_player_hears_why_a_move_came_to_nothing() -> None:
     run = played(level("raft", faults=("at: 5s, cut: us | eu",)), "4.8s freeze n4", until_s=6)
-    assert any("freeze n4 failed: the console can't reach n4." in line.text for line in run.session.log.lines)
+    assert any(
+        say("console.move-failed", text="freeze n4", why=say("console.cannot-reach", far="n4")) in line.text
+        for line in run.session.log.lines
+    )
 
 
 def test_a_move_that_failed_has_done_nothing() -> None:
@@ -119,10 +125,10 @@ def test_a_move_that_failed_has_done_nothing() -> None:
     [
         ("raft", "tune pre-vote on", say("console.tuned-already", name="pre-vote", text="on")),
         ("raft", "clock n1", say("console.clock-right", node="n1", time_server="")),
-        ("raft", "reconfigure n5 n4 n3 n2 n1", "the voters are already n1 n2 n3 n4 n5"),
-        ("primary-backup", "promote n1", "n1 is already the primary"),
+        ("raft", "reconfigure n5 n4 n3 n2 n1", say("strategies.raft-voters-already", voters="n1 n2 n3 n4 n5")),
+        ("primary-backup", "promote n1", say("strategies.pb-already", target="n1")),
         ("primary-backup", "reconcile all replay", say("strategies.pb-nothing-thrown")),
-        ("chain", "reconfigure n1 n2 n3 n4 n5", "the chain is already n1 n2 n3 n4 n5"),
+        ("chain", "reconfigure n1 n2 n3 n4 n5", say("strategies.chain-already", args="n1 n2 n3 n4 n5")),
     ],
 )
 def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, why: str) -> None:

@@ -92,10 +92,13 @@ def test_it_is_said_in_plain_words() -> None:
         say("plan.down", node="n1"): say("plan.everybody"),
     }
     assert said("first-cut", "pb-async") == {
-        say("plan.cut-between", one="us", other="eu"): "eu gets stale reads; eu can't write",
-        say("plan.down", node="n1"): "us and eu can't write",
+        say("plan.cut-between", one="us", other="eu"): say("plan.stale", count=1, groups="eu") + "; "
+        + say("plan.no-writes", groups="eu"),
+        say("plan.down", node="n1"): say("plan.no-writes", groups="us and eu"),
     }  # fmt: skip
-    assert said("two-rooms", "pb-sync")["north–south cut"] == "north and south can't write"
+    assert said("two-rooms", "pb-sync")[say("plan.cut-between", one="north", other="south")] == say(
+        "plan.no-writes", groups="north and south"
+    )
     assert said("odd-one-out", "majority") == {
         say("plan.cut-off", region=zone): say("plan.unanswered", groups=zone, count=1) for zone in "abc"
     }

@@ -79,20 +79,28 @@ def test_every_move_on_offer_has_a_sentence_that_fits_into_a_row(strategy: str) 
 def test_whoever_asks_a_primary_that_is_stopped_is_named() -> None:
     """Another one leads: its customers are well, those of this one are not."""
     (fence,) = facts("two-rooms", "pb-async", 24, "fence n1", moves=("19s promote n2",))
-    assert fence.says == "n1 will stop serving, leaving only n2 to take writes. north is still using it."
+    assert fence.says == say(
+        "preview.others-alone",
+        count=1,
+        stops=say("preview.fenced", node="n1"),
+        others="n2",
+        updates=say("trouble.writes"),
+    ) + " " + say("preview.still-asked-by", count=1, groups="north")
 
 
 def test_a_promotion_beside_a_primary_that_lives_is_known_to_do_harm() -> None:
     """The same button at the cut, once the old one is stopped, and when its machine is down."""
     (cut,) = facts("two-rooms", "pb-async", 20, "promote n2")
     assert cut.harmful
-    assert Heard(cut.says).startswith(quote("preview.two-primaries", nodes="n1", updates="writes", count=1))
+    assert Heard(cut.says).startswith(
+        quote("preview.two-primaries", nodes="n1", updates=say("trouble.writes"), count=1)
+    )
     (frozen,) = facts("two-rooms", "pb-async", 20, "promote n2", moves=("19s freeze n1",))
-    assert (frozen.harmful, frozen.text) == (False, "lacks 15")
+    assert (frozen.harmful, frozen.text) == (False, say("preview.tag-lacks", count=15))
     (down,) = facts("two-rooms", "pb-async", 50, "promote n2")
     assert (down.good, down.says) == (
         True,
-        say("preview.takes-all", node="n2", updates="writes")
+        say("preview.takes-all", node="n2", updates=say("trouble.writes"))
         + " "
         + say("preview.ask-the-absent", groups="north", count=1),
     )
@@ -114,7 +122,7 @@ def test_what_only_a_dead_primary_had_is_counted() -> None:
     lagging = level("primary-backup", faults=("at: 5s, cut: n1 | n2 n3 n4 n5", "at: 8s, crash: n1"))
     (lost,) = facts(lagging, "it", 10, "promote n2")
     assert Heard(lost.text).startswith(quote("preview.tag-lacks"))
-    assert quote("preview.loses", updates="writes") in Heard(lost.says)
+    assert quote("preview.loses", updates=say("trouble.writes")) in Heard(lost.says)
 
 
 def test_force_makes_two_clusters_only_where_a_majority_is_left_out() -> None:

@@ -20,6 +20,7 @@ from capgame.records.capreplay import write
 from capgame.records.code import encode, read
 from capgame.records.verification import verify
 from capgame.report.text import postmortem
+from capgame.words import say
 
 LEVEL = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 
@@ -115,7 +116,7 @@ def test_a_wrong_answer_is_explained_by_its_own_leader_whatever_is_shown() -> No
     session = run_level(load_text(text), until_us=5_100_000).session
     for session.shown in range(3):
         said = [service.judge.explain("n1", session.now) for service in session.services]
-        assert ["cut off from n2" in why for why in said] == [False, True, False], said
+        assert [quote("faults.cut-from-bears", leader="n2") in Heard(why) for why in said] == [False, True, False], said
 
 
 def test_both_kernels_play_the_same_run() -> None:
@@ -148,7 +149,14 @@ def test_what_is_no_choice_is_refused(choice: dict[str, object], complaint: str)
 def test_the_page_names_the_other_product_too() -> None:
     page = Heard(postmortem(played().result, LEVEL))
     prices, bank = played().result.products
-    assert quote("pages.worst-of", shown=f"prices lost {prices.score} · bank {bank.outcome} {bank.score}") in page
+    assert (
+        quote(
+            "pages.worst-of",
+            shown=f"prices {say('records.ended-lost')} {prices.score} · "
+            f"bank {say(f'records.ended-{bank.outcome}')} {bank.score}",
+        )
+        in page
+    )
 
 
 def test_each_product_has_its_own_knobs() -> None:

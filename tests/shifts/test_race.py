@@ -142,7 +142,10 @@ def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
         "comparison.alike-until",
         at="0:16",
         moves=say(
-            "comparison.moves", old=say("comparison.no-move"), name=say("console.old-run"), new="route eu n1 at 0:16"
+            "comparison.moves",
+            old=say("comparison.no-move"),
+            name=say("console.old-run"),
+            new=say("common.move-at", move="route eu n1", at="0:16"),
         ),
     )
     assert (
@@ -175,6 +178,9 @@ def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> 
         name=say("console.their-run"),
         new="raft",
         moves=say(
-            "comparison.moves", old="route eu n1 at 0:16", name=say("console.their-run"), new=say("comparison.no-move")
+            "comparison.moves",
+            old=say("common.move-at", move="route eu n1", at="0:16"),
+            name=say("console.their-run"),
+            new=say("comparison.no-move"),
         ),
     )

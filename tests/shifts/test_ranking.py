@@ -67,7 +67,7 @@ def test_an_evening_is_ranked(evening: Path, tmp_path: Path, capsys: pytest.Capt
         (1, "Ben", ""),
         (1, "Cem", say("records.same-run", other="Ann")),
         (1, "eve", say("records.same-run", other="Ben")),
-        (1, "=cmd()", "same moves as Ann"),
+        (1, "=cmd()", say("records.same-moves", other="Ann")),
     ]
     assert runs[-1]["who"] == "Dan"
     assert quote("records.not-verified") + "; " + quote("records.claim-differs", key="score", claimed=31) in Heard(
@@ -104,7 +104,7 @@ def test_a_workbook_is_refused_with_the_way_out(
     assert (
         capsys.readouterr().err
         == "replay: "
-        + say("errors.is-not", value="'class.xlsx'", expected="text")
+        + say("errors.is-not", value="'class.xlsx'", expected=say("cli.text"))
         + " — "
         + say("cli.csv-advice")
         + "\n"
@@ -188,7 +188,7 @@ def test_a_run_of_an_earlier_edition_says_so() -> None:
     """Its scores are not those of today's level."""
     sample = Path(__file__).parents[1] / "released/bfe882b/two-rooms-won.capreplay"
     (recording,) = recordings(sample.read_text(encoding="ascii"), "old")
-    assert judge(recording).level == "two-rooms (older, 97e5)"
+    assert judge(recording).level == say("records.earlier", id="two-rooms", hash="97e5")
 
 
 def test_a_level_that_takes_long_does_not_hold_up_an_evening(

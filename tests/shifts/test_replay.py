@@ -148,7 +148,7 @@ def test_a_changed_digest_names_its_second(text: str, second: int) -> None:
 
 @pytest.mark.parametrize("key", ["digest", "history_digest"])
 def test_a_changed_sum_is_named(text: str, key: str) -> None:
-    with pytest.raises(NotVerified, match=rf"\b{key}: the replay claims {'0' * 16}"):
+    with pytest.raises(NotVerified, match=r"\b" + quote("records.claim-differs", key=key, claimed="0" * 16).pattern):
         verify(parse(changed(text, f"{key}: ", f"{key}: {'0' * 16}"), "mine"))
 
 
@@ -288,7 +288,9 @@ def test_a_million_bad_lines_are_refused_in_a_few(text: str) -> None:
 @pytest.mark.parametrize("character", ["\0", "\x1b", "\t", "\x85", "\u202e", "é", "\ud800", "\r"])
 def test_strange_characters_are_named_with_their_line(text: str, character: str) -> None:
     said = bad(text.replace("seed: KIWI", f"seed: KI{character}WI"))
-    assert said == f"mine:6: character: 'U+{ord(character):04X}' is not printable ASCII — " + say("records.copy-advice")
+    assert said == "mine:6: character: " + is_not(f"U+{ord(character):04X}", "records.ascii") + " — " + say(
+        "records.copy-advice"
+    )
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from capgame.sim.stepped import step
 from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact, ShiftView
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 LEVEL = find("first-cut")
@@ -33,7 +33,7 @@ def seen(*instants: int, strategy: str = "raft", moves: tuple[str, ...] = ()) ->
 def test_calm_is_said_to_be_calm() -> None:
     (calm,) = seen(5 * S)
     assert calm.headline.mood == "calm"
-    assert calm.headline.sentence == say("headline.leads", node="n1", role="leader") + " " + say(
+    assert calm.headline.sentence == say("headline.leads", node="n1", role=term("leader")) + " " + say(
         "headline.served", rate=30.0
     )
     assert calm.score == 1000
@@ -52,7 +52,7 @@ def test_a_group_that_is_served_elsewhere_is_said_to_be_served() -> None:
     (served,) = seen(20 * S, moves=("15s route eu n1",))
     assert served.headline.tag == say("headline.tag-served", group="EU")
     assert served.headline.sentence == say("headline.served-by", node="n1", region="us") + ": " + say(
-        "plan.detour", time="112 ms", operation="read", usual=84
+        "plan.detour", time="112 ms", operation=term("read"), usual=84
     ) + ". " + say("headline.still-alone", nodes="n3", count=1)
     eu = next(group for group in served.groups if group.name == "eu")
     assert (eu.asks, eu.routed, eu.not_answered) == ("n1", True, 0)
@@ -60,7 +60,7 @@ def test_a_group_that_is_served_elsewhere_is_said_to_be_served() -> None:
 
 def test_stale_answers_are_worse_than_refused_ones() -> None:
     (wrong,) = seen(25 * S, strategy="pb-async")
-    assert wrong.headline.tag == "EU SEES OLD DATA"
+    assert wrong.headline.tag == say("workloads.past", group="EU")
     assert wrong.truth.left_ppm < 0
     assert wrong.truth.gone_in_us is None or wrong.truth.gone_in_us == 0
 
@@ -170,16 +170,18 @@ def test_facts_about_targets_are_of_the_present() -> None:
         "n1": Fact(
             "112 ms ✓",
             True,
-            say("preview.served", group="eu", pace=say("plan.detour", time="112 ms", operation="read", usual=84)),
+            say("preview.served", group="eu", pace=say("plan.detour", time="112 ms", operation=term("read"), usual=84)),
             takes="112 ms",
         ),
         "n2": Fact(
             "114 ms ✓",
             True,
-            say("preview.served", group="eu", pace=say("plan.detour", time="114 ms", operation="read", usual=84)),
+            say("preview.served", group="eu", pace=say("plan.detour", time="114 ms", operation=term("read"), usual=84)),
             takes="114 ms",
         ),
-        "n3": Fact("refused ╱", False, "eu is already using n3.", moot=True),
+        "n3": Fact(
+            say("preview.tag-refused"), False, say("console.asks-already", group="eu", node="n3") + ".", moot=True
+        ),
         "home": Fact(say("preview.tag-home"), False, "eu is already using its local nodes.", moot=True),
     }
 
@@ -200,7 +202,6 @@ def test_verbs_that_the_strategy_does_not_know_are_not_offered() -> None:
         shown[offer] = ([verb.verb for verb in views[0].verbs], session.operator.records[0].why)
     assert "transfer" in shown["raft"][0]
     assert "transfer" not in shown["pb-async"][0]
-    assert (
-        shown["pb-async"][1]
-        == "Primary-backup doesn't support transfer, which needs a leader that can hand off its role"
+    assert shown["pb-async"][1] == say(
+        "console.no-such-verb", titles="Primary-backup", verb="transfer", needs=say("moves.transfer-needs"), count=1
     )

@@ -15,7 +15,7 @@ from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
 from capgame.telling.postmortem_view import Summary
 from capgame.telling.summary import RootCause, _prevented, summary
-from capgame.words import say
+from capgame.words import say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -30,11 +30,11 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
     lines = told("two-rooms", "19s promote n2")
     alone = run_level(find("two-rooms")).result.score
     assert lines.happened == (
-        say("summary.move-led", move="“promote n2” at 0:19")
+        say("summary.move-led", move=say("summary.move-at", move="promote n2", at="0:19"))
         + " "
-        + say("summary.split-brain", rival="n2", at="0:21", by="n1", what="writes")
+        + say("summary.split-brain", rival="n2", at="0:21", by="n1", what=term("writes"))
     )
-    assert quote("harm.lost-write.became", what="writes") in Heard(lines.cost)
+    assert quote("harm.lost-write.became", what=term("writes")) in Heard(lines.cost)
     assert Heard(lines.next).startswith(
         quote(
             "summary.left-to-solve",
@@ -48,7 +48,9 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
     lines = told("the-leap", "page 2 + 5s force c3 c4", "page 2 + 9s route us c3")
-    assert lines.happened == "Your “force c3 c4” at 0:22 caused this. The replicas never converged."
+    assert lines.happened == say(
+        "summary.move-led", move=say("summary.move-at", move="force c3 c4", at="0:22")
+    ) + " " + say("summary.copies-differ")
 
 
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
@@ -60,7 +62,11 @@ def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
 def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     """And what to look for, but neither the node to ask nor the move."""
     lines = told("first-cut")
-    assert lines.happened == ("At 0:12, n3 was cut off from n1 and n2. eu's requests were refused: n3 hears no leader.")
+    assert lines.happened == (
+        say("summary.fault", at="0:12", fault=say("faults.cut-off-from", side="n3", other="n1 and n2", count=1))
+        + " "
+        + say("refusals.refused", subject="eu's " + say("causes.requests"), why="n3 hears no leader")
+    )
     assert lines.next == say("advice.others-answered", group="eu")
 
 
@@ -101,7 +107,7 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
     assert Heard(told("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-befell", target="n1"))
         + " "
-        + quote("refusals.unanswered", subject="north's requests")
+        + quote("refusals.unanswered", subject="north's " + say("causes.requests"))
     )
 
 
@@ -115,11 +121,16 @@ def test_a_win_says_which_moves_it_needed() -> None:
     assert lines.happened == (
         say("summary.kept")
         + " "
-        + say("summary.saved-by-two", moves="“promote n2” at 0:45 and “route north n2” at 0:46")
+        + say(
+            "summary.saved-by-two",
+            moves=say("summary.move-at", move="promote n2", at="0:45")
+            + " and "
+            + say("summary.move-at", move="route north n2", at="0:46"),
+        )
     )
     assert lines.next == say("verdict.even-with-the-best")
-    assert lines.prevented.startswith("Without “route north n2”: ")
-    assert quote("causes.unanswered", group="north", what="requests") in Heard(lines.prevented)
+    assert lines.prevented == quote("summary.without-move", move="route north n2")
+    assert quote("causes.unanswered", group="north", what=say("causes.requests")) in Heard(lines.prevented)
 
 
 def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
@@ -166,7 +177,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     carts = load_text(CARTS)
     cost = Heard(summary(carts, run_level(carts), 0).cost)
     assert quote("workloads.resurrected-item") in cost
-    assert say("summary.weight", what="adds", weight=2) in cost
+    assert say("summary.weight", what=term("adds"), weight=2) in cost
 
 
 def test_the_next_star_says_how_little_is_missing() -> None:

@@ -13,7 +13,7 @@ from capgame.telling.advice import play_again
 from capgame.telling.diagram import SequencesView, Step, Watch, instants
 from capgame.telling.story import sequences
 from capgame.telling.summary import summary
-from capgame.words import say
+from capgame.words import say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -34,7 +34,9 @@ def test_a_diverged_write_is_told_from_the_promotion_to_its_end(told: SequencesV
     assert [step.kind for step in story.steps] == ["fault", "move", "ok", "wrong", "lost"]
     assert story.steps[0].sentence == say("faults.cut-off-from", side="north", other="south", count=1) + "."
     assert story.steps[1].sentence == say("story.ordered-takeover", move="promote n2", node="n2")
-    assert Heard(story.steps[2].sentence).endswith("acknowledged by n1. " + quote("story.message-was-lost", nodes="n2"))
+    assert Heard(story.steps[2].sentence).endswith(
+        say("checkers.acknowledged", when="by n1") + ". " + quote("story.message-was-lost", nodes="n2")
+    )
     assert story.steps[3].sentence == quote("judge.although")
     assert story.steps[4].sentence == say("story.give-up", nodes="n1", count=1)
     assert story.steps[4].at_us - story.steps[0].at_us > 14_000_000  # it spans the cut, and not the write's 3 ms
@@ -47,10 +49,10 @@ def test_what_was_not_served_is_told_until_it_was_again(told: SequencesView) -> 
     story = told.unserved[0]
     assert story is not None
     assert [step.sentence for step in story.steps] == [
-        "n1 went down.",
-        "north3 asks n1: r f89.",
+        say("faults.crash-befell", target="n1", count=1) + ".",
+        say("story.asks", who="north3", node="n1", what="r f89"),
         say("story.gives-up", took="1.0 s"),
-        "north's reads are being served again, this time by n1.",
+        say("story.served-again", group="north", what=term("reads"), node="n1"),
     ]
 
 
@@ -77,7 +79,13 @@ def test_a_stale_read_is_one_that_the_blamed_cut_explains(night: str) -> None:
     story = sequences(level, run.result, lines.since).wrong["stale-read"]
     assert [step.kind for step in story.steps] == ["fault", "ok", "wrong"]
     assert story.steps[0].at_us == lines.since
-    assert story.steps[1].sentence.endswith("acknowledged by n1. n2 has it too. Its message to n3 was dropped.")
+    assert story.steps[1].sentence.endswith(
+        say("checkers.acknowledged", when="by n1")
+        + ". "
+        + say("story.have-it", count=1, nodes="n2")
+        + " "
+        + say("story.message-was-lost", nodes="n3")
+    )
     assert {line.name: line.has[-1] for line in story.lines if line.node} == {"n1": True, "n2": True, "n3": False}
 
 

@@ -37,7 +37,7 @@ def test_a_box_office_shows_the_seats_that_are_left_at_each() -> None:
     shown = view(at(level("escrow", "tickets"), 6))
     assert shown.things is not None
     left = [int(row.text.replace(",", "")) for row in shown.things.rows]
-    assert [node.holds for node in shown.nodes] == [f"{each} left" for each in left]
+    assert [node.holds for node in shown.nodes] == [say("workloads.tickets-free", amount=each) for each in left]
     assert sum(left) < 400
     assert shown.things.hint == say("workloads.tickets-shares-note", taken=400 - sum(left))
 
@@ -91,7 +91,7 @@ def test_only_what_can_run_out_is_shown_as_a_stock() -> None:
     counting = level("escrow", "tickets").source.replace(LINES["tickets"], counter)
     shown = view(at(load_text(counting), 6))
     assert shown.things is None
-    assert all(node.holds.endswith(" counted") for node in shown.nodes)
+    assert all(node.holds == quote("workloads.counter-held") for node in shown.nodes)
 
 
 def test_a_workload_says_which_of_its_parameters_counts_its_keys() -> None:

@@ -23,6 +23,7 @@ from capgame.records.code import encode
 from capgame.records.progress import Progress
 from capgame.site._tab import Disk, Screen, Tab, Workers
 from capgame.values.units import canonical
+from capgame.words import say
 
 SITE = "https://example.org/capgame/"
 
@@ -111,7 +112,7 @@ def test_an_escape_is_a_key_of_its_own_however_soon_the_next_follows() -> None:
 
 def test_the_link_of_a_run_is_verified_and_plays(visit) -> None:
     async def play(page: Page) -> None:
-        await page.shows("VERIFIED")
+        await page.shows(quote("shared.tag-verified"))
         await page.until(lambda: getattr(page.tab.app.screen, "view", None) and page.tab.app.screen.view.now > 0)
 
     visit(play, f"#{encode(left_alone(), FIRST_CUT)}")
@@ -125,7 +126,7 @@ def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path)
     async def play(page: Page) -> None:
         await page.shows(quote("game.on-call"))
         page.tab.hear("open", "mine.json", exported.encode("utf-16"))
-        await page.shows("1 run is in this browser")
+        await page.shows(quote("building.runs-in", count=1, place=say("site.this-browser")))
         page.tab.hear("open", "package.json", b'{"name": "left-pad"}')
         await page.shows("package.json")
         page.tab.hear("open", "cat.png", b"\x89PNG")

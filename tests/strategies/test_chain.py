@@ -303,7 +303,7 @@ def test_a_chain_needs_a_majority_of_all_nodes() -> None:
         lab.crash(name)
     lab.advance(4 * S)
     assert chain(lab, "n1") == tuple(FIVE)
-    assert lab.operate("reconfigure", "n1", "n2") == "n1 can reach 1 of 4 peers but needs a majority"
+    assert lab.operate("reconfigure", "n1", "n2") == say("strategies.chain-no-majority", name="n1", count=1, count2=4)
     asked = lab.write("n1", 7)
     lab.advance(S)
     assert isinstance(asked.reply, Refused)
@@ -323,7 +323,7 @@ def test_who_is_left_goes_on_by_force_with_all_that_was_committed() -> None:
     for name in ("n2", "n3", "n4"):
         lab.crash(name)
     lab.advance(4 * S)
-    assert lab.operate("force", "n2") == "n2 does not answer"
+    assert lab.operate("force", "n2") == say("strategies.no-answer", name="n2")
     assert lab.operate("force", "n1") is None
     lab.advance(2 * S)
     asked = [lab.read("n1"), lab.write("n1", 8)]
@@ -483,5 +483,5 @@ def test_a_view_says_its_place_and_whom_it_waits_for() -> None:
     assert {name: view.role for name, view in views.items()} == {"n1": "head", "n2": "middle", "n4": "tail"}
     assert views["n1"].leads
     assert views["n2"].waits_for == ("n3",)
-    assert views["n2"].meter == "5 open"
+    assert views["n2"].meter == say("strategies.chain-open", waiting=5)
     assert views["n4"].waits_for == ()

@@ -134,7 +134,7 @@ def test_shares_are_moved_by_hand() -> None:
     lab.advance(500 * MS)
     assert held(lab) == [6, 4, 1]
     assert lab.operate("rebalance", "n3", "n1", "9") is None  # as far as it is held
-    assert lab.operate("rebalance", "n3", "n1", "1") == "n3 has nothing to give"
+    assert lab.operate("rebalance", "n3", "n1", "1") == say("strategies.nothing-to-give", node="n3")
     lab.advance(500 * MS)
     assert held(lab) == [7, 4, 0]
 

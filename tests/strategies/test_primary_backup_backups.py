@@ -72,7 +72,7 @@ def test_repair_makes_a_late_copy_whole_now() -> None:
     assert lab.operate("repair", "n3") is None
     lab.advance(10 * MS)
     assert keeps(lab, "n2") < keeps(lab, "n3") == 50
-    assert lab.operate("repair", "n1") == "n1 isn't a backup of n1"
+    assert lab.operate("repair", "n1") == say("strategies.pb-no-backup", target="n1", source="n1")
     sale(lab, 3)
     assert keeps(lab, "n3") == 60  # once, not for ever
 

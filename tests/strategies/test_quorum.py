@@ -14,7 +14,7 @@ from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.knobs import why_not
 from capgame.strategies.quorum.store import Swap
 from capgame.values.sequential import CAS, Bank, Cart, Counter, Feed, Lock, Register, Sequential, Tickets
-from capgame.words import say
+from capgame.words import listed, say
 
 HALL = {"n1": "left", "n2": "left", "n3": "left", "n4": "right", "n5": "right"}
 LEFT, RIGHT = "n1 n2 n3", "n4 n5"
@@ -173,7 +173,10 @@ def test_strangers_stand_in_for_homes_that_are_away_and_bring_it_home() -> None:
     cluster.advance(100 * MS)
     assert asked.reply == Ok(7, "n4")
     assert set(cluster.node("n4").handoff.hints) | set(cluster.node("n5").handoff.hints) == {("n1", "k0"), ("n2", "k0")}
-    assert cluster.node("n4").view().notes == ("0 keys", "1 hint for n1")
+    assert cluster.node("n4").view().notes == (
+        say("strategies.keys", count=0),
+        say("strategies.quorum-hints-for", hints=say("strategies.quorum-hints", count=1), homes="n1"),
+    )
     cluster.heal(LEFT, RIGHT)
     cluster.advance(10 * S)
     assert not cluster.node("n4").handoff.hints
@@ -369,7 +372,10 @@ def test_of_a_registers_siblings_one_is_shown_and_the_same_everywhere() -> None:
     seen = [cluster.read(node) for node in ("n1", "n2", "n3")]
     cluster.advance(1 * S)
     assert len({one.reply.value for one in seen if isinstance(one.reply, Ok)}) == 1
-    assert cluster.node("n2").view().notes == ("1 key", "1 key with siblings")
+    assert cluster.node("n2").view().notes == (
+        say("strategies.keys", count=1),
+        say("strategies.quorum-with-siblings", count=1),
+    )
 
 
 def test_whoever_has_read_both_replaces_both() -> None:
@@ -392,7 +398,7 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
         ("siblings", "merge", "all", say("strategies.quorum-no-union", name="register")),
         ("lww", "replay", "all", say("strategies.quorum-no-replay", ways="lww")),
         ("lww", "lww", "all", say("strategies.quorum-settled")),
-        ("lww", "lww", "k9", "no replica of k9 is reachable"),
+        ("lww", "lww", "k9", say("strategies.quorum-no-replica-of", key="k9")),
     ],
 )
 def test_what_cannot_be_settled_is_refused_with_the_reason(conflict: str, way: str, key: str, why: str) -> None:
@@ -416,9 +422,9 @@ def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> No
 @pytest.mark.parametrize("sequential", [Register(), Cart()])
 def test_who_wants_to_replay_is_told_what_works_instead(conflict: str, sequential: Sequential) -> None:
     """None of the ways that it names is refused for what it is."""
-    _, ways = why_not("replay", sequential, conflict).split("; use ")
-    named = ways.split(" or ")
-    assert [way for way in ("lww", "merge") if not why_not(way, sequential, conflict)] == named
+    work = [way for way in ("lww", "merge") if not why_not(way, sequential, conflict)]
+    assert work
+    assert why_not("replay", sequential, conflict) == say("strategies.quorum-no-replay", ways=listed(work, "or"))
 
 
 def test_clocks_are_not_asked_where_contexts_decide() -> None:

@@ -12,6 +12,7 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import MESSAGE, TIMER, Owner
 from capgame.strategies.raft import Append, Candidate, TimeoutNow, Vote, Voted
 from capgame.values.log import Entry
+from capgame.words import say
 
 # ── elections (5.2)
 
@@ -173,7 +174,7 @@ def test_nothing_enters_the_log_while_it_is_handed_over() -> None:
     """Reads that are entries would leave the successor behind: it was told to campaign, and nobody would elect it."""
     lab = led(reads="log")
     lab.operate("transfer", "n3")
-    assert lab.operate("reconfigure", "n1", "n2") == "n1 is handing over to n3"
+    assert lab.operate("reconfigure", "n1", "n2") == say("strategies.raft-handing-over", name="n1", successor="n3")
     asked = []
     for _ in range(20):
         asked.append(lab.read("n1"))

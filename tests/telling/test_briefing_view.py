@@ -16,7 +16,7 @@ from capgame.levels.level import Level
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import about, briefing_view, paper_page
-from capgame.words import say
+from capgame.words import say, term
 
 FIRST = find_edition("first-cut", "03a82c2ada17e0a3")  # of a minute: 1,800 requests are easy to reckon with
 ROOMS, ODD = find("two-rooms"), find("odd-one-out")
@@ -58,9 +58,9 @@ def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
             {"leak": "20", "stale-read": "0.01"},
             (),
             (say("briefing.any-number", kind=say("harm.stale-read.name", count=1800)),),
-            ("leaks",),
+            (say("briefing.never.no-leaks"),),
         ),
-        ({"leak": "20"}, (), (), ("leaks",)),
+        ({"leak": "20"}, (), (), (say("harm.leak.name", count=2),)),
     ],
 )
 def test_a_truth_budget_is_told_as_what_fits_into_it(
@@ -105,7 +105,7 @@ def test_an_offer_promises_no_more_than_its_knobs_leave() -> None:
         for card in briefing_view(find(name)).offers:
             if card.title == STRATEGIES["primary-backup"].title:
                 assert (quote("strategies.pb-promises") in Heard(card.promises)) is ("reads nearest" not in card.values)
-                assert ("may be stale" in card.promises) is ("reads nearest" in card.values)
+                assert (quote("strategies.pb-leaves") in Heard(card.promises)) is ("reads nearest" in card.values)
     rooms = find("two-rooms")
     assert paper_page(choose(rooms, offer="pb-async")).promises == briefing_view(rooms).card.promises
     opened_rooms = opened(rooms, "reads")
@@ -150,7 +150,7 @@ def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
     assert (index.name, index.value, index.costs) == (
         "reads",
         "index",
-        "+" + say("plan.time-each", time="12 ms", operation="read"),
+        "+" + say("plan.time-each", time="12 ms", operation=term("read")),
     )
     assert index.steps == ("log", "index", "lease", "local")
     (local,) = briefing_view(level, knobs={"reads": "local"}).knobs
@@ -160,9 +160,9 @@ def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
     replication, reads = (knob for knob in reversed(briefing_view(level, offer="pb-semi").knobs))
     assert (replication.value, replication.costs) == (
         "semi-sync",
-        "+" + say("plan.time-each", time="13 ms", operation="write"),
+        "+" + say("plan.time-each", time="13 ms", operation=term("write")),
     )
-    assert (reads.value, reads.costs) == ("primary", "+" + say("plan.time-each", time="14 ms", operation="read"))
+    assert (reads.value, reads.costs) == ("primary", "+" + say("plan.time-each", time="14 ms", operation=term("read")))
 
 
 def test_a_turned_knob_changes_card_and_good_day() -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from quotes import Heard, quote
+from quotes import Heard, Quote, quote
 from world import level
 
 from capgame.draw.canvas import Ink
@@ -12,6 +12,16 @@ from capgame.draw.shift import draw_shift
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.telling.scene import view
+from capgame.words import term
+
+
+def tag(word: str) -> str:
+    return term(word).upper() + " "
+
+
+def beside(word: str) -> Quote:
+    return Quote(f"n2 +{term(word)}", f"n2 {word}")
+
 
 SHOWN = {
     "cut: us | eu": (
@@ -21,24 +31,27 @@ SHOWN = {
         + quote("trouble.may-not-answer", alone=quote("trouble.in-a-minority", node="n4")),
     ),
     "cut: 'c:eu | n4 n5'": (
-        "cut off ✕",
+        quote("screens.cut-off-mark"),
         quote("headline.tag-unanswered", group="EU") + " " + quote("trouble.out-of-reach", group="eu", node="n4"),
     ),
-    "link: us <-> eu, delay: 5ms": ("≈ LINK", "LINK " + quote("faults.link-say", target="us <-> eu")),
-    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", "LINK " + quote("faults.link-say", target="n2 <-> n4")),
+    "link: us <-> eu, delay: 5ms": (
+        quote("screens.wall-link"),
+        tag("link") + quote("faults.link-say", target="us <-> eu"),
+    ),
+    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", tag("link") + quote("faults.link-say", target="n2 <-> n4")),
     "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "slow: n2, factor: 3": (
         "≈ n2",
         quote("headline.tag-slow", node="N2") + " " + quote("faults.slow-say", target="n2", count=1),
     ),
-    "clock: n2, jump: 5s": ("n2    clock", "CLOCK " + quote("faults.clock-say", target="n2", count=1)),
+    "clock: n2, jump: 5s": (beside("clock"), tag("clock") + quote("faults.clock-say", target="n2", count=1)),
     "disk-full: n2": (
-        "n2     disk",
+        beside("disk"),
         quote("headline.tag-refused", group="US") + " " + quote("trouble.disk-full", node="n2"),
     ),
-    "lose-sync: n2": ("n2     disk", "LOSE SYNC " + quote("faults.lose-sync-say", target="n2", count=1)),
-    "load: n2, rate: 1/s": ("n2", "LOAD " + quote("faults.load-say", target="n2", count=1)),
+    "lose-sync: n2": (beside("disk"), tag("lose sync") + quote("faults.lose-sync-say", target="n2", count=1)),
+    "load: n2, rate: 1/s": ("n2", tag("load") + quote("faults.load-say", target="n2", count=1)),
 }
 
 

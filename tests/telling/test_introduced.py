@@ -9,6 +9,7 @@ from capgame.levels.acts import Novelty, NoveltyKind, introduced
 from capgame.levels.catalogue import find, load_file
 from capgame.moves import VERBS
 from capgame.telling.briefing_view import NEW_MOST, briefing_view
+from capgame.words import say
 
 FIRST, ROOMS, ODD = (replace(find(name), shipped=True) for name in ("first-cut", "two-rooms", "odd-one-out"))
 CAMPAIGN = (FIRST, ROOMS, ODD)
@@ -20,7 +21,7 @@ def test_the_first_level_that_has_a_thing_introduces_it() -> None:
     assert [thing.name for thing in introduced(ROOMS, CAMPAIGN)] == ["promote", "freeze", "Primary-backup"]
     assert "route" not in {thing.name for thing in introduced(ODD, CAMPAIGN)}
     foggy = replace(ODD, act=3, cluster=replace(ODD.cluster, fog=True))
-    assert [thing.name for thing in introduced(foggy, CAMPAIGN)] == ["fog"]
+    assert [thing.name for thing in introduced(foggy, CAMPAIGN)] == [say("screens.fog")]
 
 
 def test_a_briefing_tells_what_is_new_until_it_is_won() -> None:

@@ -11,7 +11,7 @@ from results import made
 
 from capgame.game.result import Result
 from capgame.telling.causes import ending, plural, shared, unanswered, wrong_answers
-from capgame.words import say
+from capgame.words import say, term
 
 
 def half(points: int, spent: float, budget: float, **more: Any) -> dict[str, Any]:
@@ -59,7 +59,9 @@ def test_wrong_answers_are_told_by_kind() -> None:
 def test_who_gave_wrong_answers_is_counted_when_there_are_many() -> None:
     """One node is named; more are a number, and nobody is nobody."""
     two = [stale(1), stale(2, node="n4")]
-    assert wrong_answers(result("lost", half(900, 1, 9), half(1, 4, 1), anomalies=two))[0].word == "by 2 nodes"
+    assert wrong_answers(result("lost", half(900, 1, 9), half(1, 4, 1), anomalies=two))[0].word == say(
+        "causes.by-many", count=2
+    )
     alone = [stale(1) | {"nodes": []}]
     assert wrong_answers(result("lost", half(900, 1, 9), half(1, 4, 1), anomalies=alone))[0].word == ""
 
@@ -75,8 +77,8 @@ def test_refusals_keep_their_order_and_class() -> None:
     refusals = [refused(250), refused(8, "us")]
     causes = unanswered(result("lost", half(241, 258, 125), half(1000, 0, 18), refusals=refusals))
     assert [(c.mark, c.what, c.count, c.word, c.points) for c in causes] == [
-        ("–", "refused, eu", 250, say("causes.could-majority"), 735),
-        ("–", "refused, us", 8, say("causes.could-majority"), 24),
+        ("–", term("refused") + ", eu", 250, say("causes.could-majority"), 735),
+        ("–", term("refused") + ", us", 8, say("causes.could-majority"), 24),
     ]  # fmt: skip
 
 
@@ -91,7 +93,9 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
                 says(20, "n3 hears no leader", "us")]  # fmt: skip
     causes = unanswered(result("lost", half(241, 150, 9), half(1000, 0, 18), refusals=refusals))
     assert [(cause.count, cause.place) for cause in causes] == [(70, 1), (60, 0), (20, 3)]
-    assert causes[0].sentence.startswith("writes were refused: n2 hears no leader. The same goes for n3. ")
+    assert causes[0].sentence.startswith(
+        "writes were refused: n2 hears no leader. " + say("causes.the-same-with", nodes="n3") + " "
+    )
 
 
 @pytest.mark.parametrize(
@@ -152,7 +156,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
         ),
         (
             result("pending", half(1000, 0, 100), half(1000, 0, 18), virtual_s=12.25),
-            "Stopped at 12.2 s.",
+            say("causes.stopped", at="12.2 s"),
             say("causes.not-over"),
         ),
     ],
@@ -167,5 +171,5 @@ def test_kinds_are_words() -> None:
     """As a sentence has them."""
     assert [plural("stale-read", 2), plural("new-old-inversion", 1)] == [
         say("harm.stale-read.name", count=2),
-        "new-old inversion",
+        say("harm.new-old-inversion.name", count=1),
     ]

@@ -24,7 +24,7 @@ def test_a_budget_that_was_charged_away_is_gone_without_an_answer() -> None:
         step(session.advance(at))
         seen.renew(session, everything=True)
         found.append(seen.gone(session))
-    assert found == [None, say("game.budget-gone", name="uptime")]
+    assert found == [None, say("game.budget-gone", name=say("screens.uptime"))]
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ import pytest
 from many import few_levels
 from once import replayed_once  # noqa: F401 - a fixture
 from players import playing
-from quotes import Heard, quote
+from quotes import Heard, Quote, quote, verbatim
 
 from capgame.draw.look import Look
 from capgame.draw.postmortem import draw_postmortem
@@ -28,8 +28,9 @@ from capgame.game.headless import run_level
 from capgame.game.result import Result, as_json
 from capgame.levels.catalogue import find
 from capgame.levels.level import Level
+from capgame.telling.causes import plural
 from capgame.telling.postmortem_view import postmortem_view
-from capgame.words import say
+from capgame.words import say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -79,6 +80,11 @@ def found(pattern: str, text: str) -> re.Match[str]:
     return match
 
 
+def figures(id_: str, *names: str) -> str:
+    """The pattern of a sentence, with a group for each of these numbers."""
+    return quote(id_, **dict.fromkeys(names, Quote(r"([\d.,]+)", "N"))).pattern
+
+
 # ── the ending
 
 
@@ -86,9 +92,10 @@ def found(pattern: str, text: str) -> re.Match[str]:
 def test_the_title_names_the_run_its_stars_and_its_score(case: Case, size: tuple[int, int]) -> None:
     document = case.document
     count = len([move for move in document["moves"] if move["result"] == "done"])
-    moves = "no moves" if not count else f"{count} move" if count == 1 else f"{count} moves"
+    moves = say("screens.moves", count=count) if count else say("screens.no-moves")
     title = case.screen(*size).splitlines()[0]
-    assert f"{document['level']['title']}  {document['offer']} · {moves} · night {document['seed']}" in title
+    night = say("screens.night", night=document["seed"])
+    assert f"{document['level']['title']}  {document['offer']} · {moves} · {night}" in title
     assert title.endswith(f"{'★' * document['stars']}{'☆' * (3 - document['stars'])} {document['score']}")
 
 
@@ -103,8 +110,10 @@ def test_the_large_digits_are_the_score(case: Case) -> None:
 def test_a_half_shows_its_share_its_promise_its_budget_and_its_points(case: Case, half: str) -> None:
     """A share is cut off, never rounded up; a budget is left or overspent, in whole percent of itself."""
     of = case.document[half]
+    promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
+    budget = f"(?:{figures('screens.budget-spent', 'percent')}|{figures('screens.budget-left', 'percent')})"
     shown = found(
-        rf"{half.upper()} +([\d.]+)% +promised ([\d.]+)% .*?(?:SPENT ([\d,]+)%|(\d+)% left) +(\d+) points$",
+        rf"{say(f'common.{half}')} +([\d.]+)% +{promised} .*? {budget} +(\d+) {say('screens.points')}$",
         case.screen(120, 40),
     )
     assert 0 <= round(of["value"] * 100, 4) - float(shown[1]) < 0.1
@@ -122,7 +131,7 @@ def test_a_small_screen_has_the_same_shares_and_points(case: Case) -> None:
     row = case.screen(80, 24).splitlines()[1]
     for half, shown in zip(("uptime", "truth"), (row[:40], row[40:]), strict=True):
         of = case.document[half]
-        share, points = found(rf"{half.upper()} ([\d.]+)% .* (\d+) *$", shown).groups()
+        share, points = found(rf"{say(f'common.{half}')} ([\d.]+)% .* (\d+) *$", shown).groups()
         assert 0 <= round(of["value"] * 100, 4) - float(share) < 0.1
         assert int(points) == of["points"]
 
@@ -145,22 +154,29 @@ def test_the_sentence_counts_what_decided(case: Case) -> None:
 # ── who could have served it
 
 MAJORITY, SIDE, ANY, NOBODY = (say(f"causes.could-{who}") for who in ("majority", "one-side", "any-copy", "nobody"))
-COULD = {"served": "served", "yours": MAJORITY, "hindsight": SIDE, "theorem": ANY, "nobody": NOBODY}
+SERVED = say("postmortem.served")
+COULD = {
+    "served": SERVED,
+    "yours": f"(?:{say('postmortem.majority-could')}|{MAJORITY})",
+    "hindsight": f"(?:{say('postmortem.one-side-could')}|{SIDE})",
+    "theorem": f"(?:{say('postmortem.any-copy-could')}|{ANY})",
+    "nobody": f"(?:{say('postmortem.nobody-could')}|{NOBODY})",
+}
 REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
 
 
 def test_the_bar_says_of_what_was_not_served_what_the_causes_say(case: Case) -> None:
     """Whoever adds up the causes of one word gets the bar's number of that word; all of them are 100%."""
     uptime = case.document["uptime"]
-    legend = next(line for line in case.screen(120, 40).splitlines() if "█ served" in line)
+    legend = next(line for line in case.screen(120, 40).splitlines() if f"█ {SERVED}" in line)
     total = 0.0
     for ceiling, word in COULD.items():
-        shown = re.search(rf"{word}(?: could have)? (<?[\d.]+)", legend)
+        shown = re.search(rf"{word} (<?[\d.]+)", legend)
         share = 0.0 if shown is None or shown[1].startswith("<") else float(shown[1])
         causes = [cause["count"] for cause in case.document["refusals"] if cause["ceiling"] == ceiling]
-        count = uptime["in_time"] if word == "served" else sum(causes)
+        count = uptime["in_time"] if word == SERVED else sum(causes)
         assert abs(count / uptime["offered"] * 100 - share) < 0.1001, word
-        assert bool(shown) == bool(count or word == "served")
+        assert bool(shown) == bool(count or word == SERVED)
         total += share
     assert total == pytest.approx(100, abs=0.01)
 
@@ -187,10 +203,12 @@ def test_what_was_within_reach_is_the_document_s(case: Case) -> None:
 
 def test_the_heads_of_both_lists_count_all_and_what_it_cost(case: Case) -> None:
     text, uptime = case.screen(120, 40), case.document["uptime"]
-    wrong = found(r"WRONG ANSWERS ─+ (?:none|([\d,]+) charged, −(\d+) points?)", text)
+    none, charged = say("report.none"), figures("report.charged-note", "count", "points")
+    wrong = found(f"{say('report.wrong-answers')} ─+ (?:{none}|{charged})", text)
     assert number(wrong[1] or "0") == len(case.document["anomalies"])
     assert number(wrong[2] or "0") == 1000 - case.document["truth"]["points"]
-    missed = found(r"NOT SERVED ─+ (?:none|([\d,]+) of ([\d,]+), −(\d+) points?)", text)
+    unserved = figures("report.unserved-note", "count", "offered", "points")
+    missed = found(f"{say('report.not-served')} ─+ (?:{none}|{unserved})", text)
     assert number(missed[1] or "0") == uptime["offered"] - uptime["in_time"]
     assert number(missed[2] or str(uptime["offered"])) == uptime["offered"]
     assert number(missed[3] or "0") == 1000 - uptime["points"]
@@ -220,7 +238,7 @@ def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None
     causes = len(refusals)
     for count, mark, what, first, last, points in lines:
         if mark == "≠":
-            kind = next(kind for kind in document["counts"] if what.startswith(" ".join(kind.rsplit("-", 1))))
+            kind = next(kind for kind in document["counts"] if what == plural(kind, document["counts"][kind]))
             same = [anomaly for anomaly in document["anomalies"] if anomaly["kind"] == kind]
             assert number(count) == document["counts"][kind] == len(same)
             spans = [anomaly["at_us"] for anomaly in same]
@@ -229,7 +247,7 @@ def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None
             loss = 1000 - document["truth"]["points"]
         else:
             cause = refusals.pop(0)
-            assert (number(count), what) == (cause["count"], f"{MARKS[mark]}, {cause['group']}")
+            assert (number(count), what) == (cause["count"], f"{term(MARKS[mark])}, {cause['group']}")
             assert cause["cause"].startswith(MARKS[mark])
             spans = [cause["first_us"], cause["last_us"]]
             share, loss = cause["count"] / missed, 1000 - uptime["points"]
@@ -242,14 +260,14 @@ def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None
 def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
     """Where there is room for it; it adds up to what was offered."""
     text, uptime, truth = case.screen(120, 90), case.document["uptime"], case.document["truth"]
-    counted = found(r"in time ([\d,]+) +late ([\d,]+) +refused ([\d,]+) +unanswered ([\d,]+)", text)
+    counted = found(" +".join(rf"{term(fate)} ([\d,]+)" for fate in ("in time", "late", "refused", "unanswered")), text)
     counts = [number(count) for count in counted.groups()]
     assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
-    assert sum(counts) == uptime["offered"] == number(found(r"COUNTED ─+ ([\d,]+) requests", text)[1])
-    assert f"uptime  {amount(uptime['spent'])} unserved, {amount(uptime['budget'])} allowed" in text
-    assert f"truth {amount(truth['spent'])} " + quote(
-        "report.spent-on-wrong"
-    ) + f" {amount(truth['budget'])} allowed" in Heard(text)
+    asked = found(f"{say('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
+    assert sum(counts) == uptime["offered"] == number(asked[1])
+    for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
+        told = say(f"common.{name}").lower(), amount(half["spent"]), say(spent_on), amount(half["budget"])
+        assert verbatim(" ".join((*told, say("report.spare")))) in Heard(text)
 
 
 # ── the same in the game

@@ -98,8 +98,8 @@ def test_each_press_goes_back_one_stop() -> None:
     early = ["17s freeze n1", "17s route south n1"]
     assert stood == [(43, early, True), (17, [], True), (0, [], False), (0, [], False), (0, [], False)]
     assert said == [
-        "back to 0:43, before promote n2",
-        "back to 0:17, before freeze n1 and 1 more",
+        say("game.back-before", at="0:43", undone="promote n2", others=""),
+        say("game.back-before", at="0:17", undone="freeze n1", others=" " + say("game.and-more", count=1)),
         say("game.back-to", at="0:00"),
         say("game.nothing-to-take-back"),
         say("game.nothing-to-take-back"),

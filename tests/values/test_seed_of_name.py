@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
+from quotes import refusal
 
-from capgame.errors import BadInput
 from capgame.values.units import seed_of_name
 
 
@@ -29,5 +29,5 @@ def test_a_name_keeps_its_seed() -> None:
 @pytest.mark.parametrize("name", ["", "  ", "\u200b"])
 def test_a_name_without_anything_to_read_is_none(name: str) -> None:
     """It would be everybody's."""
-    with pytest.raises(BadInput, match="a name"):
+    with refusal("values.a-name"):
         seed_of_name(name)

@@ -9,6 +9,7 @@ from quotes import Heard, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.values import units
+from capgame.words import say
 
 LENGTHS_US = st.integers(0, 1_000 * units.HOUR_US)
 
@@ -41,12 +42,12 @@ def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
         ("2 min", quote("moves.write-usage", usage="2m")),
         ("400 msecs", quote("moves.write-usage", usage="400ms")),
         ("6S", quote("moves.write-usage", usage="6s")),
-        ("soon", "for example, 250ms, 6s or 1m30s"),
-        ("", "for example, 250ms, 6s or 1m30s"),
-        ("30s1m", "for example, 250ms, 6s or 1m30s"),
-        ("1.5m30s", "for example, 250ms, 6s or 1m30s"),
-        ("9" * 5_000 + "s", "for example, 250ms, 6s or 1m30s"),
-        ("٣s", "for example, 250ms, 6s or 1m30s"),
+        ("soon", say("values.more-duration-examples")),
+        ("", say("values.more-duration-examples")),
+        ("30s1m", say("values.more-duration-examples")),
+        ("1.5m30s", say("values.more-duration-examples")),
+        ("9" * 5_000 + "s", say("values.more-duration-examples")),
+        ("٣s", say("values.more-duration-examples")),
     ],
 )
 def test_a_length_without_its_unit_is_refused_with_the_right_spelling(text: str, advice: str) -> None:

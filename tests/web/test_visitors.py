@@ -18,6 +18,7 @@ from capgame.draw.shift import too_small
 from capgame.web import served_games
 from capgame.web.served_games import Forks, ServedGames, megabytes_of
 from capgame.web.visitor import Visit
+from capgame.words import say
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="processes have no groups here")
 
@@ -30,7 +31,7 @@ def test_a_game_is_played_in_its_own_process(tmp_path: Path) -> None:
         games = ServedGames(1, 10_000)
         game = await games.begin("ada", Visit(tmp_path, (100, 30), "first-cut", "MANGO"))
         painted = b""
-        while b"newer" not in painted:
+        while say("records.saved-by-newer").split()[-1].encode() not in painted:
             painted += await game.painted()
         assert b"\x1b[?1049h" in painted
         assert b"MANGO" in painted

@@ -20,6 +20,6 @@ def test_the_results_have_each_players_week(tmp_path: Path) -> None:
 
 def test_a_week_that_is_none_is_refused_before_anybody_comes(tmp_path: Path, capsys) -> None:
     assert run(["serve", "--week", "2020-01-01", "--saves", str(tmp_path)]) == 2
-    assert "--week: " + quote("errors.is-not", value="'2020-01-01'", expected="a date from…") in Heard(
+    assert "--week: " + quote("errors.is-not", value="'2020-01-01'", expected="…2026-11-30…") in Heard(
         capsys.readouterr().err
     )

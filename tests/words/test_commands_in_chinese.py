@@ -7,11 +7,15 @@ import re
 from pathlib import Path
 
 import pytest
+from chinese import last_translated  # noqa: F401 - a fixture
 from command import capgame
+from quotes import Quote
 
 from capgame.cli.app import COMMANDS, run
 from capgame.draw.cells import width_of
 from capgame.levels.catalogue import load_text, shipped_folder
+
+pytestmark = pytest.mark.usefixtures("last_translated")
 
 HAN = re.compile("[\u4e00-\u9fff]")
 STALE = """{:process 0, :type :invoke, :f :write, :value 1}
@@ -31,7 +35,9 @@ def test_every_line_of_help_is_translated_and_fits(name: str) -> None:
 
 
 def test_an_error_and_its_advice_are_translated() -> None:
-    assert capgame("runn", "--lang", "zh").stderr == "capgame：'runn' 不是命令。你是不是想输入 run？\n"
+    assert capgame("runn", "--lang", "zh").stderr == Quote(
+        r"capgame：'runn' [\u4e00-\u9fff]+。[\u4e00-\u9fff]+ run[^a-z]+\n", "in Chinese"
+    )
 
 
 def test_a_mistake_within_a_cut_has_the_same_column(tmp_path: Path) -> None:
@@ -46,7 +52,7 @@ def test_a_mistake_within_a_cut_has_the_same_column(tmp_path: Path) -> None:
 
 def test_a_verdict_is_translated_and_junit_is_not(tmp_path: Path) -> None:
     asked = ("check", "-", "--model", "register", "--lang")
-    assert capgame(*asked, "zh", given=STALE).stdout.startswith("不合法：")
+    assert HAN.match(capgame(*asked, "zh", given=STALE).stdout)
     for language in ("en", "zh"):
         assert capgame(*asked, language, "--junit", str(tmp_path / language), given=STALE).returncode == 1
     assert (tmp_path / "en").read_bytes() == (tmp_path / "zh").read_bytes()

@@ -19,7 +19,7 @@ def test_transactions_that_read_nothing_written_test_nothing(texts: tuple[str, .
         found = judged(*(text if lists else text.replace("a", "w") for text in texts), lists=lists)
         assert (found.verdict.value, found.facts["levels_tested"]) == ("unknown", [])
         assert found.why == say("txn.untested")
-        assert found.lines == ("not tested: strict-serializable",)
+        assert found.lines == (say("txn.not-tested", unknown="strict-serializable"),)
 
 
 @pytest.mark.parametrize("texts", [("ax1", "rx"), ("ax1", "rx1")])
