@@ -20,7 +20,6 @@ HAPPENINGS_MAX = 4
 WALL_NAMED = 16  # cells of a wall that has room for its name
 TICK = 9  # columns from one tick to the next, at least
 SLICE_STEPS_US = [unit * 10**power for power in range(9) for unit in (1, 2, 5)]
-EDGE = 1 << 62  # where an open operation ends
 
 
 def slice_rows(view: Slice) -> int:

@@ -285,10 +285,6 @@ class Present:
         clients = self.session.clients
         return [group for group, crowd in clients.items() if name in ((crowd.route,) if crowd.route else crowd.home)]
 
-    @property
-    def leading(self) -> list[str]:
-        return [name for name, node in self.nodes.items() if node.leads]
-
     def side_of(self, name: str) -> list[str]:
         """A node, and those that it can talk with."""
         others = (other for other in self.session.cluster.members if other != name)
