@@ -189,7 +189,7 @@ _SECOND = _table(
     replace(_FIRST["query"], par=((25, 4), (85, 35)), field=RELEASE),
     Trouble("switch", "drain", "some", ((108, 4), (45, 14)), ({"cut": "{sick} | {also} | {primary} {spared}"},),
             _FENCE_OFF, f"{_FENCE_OFF}, borrow, {SLOPPY}", sets="sync", field=NETWORK, victims=_ACROSS[:2]),
-    replace(_FIRST["door"], par=((88, 3),), faults=(_DOOR,), field=NETWORK),
+    replace(_FIRST["door"], par=((88, 3),), faults=(_DOOR,), field=NETWORK, sets="async"),
     Trouble("deploy", "tune", "writes", ((63, 5),), ({"disk-full": "{sick}"},), f"{SEMI_SYNC}, drain {{sick}}",
             sets="sync", field=RELEASE, victims=_ACROSS, then=_CREEP),
     Trouble("rollout", "rollout", "slow", ((63, 5),), (_SICK,), "drain {sick}",
@@ -238,7 +238,7 @@ def _repeats(one: Trouble, other: Trouble) -> bool:
 _EDITION_2 = Edition(
     number=2,
     since=date(2026, 12, 28),
-    budgets="uptime: 84.6%, truth: 97.4%",
+    budgets="uptime: 85.7%, truth: 98.3%",
     troubles=_SECOND,
     draw=_draw_second,
     improvements={
@@ -250,8 +250,8 @@ _EDITION_2 = Edition(
         "tracing": (), "colleague": (), "upkeep": (),
     },
     rare={
-        "snapshots": 9.7, "circuit": 9.6, "tracing": 7, "edge": 7, "sloppy": 6.4, "upkeep": 6.2, "balancer": 5.9,
-        "colleague": 5.8, "fiber": 5.2, "hands": 4.4, "rollback": 4.1, "robot": 3.7, "replay": 3.7, "watchdog": 2.4,
+        "snapshots": 8.5, "circuit": 9.6, "tracing": 7, "edge": 8, "sloppy": 6, "upkeep": 7.5, "balancer": 5.9,
+        "colleague": 5.8, "fiber": 5.8, "hands": 4.4, "rollback": 7, "robot": 2.8, "replay": 2.6, "watchdog": 4,
     },
     pager_us=SECOND_US,
     ended_us=8 * SECOND_US,

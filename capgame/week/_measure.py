@@ -48,7 +48,7 @@ _SHOTGUNS = (
     f"route {{here}} {{far}}, {SEMI_SYNC}, drain {{other}}, {SLOPPY}",
 )
 BLIND = tuple(dict.fromkeys((*_PLAYS, *_SHOTGUNS)))
-DRAWN = 5  # of them are tried on each night
+DRAWN = 6  # of them are tried on each night
 SIMPLE = ("serve", "spare")  # they pick improvements at random, and `search` by merit
 PLAYED = 100  # weeks
 ALONE, AGAIN = "left alone", "last night"
@@ -56,7 +56,7 @@ ALONE, AGAIN = "left alone", "last night"
 
 def tasks(weeks: int) -> list[tuple[str, str]]:
     """What there is to measure, and of which seed. All weeks are checked, and `PLAYED` of them are played."""
-    seeds = [sayable(number) for number in range(3001, 3001 + weeks)]  # none of them was seen in tuning
+    seeds = [sayable(number) for number in range(4001, 4001 + weeks)]  # none of them was seen in tuning
     parts = (("check", weeks), ("policies", PLAYED))
     return [(part, seed) for place, seed in enumerate(seeds) for part, most in parts if place < most]
 

@@ -48,6 +48,7 @@ WRONG = 3  # unserved requests that a wrong answer counts for where two costs ar
 LOAN = 2  # attention
 USE, KIT = "use ", 2  # what is written before the name of a kit; the attention that it takes
 NEAR, GRACE = (70, 30), (5, 1)  # who misses par by no more is compared with the runbook; and may cost more than it
+SPARED = 6  # requests under par that pay for a wrong answer
 DELIVERED_US = 300_000  # until hints are home
 MOVES_MOST = 60  # a night; some cost nothing
 
@@ -66,7 +67,7 @@ class Cost(NamedTuple):
 
     def within(self, pars: Sequence[Par], *, trades: bool = False) -> bool:
         """Where one `trades`, uptime that is spared pays for wrong answers."""
-        allowed = (truth + trades * (uptime - self.uptime) // WRONG for uptime, truth in pars if self.uptime <= uptime)
+        allowed = (truth + trades * (uptime - self.uptime) // SPARED for uptime, truth in pars if self.uptime <= uptime)
         return any(self.truth <= truth for truth in allowed) and not self.split
 
     def is_near(self, par: Par) -> bool:

@@ -141,7 +141,7 @@ def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monke
 
 def test_spared_uptime_pays_for_wrong_answers():
     pars = ((150, 4), (50, 44))
-    costs = [(150, 4), (120, 14), (20, 54), (151, 0), (120, 15), (20, 55)]
+    costs = [(150, 4), (120, 9), (20, 49), (151, 0), (120, 10), (20, 50)]
     assert [weeks.Cost(*cost).within(pars, trades=True) for cost in costs] == [True] * 3 + [False] * 3
     assert [weeks.Cost(*cost).within(pars) for cost in costs[:3]] == [True, False, False]
 

@@ -6,7 +6,7 @@ from capgame.week.policies.spare import kit, payments, plays, undoing
 # What an improvement saves on a night on which the calendar says that it may help; a kit does so once.
 WORTH = {
     "circuit": 60, "rollback": 50, "hands": 50, "robot": 30, "snapshots": 30, "replay": 30, "edge": 25, "cable": 25,
-    "watchdog": 25, "fiber": 25, "sloppy": 20, "balancer": 20, "tracing": 18, "upkeep": 18, "colleague": 16,
+    "watchdog": 25, "fiber": 25, "sloppy": 20, "balancer": 20, "tracing": 18, "upkeep": 18, "colleague": 18,
 }  # fmt: skip
 KITS = ("circuit", "rollback", "hands")
 
