@@ -13,13 +13,13 @@ story: >
 
 cluster:
   regions:
-    a: {nodes: n1, clients: {0s: 1/s, 28s: 4/s}}
-    b: {nodes: n2, clients: {0s: 4/s, 28s: 24/s}}
-    c: {nodes: n3, clients: {0s: 4/s, 28s: 24/s}}
-    d: {nodes: n4, clients: {0s: 4/s, 28s: 24/s}}
+    a: {nodes: n1, clients: {0s: 2/s, 28s: 26/s}}
+    b: {nodes: n2, clients: {0s: 4/s, 28s: 10/s}}
+    c: {nodes: n3, clients: {0s: 4/s, 28s: 38/s}}
+    d: {nodes: n4, clients: {0s: 4/s, 28s: 10/s}}
   rtt: {inside: 2ms, a~b: 3ms, a~c: 3ms, a~d: 3ms, b~c: 3ms, b~d: 3ms, c~d: 3ms}
   chain: [n1, n2, n3, n4]
-  capacity: 52/s
+  capacity: 62/s
 
 strategies:
   craq: {is: chain, reads: clean}
@@ -28,20 +28,21 @@ strategies:
 
 workload: {kind: register, keys: 60, reads: 80%}
 deadline: {read: 250ms, write: 600ms}
-duration: 44s
+duration: 48s
 seed: CHAIN
 
 causes:
   tired:
     was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.
-    third-star: 950
   busy:
     was: n2 wasn't just busy. It was running 40 times slower.
-    third-star: 965
+    clients: {b: {0s: 4/s, 28s: 38/s}, c: {0s: 4/s, 28s: 10/s}}
   full:
     was: "The tail, n4, had a full disk. n2 was just busy."
-    third-star: 965
-  cable: {was: Every machine was fine. The cable between n1 and n2 was slow.}
+    clients: {c: {0s: 4/s, 28s: 10/s}, d: {0s: 4/s, 28s: 38/s}}
+  cable:
+    was: Every machine was fine. The cable between n1 and n2 was slow.
+    clients: {c: {0s: 4/s, 28s: 10/s}, d: {0s: 4/s, 28s: 22/s}}
 
 faults:
   - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
@@ -50,9 +51,11 @@ faults:
   - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
 pages:
-  - {at: 26s, say: "The game is ending. Zones b, c, and d are about to get six times as busy."}
+  - {at: 26s, if: tired, say: "The game is ending. Zone c has the big screen, and the stadium is about to empty into zone a."}
+  - {at: 26s, if: busy, say: "The game is ending. Zone b has the big screen, and the stadium is about to empty into zone a."}
+  - {at: 26s, if: full or cable, say: "The game is ending. Zone d has the big screen, and the stadium is about to empty into zone a."}
 
-moves: {budget: 4, allow: [probe, reconfigure, route, restart], from: page}
+moves: {budget: 4, refill: 10s, allow: [probe, reconfigure, route, restart], from: page}
 
 score:
   uptime: 69%
@@ -60,7 +63,7 @@ score:
   weights: {write: 3}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 945]
+  stars: [700, 960]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
@@ -75,6 +78,10 @@ plays:
     strategy: craq
     moves: [page 1 + 2s reconfigure n1 n2 n4, page 1 + 3s route c n2]
     expect: [outcome is lost]
+  - name: two crowds at one door
+    strategy: craq
+    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n1]
+    expect: [stars < 3]
   - name: reference
     strategy: craq
     moves:
@@ -88,6 +95,8 @@ plays:
       - page 1 + 1s route c n1 if tired
       - page 1 + 1s route b n1 if busy
       - page 1 + 1s route d n1 if full
+      - page 2 + 0s route a n2 if tired or full or cable
+      - page 2 + 0s route a n3 if busy
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 
@@ -97,16 +106,16 @@ hints:
     first, and probe it. Busy isn't the same as stuck.
   - >
     A machine outside the chain still has customers, and it forwards all their reads to the tail. Who will have room for
-    them when the game ends?
+    them when the game ends and zone a fills up, too?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`, and send its zone to the quiet machine: `route c n1`. If it's the
-    n1-n2 cable, drop n1, which has the fewest customers.
+    n1-n2 cable, drop n1. When the game ends, move zone a to a machine with room: `route a n2`.
 
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
     Heartbeats are cheap; real work isn't. You had to watch the work, then get the others to drop the weak link, since
-    no machine can make that call alone. Its customers still had to go somewhere, and only one machine had room.
+    no machine can make that call alone. Its customers still had to go somewhere, and no machine had room for two crowds.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"

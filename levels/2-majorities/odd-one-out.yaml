@@ -7,9 +7,9 @@ number: 1
 teaches: >-
   The majority keeps going without the minority. Rerouting can save customers, but not if their whole zone is cut off.
 story: >
-  You have three zones in one town, with a replica in each. One is the leader. The town is tearing up its streets, and
-  every backhoe is working from last year's map. The lunch rush starts at 0:55. The manual says two out of three is
-  enough. Enough for whom?
+  You have three zones in one town, with a replica in each. One is the leader, and IT reboots it for patches at 0:40 and
+  0:44. The town is tearing up its streets, and every backhoe is working from last year's map. The lunch rush starts at
+  0:55. The manual says two out of three is enough. Enough for whom?
 
 cluster:
   regions:
@@ -33,7 +33,7 @@ seed: PEACH
 causes:
   machine:
     was: "n1 was cut off, but its customers weren't. Later the b-c cable failed, then all of zone c."
-    third-star: 850
+    third-star: 840
   street:
     was: n1 was cut off, and zone a could only reach n2. Later the b-c cable failed, then all of zone b.
     third-star: 850
@@ -42,11 +42,11 @@ causes:
     was: Zone a went dark, customers and all, so there was no one to rescue. Later the a-c cable failed, then all of zone c.
   across:
     was: n3 was cut off, and its zone had most of the customers. Later the a-b cable failed, then all of zone a.
-    third-star: 875
+    third-star: 865
     clients: {a: {0s: 12/s, 55s: 10/s}, c: {0s: 26/s, 55s: 40/s}}
 
 faults:
-  - at: 17s..23s
+  - at: 9s..13s
     for: 20s
     cut: n1 | *
     unseen: 10s
@@ -62,20 +62,23 @@ faults:
   - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
   - {at: fault 1 + 0s, for: 5s, cut: a | b c, unseen: 10s, if: zone, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
   - {at: fault 1 + 0s, for: 25s, cut: n3 | *, unseen: 10s, if: across, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
-  - {at: 48.5s, transfer: n3, if: machine or zone, page: 1500ms, say: The rebalancer made n3 leader.}
-  - {at: 48.5s, transfer: n2, if: street, page: 1500ms, say: The rebalancer made n2 leader.}
   - {at: 49s, cut: b | c, unseen: 20s, page: 1s, if: machine or street, say: The backhoe cut a cable between two zones and is headed for one of them.}
   - {at: 49s, cut: a | c, unseen: 20s, page: 1s, if: zone, say: The backhoe cut a cable between two zones and is headed for one of them.}
   - {at: 49s, cut: a | b, unseen: 20s, page: 1s, if: across, say: The backhoe cut a cable between two zones and is headed for one of them.}
+  - {at: 48.5s, transfer: n3, unseen: 1m, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
+  - {at: 48.5s, transfer: n2, unseen: 1m, if: street}
+  - {at: 48.5s, transfer: n1, unseen: 1m, if: across}
+  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader is rebooting for patches. Nobody gets served until the others notice."}
+  - {at: 44s, for: 500ms, crash: leader, page: 10m}  # the briefing has told of it
 
-moves: {budget: 3, refill: 12s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
+moves: {budget: 3, refill: 10s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 
 score:
-  uptime: 86%
+  uptime: 83.6%
   truth: 99%
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 810]
+  stars: [700, 815]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 96%]}
@@ -85,12 +88,16 @@ plays:
   - {name: after the old leader, strategy: raft, moves: [page 1 + 3s route b n1, page 1 + 3s route c n1], expect: [outcome is lost]}
   - name: everybody is served, and the leader is left in the backhoe's way
     strategy: raft
-    moves: [page 1 + 1s route a n3, page 3 + 1s route b n1, page 4 + 0s route a home]
+    moves: [page 1 + 1s route a n3, page 4 + 1s route b n1, page 3 + 0s route a home]
     expect: [stars is 2, "page 1 + 13s served(a, 2s) >= 99%"]
+  - name: every move right, and elections at the pace of the manual
+    strategy: raft
+    moves: [page 1 + 1s route a n3, page 3 + 0s route a home, page 4 + 1s transfer n1]
+    expect: [stars is 2]
   - name: rescue who cannot be
     strategy: raft
-    moves: [page 4 + 1s route c n1]
-    expect: [outcome is lost, "page 4 + 4s served(c, 2s) is 0%"]
+    moves: [page 5 + 1s route c n1]
+    expect: [outcome is lost, "page 5 + 4s served(c, 2s) is 0%"]
   - {name: no leader to wait for, strategy: majority, moves: [page 1 + 2.5s route a n3, page 3 + 2s route a home], expect: [stars is 3]}
   - {name: last night's road, strategy: raft, cause: street, moves: [page 1 + 2.5s route a n3], expect: [outcome is lost]}
   - name: reference
@@ -101,24 +108,25 @@ plays:
       - page 1 + 1s route a n3 if machine
       - page 1 + 1s route a n2 if street
       - page 1 + 1s route c n1 if across
-      - page 3 + 1s transfer n1 if machine or street
-      - page 3 + 1s route a home if machine or street
-      - page 2 + 1s transfer n2 if zone
-      - page 2 + 1s transfer n3 if across
-      - page 2 + 1s route c home if across
+      - page 1 + 1s tune election-timeout 150ms
+      - page 3 + 0s route a home if machine or street
+      - page 2 + 0s route c home if across
+      - page 4 + 1s transfer n1 if machine or street
+      - page 3 + 1s transfer n2 if zone
+      - page 3 + 1s transfer n3 if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
 lesson: {without: [route]}
 
 hints:
   - >
     Find the zone that's getting no responses and `probe` its machine. Are its customers cut off too, or is a link still
-    up? The other two will serve anyone who can reach them.
+    up? And how long does an election need to take when the zones are 14 ms apart?
   - >
     Later the backhoe hits a cable, and the zone at one end of it goes dark. You can't tell which end, but you can tell
     which zone is safe. Where is your leader? Where did you send people?
   - >
-    n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. When the cable goes, send everyone
-    `home` and `transfer` to the machine that isn't on that cable.
+    n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. Before 0:40,
+    `tune election-timeout 150ms` and send everyone `home`. When the cable goes, `transfer` to the node that isn't on it.
 
 debrief:
   aha: >

@@ -33,15 +33,13 @@ causes:
   atlantic: {was: "The eu-us cable kept cutting out, so when n2 died, eu traffic had to go to ap."}
   suez:
     was: The eu-ap cable kept cutting out, so when n2 died, eu had to use the us region.
-    third-star: 935
     clients: {us: {0s: 5/s, 44s: 10/s}, eu: {0s: 11/s, 44s: 22/s}, ap: {0s: 9/s, 44s: 18/s}}
   america:
     was: n1 died. Its region's cable to eu kept cutting out, so traffic had to go to ap.
-    third-star: 930
     clients: {us: {0s: 11/s, 44s: 22/s}, eu: {0s: 9/s, 44s: 18/s}}
   pacific:
     was: n3 died. The ap-us cable kept cutting out, so ap traffic had to go to eu.
-    third-star: 940
+    third-star: 935
     clients: {us: {0s: 10/s, 44s: 20/s}, eu: {0s: 5/s, 44s: 10/s}, ap: {0s: 10/s, 44s: 20/s}}
 
 faults:
@@ -59,7 +57,7 @@ faults:
     duplicate: 15%
     say: Messages between n1 and n3 are being lost or duplicated.
   - at: fault 1 + 8s..10s
-    for: 26s
+    for: 20s
     crash: n2
     if: atlantic or suez
     say: n2 is down. It's the only machine in eu.
@@ -83,10 +81,13 @@ faults:
     unseen: 40s
     if: pacific
     say: The count is jumping all over the place. One of the undersea cables keeps cutting out.
-  - {at: fault 3 + 0s, for: 26s, crash: n1, if: america, say: n1 is down. It's the us region's only machine.}
-  - {at: fault 3 + 0s, for: 26s, crash: n3, if: pacific, say: n3 is down. It's the only machine in ap.}
+  - {at: fault 3 + 0s, for: 20s, crash: n1, if: america, say: n1 is down. It's the us region's only machine.}
+  - {at: fault 3 + 0s, for: 20s, crash: n3, if: pacific, say: n3 is down. It's the only machine in ap.}
   - {at: fault 4 + 0s, for: 20s, page: 4s, cut: us | eu ap, if: suez, say: "The us region is cut off, along with its customers."}
   - {at: fault 4 + 0s, for: 20s, page: 4s, cut: eu | us ap, if: pacific, say: "The eu region is cut off, along with its customers."}
+  - {at: fault 3 + 20s, for: 7s, slow: n2, factor: 500, unseen: 10s, if: atlantic or suez, page: 500ms, say: "n2 is back, fresh from a cold boot."}
+  - {at: fault 3 + 20s, for: 7s, slow: n1, factor: 500, unseen: 10s, if: america, page: 500ms, say: "n1 is back, fresh from a cold boot."}
+  - {at: fault 3 + 20s, for: 7s, slow: n3, factor: 500, unseen: 10s, if: pacific, page: 500ms, say: "n3 is back, fresh from a cold boot."}
 
 moves: {budget: 3, allow: [probe, route, repair], from: page}
 
@@ -102,24 +103,28 @@ plays:
   - {name: idle, strategy: one-slot-each, expect: [outcome is lost, truth >= 99%, "page 2 + 6s served(eu, 3s) is 0%"]}
   - name: tempting, every like is a message
     strategy: send-each-like
-    moves: [page 2 + 3s route eu n3, page 3 + 3s route eu home]
+    moves: [page 2 + 3s route eu n3, page 3 + 8s route eu home]
     expect: [outcome is lost, uptime >= 85%, counts.double-add >= 20]
   - name: moved once, and forgotten
     strategy: one-slot-each
     moves: [page 2 + 3s route eu n3]
-    expect: [outcome is lost, "page 2 + 8s served(eu, 3s) >= 99%", "page 3 + 6s served(eu, 3s) is 0%"]
+    expect: [outcome is lost, "page 2 + 8s served(eu, 3s) >= 99%", "page 4 + 6s served(eu, 3s) is 0%"]
   - name: home only when the pager says so
+    strategy: one-slot-each
+    moves: [page 2 + 0s route eu n3, page 4 + 0s route eu home]
+    expect: [stars is 2]
+  - name: home at the first green light
     strategy: one-slot-each
     moves: [page 2 + 0s route eu n3, page 3 + 0s route eu home]
     expect: [stars is 2]
   - name: to the nearer coast
     strategy: one-slot-each
-    moves: [page 2 + 3s route eu n1, page 3 + 3s route eu home]
+    moves: [page 2 + 3s route eu n1, page 3 + 8s route eu home]
     expect: [stars < 3]
   - name: last night's coast
     strategy: one-slot-each
     cause: suez
-    moves: [page 2 + 3s route eu n3, page 3 + 3s route eu home]
+    moves: [page 2 + 3s route eu n3, page 3 + 8s route eu home]
     expect: [outcome is lost]
   - name: reference
     strategy: one-slot-each
@@ -129,9 +134,9 @@ plays:
       - page 2 + 0s route eu n1 if suez
       - page 2 + 0s route us n3 if america
       - page 2 + 0s route ap n2 if pacific
-      - page 2 + 25s route eu home if atlantic or suez
-      - page 2 + 25s route us home if america
-      - page 2 + 25s route ap home if pacific
+      - page 3 + 8s route eu home if atlantic or suez
+      - page 3 + 8s route us home if america
+      - page 3 + 8s route ap home if pacific
     expect: [stars is 3, counts.double-add <= 3]
 lesson: {without: [route]}
 
@@ -141,7 +146,7 @@ hints:
   - Probe a node to find the flaky cable. When a machine dies, which of the others can its customers reliably reach?
   - >
     Choose `one-slot-each`. Send stranded customers over the good cable: `route eu n3` or n1, `route us n3`,
-    `route ap n2`. Send them `home` as soon as their own machine is back. You won't be paged for that.
+    `route ap n2`. When their own machine is back, give it 7 s to warm up, then send them `home`.
 
 debrief:
   aha: >

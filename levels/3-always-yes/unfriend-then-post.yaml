@@ -42,10 +42,10 @@ causes:
 
 faults:
   - {at: 3s..5s, for: 13s, cut: us | eu, say: The us-eu cable has been cut.}
-  - {at: fault 1 + 24s, link: eu-door <-> eu-lists, delay: 200ms, say: eu-door has moved. Messages from eu-lists now arrive late.}
-  - {at: fault 1 + 24s, link: us-posts <-> eu-posts, delay: 1500ms, page: 10m}  # the pager has enough to say
-  - {at: fault 1 + 24s, link: "c:eu -> [us-lists us-posts]", loss: 15%, page: 10m}
-  - {at: fault 1 + 24s, link: "c:us -> [eu-door eu-lists eu-posts]", loss: 15%, page: 10m}
+  - {at: fault 1 + 24s, link: eu-door <-> eu-lists, delay: 200ms, say: "eu-door has moved, and messages from eu-lists now arrive late. Customers who cross the ocean lose 15% of their requests."}
+  - {at: fault 1 + 24s, link: us-posts <-> eu-posts, delay: 1500ms, unseen: 1m}
+  - {at: fault 1 + 24s, link: "c:eu -> [us-lists us-posts]", loss: 15%, unseen: 1m}
+  - {at: fault 1 + 24s, link: "c:us -> [eu-door eu-lists eu-posts]", loss: 15%, unseen: 1m}
   - {at: fault 1 + 31s, for: 2s, pause: us-lists, unseen: 10s, if: posts, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 31s, pause: eu-lists, unseen: 10s, if: lists, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 31s, pause: us-posts, unseen: 10s, if: america, page: 1s, say: Customers are staring at a spinner.}

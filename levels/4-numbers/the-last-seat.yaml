@@ -8,14 +8,15 @@ teaches: >
   Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
   own.
 story: >
-  There are 330 seats for a band's latest farewell tour, and each continent has 110 to sell. The rush runs from 0:30 to
-  0:55, wherever it hits, and one fan club has its own sale. What do you say to two people who bought the same seat?
+  There are 330 seats for a band's latest farewell tour, and each continent has 110 to sell. Bots pounce at 0:30, the real rush
+  runs from 0:35 to 0:55 wherever it hits, and one fan club has its own sale. What do you say to two people who bought
+  the same seat?
 
 cluster:
   regions:
     us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
-    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 6/s, 55s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
-    ap: {nodes: n3, clients: {0s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
+    eu: {nodes: n2, clients: {0s: 0.3/s, 35s: 6.5/s, 55s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
+    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -34,20 +35,20 @@ causes:
     was: The rush was in Asia, and Europe's small fan club had seats to spare.
     clients:
       us: {0s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 50s: 2/s, 70s: 0.3/s, 72s: 7/s}
-      ap: {0s: 0.3/s, 30s: 9.4/s, 55s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 2/s, 70s: 0.3/s, 72s: 7/s}
+      ap: {0s: 0.3/s, 35s: 10.5/s, 55s: 0.3/s, 72s: 7/s}
   america:
     was: The rush was in America, but Asia's fan club was even bigger.
     clients:
-      us: {0s: 0.3/s, 30s: 3.6/s, 55s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 72s: 7/s}
+      us: {0s: 0.3/s, 35s: 3.5/s, 55s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 7/s}
       ap: {0s: 0.3/s, 50s: 7.5/s, 70s: 0.3/s, 72s: 7/s}
   both:
     was: The rush was split between Europe and Asia, and America's small fan club had seats to spare.
     clients:
-      us: {0s: 0.3/s, 50s: 1/s, 70s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 30s: 5.2/s, 55s: 0.3/s, 72s: 7/s}
-      ap: {0s: 0.3/s, 30s: 5.2/s, 55s: 0.3/s, 72s: 7/s}
+      us: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 1/s, 70s: 0.3/s, 72s: 7/s}
+      eu: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 7/s}
+      ap: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 7/s}
 
 pages:
   - {at: 19s..21s, say: "Storm warning: in 20 s, every cable could go down for half a minute."}
@@ -65,7 +66,7 @@ score:
   uptime: 91%
   prices: {oversold: 40}
   contracts: [no-oversell]
-  stars: [750, 890]
+  stars: [750, 905]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
@@ -74,7 +75,8 @@ plays:
     strategy: crdt
     expect: [outcome is lost, uptime >= 99%, counts.oversold >= 2, contracts.no-oversell is broken]
   - {name: when the storm is there, strategy: escrow, moves: [page 3 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
-  - {name: everything to the rush, strategy: escrow, moves: [page 2 + 2s rebalance n3 n2 90], expect: [stars < 3]}
+  - {name: everything to the rush, strategy: escrow, moves: [page 2 + 6s rebalance n3 n2 80], expect: [stars < 3]}
+  - {name: everything to the bots, strategy: escrow, moves: [page 2 + 0s rebalance n2 n3 60], expect: [outcome is lost]}
   - name: and the fan club's seats too
     strategy: escrow
     moves: [page 2 + 2s rebalance n3 n2 80, page 2 + 3s rebalance n1 n2 70]
@@ -87,24 +89,23 @@ plays:
   - name: reference
     strategy: escrow
     moves:
-      - page 2 + 3s rebalance n3 n2 60 if europe
-      - page 2 + 4s rebalance n3 n1 28 if europe
-      - page 2 + 3s rebalance n1 n3 88 if asia
-      - page 2 + 4s rebalance n2 n3 50 if asia
-      - page 2 + 3s rebalance n2 n3 68 if america
-      - page 2 + 4s rebalance n2 n1 18 if america
-      - page 2 + 3s rebalance n1 n2 36 if both
-      - page 2 + 4s rebalance n1 n3 36 if both
+      - page 2 + 6s rebalance n3 n2 42 if europe
+      - page 2 + 6s rebalance n3 n1 28 if europe
+      - page 2 + 6s rebalance n1 n3 88 if asia
+      - page 2 + 6s rebalance n2 n3 30 if asia
+      - page 2 + 6s rebalance n2 n3 62 if america
+      - page 2 + 6s rebalance n1 n2 27 if both
+      - page 2 + 6s rebalance n1 n3 27 if both
     expect: [stars is 3, truth is 100%]
 lesson: {without: [rebalance]}
 
 hints:
   - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
   - >
-    For the rush, multiply customers per second by the seconds left until 0:55. The fan club needs what it asked for.
+    Wait out the bots, then multiply the rush's rate by the seconds left until 0:55. The fan club needs what it asked for.
     Add a dozen per continent for walk-ins. You can't move seats after the cables go down.
   - >
-    Rush in eu, club in us: `rebalance n3 n2 60` and `rebalance n3 n1 28`. If the club is small, take the seats it won't
+    Rush in eu, club in us: `rebalance n3 n2 42` and `rebalance n3 n1 28`. If the club is small, take the seats it won't
     need. If it's bigger than the rush, give it the most.
 
 debrief:

@@ -48,7 +48,7 @@ faults:
   - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: 'Another customer: "My new address disappears as soon as I save it."'}
 
-moves: {budget: 3, refill: 14s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
+moves: {budget: 4, refill: 14s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
 
 score:
   uptime: 90%

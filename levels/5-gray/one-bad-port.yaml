@@ -9,7 +9,7 @@ teaches: >
   Check-quorum forces out a leader that can't lead. Each covers the other's blind spot.
 story: >
   Five machines hold the config for everything else. A port on their switch fails, but only partly. Traffic still gets
-  through, and all five lights are green, yet nobody can get their config. You have time for two moves. Who do you blame when nothing
+  through, and all five lights are green, yet nobody can get their config. Who do you blame when nothing
   is down?
 
 cluster:
@@ -35,7 +35,7 @@ causes:
   slow: {was: "n3 was leader on a slow port. Its successor, n4, could only reach n2."}
   restless:
     was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."
-    third-star: 895
+    third-star: 910
 
 faults:
   - at: 11s..14s
@@ -52,7 +52,7 @@ faults:
   - {at: fault 1 + 45s, for: 28s, crash: n5, unseen: 12s, if: flapping or slow}
   - {at: fault 1 + 5500ms, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 5500ms, for: 36s, link: "n3 <-> *", delay: 70ms, unseen: 12s, if: slow, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
-  - {at: fault 1 + 2s, for: 38s, cut: "n1 -/- [n2 n3 n4]", flap: {down: 5s, every: 7s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, but all five lights are green."}
+  - {at: fault 1 + 2s, for: 38s, cut: "n1 | *", flap: {down: 4s, every: 5s}, unseen: 14s, if: restless, page: 4s, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 45s, link: "n4 <-> *", delay: 70ms, unseen: 12s, if: deaf or restless, page: 500ms, say: The complaints are back. So much for the new port.}
 
 moves: {budget: 2, refill: 14s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
