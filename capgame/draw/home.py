@@ -394,10 +394,11 @@ def _list(canvas: Canvas, days: Sequence[DayView], here: int) -> None:
     about = [line for text in ABOUT for line in wrap(text, canvas.width - 2)]
     for y, line in enumerate(about if len(about) <= 2 else wrap(joined(*ABOUT), canvas.width - 2, 3), 2):
         canvas.put(1, y, line, canvas.palette.data)
+    titles = max(_TITLE, *(width_of(day.title) + 1 for day in days))
     for place, day in enumerate(days):
         y = 5 + place + (place > 0)
         if y < canvas.height - 1:
-            _day(canvas, y, day, place, here=place == here)
+            _day(canvas, y, day, place, titles, here=place == here)
     _story(canvas, 6 + len(days), days[here])
 
 
@@ -410,22 +411,23 @@ def _story(canvas: Canvas, y: int, day: DayView) -> None:
             canvas.put(1, row, line, canvas.palette.data)
 
 
-def _day(canvas: Canvas, y: int, day: DayView, place: int, *, here: bool) -> None:
+def _day(canvas: Canvas, y: int, day: DayView, place: int, titles: int, *, here: bool) -> None:
     paint = canvas.palette
     canvas.mark(Rect(1, y, canvas.width - 2, 1), ("day", str(place)))
     canvas.put(1, y, "▸" if here else " ", paint.you, bold=True)
     canvas.put(3, y, day.date if place else say("screens.tonight"), paint.text if here else paint.data, bold=here)
     x = 3 + _DATE
-    canvas.put(x, y, clip(day.title, _TITLE - 1), paint.you if here else paint.text, bold=here)
-    canvas.put(x + _TITLE, y, day.night, paint.muted)
-    x += _TITLE + _NIGHT
+    canvas.put(x, y, day.title, paint.you if here else paint.text, bold=here)
+    canvas.put(x + titles, y, day.night, paint.muted)
+    x += titles + _NIGHT
     if day.stars is None:
         canvas.put(x, y, "–", paint.dim)
         return
     moves = say("screens.moves", count=day.moves) if day.moves else say("screens.no-moves")
     tries = say("screens.first-try") if day.tries == 1 else say("screens.tries", count=day.tries)
     after = canvas.spans(x, y, *star_spans(canvas, day.stars), Span(f" {day.score:>4}", paint.text, bold=True))
-    canvas.put(after, y, clip(f"  {moves}{say('screens.comma')}{tries}", canvas.width - after - 1), paint.muted)
+    told = fitting(canvas.width - after - 1, f"  {moves}{say('screens.comma')}{tries}", f"  {moves}")
+    canvas.put(after, y, told, paint.muted)
 
 
 # ── YOUR LEVELS: what the player has written, a level a row, and the file of the chosen one.

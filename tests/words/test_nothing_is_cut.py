@@ -8,11 +8,13 @@ from __future__ import annotations
 import asyncio
 import io
 from collections.abc import Awaitable, Callable
+from datetime import date
 from pathlib import Path
 
 import pytest
 from cuts import watching
 from many import level_names
+from nodes.programs import lost_in_a_cut
 from players import SECOND_US, Player, playing
 from results import made
 
@@ -21,6 +23,7 @@ from capgame.checkers.verdict import Budget
 from capgame.draw.canvas import Canvas
 from capgame.draw.cells import clip, wrap
 from capgame.draw.palette import NIGHT
+from capgame.game.headless import run_level
 from capgame.history.read import read
 from capgame.levels.catalogue import begin, find, puzzles
 from capgame.levels.open_file import DRAFTS, OpenFile
@@ -30,12 +33,15 @@ from capgame.tui.author_screen import AuthorScreen
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.chair_screen import ChairScreen, RoadScreen
 from capgame.tui.events import TryOut
+from capgame.tui.game_screen import QuitScreen
 from capgame.tui.home_screen import HomeScreen
+from capgame.tui.nodes_screen import NodesScreen
 from capgame.tui.playground_screen import PlaygroundScreen
 from capgame.tui.postmortem_screen import PostmortemScreen
 from capgame.tui.recorded import HistoryScreen
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.tui.tonight_screen import TonightScreen
 from capgame.words import MADE_UP, say
 
 LEAST, ROOMY = (80, 24), (120, 40)
@@ -154,7 +160,7 @@ async def postmortem(player: Player) -> None:
     await rest(player)
     for _ in player.app.screen.report.causes:
         await player.press("down")
-    for keys in ("?",), ("v", "right"), ("left", "home", "]", "]", "}"), ("y",):
+    for keys in ("?",), ("v", "right"), ("c",), ("left", "home", "]", "]", "}"), ("y",):
         await look_at(player, *keys)
 
 
@@ -166,6 +172,42 @@ def test_a_level_from_its_briefing_to_its_postmortem(tour: Tour, name: str) -> N
         await briefing(player, name)
         await shift(player)
         await postmortem(player)
+
+    tour(way)
+
+
+@SOAK
+@pytest.mark.parametrize("name", level_names())
+def test_the_postmortem_of_a_win(tour: Tour, name: str) -> None:
+    async def way(player: Player) -> None:
+        level = find(name)
+        play = next(play for play in level.plays if play.name == "reference")
+        await briefing(player, name)
+        await player.end_with(run_level(level, strategy=play.strategy, moves=play.moves).result)
+        await postmortem(player)
+
+    tour(way)
+
+
+def test_the_shifts_of_the_dates_and_the_question_before_quitting(tour: Tour, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("capgame.tui.tonight_screen.today", lambda: date(2026, 12, 24))
+
+    async def way(player: Player) -> None:
+        await player.app.switch_screen(TonightScreen(player.app.progress))
+        await player.press(*["down"] * 23)
+        await player.app.push_screen(QuitScreen())
+        await player.pilot.pause()
+
+    tour(way)
+
+
+def test_a_test_of_somebody_s_own_nodes(tour: Tour, tmp_path: Path) -> None:
+    async def way(player: Player) -> None:
+        (folder := tmp_path / "nodes").mkdir()
+        report = lost_in_a_cut(folder).end()
+        await player.app.switch_screen(NodesScreen(report.recording, report=report))
+        await player.press(*"123451", "home", "]", "]", "}")
+        await look_at(player, "?")
 
     tour(way)
 
@@ -195,6 +237,9 @@ def test_the_other_chair(tour: Tour) -> None:
             await player.press("h")
         await player.press(*"12345", "H")
         await look_at(player, "?")
+        await player.app.switch_screen(ChairScreen(find("one-answer")))
+        await player.press("3")
+        await player.until(lambda: say("chair.tag-broken") in player.text)
 
     tour(way)
 
