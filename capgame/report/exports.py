@@ -37,12 +37,12 @@ _MARKUP = re.compile(r"([\\`*_\[\]<>|&~#])")
 
 
 def markdown(shot: Shot) -> str:
-    result, level = shot.result, shot.level
+    result, level, colon = shot.result, shot.level, say("words.colon").strip()
     parts = (
         ["# " + say("pages.incident", title=text(prose(level.title)))],
         [text(" ".join(prose(level.story).split()))],
         _came(result, level.id),
-        [_head("pages.summary"), "", *(f"- **{head}:** {text(line)}" for head, line in shot.summary.headed)],
+        [_head("pages.summary"), "", *(f"- **{head}{colon}** {text(line)}" for head, line in shot.summary.headed)],
         [_head("pages.impact"), "", *_budgets(result), "", *_impact(shot)],
         [_head("pages.timeline"), "", *_timeline(shot)],
         [_head("pages.causes"), "", *_causes(result)],
