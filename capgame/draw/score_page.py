@@ -260,7 +260,7 @@ def draw_takeaway(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
 def _lines(report: PostmortemView, width: int, most: int) -> Iterator[tuple[str, str]]:
     """Lines with their kinds. The thought comes first; what has no room after it is left out whole."""
     room = max(1, width - APART)
-    aha = wrap(report.lesson.aha, room, most)
+    aha = excerpt(report.lesson.aha, room, most) or wrap(report.lesson.aha, room, most)
     ask = wrap(report.lesson.ask, room)
     ask = ask if len(aha) + len(ask) <= most else []
     source = wrap(report.lesson.source, room)
