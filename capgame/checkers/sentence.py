@@ -197,10 +197,17 @@ def by_node(op: Operation) -> str:
 
 
 def _when_and_where(id_: str, op: Operation) -> str:
-    if not op.node:
-        return ended(op)
-    node = op.node
-    return or_undated(say(id_, when=ended(op), node=node), lambda: say(id_, when="", node=node).strip())
+    """Timed as one clause, and not part by part: every wrong answer of a run has two."""
+    at, node = op.ended, op.node
+    if not node or not op.timed or at is None:
+        return words.say(id_, when=ended(op), node=node) if node else ended(op)
+
+    def again(spell: Spell | None) -> str:
+        if spell is None:
+            return words.say(id_, when="", node=node).strip()
+        return words.say(id_, when=words.say("judge.at", instant=spell(at)), node=node)
+
+    return _timed(again(_tenths), (at,), again)
 
 
 def although(answer: str, proof: str) -> str:
@@ -223,7 +230,9 @@ def explained(said: str, answered: Operation, context: Context) -> Said:
     """The finished sentence, with what the world knows about the node that answered as its last clause."""
     clause = context(answered.node, answered.ended) if answered.node and answered.ended is not None else ""
     return (
-        Said(told_apart(phrase("{}; {}", said, clause)), told_apart(clause, said)) if clause else Said(told_apart(said))
+        Said(told_apart(phrase("{}; {}", said, clause)), str(told_apart(clause, said)))
+        if clause
+        else Said(told_apart(said))
     )
 
 
@@ -348,6 +357,7 @@ def first(operations: Sequence[Operation | None]) -> list[Operation]:
 
 Spell = Callable[[int], str]
 DECIMALS = 6  # of a second: instants are microseconds
+TENTH = 100_000
 
 
 class Timed(str):
@@ -369,7 +379,7 @@ def _timed(text: str, instants: tuple[int, ...], again: Callable[[Spell | None],
 
 def seconds(at: int) -> str:
     """An instant of the shift: "14.2 s"."""
-    return _timed(_cut(at), (at,), lambda spell: (spell or _cut)(at))
+    return _timed(_tenths(at), (at,), lambda spell: (spell or _tenths)(at))
 
 
 def say(id_: str, /, **named: Any) -> str:
@@ -411,19 +421,22 @@ def told_apart(said: str, beside: str = "") -> str:
     `at 1.92 s`. `beside` is the rest of the sentence, where this is a part of one."""
     if not isinstance(said, Timed):
         return said
-    instants = {*(_instants((said, beside)) or ())}  # only counted, and asked for all
-    alike = len({*map(_cut, instants)}) < len(instants)
-
-    def fewest(at: int) -> str:
-        others = instants - {at}
-        cuts = (partial(_cut, decimals=decimals) for decimals in range(1, DECIMALS + 1))
-        return next(cut(at) for cut in cuts if cut(at) not in map(cut, others))
-
-    finished = said.again(fewest) if alike else str(said)
+    instants = {*said.instants, *(beside.instants if isinstance(beside, Timed) else ())}  # in no order
+    alike = len(instants) > 1 and len({at // TENTH for at in instants}) < len(instants)
+    finished = said.again(partial(_fewest, instants)) if alike else said
     return _timed(finished, (), lambda spell: finished if spell else said.again(None))
 
 
-def _cut(at: int, decimals: int = 1) -> str:
+def _fewest(instants: set[int], at: int) -> str:
+    cuts = (partial(_cut, decimals=decimals) for decimals in range(1, DECIMALS + 1))
+    return next(cut(at) for cut in cuts if cut(at) not in map(cut, instants - {at}))
+
+
+def _tenths(at: int) -> str:
+    return f"{at // (10 * TENTH)}.{at // TENTH % 10} s"
+
+
+def _cut(at: int, decimals: int) -> str:
     whole, rest = divmod(at, 10**DECIMALS)
     return f"{whole}.{rest // 10 ** (DECIMALS - decimals):0{decimals}d} s"
 
