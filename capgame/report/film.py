@@ -29,7 +29,7 @@ from capgame.records.sharing import ENDINGS, homepage, stars, where
 from capgame.report.html import page
 from capgame.report.text import page as words
 from capgame.report.text import percent
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import ShiftView
 from capgame.telling.summary import summary

@@ -20,7 +20,7 @@ from capgame.game.result import Half, MoveMade, Outcome, Result
 from capgame.history.operation import Recorded
 from capgame.levels.level import Level
 from capgame.records.sharing import ENDINGS
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 from capgame.telling.summary import summary
 from capgame.words import later, phrase, prose, say
 

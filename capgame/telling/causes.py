@@ -406,3 +406,30 @@ def worth(result: Result) -> str:
     if result.outcome is Outcome.PENDING:
         return say("postmortem.points-so-far", points=say("common.points", count=result.score))
     return phrase("{}, {}", say("common.points", count=result.score), "★" * result.stars or say("postmortem.no-star"))
+
+
+# ── The first three lines of a postmortem (`telling/summary.py` finds them out).
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """Three lines, each one or two sentences."""
+
+    happened: str
+    cost: str
+    next: str
+    charged: bool = False  # what they are about: a wrong answer of this kind, or a group that was not served
+    kind: str = ""
+    since: int = 0  # when what they blame for it began
+    prevented: str = ""  # of a win: what the night came to without the move that saved it
+
+    @property
+    def headed(self) -> list[tuple[str, str]]:
+        """Those that there are, each with its head."""
+        told = {"pages.happened": self.happened, "pages.cost": self.cost, "pages.to-try": self.next}
+        return [(say(head), line) for head, line in told.items() if line]
+
+
+def told_alone(result: Result) -> Summary:
+    """What a result says by itself, where no run can be played again."""
+    return Summary(ending(result).sentence, phrase("{}.", worth(result)), "")

@@ -19,38 +19,11 @@ from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.telling.causes import COULD, CauseView, ending, unanswered, worth, wrong_answers
+from capgame.telling.causes import COULD, CauseView, Summary, ending, unanswered, wrong_answers
 from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
-from capgame.words import phrase, prose, say, term
-
-# ── The first three lines of a postmortem (`telling/summary.py` finds them out).
-
-
-@dataclass(frozen=True, slots=True)
-class Summary:
-    """Three lines, each one or two sentences."""
-
-    happened: str
-    cost: str
-    next: str
-    charged: bool = False  # what they are about: a wrong answer of this kind, or a group that was not served
-    kind: str = ""
-    since: int = 0  # when what they blame for it began
-    prevented: str = ""  # of a win: what the night came to without the move that saved it
-
-    @property
-    def headed(self) -> list[tuple[str, str]]:
-        """Those that there are, each with its head."""
-        told = {"pages.happened": self.happened, "pages.cost": self.cost, "pages.to-try": self.next}
-        return [(say(head), line) for head, line in told.items() if line]
-
-
-def told_alone(result: Result) -> Summary:
-    """What a result says by itself, where no run can be played again."""
-    return Summary(ending(result).sentence, phrase("{}.", worth(result)), "")
-
+from capgame.words import prose, say, term
 
 # ── The strategies a player may take again, as the postmortem offers them: `1`, `2`, ...
 

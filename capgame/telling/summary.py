@@ -37,9 +37,8 @@ from capgame.telling.advice import (
     taken_along,
     winning_moves,
 )
-from capgame.telling.causes import Impact, broken_contracts, called, ending, impacts, worth
+from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, worth
 from capgame.telling.comparison import short_of_the_best
-from capgame.telling.postmortem_view import Summary
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say
 

@@ -31,9 +31,9 @@ from capgame.values.units import SECOND_US
 from capgame.words import spoken
 
 if TYPE_CHECKING:
+    from capgame.telling.causes import Summary
     from capgame.telling.comparison import BothView
     from capgame.telling.diagram import SequencesView
-    from capgame.telling.postmortem_view import Summary
 
 
 KEPT = 400  # answers: whoever goes back a minute finds what was known there

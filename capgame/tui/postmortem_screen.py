@@ -19,9 +19,10 @@ from capgame.draw.score_page import causes_page, draw_both, draw_summary
 from capgame.draw.sequence import draw_sequence_page
 from capgame.levels.level import Level
 from capgame.moments.past import Moment, Race
+from capgame.telling.causes import told_alone
 from capgame.telling.comparison import BothView, WithCause, with_each_cause
 from capgame.telling.diagram import SequencesView, SequenceView
-from capgame.telling.postmortem_view import PostmortemView, postmortem_view, told_alone
+from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.tui.background import PostmortemWorker
 from capgame.tui.events import Brief, GoHome, GoOn, Play
 from capgame.tui.game_screen import LongPageScreen, PageScreen, Size
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
     from capgame.game.result import Result
     from capgame.moments.past import Past
     from capgame.records.deeds import Deed
-    from capgame.telling.postmortem_view import Summary
+    from capgame.telling.causes import Summary
 
 
 WAITS_S = 0.4  # between two dots of what is being worked out

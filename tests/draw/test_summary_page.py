@@ -10,7 +10,8 @@ from report_views import LEVEL, lost_by_truth, lost_by_uptime, won
 
 from capgame.draw.look import Look
 from capgame.draw.score_page import draw_summary
-from capgame.telling.postmortem_view import Summary, postmortem_view
+from capgame.telling.causes import Summary
+from capgame.telling.postmortem_view import postmortem_view
 
 LONG = Summary(
     "At 0:12 n3 was cut off from n1 and n2. " + "It went on, and nobody knew. " * 6,

@@ -9,7 +9,7 @@ from world import TEXT, WORKLOADS
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import load_text
 from capgame.report.film import Camera, Shot
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 
 EVIL = "</script><img src=x onerror=alert(1)>"
 

@@ -21,7 +21,7 @@ from capgame.report.exports import card, cast
 from capgame.report.film import Camera, Shot
 from capgame.report.frontier_chart import svg
 from capgame.report.text import postmortem
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 
 PLACED = re.compile(r"\x1b\[(\d+);(\d+)H")
 STYLE = re.compile(r"\x1b\[[\d;?]*[a-zA-Z]")

@@ -22,7 +22,7 @@ from capgame.levels.level import (
     WorkloadSpec,
 )
 from capgame.report.text import fewest_line, postmortem
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 from capgame.words import say
 
 

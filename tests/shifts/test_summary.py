@@ -13,7 +13,7 @@ from quotes import Heard, quote
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
-from capgame.telling.postmortem_view import Summary
+from capgame.telling.causes import Summary
 from capgame.telling.summary import RootCause, _prevented, summary
 from capgame.words import say, term
 
