@@ -59,9 +59,10 @@ def percent(ppm: int) -> str:
 
 
 def left_text(budget: BudgetView) -> str:
-    """What is left of a budget: 62%, or SPENT 140% of what it was."""
+    """What is left of a budget: 62%, or SPENT 140% of what it was; AT RISK, while that may be undone."""
     if budget.left_ppm < 0:
-        return say("screens.budget-spent", percent=(1_000_000 - budget.left_ppm) // 10_000)
+        id_ = "screens.budget-spent" if budget.spent else "screens.budget-at-risk"
+        return say(id_, percent=(1_000_000 - budget.left_ppm) // 10_000)
     # A rest that rounds to nothing is still a rest.
     return f"{max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0)}%"
 
@@ -112,7 +113,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
     worst = min(view.products, key=lambda product: product.score).name if told else ""
-    word = say("screens.about") if look.waiting else say("screens.score")
+    word = say("screens.about" if look.waiting else "screens.score-now" if view.savable else "screens.score")
     word = phrase("{} ({})", word, say("verdict.worse-product", product=worst)) if worst else word
     score = [
         Span(f"{word} ", paint.muted),
@@ -316,20 +317,16 @@ def _pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[LogLine, ..
     canvas.rule(x, 0, width, say("screens.pager"))
     hues = {"fault": paint.fault, "late": paint.unanswered, "wrong": paint.wrong, "you": paint.you, "info": paint.muted}
     y = 1
-    digits = max([4, *(len(_when(line)) for line in log[:1])])  # the newest has most of them
+    digits = max([4, *(len(seconds(line.at)) for line in log[:1])])  # the newest has most of them
     for line in log:
         text = wrap(line.text, max(1, width - digits - _MARK), max(1, rows - 1))
         if y + len(text) > rows and y > 1:
             return
         mark = Span(f" {_MARKS.get(line.kind, '·')} ", hues.get(line.kind), True)
-        canvas.spans(x, y, Span(f"{_when(line):>{digits}}", paint.muted), mark)
+        canvas.spans(x, y, Span(f"{seconds(line.at):>{digits}}", paint.muted), mark)
         for row in text:
             canvas.put(x + digits + _MARK, y, row, paint.muted if line.kind == "info" else paint.text)
             y += 1
-
-
-def _when(line: LogLine) -> str:
-    return seconds(line.at)
 
 
 # ── The inspector: one node, as far as an operator could know it.

@@ -344,6 +344,7 @@ class _Scene:
 
 def _beyond_budget(tally: Tally, charged: Tally) -> Headline:
     """It is lost if it ends now; for good, where that is charged already."""
+    tally = tally if charged.holds else charged
     if not tally.uptime.kept:
         would, it_is = "headline.would-lose-uptime", "headline.lost-uptime"
     elif not tally.truth.kept:

@@ -86,10 +86,15 @@ def standing(session: Session, projected: Projected) -> Standing:
     live = tuple(service.judge.meters.tally for service in session.services)
     at, live = session.ledger.known(session.now) if fog else (session.now, live)
     projection = projected(at)
-    if projection is None:
+    # A projection ends all faults, and may find a loss that comes of just that. Told late, it is known to be none.
+    if projection is None or (fog and _finds_harm(projection) and not _finds_harm(projected(session.now))):
         return Standing(at, live, live, tuple(() for _ in live))
     tallies = tuple(ahead.on(tally) for ahead, tally in zip(projection.products, live, strict=True))
     return Standing(at, tallies, live, tuple(ahead.losses for ahead in projection.products))
+
+
+def _finds_harm(projection: Projection | None) -> bool:
+    return projection is not None and any(ahead.losses for ahead in projection.products)
 
 
 def budgets(session: Session, stands: Standing) -> tuple[BudgetView, BudgetView]:
@@ -177,6 +182,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         uptime=uptime,
         truth=truth,
         at_risk=told(session.service, stands.losses[session.shown]),
+        savable=all(each.holds for each in stands.live) and not all(each.holds for each in stands.tallies),
         broken="" if fog else _broken(session, stands.tallies),
         score=min(each.score for each in stands.tallies),
         stars=min(each.stars for each in stands.tallies),

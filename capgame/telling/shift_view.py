@@ -134,6 +134,11 @@ class BudgetView:
     as_of: int | None = None  # when it stood so, where that is told late
     at_risk_ppm: int = 0  # of the budget: promised, lost as it stands, and perhaps still to be saved; not in left_ppm
 
+    @property
+    def spent(self) -> bool:
+        """Whether it is overspent for good, by what has been charged alone."""
+        return self.left_ppm + self.at_risk_ppm < 0
+
 
 class Suggestion(NamedTuple):
     """A key, and what it does now."""
@@ -281,6 +286,7 @@ class ShiftView:
     seats: tuple[SeatView, ...] = ()
     noise: tuple[CutView, ...] = ()  # links on which messages suffer
     at_risk: str = ""  # what is lost as it stands, in one sentence
+    savable: bool = False  # it is lost as it stands, but by nothing that has been charged: it may still be won
     broken: str = ""  # the promise that no score buys back, and who found out
     fog: bool = False  # the nodes are shown as the monitor last saw them
     unseen: bool = False  # something is wrong that is not on the map yet

@@ -156,20 +156,23 @@ def _label(name: str, picking: Picking, console: Console) -> str:
 
 
 def gone(view: ShiftView) -> str:
-    """What is gone if it ends as it stands: a budget, or a contract; nothing, while it would be won."""
+    """What is gone, or at risk, if it ends as it stands: a budget, or a contract; nothing, while it would be won."""
     if view.stars:
         return ""
-    budgets = [(say("screens.uptime"), view.uptime.left_ppm), (say("screens.truth"), view.truth.left_ppm)]
-    for product in view.products:
+    shown = {say("screens.uptime"): view.uptime, say("screens.truth"): view.truth}
+    budgets = [(name, budget.left_ppm) for name, budget in shown.items() if view.savable or budget.spent]
+    for product in (product for product in view.products if not product.shown):
         budgets += [(say("game.uptime-of", name=product.name), product.uptime_left_ppm)]
         budgets += [(say("game.truth-of", name=product.name), product.truth_left_ppm)]
-    return next((say("game.budget-gone", name=name) for name, left in budgets if left < 0), say("game.contract-broken"))
+    over = next((name for name, left in budgets if left < 0), "")
+    if view.savable:
+        return say("game.budget-at-risk", name=over) if over else say("game.contract-at-risk")
+    return say("game.budget-gone", name=over) if over else say("game.contract-broken")
 
 
 def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
-    ahead = any(budget.left_ppm < 0 <= budget.left_ppm + budget.at_risk_ppm for budget in (view.uptime, view.truth))
-    chance = say("game.would-lose") if ahead else say("game.cannot-win")
+    chance = say("game.would-lose") if view.savable else say("game.cannot-win")
     return Headline(
         gone(view).upper(), "trouble", chance, (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))
     )
@@ -217,7 +220,7 @@ class LiveView:
     def gone(self, session: Session) -> str | None:
         """What is gone as it stands, or nothing; None while the answer is not about this very moment. What has been
         charged needs none: that nothing can mend."""
-        charged = any(budget.left_ppm + budget.at_risk_ppm < 0 for budget in (self.view.uptime, self.view.truth))
+        charged = self.view.uptime.spent or self.view.truth.spent
         return gone(self.view) if charged or self._projector.knows(session) else None
 
     def renew(self, session: Session, *, everything: bool) -> None:

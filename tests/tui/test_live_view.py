@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-import pytest
+from dataclasses import replace
+from decimal import Decimal
 
+import pytest
+from quotes import quote
+
+from capgame.checkers.verdict import Kind
+from capgame.draw.panels import left_text
+from capgame.game.conclusion import Ahead, Loss, Projection
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, load_text
 from capgame.sim.stepped import step
 from capgame.telling.scene import Viewer, unprojected, view
 from capgame.tui.background import KeeperProcess, Projector
-from capgame.tui.headlines import LiveView
+from capgame.tui.headlines import LiveView, gone, lost
 from capgame.words import say, speaking
 
 S = 1_000_000
@@ -44,3 +51,64 @@ def test_a_run_that_stands_is_seen_as_if_anew(level, at, moves):
         assert viewer.view(session, unprojected) == view(session)
     step(session.advance(at * S + 1))
     assert viewer.view(session, unprojected) == view(session)
+
+
+# ── lost for good, or only as it stands
+
+FULL = """
+capgame: 1
+id: full
+title: Full
+act: 2
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 10/s}}
+  rtt: {inside: 2ms}
+  monitor: {sites: [a], at: a}
+  fog: %s
+strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
+workload: {kind: register, keys: fresh, reads: 40%%}
+deadline: 200ms
+duration: 20s
+seed: OWL
+score: {uptime: 50%%, truth: 90%%, contracts: [no-lost-writes]}
+"""
+
+
+def seen_with(found, fog="off"):
+    """The view at 0:08, where `found` has what the projections of some seconds would charge, and break."""
+    session = Session(choose(load_text(FULL % fog)))
+    for second in range(1, 9):
+        step(session.advance(second * S))
+
+    def projected(at):
+        charged, broken = found.get(at // S, (0, ()))
+        losses = (Loss(Kind.LOST_WRITE, "write", ("n1",), 1, Decimal(charged)),) if charged else ()
+        return Projection(at, (Ahead(Decimal(0), Decimal(charged), broken, losses),))
+
+    return view(session, projected)
+
+
+def test_a_contract_that_would_be_broken_if_it_ended_now_is_only_at_risk():
+    told = lost(seen_with({8: (1, ("no-lost-writes",))}))
+    assert (told.tag, told.sentence) == (say("game.contract-at-risk").upper(), say("game.would-lose"))
+
+
+def test_a_budget_that_may_be_saved_is_not_called_spent():
+    seen = seen_with({8: (500, ())})
+    assert gone(seen) == say("game.budget-at-risk", name=say("screens.truth"))
+    assert left_text(seen.truth) == quote("screens.budget-at-risk")
+
+
+def test_what_has_been_charged_is_lost_for_good_whatever_else_is_at_risk():
+    seen = seen_with({8: (500, ())})
+    told = lost(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
+    assert told.tag == say("game.budget-gone", name=say("screens.uptime")).upper()
+    assert told.sentence == say("game.cannot-win")
+
+
+def test_in_fog_a_loss_that_has_not_come_true_is_never_told():
+    """A projection empties a full disk, and a primary that is about to be fenced takes one more write."""
+    loss = (1, ("no-lost-writes",))
+    passing, lasting = (seen_with(found, fog="on") for found in ({3: loss}, {3: loss, 8: loss}))
+    assert (gone(passing), passing.at_risk) == ("", "")
+    assert gone(lasting) == say("game.contract-at-risk")
