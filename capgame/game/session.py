@@ -24,7 +24,7 @@ from capgame.levels.level import PageCall, pages
 from capgame.moves import Board, parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
 from capgame.nemesis.script import Active, Nemesis, Turn
-from capgame.nemesis.sentences import plainly, sentence
+from capgame.nemesis.sentences import cleared, plainly, sentence
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
 from capgame.sim.cluster import Auditor, Cluster
@@ -253,10 +253,13 @@ class Session:
     def _hear_nemesis(self, turn: Turn, fault: str) -> None:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
-        if turn != "begins":
-            self.log.say(
-                self.now, "info", say("console.fault-over" if turn == "ends" else "console.fault-failed", fault=fault)
-            )
+        if turn == "refused":
+            self.log.say(self.now, "info", say("console.fault-failed", fault=fault))
+        elif turn == "ends":
+            ended = (one for one in reversed(self.nemesis.begun) if one.ended == self.now)
+            over = next(one for one in ended if fault in _spellings(one))
+            if self.diagnosis.was_found(over, self.now):
+                self.log.say(self.now, "info", cleared(over))
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:
@@ -265,6 +268,11 @@ class Session:
         for service in self.services:
             service.judge.history.note("move", self.now, text)
         self.log.say(self.now, "you", say("console.move-done", text=text))
+
+
+def _spellings(active: Active) -> tuple[str, str]:
+    """As the script has it, and as it turned out."""
+    return f"{active.fault.word} {active.fault.target}", f"{active.fault.word} {active.target}"
 
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:
@@ -401,6 +409,10 @@ class Diagnosis:
 
     def unseen(self, now: int) -> list[Active]:
         return [active for active in self.nemesis.active if now < self._found_at(active)]
+
+    def was_found(self, active: Active, now: int) -> bool:
+        """Whether the player has been told of it before this instant; of most they are at once."""
+        return not active.fault.unseen_us or self._found_at(active) < now
 
     def by_monitoring(self, since: int, until: int) -> dict[int, list[Active]]:
         """Those that last, and that nobody has looked for, until their time is up between two instants."""

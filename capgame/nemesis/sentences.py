@@ -24,8 +24,21 @@ def sentence(fault: Fault, target: str = "") -> str:
 def plainly(fault: Fault, target: str = "") -> str:
     """What it is, whatever the level says about it."""
     who, kind = target or fault.target, FAULTS[fault.word].target
+    if kind is Target.LINK:
+        return say("faults.link-say", target=_road(who))
     names = who.split() if kind is Target.MACHINES else [_in_words(tell_cut(who)) if kind is Target.CUT else who]
     return say(f"faults.{fault.word}-say", target=listed(names), count=len(names))
+
+
+def cleared(active: Active) -> str:
+    """What the pager reads when it is over."""
+    word = active.fault.word
+    if FAULTS[word].target is Target.MACHINES:
+        return say(f"faults.{word}-over", target=listed(active.machines), count=len(active.machines))
+    if word == "link":
+        return say("faults.link-over", target=_road(active.target))
+    cut = parse_cut(active.target)
+    return say("faults.cut-over", target=_way(cut)) if isinstance(cut, OneWay | Sides) else say("faults.any-cut-over")
 
 
 def label(fault: Fault, target: str = "") -> str:
@@ -88,7 +101,11 @@ def _begun(id_: str, /, **named: object) -> str:
 
 
 def _road(target: str) -> str:
-    match parse_link(target):
+    return _way(parse_link(target))
+
+
+def _way(links: OneWay | Sides) -> str:
+    match links:
         case OneWay(source, away):
             return say("faults.from-to", source=_named(source), away=_named(away))
         case Sides(sides):

@@ -395,7 +395,7 @@ def _sent(flights: list[FlightView]) -> str:
 # the shift is lost.
 #
 # Rules:
-# 1. A page always stops it, and so does what a probe or the monitoring has found.
+# 1. A page always stops it, and so does what a probe has found. What the monitoring finds does while somebody is hurt.
 # 2. A fall within 5 s after a stop, or after the end of a fault, waits until they are over, and stops it then if it
 #    still holds. Right before a page it leaves the word to that. Who falls within 3 s after a stop is the same news.
 # 3. The same fall does not stop it again while nothing new can be done about it. Where few ask, a group may fall every
@@ -460,7 +460,7 @@ class Stops:
     def stop_for_page(self, session: Session) -> Stop | None:
         """It has come. Whose fall has just stopped the clock, or lasts, is no news after it."""
         pages, findings = session.pages_between(session.now - 1, session.now), _found(session)
-        if not pages and not findings:  # the fault was over just then
+        if not pages and not findings:  # the fault was over just then, or harms nobody
             return None
         just_fell = self.last is not None and self.last.kind == "fall" and session.now - self.last.at < HOLD_OFF_US
         for group in {**self._told, **dict.fromkeys(self._down)}:
@@ -557,6 +557,8 @@ def _found(session: Session) -> list[str]:
     if not session.diagnosis.reports(now - 1, now):
         return []
     probed = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
+    if not probed and not any(service.hurt for service in session.services):
+        return []  # a line of the pager is enough
     return probed + [found(faults) for faults in session.diagnosis.by_monitoring(now - 1, now).values()]
 
 

@@ -111,7 +111,7 @@ def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
         assert seen.waiting  # what is shown knows nothing of the move
 
     asyncio.run(asyncio.wait_for(main(), 30))
-    assert heard == [(None, 0), (None, 0), (say("game.budget-gone", name=say("screens.truth")), 0), (None, 0)]
+    assert heard == [(None, 0), (None, 0), (say("game.budget-at-risk", name=say("screens.truth")), 0), (None, 0)]
 
 
 @pytest.mark.parametrize("frames", range(30, 36))

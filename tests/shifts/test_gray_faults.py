@@ -61,8 +61,8 @@ def test_what_befell_whom_is_told() -> None:
     """A fault begins and ends in the log; what came to nothing says why."""
     session, _ = played("majority", "stepped", 1)
     told = [line.text for line in session.log.lines]
-    assert say("console.fault-over", fault="slow n3 n5") in told
-    assert say("console.fault-over", fault="crash n4 n5") in told
+    assert say("faults.slow-over", target="n3 and n5", count=2) in told
+    assert say("faults.crash-over", target="n4 and n5", count=2) in told
     assert any(Heard(line).startswith(quote("console.fault-failed", fault="transfer n3: …")) for line in told)
     assert any(Heard(line).startswith(quote("console.fault-failed", fault="stale-plan 18s: …")) for line in told)
 

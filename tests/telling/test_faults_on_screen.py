@@ -36,9 +36,9 @@ SHOWN = {
     ),
     "link: us <-> eu, delay: 5ms": (
         quote("screens.wall-link"),
-        tag("link") + quote("faults.link-say", target="us <-> eu"),
+        tag("link") + quote("faults.link-say", target="between us and eu"),
     ),
-    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", tag("link") + quote("faults.link-say", target="n2 <-> n4")),
+    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", tag("link") + quote("faults.link-say", target="between n2 and n4")),
     "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "slow: n2, factor: 3": (

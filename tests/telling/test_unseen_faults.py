@@ -1,8 +1,10 @@
 """A fault that is `unseen`: symptoms first, the cause by a probe or by waiting."""
 
+import re
 from dataclasses import replace
 
 import pytest
+from quotes import Heard, quote
 
 from capgame.game.headless import run_level
 from capgame.game.session import Session
@@ -100,7 +102,29 @@ def test_the_clock_stops_for_what_is_found():
     assert say("console.is-full") in stops.stop_for_page(probed).say
     assert stops.next_page(probed, 14 * S) is None  # the monitoring has nothing to add
     assert stops.next_page(at(5, "disk-full: n1"), 14 * S) == 8 * S
-    assert say("faults.disk-full-say", target="n1", count=1) in stops.stop_for_page(at(8, "disk-full: n1")).say
+    assert quote("faults.cut-say") in Heard(stops.stop_for_page(at(8, "cut: n1 | *")).say)
+
+
+def test_a_finding_is_only_a_line_of_the_pager_while_everybody_is_served():
+    session = at(8, "slow: n1, factor: 2")
+    assert Stops(options_of()).stop_for_page(session) is None
+    assert session.log.lines[-1].text == quote("console.found")
+
+
+@pytest.mark.parametrize(("lasts", "told"), [("3s", False), ("7s", True)])
+def test_its_end_is_told_only_if_it_was_found(lasts, told):
+    lines = [line.text for line in at(10, f"slow: n1, factor: 2, for: {lasts}").log.lines]
+    assert (say("faults.slow-over", target="n1", count=1) in lines) is told
+
+
+@pytest.mark.parametrize("fault", [*FAULTS, "link: c:a -> [n2 n3], loss: 5%", "link: n1 <-> *, loss: 5%"])
+def test_the_pager_tells_of_it_and_of_its_end_in_words(fault):
+    key, _, rest = fault.partition(": ")
+    target, comma, options = rest.partition(",")
+    text = LEVEL % f'{key}: "{target.strip(chr(34))}"{comma}{options}, for: 7s'
+    lines = [line for line in watched(text, 9).log.lines if line.kind in ("fault", "info")]
+    assert lines[-1].at == 9 * S
+    assert not [line.text for line in lines if re.search(r"->|-/|\*|\[|c:a", line.text)]
 
 
 def test_setting_a_right_clock_is_no_free_probe():
