@@ -229,7 +229,7 @@ def _product(canvas: Canvas, place: int, product: ProductView, wordy: int, *, of
         name = name._replace(text=f" [{product.name}]")
     offer = Span(f" {product.offer}" if wordy > 1 else "", paint.muted)
     score = Span(f"  {product.score}" if wordy > 1 else "", paint.text, product.shown)
-    hurt = Span(" ≠–" if product.hurt and not product.shown else "", paint.fault, bold=True)
+    hurt = Span(" !" if product.hurt and not product.shown else "", paint.fault, bold=True)
     budgets = [
         span
         for word, letter, left, sin in (
@@ -493,12 +493,13 @@ def draw_copies(canvas: Canvas, x: int, y: int, width: int, nodes: tuple[NodeVie
         return y
     canvas.rule(x, y, width, say("screens.copies"), say("screens.who-holds"))
     fork = find_fork(nodes)
-    start, scale = _window(nodes, fork, max(1, width - 9))
+    names = min(8, max(3, *(width_of(node.name) for node in nodes)))
+    start, scale = _window(nodes, fork, max(1, width - names - 6))
     by_name = {node.name: node for node in nodes}
     for node in nodes:
         y += 1
-        canvas.spans(x, y, *_label(canvas, node))
-        canvas.spans(x + 8, y, *_log(canvas, node, by_name, fork, start, scale))
+        canvas.spans(x, y, *_label(canvas, node, names))
+        canvas.spans(x + names + 5, y, *_log(canvas, node, by_name, fork, start, scale))
     if fork is not None:
         y += 1
         caption = _caption(canvas, nodes, by_name, fork)
@@ -549,12 +550,12 @@ def _window(nodes: tuple[NodeView, ...], fork: Fork | None, width: int) -> tuple
     return oldest, max(1, -(-(newest - oldest) // width))
 
 
-def _label(canvas: Canvas, node: NodeView) -> list[Span]:
+def _label(canvas: Canvas, node: NodeView, width: int) -> list[Span]:
     paint = canvas.palette
     epoch = f"{node.epoch_letter}{node.epoch}" if node.epoch_letter and node.state != "down" else ""
     mark = STATES.get(node.state) or ("♛" if node.leads else "?" if node.role == "candidate" else " ")
     return [
-        Span(pad(clip_middle(node.name, 3), 3), paint.text, bold=True),
+        Span(pad(clip_middle(node.name, width), width), paint.text, bold=True),
         Span(f"{mark} ", hue_of(canvas, node)),
         Span(pad(clip(epoch, 3), 3), paint.muted),
     ]

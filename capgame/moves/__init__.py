@@ -497,11 +497,11 @@ def check(move: Move, board: Board, thing: str = "move") -> None:
                 )
             )
         elif names is not None and word not in names:
-            raise BadInput(
-                Problem(
-                    thing, word, say("moves.of-verb-here", value=argument.value, verb=move.verb), nearest(word, names)
-                )
-            )
+            if "|" in argument.value:  # words to choose from, and no noun
+                expected = say("moves.choice-here", verb=move.verb)
+            else:
+                expected = say("moves.of-verb-here", value=argument.value, verb=move.verb)
+            raise BadInput(Problem(thing, word, expected, nearest(word, names)))
 
 
 def _check_written(argument: Argument, word: str, thing: str) -> None:

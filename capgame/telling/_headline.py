@@ -13,7 +13,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from capgame.game.refusals import Fate, fate
+from capgame.game.refusals import Fate, fate, readable
 from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
 from capgame.nemesis.words import FAULTS
@@ -32,7 +32,7 @@ from capgame.telling.trouble import (
     wrongly,
 )
 from capgame.values.units import show_ms
-from capgame.words import joined, listed, phrase, reason, say, term, together
+from capgame.words import joined, listed, phrase, say, term, together
 
 if TYPE_CHECKING:
     from capgame.game.result import Tally
@@ -158,9 +158,18 @@ class _Scene:
     def _not_answered(self, group: GroupView) -> Headline:
         """Refused is whoever is told no; who hears nothing is unanswered."""
         tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=group.name.upper())
+        if group.shed and group.why == SHED:
+            return self._shed(group)
         why = "" if group.why == SHED else self.present.why_refused(group)
         sentence = say("headline.failing-because", why=why, requests=unserved(group)) if why else self._told(group)
         return Headline(tag, "trouble", sentence)
+
+    def _shed(self, group: GroupView) -> Headline:
+        """Those whom the operator turns away, and beside them those who wait in vain."""
+        shed = say("headline.shed", percent=group.shed, requests=requests(group.refused, decided(group)))
+        waiting = requests(group.unanswered, decided(group))
+        silent = say("headline.silent", nodes=listed(group.asks.split()), requests=waiting) if group.unanswered else ""
+        return Headline(say("headline.tag-shed", group=group.name.upper()), "trouble", joined(shed, silent))
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us
@@ -172,6 +181,8 @@ class _Scene:
             )
         ]
         late = say("headline.late", count=a_second(group.late), total=a_second(decided(group)))
+        if a_second(decided(group)) == 1:  # too few for figures
+            late = say("headline.few-late")
         slow, fast = self._by_kind(group)
         if slow and fast:
             late = say("headline.late-by-kind", late=late, slow=listed(slow), fast=listed(fast))
@@ -292,15 +303,13 @@ class _Scene:
     def _told(self, group: GroupView) -> str:
         """What customers were told, where no cause is to be seen; or that they stand in a queue, or heard nothing."""
         count = unserved(group)
-        if group.shed and group.why == SHED:
-            return say("headline.shed", percent=group.shed, requests=count)
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
         if crowded.waiting >= CROWD:
             return say(
                 "headline.crowded", slow=say(STOPPED["slow"], who=crowded.name), waiting=crowded.waiting, requests=count
             )
         if group.why:
-            return say("headline.were-told", requests=count, why=reason(group.why))
+            return say("headline.were-told", requests=count, why=readable(group.why))
         if group.silence:
             return say("headline.silent", nodes=listed(group.asks.split()), requests=count)
         return say("headline.said-no", nodes=listed(self._refusing(group)), requests=count)
@@ -338,6 +347,8 @@ class _Scene:
         if down := [name for name in home if nodes[name].state in ("down", "paused")]:
             return say("headline.still-down", count=len(down), nodes=listed(down))
         alone = [name for name in home if self.present.is_alone(name)]
+        if alone and self.present.is_last(alone[0]):
+            return phrase("{}.", self.present.alone(alone[0]))
         id_ = "headline.still-few" if any(nodes[name].hears for name in alone) else "headline.still-alone"
         return say(id_, count=len(alone), nodes=listed(alone)) if alone else ""
 

@@ -507,7 +507,8 @@ def _rebalance(seen: Present, args: Args) -> Fact:
             return Fact(
                 say("preview.tag-has", stock=f"{most:,}"), False, say("preview.gives-all", giver=args[0], most=most)
             )
-        id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else "preview.gives-of-each"
+        each = "preview.gives-per-account" if seen.session.service.workload.words.money else "preview.gives-of-each"
+        id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else each
         gives = say(id_, giver=args[0], taker=args[1], amount=args[2])
         says = say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else phrase("{}.", gives)
         return Fact("", True, says)

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable
+from functools import reduce
 from typing import TYPE_CHECKING, Any, TypeGuard
 
 from capgame.game.service import Service
 from capgame.sim.workers import Worker
 from capgame.strategies.strategy import Strategy
 from capgame.telling.shift_view import Thing, Things
+from capgame.values.lattices import Rights
 from capgame.values.sequential import Held
 from capgame.values.units import WHOLE_PPM, show_seconds
 from capgame.words import say, term
@@ -53,6 +55,7 @@ def things(service: Service) -> Things | None:
     title, remark = service.workload.words.shares
     if not (shares and title):
         return None
+    under_way = _under_way([node for _, node in nodes if _divides(node)])
     most = max(*shares.values(), 1)
     rows = tuple(
         Thing(
@@ -60,9 +63,21 @@ def things(service: Service) -> Things | None:
         )
         for name, share in shares.items()
     )
+    if under_way:
+        rows += (Thing("→", say("things.under-way", amount=under_way)),)
     # Not what a copy has heard of: while they cannot hear each other, none of them knows of all sales.
     whole = getattr(service.workload.sequential, "seats", 0) * len(service.workload.stocks)
-    return Things(say(title), say(remark, taken=whole - sum(shares.values())), rows)
+    return Things(say(title), say(remark, taken=whole - sum(shares.values()) - under_way), rows)
+
+
+def _under_way(nodes: list[Escrow]) -> int:
+    """What has been given to a machine that has not heard of it yet: nobody can use it."""
+    found = 0
+    for key in {key for node in nodes for key in node.holdings.keys()}:  # noqa: SIM118 (no mapping)
+        known = {node.holdings.log.actor: node.holdings.stocks.stock(key).rights for node in nodes}
+        whole = reduce(Rights.join, known.values())
+        found += sum(whole.held(actor, 0) - own.held(actor, 0) for actor, own in known.items())
+    return found
 
 
 def spare(service: Service, name: str) -> int | None:

@@ -15,7 +15,7 @@ from decimal import Decimal
 
 from capgame.game.judge import LOSSES
 from capgame.game.result import amounts
-from capgame.game.session import Session
+from capgame.game.session import LOOK_US, Session
 from capgame.history.operation import OK
 from capgame.moves import FREE, VERBS
 from capgame.telling._preview import preview
@@ -64,7 +64,7 @@ def is_for_good(verb: str, fact: Fact | None) -> bool:
 
 
 def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: bool) -> Fact:
-    text, says, lately = _seen(node) if session.level.cluster.fog else _answered(session, node)
+    text, says, lately = _seen(session, node) if session.level.cluster.fog else _answered(session, node)
     if verb == "route":
         says += " " + say("evidence.distance", group=args[0], ms=session.round_trip_us(args[0], node.name) // 1000)
     elif verb in OF_COPIES and node.lag < 0 and not node.own_count:
@@ -72,7 +72,11 @@ def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: 
     return Fact(text, lately, says, harmful=harmful)
 
 
-def _seen(node: NodeView) -> tuple[str, str, bool]:
+def _seen(session: Session, node: NodeView) -> tuple[str, str, bool]:
+    """By a probe, while what that saw is in sight; else by the monitor."""
+    if session.now - session.operator.effects.looks.get(node.name, -LOOK_US) < LOOK_US:
+        state = node.state if node.state in ("down", "paused") else "up"
+        return say(f"evidence.probed-{state}-tag"), say(f"evidence.probed-{state}", node=node.name), state == "up"
     ago = node.seen_us_ago // SECOND_US
     if not ago:
         return say("evidence.seen-now-tag"), say("evidence.seen-now", node=node.name), True

@@ -321,8 +321,15 @@ class Present:
         heard, members = len(self.nodes[name].hears), len(self.session.cluster.members)
         return 2 * (heard + 1) <= members if self.strategy.by_majority else not heard
 
+    def is_last(self, name: str) -> bool:
+        """Whether it hears nobody because nobody else runs."""
+        others = [self.nodes[other] for other in self.session.cluster.members if other != name]
+        return bool(others) and all(other.state in ("down", "paused") for other in others)
+
     def alone(self, name: str) -> str:
         """How alone it is, as a clause."""
+        if self.is_last(name):
+            return say("trouble.last", node=name)
         return say("trouble.in-a-minority", node=name) if self.nodes[name].hears else say("trouble.alone", node=name)
 
     def hear_each_other(self, one: str, other: str) -> bool:

@@ -274,7 +274,7 @@ def _picking_keys(picking: Picking | None) -> tuple[tuple[str, str], ...]:
     if picking is not None and picking.may_end and not picking.whole:
         return PICKING_LIST
     keys = WRITING if picking is not None and picking.written else PICKING
-    return (("↵", later("keys.resume")), *keys[1:]) if picking is not None and picking.goes_on else keys
+    return (("↵", later("keys.choose")), *keys[1:]) if picking is not None and picking.goes_on else keys
 
 
 def _command(orders: Orders, at_risk: str) -> CommandLine:
@@ -285,7 +285,8 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
         return picked(console, console.picking)
     if console.doing is Doing.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
-        return CommandLine(text=pad(line.value, TYPED_LEAST), note="" if console.refused else line.note, open=True)
+        note = console.note if console.refused else line.note
+        return CommandLine(text=pad(line.value, TYPED_LEAST), note=note, refused=console.refused, open=True)
     return CommandLine(note=console.note or at_risk, refused=console.refused)
 
 
@@ -301,6 +302,8 @@ def picked(console: Console, picking: Picking) -> CommandLine:
     if fact is not None and not fact.good:  # a dear move is asked for once more, and this is why
         note = f"{fact.text}   {note}"
     ghost = "" if picking.may_end else picking.guess  # ↵ takes no more of them
+    if picking.goes_on and not picking.may_end:
+        ghost += " …"  # it is no whole move yet
     return CommandLine(text=picking.words, ghost=ghost, note=note)
 
 

@@ -74,7 +74,7 @@ def test_a_level_beside_it_is_found_from_there(tmp_path: Path) -> None:
             "level: first-cut\nplays:\n" + LATE.replace("eu n1", "eu n9"),
             (
                 "mine:3:55: plays[0].moves[0]: "
-                + is_not("n9", "moves.of-verb-here", value="NODE|home", verb="route")
+                + is_not("n9", "moves.choice-here", verb="route")
                 + " — "
                 + quote("errors.choices", names="n1, n2, n3, home", count=4)
             ),

@@ -42,7 +42,7 @@ def test_a_legal_move_passes(text: str) -> None:
         ),
         ("route ap n1", is_not("ap", "moves.of-verb-here", value="GROUP", verb="route")),
         ("route eu n4", quote("errors.choices", names="n1, n2, n3, home", count=4)),
-        ("route eu eu", is_not("eu", "moves.of-verb-here", value="NODE|home", verb="route")),
+        ("route eu eu", is_not("eu", "moves.choice-here", verb="route")),
     ],
 )
 def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:

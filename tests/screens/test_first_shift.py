@@ -164,6 +164,7 @@ async def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None
         assert "n9" in player.text
         assert quote("game.refused") in player.text
         assert quote("errors.choices", names="n1, n2, n3, home", count=4) in player.text
+        assert "'n9'" in next(row for row in player.text.splitlines() if row.startswith(" : "))
         assert player.shift.orders.line.has_class("-open")
         await player.press("escape")
         assert not player.shift.orders.line.has_class("-open")

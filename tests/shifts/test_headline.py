@@ -9,11 +9,13 @@ from pathlib import Path
 from quotes import Heard, Quote, quote
 from world import edition, level, watched
 
+from capgame.game.refusals import readable
 from capgame.game.session import Session
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
+from capgame.telling.trouble import Present
 from capgame.words import say, term
 
 S = 1_000_000
@@ -369,7 +371,7 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
     (full,) = heads(level("chain", faults=("at: 5s, disk-full: n2",)), "it", 12)
     assert said(full) == troubled("US", "refused", "disk-full", node="n2")
     (shed,) = heads(level("raft"), "it", 8, moves=("4s shed eu 50",))
-    assert said(shed) == say("headline.tag-refused", group="EU") + ": " + say("headline.shed", percent=50, requests="N")
+    assert said(shed) == say("headline.tag-shed", group="EU") + ": " + say("headline.shed", percent=50, requests="N")
 
 
 def test_a_chain_that_waits_names_its_slow_member() -> None:
@@ -430,3 +432,21 @@ def test_one_backup_of_two_is_enough_for_semi_sync() -> None:
     faults = ("at: 5s, cut: n3 | *", "at: 5s, cut: 'c:us | n2'")
     found = heads(level("primary-backup", faults=faults), "it", *(6 + tick / 4 for tick in range(20)))
     assert not any(quote("deeds.coffee.told") in Heard(headline.sentence) for headline in found)
+
+
+def test_timeouts_are_told_apart_from_what_is_shed() -> None:
+    (both,) = heads(level("raft", faults=("at: 2s, pause: [n1, n2, n3, n4, n5]",)), "it", 7, moves=("1s shed us 70",))
+    assert both.tag == say("headline.tag-shed", group="US")
+    assert quote("headline.silent") in Heard(both.sentence)
+
+
+def test_a_node_whose_peers_are_dead_is_not_called_isolated() -> None:
+    session = watched(level("raft", faults=("at: 1s, crash: [n1, n2, n3, n4]",)), 3 * S)
+    assert Present(session, view(session).nodes).alone("n5") == say("trouble.last", node="n5")
+
+
+def test_a_frozen_reason_is_shown_in_plainer_words() -> None:
+    assert readable("n4 is not sure to be the tail") == say("refusals.shown-unsure-tail", node="n4")
+    unheard = readable("eu has not heard yet what its customer had seen in us")
+    assert unheard == say("refusals.shown-not-heard", region="eu", other="us")
+    assert readable("out of tea") == "out of tea"

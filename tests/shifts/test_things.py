@@ -97,3 +97,12 @@ def test_only_what_can_run_out_is_shown_as_a_stock() -> None:
 def test_a_workload_says_which_of_its_parameters_counts_its_keys() -> None:
     for workload in WORKLOADS.values():
         assert workload.words.keys in {row.name for row in workload.parameters}
+
+
+def test_what_was_given_and_has_not_arrived_has_a_row_of_its_own() -> None:
+    slow = level("escrow", "tickets", faults=("at: 1s, link: n1 <-> *, delay: 5s",))
+    calm, sent = (view(at(slow, 4, *moves)).things for moves in ((), ("rebalance n1 n2 5",)))
+    assert calm is not None
+    assert sent is not None
+    assert sent.rows[-1].text == quote("things.under-way")
+    assert sent.rows[-1].text != calm.rows[-1].text

@@ -11,10 +11,12 @@ from quotes import quote
 from capgame.checkers.verdict import Kind
 from capgame.draw.panels import left_text
 from capgame.game.conclusion import Ahead, Loss, Projection
+from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, load_text
 from capgame.sim.stepped import step
+from capgame.telling.evidence import told
 from capgame.telling.scene import Viewer, unprojected, view
 from capgame.tui.background import KeeperProcess, Projector
 from capgame.tui.headlines import LiveView, gone, lost
@@ -89,8 +91,8 @@ def seen_with(found, fog="off"):
 
 
 def test_a_contract_that_would_be_broken_if_it_ended_now_is_only_at_risk():
-    told = lost(seen_with({8: (1, ("no-lost-writes",))}))
-    assert (told.tag, told.sentence) == (say("game.contract-at-risk").upper(), say("game.would-lose"))
+    said = lost(seen_with({8: (1, ("no-lost-writes",))}))
+    assert (said.tag, said.sentence) == (say("game.contract-at-risk").upper(), say("game.would-lose"))
 
 
 def test_a_budget_that_may_be_saved_is_not_called_spent():
@@ -101,9 +103,9 @@ def test_a_budget_that_may_be_saved_is_not_called_spent():
 
 def test_what_has_been_charged_is_lost_for_good_whatever_else_is_at_risk():
     seen = seen_with({8: (500, ())})
-    told = lost(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
-    assert told.tag == say("game.budget-gone", name=say("screens.uptime")).upper()
-    assert told.sentence == say("game.cannot-win")
+    said = lost(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
+    assert said.tag == say("game.budget-gone", name=say("screens.uptime")).upper()
+    assert said.sentence == say("game.cannot-win")
 
 
 def test_in_fog_a_loss_that_has_not_come_true_is_never_told():
@@ -112,3 +114,9 @@ def test_in_fog_a_loss_that_has_not_come_true_is_never_told():
     passing, lasting = (seen_with(found, fog="on") for found in ({3: loss}, {3: loss, 8: loss}))
     assert (gone(passing), passing.at_risk) == ("", "")
     assert gone(lasting) == say("game.contract-at-risk")
+
+
+def test_what_a_probe_has_seen_is_not_put_down_to_the_monitor():
+    text = FULL % "on" + "faults: [{at: 1s, crash: n1}]\nmoves: {budget: 3, allow: [probe, restart]}\n"
+    session = run_level(load_text(text), moves=["3s probe n1"], until_us=5 * S).session
+    assert told(session, "restart", ("n1",), view(session).nodes).says == say("evidence.probed-down", node="n1")
