@@ -1,8 +1,8 @@
 """`python tests/reworded.py [PYTEST'S ARGUMENTS]`: the tests, in a copy in which every English sentence is another.
 
 What fails there holds a wording. Only the files that are made of the sentences should: the man page, the table and the
-schema of levels, and README's picture. Each sentence gets other vowels, so nothing moves; its translation is then out
-of date, as after a real change.
+schema of levels (and the editor's hints, which are read from that), and README's picture. Each sentence gets other
+vowels, so nothing moves; its translation is then out of date, as after a real change.
 """
 
 from __future__ import annotations

@@ -56,6 +56,6 @@ def test_a_value_that_looks_like_an_instant_is_left_as_it_is():
     shift = Recording(key="")
     shift.did("write", "at 0.123456 s")
     (write,) = shift.recorded().operations
-    assert "at 0.1 s" in describe(write)
+    assert dated("0.1 s") in describe(write)
     assert "at 0.1 s" not in undated(describe(write))
     assert "at 0.123456 s" in undated(describe(write))

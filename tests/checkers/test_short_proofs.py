@@ -40,7 +40,7 @@ def test_a_value_that_nobody_can_have_put_there_is_a_phantom(model, last):
     """A cas puts there what it is told only if it found what it expected."""
     result = MODELS[model].check(told(last), Budget())
     assert [str(it.kind) for it in result.anomalies] == ["phantom-read"]
-    assert quote("judge.read", value=f"k2=v{last}") in Heard(result.anomalies[0].sentence)
+    assert quote("judge.did-read", value=f"k2=v{last}") in Heard(result.anomalies[0].sentence)
 
 
 @pytest.mark.parametrize("model", ["cas-register", "sequential", "causal"])

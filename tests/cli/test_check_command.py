@@ -260,7 +260,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         ),
         (
             ["--model", "register", "--initial", "["],
-            "--initial:1:2: EDN: " + quote("errors.is-not-at-all", expected="complete"),
+            "--initial:1:2: EDN: " + quote("errors.is-not-at-all", expected=quote("formats.whole")),
         ),
         (["--model", "register", "--initial", "1 2"], "--initial: " + is_not("1 2", "check.one-value")),
         (

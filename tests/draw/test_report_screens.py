@@ -249,7 +249,7 @@ def test_a_roomy_frontier_names_every_run() -> None:
         "strategy-1",
         "strategy-2",
         "strategy-3",
-        quote("postmortem.you"),
+        "you",
         quote("screens.won-corner"),
         "★★★",
         say("screens.uptime") + " →",

@@ -158,7 +158,7 @@ def test_the_words_are_those_of_the_screens_page() -> None:
     """Budgets, ages and prices are said in people's words."""
     page = Heard(draw_shift((120, 40), fork(), look()).text())
     for words in (
-        say("common.uptime") + " 98.1% " + quote("screens.promised", share="95%"),
+        "UPTIME 98.1% " + quote("screens.promised", share="95%"),
         "62% " + quote("screens.of-budget-left"),
         quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"),
         quote("screens.wall-cut") + " 4.6s",

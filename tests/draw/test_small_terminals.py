@@ -35,4 +35,4 @@ def test_what_is_left_of_a_budget_stands_beside_what_was_promised(width):
     canvas = Canvas(width, 4, NIGHT)
     draw_top(canvas, replace(view, truth=budget), Look())
     promised, left = re.escape(say("screens.promised", share="99.5%")), say("screens.of-budget-left")
-    assert re.search(rf"{say('common.truth')}  99\.9%(  {promised})? +98% {left}", canvas.text())
+    assert re.search(rf"TRUTH  99\.9%(  {promised})? +98% {left}", canvas.text())

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from chinese import last_translated  # noqa: F401 - a fixture
 from harness import MS, THREE, Lab, S
 from quotes import quote
 
@@ -86,6 +87,7 @@ def test_leader_is_asked_for_once_when_the_fault_begins() -> None:
     assert not lab.cluster.machines["n2"].paused
 
 
+@pytest.mark.usefixtures("last_translated")
 def test_whose_link_it_was_is_told() -> None:
     """The script asks for a leader; who it was is known once it has begun."""
     fault = Fault(1 * S, "link", "leader <-> n3", options=(("loss", 300_000),))

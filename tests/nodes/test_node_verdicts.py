@@ -12,7 +12,7 @@ from programs import Story, lost_in_a_cut, text
 from quotes import Heard, dated, quote
 
 from capgame import nodes
-from capgame.words import say
+from capgame.words import say, term
 
 RELEASED = sorted(Path(__file__).parents[1].glob("released/*.captest"))
 
@@ -75,7 +75,7 @@ def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple
 @pytest.mark.parametrize(
     ("read", "said"),
     [
-        (10, "valid"),
+        (10, term("valid") + ": "),
         (7, quote("nodes.too-few", count=3) + ". " + quote("nodes.because-cut-adds", count=2)),
         (17, quote("nodes.too-many", count=7) + ". " + quote("nodes.because-own-twice", count=2, node="n0")),
         (11, quote("nodes.because-overshot", at="0.8", node="n0", value=11, most=10)),

@@ -136,7 +136,7 @@ def test_all_codes_of_a_text_are_verified(
     assert len(codes_in(chat.read_text(encoding="utf-16"))) == 5
     assert run(["replay", str(chat)]) == 1
     said = capsys.readouterr()
-    verified = [line.split(": verified")[0] for line in said.out.splitlines()]
+    verified = [line.split(": ")[0] for line in said.out.splitlines()]
     assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", say("cli.verified-of", count=5, good=3)]
     assert quote("records.not-verified", name=f"{chat}:2") + " " + quote(
         "records.claim-differs", key="score", claimed=31

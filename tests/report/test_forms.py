@@ -10,6 +10,7 @@ from xml.etree import ElementTree
 
 import pytest
 from once import replayed_once  # noqa: F401 - a fixture
+from quotes import Heard, quote
 from taken import EVIL, shot
 
 from capgame.cli.replay import named
@@ -67,7 +68,7 @@ def test_of_each_kind_the_first_wrong_answer_is_told() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
     told = markdown(shot())
-    assert say("causes.the-first", sentence=text(first.sentence)) in told
+    assert quote("pages.first-wrong", sentence=text(first.sentence)) in Heard(told)
     assert text(last.sentence) not in told
 
 

@@ -74,7 +74,7 @@ async def until(player: Player, so: Any, most_s: float = 300) -> None:
 
 
 def settled(player: Player) -> bool:
-    return player.app.screen.name == PASTED and "REPLAYING" not in player.text
+    return player.app.screen.name == PASTED and say("shared.tag-playing") not in player.text
 
 
 def kept(sequence: str) -> str:

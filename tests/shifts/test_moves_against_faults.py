@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import pytest
+from quotes import quote
 from world import fate, level, played, watched
 
 from capgame.game.headless import Run
 from capgame.game.session import Session
-from capgame.words import say
+from capgame.words import listed, say, term
 
 S = 1_000_000
 
@@ -124,7 +125,7 @@ def test_a_clock_that_jumped_is_set_right_and_its_fault_takes_nothing_back() -> 
 
 def test_a_clock_whose_time_server_is_wrong_cannot_be_set_right() -> None:
     run = played(level("raft", faults=("at: 3s, for: 10s, clock: n5, skew: 8s",)), "4s clock n5", until_s=6)
-    assert fate(run) == "n5's clock isn't the problem; its time server is off by 8s"
+    assert fate(run) == say("console.clock-right", node="n5", time_server=say("console.time-server", skew_us="8s"))
 
 
 # ── customers
@@ -156,7 +157,9 @@ def test_a_region_whose_nodes_are_all_drained_is_refused() -> None:
     eu = [op for op in run.session.judge.offered if op.group == "eu" and op.at > 4.5 * S]
     assert {op.why for op in eu} == {"no node in reach: n4 and n5 are drained"}
     sentence = next(cause.sentence for cause in run.result.refusals if cause.group == "eu")
-    assert sentence == say("refusals.had", subject="reads and writes", why="no node in reach: n4 and n5 are drained")
+    assert sentence == say(
+        "refusals.had", subject=listed([term("reads"), term("writes")]), why="no node in reach: n4 and n5 are drained"
+    )
 
 
 def test_a_drain_sends_home_who_was_sent_there() -> None:
@@ -218,7 +221,11 @@ def test_others_go_on_without_a_fenced_leader(strategy: str) -> None:
 def test_whoever_leads_behind_a_cut_hears_no_order(strategy: str, move: str) -> None:
     """The console stands in the us, and the majority has made itself another leader elsewhere."""
     shift = level(strategy, faults=("at: 5s, cut: n1 n2 ops | n3 n4 n5",))
-    assert "reach" in fate(played(shift, f"12s {move}", until_s=16))
+    assert fate(played(shift, f"12s {move}", until_s=16)) in (
+        quote("console.reaches-none"),
+        quote("console.cannot-reach"),
+        "nobody whom the console reaches leads",
+    )
 
 
 def test_a_chain_is_asked_through_whoever_hears_the_console() -> None:
@@ -239,5 +246,5 @@ def test_a_backup_is_repaired_where_its_primary_can_be_asked_and_reach_it(cut: s
     shift = level("primary-backup", faults=(f"at: 5s, cut: {cut}",))
     assert fate(played(shift, "8s repair n4", until_s=12)) in (
         say("strategies.pb-no-source"),
-        "n1 and n4 can't reach each other",
+        say("strategies.no-contact", source="n1", to="n4"),
     )

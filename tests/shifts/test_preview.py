@@ -15,7 +15,7 @@ from capgame.strategies import STRATEGIES
 from capgame.telling._preview import FOLLOWS, preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 ROW = 78  # cells of an 80x24 terminal that a sentence has
@@ -141,8 +141,8 @@ def test_a_knob_that_stops_all_answers_as_the_network_is_says_so() -> None:
         "odd-one-out", "pb-semi", 25, "tune replication async"
     )[0]  # fmt: skip
     assert (stops.harmful, begins.harmful) == (True, False)
-    assert Heard(stops.says).startswith(quote("preview.knob-stops", operations="write"))
-    assert Heard(begins.says).startswith(quote("preview.knob-restores", operations="write"))
+    assert Heard(stops.says).startswith(quote("preview.knob-stops", operations=term("write")))
+    assert Heard(begins.says).startswith(quote("preview.knob-restores", operations=term("write")))
 
 
 def test_a_drain_that_leaves_customers_nobody_to_ask_does_harm() -> None:

@@ -43,7 +43,7 @@ def asked(level: Level, move: str, *before: str) -> tuple[Answer, Fact | None]:
 def test_the_console_and_the_map_say_so() -> None:
     answer, fact = asked(level("primary-backup"), "replace n1")
     assert (answer.accepted, answer.why) == (True, LEFT)
-    assert fact == Fact(say("preview.tag-only-primary"), False, f"{LEFT}.", harmful=True)
+    assert fact == Fact(say("preview.tag-only-primary"), False, say("preview.only-primary", node="n1"), harmful=True)
 
 
 @pytest.mark.parametrize(

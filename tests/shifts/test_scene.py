@@ -182,7 +182,7 @@ def test_facts_about_targets_are_of_the_present() -> None:
         "n3": Fact(
             say("preview.tag-refused"), False, say("console.asks-already", group="eu", node="n3") + ".", moot=True
         ),
-        "home": Fact(say("preview.tag-home"), False, "eu is already using its local nodes.", moot=True),
+        "home": Fact(say("preview.tag-home"), False, say("console.at-home-already", group="eu") + ".", moot=True),
     }
 
 

@@ -163,9 +163,9 @@ def test_what_is_no_move_is_refused_with_the_reason() -> None:
     session = play(until_us=5 * S).session
     for text, why in (
         ("rout eu n1", quote("errors.did-you-mean", names="route")),
-        ("route mars n1", "a valid GROUP for route here"),
+        ("route mars n1", quote("moves.of-verb-here", value="GROUP", verb="route")),
         ("route eu", quote("moves.whole-move", least=2, count=1)),
-        ("promote n1", "allowed: route"),
+        ("promote n1", quote("moves.allowed", allowed="route")),
         ("16s route eu n1", quote("moves.without-time") + " — " + quote("moves.write-usage", usage="route eu n1")),
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ):

@@ -136,7 +136,7 @@ def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path)
         page.tab.hear("export")
         (tmp_path / "saves" / "my-night.yaml").unlink()  # a terminal cannot see it
         back = capgame("save", "import", "-", "--saves", str(tmp_path / "back"), given=page.posted["download"][1])
-        assert back.stdout.startswith("1 run is in")
+        assert back.stdout.startswith(quote("building.runs-in", count=1))
         assert (tmp_path / "back" / "my-night.yaml").read_text(encoding="utf-8") == begin("my-night")
         assert "left-pad" not in page.stored["progress.json"]
         assert json.loads(page.stored["progress.json"])["levels"]["first-cut"]["stars"] == 2

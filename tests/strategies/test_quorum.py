@@ -14,7 +14,7 @@ from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.knobs import why_not
 from capgame.strategies.quorum.store import Swap
 from capgame.values.sequential import CAS, Bank, Cart, Counter, Feed, Lock, Register, Sequential, Tickets
-from capgame.words import listed, say
+from capgame.words import say
 
 HALL = {"n1": "left", "n2": "left", "n3": "left", "n4": "right", "n5": "right"}
 LEFT, RIGHT = "n1 n2 n3", "n4 n5"
@@ -423,8 +423,8 @@ def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> No
 def test_who_wants_to_replay_is_told_what_works_instead(conflict: str, sequential: Sequential) -> None:
     """None of the ways that it names is refused for what it is."""
     work = [way for way in ("lww", "merge") if not why_not(way, sequential, conflict)]
-    assert work
-    assert why_not("replay", sequential, conflict) == say("strategies.quorum-no-replay", ways=listed(work, "or"))
+    ways = {("lww",): "lww", ("lww", "merge"): say("strategies.quorum-lww-or-merge")}[tuple(work)]
+    assert why_not("replay", sequential, conflict) == say("strategies.quorum-no-replay", ways=ways)
 
 
 def test_clocks_are_not_asked_where_contexts_decide() -> None:

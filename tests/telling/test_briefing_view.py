@@ -124,7 +124,7 @@ def test_the_contract_is_the_levels() -> None:
         120,
         ("2 " + say("harm.lost-write.name", count=2), "9 " + say("harm.stale-read.name", count=9)),
     )
-    assert odd.never == (say("harm.lost-write.name", count=2),)
+    assert odd.never == (say("briefing.never.no-lost-writes"),)
 
 
 def test_a_card_fails_as_its_own_values_do() -> None:

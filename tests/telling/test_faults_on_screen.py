@@ -43,7 +43,7 @@ SHOWN = {
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "slow: n2, factor: 3": (
         "≈ n2",
-        quote("headline.tag-slow", node="N2") + " " + quote("faults.slow-say", target="n2", count=1),
+        quote("headline.tag-slow", node="N2") + " " + quote("headline.slow", nodes="n2", count=1),
     ),
     "clock: n2, jump: 5s": (beside("clock"), tag("clock") + quote("faults.clock-say", target="n2", count=1)),
     "disk-full: n2": (
