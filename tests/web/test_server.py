@@ -22,6 +22,7 @@ from capgame.values.units import seed_of_name
 from capgame.web.http_server import Evening, Players, Server
 from capgame.web.http_server import serve as listen
 from capgame.web.served_games import TERMINAL, Forks, ServedGames
+from capgame.words import say
 
 RUN = {"score": 640, "stars": 2, "offer": "raft", "moves": 3, "uptime": 300, "truth": 340, "night": "MIRA4"}
 WON = {"played": 4, "won": 1, "stars": 2, "score": 640, "best": RUN}
@@ -165,7 +166,7 @@ def test_names_are_text(tmp_path: Path) -> None:
         await join(client, players.keys.results)
         page = await (await client.get("/results")).text()
         assert "&lt;b&gt;Ada&lt;/b&gt;" in page
-        assert "★★☆ 640, 4 played" in page
+        assert say("web.best", score="★★☆ 640", played=4) in page
         assert "<td>2</td>" in page
         assert "two-rooms" not in page
         table = await (await client.get("/results.csv")).text()

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import polib
 import pytest
+from chinese import last_translated  # noqa: F401 - a fixture
 from command import capgame
 from quotes import refusal
 
@@ -127,6 +128,7 @@ def test_what_is_missing_out_of_date_or_faulty_is_said_in_english(folder: Path) 
     assert [say("any.hello", name="n1"), say("any.bye")] == ["Hallo, n1.", "Bye."]
 
 
+@pytest.mark.usefixtures("last_translated")
 def test_a_table_made_at_import_follows_the_language() -> None:
     label = pickle.loads(pickle.dumps(later("settings.language")))
     with speaking(ZH):
@@ -134,6 +136,7 @@ def test_a_table_made_at_import_follows_the_language() -> None:
     assert str(label) == say("settings.language")
 
 
+@pytest.mark.usefixtures("last_translated")
 def test_chinese_has_blanks_beside_latin_only() -> None:
     speak(ZH)
     assert listed(["n1", "n2", "n3"]) == "n1、n2 和 n3"
