@@ -275,7 +275,7 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
     how = _how(run, worst)
     if cause.leads:
         return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
-    what = [] if _outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
+    what = [] if _outdated(run, worst) else [said[0].lower() + said[1:] for said in map(befell, cause.faults) if said]
     if what:
         at = _at(cause.faults[0].began)
         return joined(

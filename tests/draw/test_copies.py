@@ -36,3 +36,8 @@ def test_committed_entries_stay_although_their_leader_is_gone() -> None:
     rows = drawn(deluded, orphan)
     assert ["╳" in row for row in rows[1:3]] == [True, False]
     assert rows[-1].strip() == "╳ 5 " + say("screens.dropped")
+
+
+def test_long_names_can_be_told_apart() -> None:
+    rows = drawn(replace(OLD, name="us-lists"), replace(NEW, name="us-posts"))
+    assert [row[:8] for row in rows[1:3]] == ["us-lists", "us-posts"]

@@ -9,6 +9,7 @@ import pytest
 from many import some
 from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
+from world import level as small_level
 
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
@@ -205,3 +206,9 @@ def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
             tuple(map(quote, ("advice.same-moves-win", "advice.another-wins", "summary.but-for-it")))
         )
     )
+
+
+def test_a_fault_in_the_middle_of_a_sentence_has_no_capital() -> None:
+    slow = small_level("raft", faults=("at: 1s, link: us <-> eu, delay: 2s",), duration="6s")
+    delayed = say("faults.messages-delay", road=say("faults.between", sides="us and eu"))
+    assert quote("summary.fault", fault=delayed) in Heard(summary(slow, run_level(slow)).happened)
