@@ -137,6 +137,7 @@ def rules_page(width: int, look: Look) -> Canvas:
         (say("week.label.mornings"), say("week.brief.mornings")),
         (say("week.label.debts"), say("week.rules.debts")),
         (say("week.label.calendar"), say("week.rules.calendar")),
+        (say("week.top.fog"), say("week.rules.fog")),
         (say("week.label.par"), say("week.rules.par")),
     ):
         sheet.text(text, sheet.paint.data, label=label)
@@ -220,7 +221,11 @@ def dawn_page(
     offer_coffee = record.coffee is None and not night.won and bool(ways) and (not in_debt or night.cost.split)
     rows = (
         (say("week.label.cause"), weeks.causes(night), paint.text),
-        (say("week.label.helped"), joined(*(say(f"week.acts.{name}") for name in night.helped)), paint.ok),
+        (
+            say("week.label.helped"),
+            joined(*(say(f"week.acts.{name}") for name in night.helped if name not in weeks.KITS)),
+            paint.ok,
+        ),
         (say("week.label.called"), weeks.called_told(night), paint.fault),
         (say("week.label.you"), weeks.moves_told(night.moves), paint.you),
         (say("week.label.cost"), _against_par(night), paint.text),
@@ -277,7 +282,7 @@ def morning_page(size: tuple[int, int], week: Week, record: WeekRecord, here: in
     if size[1] >= ROOMY or not calendar:
         sheet.text(say("week.ahead", count=week.choices_ahead), paint.text, label=say("week.label.ahead"))
     sheet.head(say("week.choose"), say("week.nights-left", count=weeks.NIGHTS - week.day))
-    for place, name in enumerate(week.offers):
+    for place, name in enumerate(week.choices):
         top, marked = sheet.y, place == here
         cap = Span(f" {place + 1} ", paint.background, True, paint.you if marked else paint.muted)
         title = Span(f" {weeks.name_of(name)}", paint.you if marked else paint.text, True)

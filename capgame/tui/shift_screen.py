@@ -61,8 +61,6 @@ REST_US = 4_000_000  # for so long nothing has begun or ended, and nobody came
 class Playback:
     """The clock's keys. What there is to say afterwards is returned. `anew`: this run was not on a moment ago."""
 
-    bears_trouble = False  # trouble that goes on is nothing to watch either
-
     def __init__(
         self, attempt: Attempt, seen: LiveView, state: ScreenState, progress: Progress, *, anew: bool
     ) -> None:  # fmt: skip
@@ -132,13 +130,13 @@ class Playback:
 
     def hurry(self) -> None:
         """Let a quiet stretch of the night go by quickly."""
-        session = self._attempt.live.session
-        bears = self.bears_trouble
-        calm = is_quiet(session, bears_trouble=bears) and (bears or not self._seen.view.headline.urgent)
-        calm = calm and not is_probed(session)
+        calm = self._is_calm(self._attempt.live.session) and not is_probed(self._attempt.live.session)
         self._awake = self._awake and calm
         self._state.quiet = calm and not self._awake
         self._set_speed()
+
+    def _is_calm(self, session: Session) -> bool:
+        return is_quiet(session) and not self._seen.view.headline.urgent
 
     def wake(self) -> None:
         if self._state.quiet:
@@ -164,21 +162,17 @@ class Playback:
 def is_quiet(session: Session, *, bears_trouble: bool = False) -> bool:
     """Whether there is nothing to watch: nothing has happened lately, no move is under way, nobody is in trouble."""
     now = session.now
-    turns = [fault.at for fault in session.level.faults]
-    turns += [fault.at + fault.for_us for fault in session.level.faults if fault.for_us is not None]
+    turns = [fault.at + lasts for fault in session.level.faults for lasts in (0, fault.for_us or 0)]
     turns += [step.at for region in session.level.cluster.regions for step in region.clients]
-    turns += [page.at for page in session.pages]
-    turns += [record.at for record in session.operator.records if record.accepted]
+    turns += [page.at for page in session.pages] + [one.at for one in session.operator.records if one.accepted]
     if session.pages and now < session.pages[0].at:  # that is how the cluster looks when it is well
         return False
     if any(turn <= now < turn + REST_US for turn in (0, *turns)):
         return False
     if any(record.pending for record in session.operator.records) or session.diagnosis.unseen(now):
         return False
-    if bears_trouble:
-        return True
-    missed = (at for service in session.services for at in service.judge.meters.missed_at.values())
-    return max(missed, default=-REST_US) <= now - MISSED_US and not any(service.hurt for service in session.services)
+    missed = max((at for one in session.services for at in one.judge.meters.missed_at.values()), default=-REST_US)
+    return bears_trouble or (missed <= now - MISSED_US and not any(service.hurt for service in session.services))
 
 
 def is_probed(session: Session) -> bool:

@@ -20,10 +20,20 @@ from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
 from capgame.tui.settings import HELP_KEY, Keys, Options
 from capgame.tui.shift_picture import ScreenState, ShiftPicture
-from capgame.tui.shift_screen import Playback
+from capgame.tui.shift_screen import Playback, is_quiet
 from capgame.values.units import SECOND_US
 from capgame.week import Cost, Week, day_name
 from capgame.words import later, say
+
+
+class NightStops(Stops):
+    """Some pages are known only shortly before they ring, so a frame ends wherever one may come to be known."""
+
+    def next_page(self, session: Session, until: int) -> int | None:
+        assert isinstance(session, weeks.WeekSession)
+        turns = (*session.turns, *(one.due for one in session.operator.records if one.pending))
+        ahead = [at for at in (super().next_page(session, until), *turns) if at and session.now < at <= until]
+        return min(ahead, default=None) if self.options.stop_at_pages else None
 
 
 class NightAttempt(Attempt):
@@ -32,7 +42,7 @@ class NightAttempt(Attempt):
     def __init__(self, bridge: Bridge, options: Options, week: Week, save: Callable[[], None]) -> None:
         self._bridge, self._aside, self.watched = bridge, None, False
         self._week, self._save = week, save
-        stops, session = Stops(replace(options, stop_at_falls=False)), week.session
+        stops, session = NightStops(replace(options, stop_at_falls=False)), week.session
         if session.pages_between(session.now - 1, session.now):  # it was left at a page
             stops.stop_for_page(session)
         self.live = self._begin(session, stops)
@@ -114,7 +124,8 @@ def _restart_s(week: Week) -> int:
 class NightPlayback(Playback):
     """The best play leaves some customers unserved all night, so that is no reason to go slowly."""
 
-    bears_trouble = True
+    def _is_calm(self, session: Session) -> bool:
+        return is_quiet(session, bears_trouble=True)
 
     def start(self) -> None:
         if not self._seen.view.now and self._attempt.live.paused:

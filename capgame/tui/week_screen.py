@@ -294,7 +294,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
 
     @property
     def _chooses(self) -> bool:
-        return not self._dawn and self._is_open and bool(self.go.week.offers)
+        return not self._dawn and self._is_open and bool(self.go.week.choices)
 
     def on_mount(self) -> None:
         self.go.warn(self)
@@ -342,7 +342,7 @@ class DayScreen(PageScreen, inherit_bindings=False):
             self._dawn, self.top = False, 0
             self.repaint()
         elif self._is_open:
-            week.begin(week.offers[self._here] if week.offers else "")
+            week.begin(week.choices[self._here] if week.choices else "")
             self.go.save()
             self.app.switch_screen(self.go.screen)
         else:
@@ -350,19 +350,19 @@ class DayScreen(PageScreen, inherit_bindings=False):
 
     def action_turn(self, by: int) -> None:
         if self._chooses:
-            self._here = (self._here + by) % len(self.go.week.offers)
+            self._here = (self._here + by) % len(self.go.week.choices)
         self.top += by
         self.repaint()
 
     def action_scroll_by(self, by: int) -> None:
         """Where there are offers, the first or the last one is marked."""
         if self._chooses:
-            self._here = 0 if by < 0 else len(self.go.week.offers) - 1
+            self._here = 0 if by < 0 else len(self.go.week.choices) - 1
         self.top += by
         self.repaint()
 
     def action_mark(self, place: int) -> None:
-        if self._chooses and place < len(self.go.week.offers):
+        if self._chooses and place < len(self.go.week.choices):
             self._here = place
             self.repaint()
 
@@ -435,6 +435,7 @@ class NightScreen(ShiftScreen):
     def __init__(self, go: Go) -> None:
         super().__init__(go.week.session.level, seed=weeks.bare(go.week.seed))
         self.go, self._tonight = go, go.week.tonight
+        self._asking: Headline | None = None  # whether to borrow, or to use a kit
 
     def compose(self) -> ComposeResult:
         game, options = self.game, self.game.options
@@ -469,7 +470,10 @@ class NightScreen(ShiftScreen):
             self.go.save()
 
     async def action_clock(self, key: str) -> None:
-        if key == "take_back":
+        if self._asking is not None and self._state.told is self._asking:  # the night would go on without it
+            self.orders.say(say("week.answer-first", key=self._asking.suggestions[0].key), refused=True)
+            self.look_anew()
+        elif key == "take_back":
             await self.action_look("past")
         else:
             await super().action_clock(key)
@@ -502,15 +506,15 @@ class NightScreen(ShiftScreen):
         self._take(weeks.BORROW, week.no_loan, asking, say("week.loan-taken" if asking else "week.loan-free"))
 
     def action_kit(self) -> None:
-        """Asked for twice, too: it is gone afterwards."""
+        """Asked for twice, too, while a later night may need it."""
         week, kit = self.go.week, self.go.week.kit
         if not kit:
             self._take("", say("week.refused.kit"), None, "")
             return
         caps = (Suggestion("k", say("week.kit-yes")), Suggestion("esc", say("week.kit-no")))
         more = len(weeks.may_help(week.seed, week.day + 1, kit))
-        left = say("week.kit-later", count=more) if more else say("week.kit-last")
-        asking = Headline(say(f"week.kit.{kit}"), "you", joined(say("week.kit-is"), left), caps)
+        told = joined(say("week.kit-is"), say("week.kit-later", count=more))
+        asking = Headline(say(f"week.kit.{kit}"), "you", told, caps) if more else None
         self._take(weeks.USE + kit, week.no_kit(kit), asking, say(f"week.uses.{kit}"))
 
     def _take(self, move: str, why_not: str, asking: Headline | None, done: str) -> None:
@@ -523,7 +527,8 @@ class NightScreen(ShiftScreen):
             self.orders.say(done)
         else:
             self.attempt.go(False)
-            self._state.told = asking
+            self._state.told = self._asking = asking
+            self.orders.say(say("week.answer-first", key=asking.suggestions[0].key))
         self.look_anew()
 
     async def action_back(self) -> None:

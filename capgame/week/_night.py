@@ -84,6 +84,7 @@ class WeekSession(Session):
     def __init__(self, seed: str, *, watched: bool) -> None:
         self.edition: Edition = edition_of(seed)
         self.boots: dict[int, str] = {}  # who began to replay its log, and when
+        self.turns: list[int] = []  # when something happens by itself, which may bring a page that is not known yet
         self._is_lossy = False
         level = whole_week(bare(seed), self.edition.budgets)
         super().__init__(choose(level, seed=bare(seed)), traced=False, watched=watched)
@@ -121,6 +122,7 @@ class WeekSession(Session):
         self.operator.attention = Attention(moves.budget, 0, moves.budget, self.now)
         self.operator.records.clear()
         self.log.lines.clear()
+        self.turns.clear()
         self.ledger = Ledger(self.services)  # it keeps up only in fog: the last such night may be long ago
         for service in self.services:
             service.level = replace(service.level, cluster=place)
@@ -378,6 +380,8 @@ class Tonight:
 
     def _at(self, at: int, do: Callable[[], object]) -> None:
         timeline = self._session.timeline
+        if do != self._round:
+            self._session.turns.append(self._dusk + at)
         timeline.at(self._dusk + at, FAULT, timeline.world, lambda _: do(), None)
 
     # ── what happens by itself

@@ -14,7 +14,7 @@ from capgame.telling.shared_code import PASTED, CodeView, verdict
 from capgame.telling.shift_view import SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock
 from capgame.week._desk import aside
-from capgame.week._editions import bare, effects
+from capgame.week._editions import KITS, bare, effects
 from capgame.week._night import Moves, cause_of
 from capgame.week._record import (
     WeekRecord,
@@ -29,7 +29,7 @@ from capgame.week._record import (
     verified,
 )
 from capgame.week._troubles import NIGHT_US, ORDERS, PROFILES, Aim, dusk_of
-from capgame.week._week import Booking, Cost, Week
+from capgame.week._week import USE, Booking, Cost, Week
 from capgame.words import joined, listed, phrase, say
 
 FORMAT = "capgame-week-1"
@@ -110,9 +110,12 @@ class Saving(NamedTuple):
             return say("week.saved.fog", morning=morning, name=name)
         spared = cost_told(Cost(max(0, self.spared.uptime), max(0, self.spared.truth)))
         if self.night is not None:
-            how = "week.saved.night" if self.saves else "week.saved.helped"
-            told = say(how, morning=morning, name=name, night=day_name(self.night), without=cost_told(self.without))
+            how = "kit" if self.pick in KITS else "night" if self.saves else "helped"
+            night, cost, without = day_name(self.night), cost_told(self.cost), cost_told(self.without)
+            told = say(f"week.saved.{how}", morning=morning, name=name, night=night, cost=cost, without=without)
             return joined(told, say("week.saved.also", nights=_days(self.others)) if self.others else "")
+        if self.pick in KITS:
+            return say("week.saved.unused", morning=morning, name=name)
         if self.is_felt:
             return say("week.saved.little", morning=morning, name=name, spared=spared)
         if self.acted:
@@ -128,7 +131,13 @@ def _days(days: tuple[int, ...]) -> str:
 
 @garbage.ignored()
 def saving(seed: str, booked: tuple[Booking, ...], morning: Booking) -> Saving:
-    """It is found by playing the week again without that morning, with the same moves as long after each page."""
+    """It is found by playing the week again without that morning, with the same moves as long after each page. On the
+    night of a kit, nobody would have made the same ones without it."""
+    used = next((night for night in booked if USE + morning.pick in [move for _, move in night.moves]), None)
+    if morning.pick in KITS:
+        if used is None:
+            return Saving(morning.day, morning.pick)
+        return Saving(morning.day, morning.pick, used.day, used.cost, ways(seed, booked[: used.day + 1])[0][1])
     pick, week, found, enabled = morning.pick, Week(seed, without=morning.day, fair=False), [], 0
     for night in booked:
         week.begin(night.pick)

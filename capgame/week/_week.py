@@ -169,6 +169,11 @@ class Week:
         return (*offers(self.seed, self.day, self.owned), *(PAY,) * bool(self.debts))
 
     @property
+    def choices(self) -> tuple[str, ...]:
+        """The offers that are worth showing: `upkeep` pays all debts, too."""
+        return tuple(name for name in self.offers if name != PAY or "upkeep" not in self.offers)
+
+    @property
     def debts(self) -> tuple[Debt, ...]:
         return self.tonight.debts if self.by_night else self.booked[-1].debts if self.booked else ()
 

@@ -243,6 +243,8 @@ def test_a_kit_ends_a_trouble_of_its_field_once(kit, trouble, monkeypatch):
     used = night(week, f"use {kit}")
     assert (used.helped, used.cost.damage < by_the_book.cost.damage) == ((kit,), True)
     assert week.copy().booked == week.booked
+    told = weeks.saving(week.seed, tuple(week.booked), week.booked[0]._replace(pick=kit))
+    assert (told.night, told.without) == (1, by_the_book.cost)
     week.begin()
     week.advance(week.tonight.paged)
     assert not week.submit(f"use {kit}").accepted

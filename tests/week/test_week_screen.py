@@ -128,12 +128,32 @@ def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
             await to_the_next_stop(player)
             await player.press("k")
             await player.until(lambda: quote("week.kit.circuit") in player.text)
-            assert not player.app.screen.go.week.moves
+            await player.press("space")
+            assert (player.app.screen.go.week.moves, player.app.screen.live.running) == ((), False)
             await player.press("k")
             await player.until(lambda: player.app.screen.go.week.moves)
 
     asyncio.run(play())
     assert [move for _, move in weeks.kept(Progress(tmp_path), "KIWI").tonight.moves] == ["use circuit"]
+
+
+def test_the_clock_stops_at_a_page_that_was_not_known_when_a_long_frame_began(tmp_path, monkeypatch):
+    rollout = TROUBLES["rollout"]
+    nights = [Night(((2_000_000, rollout), (14_000_000, rollout.then)), (0, 0, 0), 1, victims="beside far")] * 7
+    monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
+
+    async def play():
+        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+            await player.press("enter")
+            await to_the_next_stop(player)
+            screen = player.app.screen
+            screen.attempt.go(True)
+            while screen.go.week.by_night and screen.live.running:
+                await screen.live.frame(60_000_000)
+                assert screen.go.week.tonight.now <= 17_000_000
+            assert screen.go.week.tonight.now == 17_000_000
+
+    asyncio.run(play())
 
 
 def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
