@@ -10,7 +10,7 @@ there: whoever wants to know that of a run that does goes on with another sessio
 from __future__ import annotations
 
 from collections import ChainMap, deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from capgame.checkers import sentence as judged
@@ -176,7 +176,18 @@ class Session:
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
-        await Settling(self.timeline, self.nemesis, self.services).run()
+        await Settling(self.timeline, self.nemesis, self.services, self._no_replicas()).run()
+
+    def _no_replicas(self) -> set[str]:
+        """Nodes that were left out of the cluster, by agreement or with their disks gone, and that still answer reads
+        from their own copy. Nobody brings that up to date, and it shows neither a split nor a loss."""
+        done = (record.move for record in reversed(self.operator.records) if record.done)
+        last = next((move for move in done if move.verb in ("force", "reconfigure")), None)
+        if last is None:
+            return set()
+        wiped = {name for one in self.nemesis.begun if one.fault.option("disk", "") == "wipe" for name in one.machines}
+        stale = {name for name, machine in self.cluster.machines.items() if machine.reads == "stale"} - set(last.args)
+        return stale if last.verb == "reconfigure" else stale & wiped
 
     def submit(self, text: str) -> Answer:
         """Ask for a move at `now`, as it is written; only between advances."""
@@ -313,8 +324,10 @@ MOST_SECONDS = 30
 class Settling:
     """The quiet time of one run. What every replica answers then is left with each service (`finals`)."""
 
-    def __init__(self, timeline: Timeline, nemesis: Nemesis, services: Sequence[Service]) -> None:
-        self._timeline, self._nemesis, self._services = timeline, nemesis, services
+    def __init__(
+        self, timeline: Timeline, nemesis: Nemesis, services: Sequence[Service], unasked: Collection[str] = ()
+    ) -> None:
+        self._timeline, self._nemesis, self._services, self._unasked = timeline, nemesis, services, unasked
 
     async def run(self) -> None:
         timeline = self._timeline
@@ -324,7 +337,7 @@ class Settling:
             for machine in service.cluster.machines.values():
                 if machine.queue is not None:
                     machine.queue.unburden()
-        audits = [Audit(service) for service in self._services]
+        audits = [Audit(service, self._unasked) for service in self._services]
         for _ in range(MOST_SECONDS):
             quiet = [audit.begin() for audit in audits]  # before the round, or it proves little
             await timeline.advance(timeline.now + SECOND_US)
@@ -336,13 +349,13 @@ class Settling:
 class Audit:
     """The final questions to one service. A fenced node serves nothing, nor does a witness, so they are not asked."""
 
-    def __init__(self, service: Service) -> None:
+    def __init__(self, service: Service, unasked: Collection[str]) -> None:
         self._service = service
         self._auditor = Auditor(service.cluster, service.workload.final)
         asked = {op.key for op in service.judge.history.operations} if service.workload.final else ()
         self._keys = sorted(asked)
         cluster = service.cluster
-        self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced]
+        self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced and name not in unasked]
         self._alike = 0  # so many rounds running gave the same answers, from everybody
 
     def begin(self) -> bool:
