@@ -26,6 +26,7 @@ class Play(Message):
     watch: bool = False
     seed: str = ""
     taught: str = ""  # by the try before
+    level: str = ""  # whose offer and night these are, where keys that came before may have chosen another level
 
 
 @dataclass

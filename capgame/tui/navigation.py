@@ -233,6 +233,8 @@ class Navigation:
 
     async def play(self, message: Play) -> None:
         """The next shift, on a night of its own."""
+        if message.level not in ("", self.campaign.level.id):
+            return
         offer = message.offer or self.campaign.offer
         self.campaign.plan(offer, self.campaign.knobs(offer))
         self.campaign.keep_plan()

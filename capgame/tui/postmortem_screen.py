@@ -174,11 +174,12 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         """Once more, on another night or on the same one; with another strategy, if its number is said."""
         offers = [one.name for one in self.report.offers]
         if not offer:
-            self.post_message(
-                Play(self._result.offer, seed=self._result.seed if same_night else "", taught=self._taught)
-            )
+            self._play(self._result.offer, self._result.seed if same_night else "")
         elif offer <= len(offers) > 1:
-            self.post_message(Play(offers[offer - 1], taught=self._taught))
+            self._play(offers[offer - 1])
+
+    def _play(self, offer: str, seed: str = "") -> None:
+        self.post_message(Play(offer, seed=seed, taught=self._taught, level=self._result.level.id))
 
     @property
     def _taught(self) -> str:
@@ -275,7 +276,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
     def on_hit(self, hit: Meta, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
         kind, name = hit
         if kind == "offer":
-            self.post_message(Play(name))
+            self._play(name)
         elif kind == "cause":
             self._selected = int(name)
             self.repaint()

@@ -8,7 +8,10 @@ import pytest
 from players import left_alone, playing
 from quotes import Heard, quote
 
+from capgame.game.headless import run_level
 from capgame.game.result import Result
+from capgame.levels.catalogue import find
+from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
 from capgame.words import say
 
@@ -75,3 +78,15 @@ async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path
             assert say("screens.not-counted") in head
             assert "★" not in head
             assert "best" not in head
+
+
+async def test_an_offer_of_this_level_is_not_taken_along_by_a_key_that_came_before_it(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True) as player:
+        await player.end_with(run_level(find("first-cut"), moves=["page 1 + 2s route eu n1"]).result)
+        postmortem = player.app.screen
+        postmortem.action_brief(following=True)
+        postmortem.action_again(1)
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        await player.pilot.pause()
+        assert isinstance(player.app.screen, BriefingScreen)
+        assert "Two Rooms" in player.text
