@@ -14,9 +14,9 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
-    eu: {nodes: n2, clients: {0s: 0.3/s, 35s: 6.5/s, 55s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
-    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 7/s, 75s: 0.3/s}}
+    us: {nodes: n1, clients: {0s: 0.3/s, 50s: 6/s, 70s: 0.3/s, 72s: 5/s, 75s: 0.3/s}}
+    eu: {nodes: n2, clients: {0s: 0.3/s, 35s: 6.5/s, 55s: 0.3/s, 72s: 5/s, 75s: 0.3/s}}
+    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 5/s, 75s: 0.3/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -34,21 +34,21 @@ causes:
   asia:
     was: The rush was in Asia, and Europe's small fan club had seats to spare.
     clients:
-      us: {0s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 2/s, 70s: 0.3/s, 72s: 7/s}
-      ap: {0s: 0.3/s, 35s: 10.5/s, 55s: 0.3/s, 72s: 7/s}
+      us: {0s: 0.3/s, 72s: 5/s}
+      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 2/s, 70s: 0.3/s, 72s: 5/s}
+      ap: {0s: 0.3/s, 35s: 10.5/s, 55s: 0.3/s, 72s: 5/s}
   america:
     was: The rush was in America, but Asia's fan club was even bigger.
     clients:
-      us: {0s: 0.3/s, 35s: 3.5/s, 55s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 7/s}
-      ap: {0s: 0.3/s, 50s: 7.5/s, 70s: 0.3/s, 72s: 7/s}
+      us: {0s: 0.3/s, 35s: 3.5/s, 55s: 0.3/s, 72s: 5/s}
+      eu: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 72s: 5/s}
+      ap: {0s: 0.3/s, 50s: 7.5/s, 70s: 0.3/s, 72s: 5/s}
   both:
     was: The rush was split between Europe and Asia, and America's small fan club had seats to spare.
     clients:
-      us: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 1/s, 70s: 0.3/s, 72s: 7/s}
-      eu: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 7/s}
-      ap: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 7/s}
+      us: {0s: 0.3/s, 30s: 4/s, 35s: 0.3/s, 50s: 1/s, 70s: 0.3/s, 72s: 5/s}
+      eu: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 5/s}
+      ap: {0s: 0.3/s, 35s: 5.6/s, 55s: 0.3/s, 72s: 5/s}
 
 pages:
   - {at: 19s..21s, say: "Storm warning: in 20 s, every cable could go down for half a minute."}
@@ -66,7 +66,7 @@ score:
   uptime: 91%
   prices: {oversold: 40}
   contracts: [no-oversell]
-  stars: [750, 905]
+  stars: [750, 895]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
