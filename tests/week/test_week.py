@@ -263,7 +263,7 @@ def test_what_is_not_on_offer_is_refused():
 
 
 def test_repairs_that_are_left_come_due_and_those_that_are_paid_do_not(monkeypatch):
-    only(monkeypatch, "cable", "door", calls=("n1", "n2", "n3", "n4"))
+    only(monkeypatch, "cable", "near-door", calls=("n1", "n2", "n3", "n4"))
     week = Week("A")
     left = played(week)
     assert (len(left.debts) > 1, left.called) == (True, None)
