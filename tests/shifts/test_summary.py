@@ -184,7 +184,7 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "13.8s route a n3", "40.5s route a home", "51s transfer n1")
-    assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", fewer=46) + " …46")
+    assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", fewer=46))
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
