@@ -265,7 +265,8 @@ class Session:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
         if turn == "refused":
-            self.log.say(self.now, "info", say("console.fault-failed", fault=fault))
+            if not self.nemesis.begun[-1].fault.unseen_us:
+                self.log.say(self.now, "info", say("console.fault-failed", fault=fault))
         elif turn == "ends":
             ended = (one for one in reversed(self.nemesis.begun) if one.ended == self.now)
             over = next(one for one in ended if fault in _spellings(one))

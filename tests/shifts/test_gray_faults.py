@@ -14,7 +14,7 @@ from capgame.game.headless import Claims, run_level
 from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import load_bytes, load_text
+from capgame.levels.catalogue import find, load_bytes, load_text
 from capgame.nemesis.words import FAULTS
 from capgame.sim.stepped import run
 from capgame.telling.scene import view
@@ -129,3 +129,10 @@ def test_a_mistake_is_told_with_its_place(was: str, now: str, told: Quote) -> No
         load_text(TEXT.replace(was, now, 1), "brown-night.yaml")
     (problem,) = refused.value.problems
     assert Heard(problem).startswith("brown-night.yaml:" + told)
+
+
+@pytest.mark.parametrize(("unseen", "told"), [("", 1), (", unseen: 9s", 0)])
+def test_an_unseen_fault_that_comes_to_nothing_is_not_told(unseen, told):
+    text = find("first-cut").source.replace("faults:\n", f"faults:\n  - {{at: 2s, transfer: n1{unseen}}}\n")
+    lines = run_level(load_text(text), until_us=3_000_000).session.log.lines
+    assert sum(quote("console.fault-failed") in Heard(line.text) for line in lines) == told
