@@ -55,7 +55,7 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
-  - {at: 40s, say: "Marketing just emailed everyone an apology. Expect 65 requests a second from 0:44 to 0:52. A primary can handle 60."}
+  - {at: 40s, say: "Marketing emailed an apology. Expect 65 requests a second, plus retries, from 0:44 to 0:52. A primary can handle 60."}
   - {at: 52s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
 moves: {budget: 6, refill: 15s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
