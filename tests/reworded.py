@@ -49,7 +49,8 @@ def reword(copy: Path) -> None:
                 entry.msgid, entry.msgid_plural = (
                     reworded(it, entry.msgctxt) for it in (entry.msgid, entry.msgid_plural)
                 )
-        entries.save()
+        head, first, rest = str(entries).partition("\nmsgctxt")
+        path.write_text(head + first + rest.replace('"\n"', ""), encoding="utf-8")  # a line each, as they were
     for level in (*every(), *puzzles()):
         (path,) = (copy / "levels").glob(f"*/{level.id}.yaml")
         text = path.read_text(encoding="utf-8")

@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, clip_middle, fitting, pad, width_of, wrap
+from capgame.draw.cells import clip, clip_middle, excerpt, fitting, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.map import draw_things, things_rows
 from capgame.draw.regions import STATES, glyph_of, hue_of, spark
@@ -257,6 +257,9 @@ _KNOBS = 7  # rows; whatever may be turned has one in any case
 _MARK = 3  # columns that the mark takes
 
 
+_PAGER_LEAST = 7  # rows, with its head: one long page
+
+
 def draw_side(canvas: Canvas, view: ShiftView, look: Look, x: int = 2) -> None:
     """The whole panel, from the bottom up: what is left over belongs to the pager. `x`: its first column with words."""
     width = canvas.width - x - 1
@@ -285,9 +288,11 @@ def draw_drawer(canvas: Canvas, view: ShiftView, look: Look, *, edge_right: bool
 def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> int:
     """Draw both at the bottom; gives the row they begin in."""
     shown = _worth_a_row(view.knobs)
-    knobs = len(shown) + 1 if shown else 0
     copies = copies_rows(view.nodes)
-    rows = copies + things_rows(view.things) + (1 if knobs else 0) + bool(copies and view.things)
+    rows = copies + things_rows(view.things) + bool(shown) + bool(copies and view.things)
+    while len(shown) > 1 and not shown[-1].live and canvas.height - rows - len(shown) - 1 < _PAGER_LEAST:
+        shown = shown[:-1]
+    knobs = len(shown) + 1 if shown else 0
     top = max(0, canvas.height - rows - knobs)
     y = draw_things(canvas, x, top, width, view.things)
     y = draw_copies(canvas, x, y + bool(copies and view.things), width, view.nodes)
@@ -319,7 +324,8 @@ def _pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[LogLine, ..
     y = 1
     digits = max([4, *(len(seconds(line.at)) for line in log[:1])])  # the newest has most of them
     for line in log:
-        text = wrap(line.text, max(1, width - digits - _MARK), max(1, rows - 1))
+        room = max(1, width - digits - _MARK), max(1, rows - 1)
+        text = excerpt(line.text, *room) or wrap(line.text, *room)
         if y + len(text) > rows and y > 1:
             return
         mark = Span(f" {_MARKS.get(line.kind, '·')} ", hues.get(line.kind), True)

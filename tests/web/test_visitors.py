@@ -84,7 +84,7 @@ async def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
     games, visit = ServedGames(1, 10_000), Visit(tmp_path, (100, 30))
     first = await games.begin("ada", visit)
     assert not games.full("ada")
-    assert """1 of 1 slots are in use""" in games.full("ben")
+    assert quote("web.places-taken", taken=1, players=1) in Heard(games.full("ben"))
     second = await games.begin("ada", visit)
     assert first.process.exitcode == -signal.SIGKILL
     await games.end("ada", second)
