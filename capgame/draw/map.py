@@ -7,7 +7,7 @@ between what lies under them, links and walls, and what hides them, chips and wo
 from __future__ import annotations
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, width_of
+from capgame.draw.cells import clip, excerpt, width_of
 from capgame.draw.look import Look, Target
 from capgame.draw.regions import Places, draw_chips, draw_customers, places
 from capgame.draw.roads import draw_ghost, draw_labels, draw_links, draw_pipes, draw_walls, messages
@@ -170,7 +170,8 @@ def draw_things(canvas: Canvas, x: int, y: int, width: int, things: Things | Non
 def _thing(canvas: Canvas, x: int, y: int, width: int, row: Thing) -> None:
     paint = canvas.palette
     if row.share_ppm is None:
-        canvas.put(x, y, clip(row.text, width), paint.wrong if row.wrong else paint.data, bold=row.wrong)
+        told = "".join(excerpt(row.text, width, 1, clauses=True)) or clip(row.text, width)
+        canvas.put(x, y, told, paint.wrong if row.wrong else paint.data, bold=row.wrong)
         return
     room = max(0, width - 9)
     cells = max(row.share_ppm * room // WHOLE_PPM, int(row.share_ppm > 0))

@@ -257,9 +257,6 @@ _KNOBS = 7  # rows; whatever may be turned has one in any case
 _MARK = 3  # columns that the mark takes
 
 
-_PAGER_LEAST = 7  # rows, with its head: one long page
-
-
 def draw_side(canvas: Canvas, view: ShiftView, look: Look, x: int = 2) -> None:
     """The whole panel, from the bottom up: what is left over belongs to the pager. `x`: its first column with words."""
     width = canvas.width - x - 1
@@ -290,13 +287,12 @@ def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> in
     shown = _worth_a_row(view.knobs)
     copies = copies_rows(view.nodes)
     rows = copies + things_rows(view.things) + bool(shown) + bool(copies and view.things)
-    while len(shown) > 1 and not shown[-1].live and canvas.height - rows - len(shown) - 1 < _PAGER_LEAST:
+    while len(shown) > 1 and not shown[-1].live and canvas.height - rows - len(shown) < 8:  # a page needs that
         shown = shown[:-1]
-    knobs = len(shown) + 1 if shown else 0
-    top = max(0, canvas.height - rows - knobs)
+    top = max(0, canvas.height - rows - len(shown) - bool(shown))
     y = draw_things(canvas, x, top, width, view.things)
     y = draw_copies(canvas, x, y + bool(copies and view.things), width, view.nodes)
-    if knobs:
+    if shown:
         more = len(view.knobs) - len(shown)
         title = say("screens.knobs-of", product=view.product.upper()) if view.product else say("screens.knobs")
         canvas.rule(x, y + 1, width, title, say("screens.and-more", count=more) if more else "")

@@ -21,7 +21,7 @@ def test_tonights_shift_is_played_from_home_and_counts_for_nothing_else(tmp_path
         async with playing(tmp_path, won=True) as player:
             app = player.app
             levels, chosen = app.progress._levels, app.campaign.level
-            await player.until(lambda: quote("screens.tonight") in player.text)
+            await player.until(lambda: quote("week.home") in player.text)
             await player.press("t", "o")
             assert isinstance(app.screen, TonightScreen)
             await player.press("y")
@@ -50,7 +50,7 @@ def test_any_day_since_the_first_can_be_played(tmp_path, monkeypatch):
 
     async def play():
         async with playing(tmp_path, won=True) as player:
-            await player.until(lambda: quote("screens.tonight") in player.text)
+            await player.until(lambda: quote("week.home") in player.text)
             await player.press("t", "o", "end")
             await player.until(lambda: str(of.FIRST) in player.text)
             assert str(of.FIRST + timedelta(days=SHOWN - 2)) in player.text  # today has a row of its own
