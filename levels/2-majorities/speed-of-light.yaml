@@ -11,9 +11,9 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: n1 n2, clients: {0s: 18/s, 25s: 0.5/s}}
+    us: {nodes: n1 n2, clients: {0s: 18/s, 25s: 0.5/s, 39s: 3/s, 46s: 0.5/s}}
     eu: {nodes: n3 n4, clients: {0s: 0.5/s, 14s: 3/s, 21s: 7/s, 25s: 18/s, 50s: 0.5/s}}
-    ap: {nodes: n5, clients: {0s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}}
+    ap: {nodes: n5, clients: {0s: 0.5/s, 14s: 3/s, 21s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
   lag: {n3: 400ms, n4: 400ms, n5: 600ms}  # of copies that nobody waits for
 
@@ -31,37 +31,37 @@ seed: SKY
 causes:
   sun:
     was: "It was an ordinary day. Traffic moved from America to Europe, then on to Asia."
-    third-star: 840
+    third-star: 825
   launch:
     was: A new game launched in Tokyo. Traffic peaked in Asia first, then in Europe.
     clients:
       ap: {0s: 0.5/s, 14s: 3/s, 21s: 7/s, 25s: 18/s, 50s: 0.5/s}
-      eu: {0s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
+      eu: {0s: 0.5/s, 14s: 3/s, 21s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
   holiday:
     was: It was a holiday in Asia. Traffic moved from Europe back to America.
-    third-star: 855
+    third-star: 835
     clients:
       us: {0s: 18/s, 25s: 0.5/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
-      ap: 0.5/s
+      ap: {0s: 0.5/s, 14s: 3/s, 21s: 0.5/s, 39s: 3/s, 46s: 0.5/s}
   overtime:
     was: The big game went into overtime, and America stayed up. Europe stirred early but only got busy after the second page.
-    third-star: 865
+    third-star: 855
     clients:
       us: {0s: 18/s, 50s: 0.5/s}
       eu: {0s: 0.5/s, 14s: 3/s, 25s: 1/s, 39s: 3/s, 46s: 7/s, 50s: 18/s}
-      ap: 0.5/s
+      ap: {0s: 0.5/s, 39s: 3/s, 46s: 0.5/s}
 
 pages:
   - {at: 18s..19s, say: "It's getting late in America. Who's still up, and who's just waking up?"}
-  - {at: 43s..44s, say: "The world keeps turning. Someone else is starting to wake up."}
+  - {at: 43s..44s, say: "The world keeps turning. Someone else is waking up, unless they hit snooze."}
 
 moves: {budget: 2, refill: 40s, allow: [transfer, tune], knobs: [reads], from: page}
 
 score:
-  uptime: 74%
+  uptime: 72%
   truth: 99%
   prices: {stale-read: 3, lost-write: 8}
-  stars: [700, 835]
+  stars: [700, 820]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "page 1 + 1s served(us, 2s) >= 95%", "page 2 + 1s served(eu, 2s) < 40%"]}

@@ -9,7 +9,8 @@ teaches: >-
   count.
 story: >
   A cat falls off a piano, and three continents hit "like." One of the undersea cables keeps cutting out, and anyone who
-  gets no response clicks again. Advertisers pay by the like, and traffic doubles at 0:44. How hard can it be to store a number?
+  gets no response clicks again. Advertisers pay by the like. Traffic doubles at 0:44, just before a storm
+  cuts off one continent. How hard can it be to store a number?
 
 cluster:
   regions:
@@ -55,7 +56,7 @@ faults:
     link: n1 <-> n3
     loss: 10%
     duplicate: 15%
-    say: Messages between n1 and n3 are being lost or duplicated.
+    say: On top of that, a router between n1 and n3 is dropping and duplicating a few messages.
   - at: fault 1 + 8s..10s
     for: 20s
     crash: n2

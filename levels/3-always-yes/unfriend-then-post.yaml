@@ -140,9 +140,10 @@ hints:
 
 debrief:
   aha: >
-    Causal ordering turns no one away; each write just waits for the ones it depends on. But it can still leak: a reader
+    Causal ordering needs no majority; each write just waits for the ones it depends on. But it can still leak: a reader
     fetches the post, Alice deletes it and re-adds her boss, and the reader fetches the new list. Fetching the list
-    first just leaks the other way. Neither order is safe. You have to read both from one snapshot.
+    first just leaks the other way. Neither order is safe. You have to read both from one snapshot. And
+    customers who switch regions wait for what they've seen, even if it's stuck on a machine that isn't coming back.
   ask: Where does your code read a permission and the data it protects in two steps? What could happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"

@@ -50,7 +50,7 @@ causes:
     clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
   westward:
     was: n3 lost its disk, and America came to collect during the storm.
-    clients: {us: {0s: 5/s, 86s: 21/s}, eu: 2.5/s}
+    clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.5/s}
 
 faults:
   - {at: 12s..14s, for: 18s, cut: us | eu ap, say: The Atlantic has gone quiet.}
@@ -60,26 +60,26 @@ faults:
   - at: fault 4 + 14s
     restart: n5
     if: europe
-    say: n5 is back with an empty disk. A storm is brewing, and Europe could be cut off in 15 s.
+    say: n5 is back with an empty disk. Europe is about to collect, and a storm could cut it off in 15 s.
   - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is on its own.}
   - at: fault 4 + 14s
     restart: n5
     if: america
-    say: n5 is back with an empty disk. A storm is brewing, and America could be cut off in 15 s.
+    say: n5 is back with an empty disk. America is about to collect, and a storm could cut it off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is on its own.}
   - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: n2's disk has bad sectors. A new one is on the way.}
   - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n2
     if: asia
-    say: n2 is back with an empty disk. A storm is brewing, and Asia could be cut off in 15 s.
+    say: n2 is back with an empty disk. Asia is about to collect, and a storm could cut it off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is on its own.}
   - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: n3's disk has bad sectors. A new one is on the way.}
   - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n3
     if: westward
-    say: n3 is back with an empty disk. A storm is brewing, and America could be cut off in 15 s.
+    say: n3 is back with an empty disk. America is about to collect, and a storm could cut it off in 15 s.
 
 moves: {budget: 3, refill: 14s, allow: [route, tune, rebalance, repair, clock], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
