@@ -12,7 +12,7 @@ from capgame.draw.shift import draw_shift
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.telling.scene import view
-from capgame.words import term
+from capgame.words import say, term
 
 
 def tag(word: str) -> str:
@@ -36,9 +36,12 @@ SHOWN = {
     ),
     "link: us <-> eu, delay: 5ms": (
         quote("screens.wall-link"),
-        tag("link") + quote("faults.link-say", target="between us and eu"),
+        tag("link") + quote("faults.link-say", target=say("faults.between", sides="us and eu")),
     ),
-    "link: n2 <-> n4, delay: 5ms": ("≈≈≈", tag("link") + quote("faults.link-say", target="between n2 and n4")),
+    "link: n2 <-> n4, delay: 5ms": (
+        "≈≈≈",
+        tag("link") + quote("faults.link-say", target=say("faults.between", sides="n2 and n4")),
+    ),
     "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "slow: n2, factor: 3": (
