@@ -23,10 +23,8 @@ from capgame.game.setting import choose, find_offer, part_of, topology, workload
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.chair_key import Word, Words, price_of
 from capgame.levels.level import Level, Offer
-from capgame.levels.open_file import Line, flow, rewritten
 from capgame.levels.products import PRODUCTS
 from capgame.levels.value_types import read_slug
-from capgame.levels.yaml_reader import read_yaml
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault
 from capgame.sim.stepped import run
@@ -310,6 +308,8 @@ def _offered_parts(level: Level, strategy: str, knobs: Mapping[str, str]) -> dic
 
 def _offered(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, Any]:
     """The level's own offer of that name, or any strategy; with these knobs."""
+    from capgame.levels.open_file import Line  # it brings YAML, which the first frame does without
+
     own = {offer.name for offer in level.offers} | {offer.strategy for offer in level.offers}
     if text and text not in {*own, *STRATEGIES}:
         raise BadInput(
@@ -330,10 +330,14 @@ def _offered(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, Any
 
 def tree_at(level: Level, key: str) -> Mapping[str, Any]:
     """What stands in the level's file at a key of mappings."""
+    from capgame.levels.yaml_reader import read_yaml
+
     return cast("Mapping[str, Any]", read_yaml(level.source.encode(), level.path).get(key, {}))
 
 
 def _rewritten(level: Level, keys: Mapping[str, Any]) -> Level:
+    from capgame.levels.open_file import rewritten
+
     return load_text(rewritten(level.source, keys), level.path)
 
 
@@ -342,6 +346,8 @@ def _rewritten(level: Level, keys: Mapping[str, Any]) -> Level:
 
 def as_level(puzzle: Puzzle, script: Script, name: str = "") -> str:
     """A level file that plays the script, and is called `name`."""
+    from capgame.levels.open_file import Line, rewritten
+
     named = {"seed": puzzle.level.seed} | ({"id": name} if name else {})
     faults = [Line(spell(fault)) for fault in script] or None
     return rewritten(puzzle.level.source, {**named, "chair": None, "faults": faults})
@@ -370,11 +376,15 @@ HASH = re.compile("[0-9a-f]{16}")
 
 def defence(puzzle: Level, script: Script) -> Level:
     """The level in which a script is played against a puzzle. Raises BadInput."""
+    from capgame.levels.open_file import Line
+
     warned = (replace(fault, warn_us=min(WARNED_US, fault.at) or None) for fault in script)
     return _defence(puzzle, [Line(spell(fault)) for fault in warned], puzzle.path)
 
 
 def _defence(puzzle: Level, faults: Any, name: str) -> Level:
+    from capgame.levels.open_file import Line, rewritten
+
     offer = puzzle.offers[0].name
     chair = {key: value for key, value in tree_at(puzzle, "chair").items() if key in ("claim", "words", "breaks")}
     keys = {
@@ -452,6 +462,8 @@ def shipped_puzzle(attacked: Level) -> Level | None:
 
 
 def shortened(attacked: Level) -> str:
+    from capgame.levels.open_file import Line, flow
+
     puzzle = shipped_puzzle(attacked)
     if puzzle is None:
         return attacked.source
@@ -460,6 +472,8 @@ def shortened(attacked: Level) -> str:
 
 def lengthened(short: str) -> Level | None:
     """The level again; None, if that edition of its puzzle is not here. Raises BadInput."""
+    from capgame.levels.yaml_reader import read_yaml
+
     name, edition, faults = (*short.removeprefix(SHORT).split(" ", 2), "", "")[:3]
     puzzle = find_edition(read_slug(name), edition) if HASH.fullmatch(edition) else None
     if puzzle is None or not puzzle.is_puzzle:
