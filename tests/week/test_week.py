@@ -387,7 +387,7 @@ def test_the_seeds_of_dates_stay_and_differ():
     seeds = [weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
     assert seeds[:5] == ["SATE9/1", "JENO8/1", "VIJE7/1", "NIWO6/1", _checked(2)[0]]
     assert len(set(seeds)) == len(seeds)
-    assert len(_checked(2)) >= 4
+    assert len(_checked(2)) >= 104
 
 
 def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, monkeypatch):
@@ -508,7 +508,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
 
 @pytest.mark.soak
 def test_the_weeks_of_dates_are_fit():
-    for on in (4, 5, 6):
+    for on in (4, 5, 40):
         assert is_fit(weeks.measure("check", weeks.seed_of(str(date(2026, 11, 30) + timedelta(weeks=on)))))
 
 
