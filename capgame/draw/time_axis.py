@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.draw.canvas import Canvas, Meta, Rect, Span
 from capgame.draw.cells import clip, width_of
@@ -22,11 +22,13 @@ from capgame.draw.look import Look, Planned
 from capgame.levels.level import Level, Region
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.telling.causes import CauseView
-from capgame.telling.postmortem_view import PostmortemView
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock, show_rate
 from capgame.words import each, say
+
+if TYPE_CHECKING:
+    from capgame.telling.causes import CauseView
+    from capgame.telling.postmortem_view import PostmortemView
 
 LABEL = 8  # cells at least from one time to the next
 APART = " · "  # between moves that share a label

@@ -21,7 +21,6 @@ from capgame.sim.network import Flight
 from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import Workers
-from capgame.strategies.primary_backup.failover import ProductDirectory
 from capgame.strategies.strategy import Resource, Snapshot, Strategy
 from capgame.values.sequential import CAS, State
 from capgame.values.units import WHOLE_PPM
@@ -123,6 +122,8 @@ class Service:
         able = (each for each in services if each is not self and CAS in each.workload.operations)
         directory = next((each for each in able if each.setting.strategy.agrees), None)
         if directory is not None and self.setting.strategy.has_use_for("directory"):
+            from capgame.strategies.primary_backup.failover import ProductDirectory  # no other strategy waits for it
+
             self.cluster.directory = ProductDirectory(self.name, directory.cluster)
 
     def watch(self) -> None:

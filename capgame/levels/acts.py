@@ -147,3 +147,8 @@ def par(level: Level) -> int | None:
     if play is None:
         return None
     return max((len(moves_for(play.written, cause.name)) for cause in level.causes), default=len(play.moves))
+
+
+def place_of(level: Level) -> str:
+    """Act and number, `1·2`; others than those of the campaign have none."""
+    return f"{level.act}·{level.number}" if level.shipped else ""

@@ -11,7 +11,6 @@ from capgame.game.service import Service
 from capgame.sim.workers import Worker
 from capgame.strategies.strategy import Strategy
 from capgame.telling.shift_view import Thing, Things
-from capgame.values.lattices import Rights
 from capgame.values.sequential import Held
 from capgame.values.units import WHOLE_PPM, show_seconds
 from capgame.words import say, term
@@ -75,7 +74,7 @@ def _under_way(nodes: list[Escrow]) -> int:
     found = 0
     for key in {key for node in nodes for key in node.holdings.keys()}:  # noqa: SIM118 (no mapping)
         known = {node.holdings.log.actor: node.holdings.stocks.stock(key).rights for node in nodes}
-        whole = reduce(Rights.join, known.values())
+        whole = reduce(lambda one, other: one.join(other), known.values())
         found += sum(whole.held(actor, 0) - own.held(actor, 0) for actor, own in known.items())
     return found
 

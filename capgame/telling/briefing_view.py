@@ -17,7 +17,7 @@ from itertools import combinations
 from capgame.game.judge import CONTRACTS
 from capgame.game.result import amount, amounts
 from capgame.game.setting import Setting, choose, geography, there_is
-from capgame.levels.acts import Novelty, NoveltyKind, par
+from capgame.levels.acts import Novelty, NoveltyKind, par, place_of
 from capgame.levels.level import Level, Offer, ScoreRules, as_written
 from capgame.levels.rules import DIRECTORY
 from capgame.moves import VERBS
@@ -27,7 +27,7 @@ from capgame.strategies.knob import Knob, NodeName, Risk, Sin, Value
 from capgame.strategies.strategy import GoodDay
 from capgame.telling.advice import cannot_win
 from capgame.telling.causes import plural
-from capgame.telling.home_view import LevelRecord, place_of
+from capgame.telling.home_view import LevelRecord
 from capgame.values.units import MILLISECOND_US, PER_SECOND_MILLI, SECOND_US, WHOLE_PPM, show_ms
 from capgame.words import listed, prose, say, term
 from capgame.workloads import WORKLOADS

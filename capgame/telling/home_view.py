@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
-from capgame.levels.acts import Career, NoveltyKind, introduced, left_off, opened_by, par
+from capgame.levels.acts import Career, NoveltyKind, introduced, left_off, opened_by, par, place_of
 from capgame.levels.level import Level
 from capgame.records.calendar import Tonight, kept, last_days, level_of, tonight
 from capgame.records.deeds import DEEDS
@@ -165,11 +165,6 @@ def what_next(levels: Sequence[Level], records: Mapping[str, LevelRecord], past:
 def _unwon(level: Level, record: LevelRecord | None) -> tuple[str, ...]:
     won = record.won_with if record else ()
     return tuple(offer.name for offer in level.offers if offer.name not in won)
-
-
-def place_of(level: Level) -> str:
-    """Act and number, `1·2`; others than those of the campaign have none."""
-    return f"{level.act}·{level.number}" if level.shipped else ""
 
 
 def _station(

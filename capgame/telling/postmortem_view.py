@@ -16,11 +16,11 @@ from typing import NamedTuple
 from capgame.game.headless import Frontier
 from capgame.game.refusals import Ceiling, Fate
 from capgame.game.result import Half, OneSecond, Result, Uptime
+from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import label
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, Summary, ending, unanswered, wrong_answers
-from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
 from capgame.words import prose, say, term

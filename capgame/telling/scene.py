@@ -20,6 +20,7 @@ from capgame.game.result import Budget, Tally, counted_in
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import there_is
+from capgame.levels.acts import place_of
 from capgame.levels.rules import DIRECTORY
 from capgame.moves import Verb
 from capgame.nemesis.script import Active
@@ -34,7 +35,6 @@ from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
 from capgame.telling._things import held, things, untold
 from capgame.telling._veil import Veil
-from capgame.telling.home_view import place_of
 from capgame.telling.shift_view import (
     AttentionView,
     BudgetView,

@@ -6,7 +6,6 @@ import re
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from capgame.chair.puzzle import shipped_puzzle, told_of
 from capgame.errors import BadInput, CapgameError
 from capgame.game.result import Result
 from capgame.levels.level import Level
@@ -89,6 +88,8 @@ def judged(text: str) -> CodeView:
         said = str(error).removeprefix(say("records.not-verified", name=PASTED) + "\n")  # the tag says that
         return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}(: |\uff1a)", "", said))
     if _is_attack(run.level, run.result):
+        from capgame.chair.puzzle import shipped_puzzle
+
         dare = (say("chair.dare"), *(() if shipped_puzzle(run.level) else (say("chair.own-puzzle"),)))
         facts = _facts_of_attack(run.level, run.result)[:-1]
         return CodeView(say("chair.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
@@ -112,6 +113,8 @@ def _is_attack(level: Level, result: Result) -> bool:
 
 def _facts_of_attack(level: Level, result: Result) -> tuple[tuple[str, str], ...]:
     """Its faults last: a defender is not to read them."""
+    from capgame.chair.puzzle import told_of  # here: the first frame is not to wait for the chair
+
     assert level.chair is not None, "an attack has the chair of its puzzle"
     what, came_of_it = told_of(level, result)
     return (

@@ -21,7 +21,6 @@ from capgame.telling.evidence import is_for_good, told
 from capgame.telling.shift_view import Fact, ShiftView
 from capgame.tui.attempt import Attempt
 from capgame.tui.clock import READ_US
-from capgame.tui.code_screen import paste
 from capgame.tui.events import CodePasted
 from capgame.tui.game_screen import GameScreen
 from capgame.tui.headlines import LiveView
@@ -322,6 +321,8 @@ class CommandLine(Input, inherit_bindings=True):
 
     def action_paste(self) -> None:
         """See Input, which knows only what was copied in here."""
+        from capgame.tui.code_screen import paste  # here: the first frame is not to wait for it
+
         self.run_worker(paste(self.app))
 
     async def action_submit(self) -> None:
