@@ -16,17 +16,21 @@ Rules:
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, clip_middle, excerpt, fitting, pad, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.moments.keeper import WRONG, Call, Message, SpaceTime
-from capgame.telling.causes import CauseView
 from capgame.telling.diagram import Hop, SequenceView, Step, instants
-from capgame.telling.postmortem_view import PostmortemView
 from capgame.values.units import SECOND_US
 from capgame.words import later, phrase, say, term
+
+if TYPE_CHECKING:
+    from capgame.telling.causes import CauseView
+    from capgame.telling.postmortem_view import PostmortemView
 
 NAME_MOST = 12
 MARKS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
