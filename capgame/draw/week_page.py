@@ -24,6 +24,7 @@ LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
 ROOMY = 32  # rows of a screen on which paragraphs have air
 ROWS_MOST = 200
+LEFT_OVER = 26  # cells that a narrow screen has for what is left of both budgets
 SCORE, STOPPED = 18, 5  # cells in which a shift has its score; that a narrow screen has for why the clock stands
 
 
@@ -44,7 +45,7 @@ class Sheet:
         self.y += 1
 
     def text(self, text: str, hue: str = "", *, label: str = "", indent: int = 0, bold: bool = False) -> None:
-        x = LEFT + (indent or LABEL * bool(label))
+        x = LEFT + max(indent or LABEL * bool(label), width_of(label) + bool(label))
         if text:
             self.canvas.put(LEFT, self.y, label, self.paint.muted)
         for line in wrap(text, self.width + LEFT - x) if text else ():
@@ -424,6 +425,7 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
             Span(f" {max(0, count)}", paint.text if count > 0 else paint.wrong, True),
             Span(f" {mark}", paint.muted),
         ]
+    left = left if wide or measure(left) <= LEFT_OVER else left[1:]
     canvas.right(canvas.width - 2, 0, Span("  "), *left, bg=paint.panel)
     x = 1
     for place, product in enumerate(view.products, 1):
@@ -442,6 +444,7 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     ways = (
         say("words.semicolon").join(phrase("{} ({})", _told(debt, due=due), debt.fix) for debt, due in debts),
         ", ".join(say("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts),
+        *(debt.fix for debt, _ in debts[:1]),  # the one that is due, if any is
     )
     told = next((way for way in ways if width_of(label + way) <= room), ways[-1])
     if told:

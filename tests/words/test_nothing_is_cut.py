@@ -42,6 +42,7 @@ from capgame.tui.recorded import HistoryScreen
 from capgame.tui.settings import Options
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.tonight_screen import TonightScreen
+from capgame.tui.week_screen import DayScreen, NightScreen, WeeksScreen, opening
 from capgame.words import MADE_UP, say
 
 LEAST, ROOMY = (80, 24), (120, 40)
@@ -197,6 +198,29 @@ def test_the_shifts_of_the_dates_and_the_question_before_quitting(tour: Tour, mo
         await player.press(*["down"] * 23)
         await player.app.push_screen(QuitScreen())
         await player.pilot.pause()
+
+    tour(way)
+
+
+@pytest.mark.parametrize("nights", [2, pytest.param(7, marks=SOAK)])
+def test_a_week_from_its_list_to_its_story(tour: Tour, nights: int) -> None:
+    async def way(player: Player) -> None:
+        await reach(player, WeeksScreen, "t")
+        await player.app.switch_screen(opening("KIWI", player.app.screen.game))
+        for _ in range(nights):
+            await reach(player, NightScreen, "enter")
+            week = player.app.screen.go.week
+            while week.by_night:
+                player.app.screen.attempt.go(True)
+                while week.by_night and player.app.screen.live.running:
+                    await player.app.clock.tick(3 * SECOND_US)
+                if week.by_night:
+                    await look_at(player, "h")
+            await player.until(lambda: isinstance(player.app.screen, DayScreen))
+            await rest(player)
+            await player.press("enter")
+            await rest(player)
+            await player.press("down", "down", "up", "up")
 
     tour(way)
 
