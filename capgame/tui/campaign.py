@@ -234,10 +234,10 @@ class Campaign:
         """The start, with the chosen level marked."""
         from capgame.playground.drafts import own_titles
         from capgame.telling.home_view import home_view, what_next
-        from capgame.week import kept, this_week
+        from capgame.week import meant, this_week
 
         home, deeds = home_view(self.levels, self._records, self._past, chosen=self.level.id), self.deeds()
-        week = kept(self.progress, this_week())
+        week = meant(self.progress, this_week())
         done = sum(deed.done for deed in deeds)
         home = replace(home, advice=what_next(self.levels, self._records, self._past, self.level))
         return replace(home, deeds=(done, len(deeds)), week=week.marks if week else "", own=own_titles(self.progress))

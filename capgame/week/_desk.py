@@ -22,7 +22,7 @@ from capgame.telling.scene import view
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week._debts import Debt
-from capgame.week._editions import bare, may_help
+from capgame.week._editions import EDITIONS, bare, may_help
 from capgame.week._night import BORROW
 from capgame.week._troubles import NIGHT_US, Aim, dice, pick
 from capgame.week._week import USE, Cost, Week
@@ -67,8 +67,9 @@ class Desk:
 
     @property
     def debts(self) -> tuple[Debt, ...]:
-        """Those that are due tonight first."""
-        return tuple(sorted(self._week.debts, key=lambda debt: not self._week.is_due(debt)))
+        """Where a night calls in one that is known, that one first. The order decides which a policy can pay for."""
+        week = self._week
+        return tuple(sorted(week.debts, key=lambda debt: not (week.edition.one_due and week.is_due(debt))))
 
     @property
     def due(self) -> tuple[Debt, ...]:
@@ -114,9 +115,9 @@ class Desk:
     def plays(self, cause: str, *sick: str) -> list[list[str]]:
         """The runbook's moves for a cause: the safe play, then the fast one if there is one. Some causes pick one or
         two backups, which are to be named."""
-        troubles = self._week.edition.troubles
+        troubles = {**EDITIONS[1].troubles, **self._week.edition.troubles}  # older policies still ask for its causes
         if cause not in troubles:
-            raise BadInput(Problem("cause", str(cause), say("week.desk.a-cause"), nearest(str(cause), list(troubles))))
+            raise BadInput(Problem("cause", str(cause), say("week.desk.a-cause"), nearest(str(cause), self.causes)))
         aim = self.aim.picking(" ".join((*sick, *" ".join(troubles[cause].victims[:1]).split()[len(sick) :])))
         return self._week.tonight.book(troubles[cause], aim) if self._week.by_night else troubles[cause].plays(aim)
 

@@ -297,7 +297,8 @@ def offers(seed: str, day: int, owned: Collection[str]) -> tuple[str, ...]:
 
 
 def may_help(seed: str, day: int, name: str) -> list[int]:
-    """The nights from that one on for which the calendar has a field that an improvement is for."""
+    """The nights from that one on for which the calendar has a field that an improvement is for; without a
+    calendar, all."""
     edition = edition_of(seed)
-    fields = {edition.troubles[trouble].field for trouble in edition.improvements.get(name, ())}
+    fields = {edition.troubles[trouble].field for trouble in edition.improvements.get(name, ())} - {""}
     return [at for at, night in enumerate(nights_of(seed)) if at >= day and (not fields or fields & {*night.fields})]

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from itertools import pairwise
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from quotes import Heard, is_not, quote, refusal
@@ -478,6 +479,24 @@ def test_a_policy_that_fails_is_told_why(source, said, tmp_path, capsys):
     (tmp_path / "mine.py").write_text(source)
     assert run(["week", "--seed", "A", "--policy", str(tmp_path / "mine.py")]) == 2
     assert said in Heard(capsys.readouterr().err)
+
+
+def test_a_policy_for_the_first_edition_finds_its_causes_and_its_debts_in_their_order():
+    assert all(Desk(Week("A")).plays(cause) for cause in EDITIONS[1].troubles)
+    week = Week("A/1")
+    debts = tuple(weeks.Debt("hints", node, 1) for node in ("n1", "n2", "n3", "n4"))
+    for order in (debts, debts[::-1]):
+        week.booked = [SimpleNamespace(debts=order, cost=weeks.Cost(0, 0))]
+        assert (Desk(week).debts, len(Desk(week).due)) == (order, 2)
+    assert Desk(week).may_help("cable") == [1, 2, 3, 4, 5, 6]
+
+
+def test_an_edition_that_is_spelt_out_reaches_the_screen(monkeypatch):
+    opened = []
+    monkeypatch.setattr("capgame.cli.week.open_week", lambda _, name: opened.append(name) or 0)
+    for seed in ("kiwi", "kiwi/1", "kiwi/2"):
+        run(["week", "--seed", seed])
+    assert opened == ["KIWI", "KIWI/1", "KIWI/2"]
 
 
 def test_no_policy_tells_of_nights_that_are_not_open_yet(monkeypatch, capsys):
