@@ -50,19 +50,20 @@ _SHOTGUNS = (
 BLIND = tuple(dict.fromkeys((*_PLAYS, *_SHOTGUNS)))
 DRAWN = 6  # of them are tried on each night
 SIMPLE = ("serve", "spare")  # they pick improvements at random, and `search` by merit
-PLAYED = 100  # weeks
+PLAYED, WEIGHED = 100, 5  # weeks
 ALONE, AGAIN = "left alone", "last night"
 
 
 def tasks(weeks: int) -> list[tuple[str, str]]:
-    """What there is to measure, and of which seed. All weeks are checked, and `PLAYED` of them are played."""
+    """What there is to measure, and of which seed. All weeks are checked, `PLAYED` of them are played, and on
+    `WEIGHED` each improvement is had alone."""
     seeds = [sayable(number) for number in range(4001, 4001 + weeks)]  # none of them was seen in tuning
-    parts = (("check", weeks), ("policies", PLAYED))
+    parts = (("check", weeks), ("policies", PLAYED), ("worth", WEIGHED))
     return [(part, seed) for place, seed in enumerate(seeds) for part, most in parts if place < most]
 
 
 def measure(part: str, seed: str) -> Row:
-    return {"part": part, "seed": seed, **{"check": _checked, "policies": _played}[part](seed)}
+    return {"part": part, "seed": seed, **{"check": _checked, "policies": _played, "worth": _worth}[part](seed)}
 
 
 @garbage.ignored()
@@ -116,6 +117,24 @@ def _played(seed: str) -> Row:
     return {"runs": runs, "bare": {name: _told(play_week(Week(seed, fair=False), load_policy(name), improves=False))}}
 
 
+def _worth(seed: str) -> Row:
+    """The damage of a week with one improvement from Monday on, and with none; None, where a split brain ends it."""
+
+    def damage(policy: str, *owned: str) -> int | None:
+        week = play_week(Week(seed, owned=owned, fair=False), load_policy(policy), improves=False)
+        return sum(night.cost.damage for night in week.booked) if len(week.booked) == NIGHTS else None
+
+    names = ("", *LATEST.improvements)
+    return {"damage": {name: {one: damage(one, *name.split()) for one in SIMPLE} for name in names}}
+
+
+def _saves(name: str, weighed: Sequence[Row]) -> dict[str, int]:
+    """Of the damage of a week, by policy."""
+    pairs = {one: [(row["damage"][""][one], row["damage"][name][one]) for row in weighed] for one in SIMPLE}
+    saved = {one: [bare - cost for bare, cost in both if bare and cost] for one, both in pairs.items()}
+    return {one: round(mean(saved[one])) for one in SIMPLE if saved[one]}
+
+
 def _told(week: Week) -> Row:
     return {
         "won": week.won,
@@ -133,7 +152,7 @@ def is_fit(row: Row) -> bool:
 
 
 def summary(rows: Sequence[Row]) -> Row:
-    checks, played = ([row for row in rows if row["part"] == part] for part in ("check", "policies"))
+    checks, played, weighed = ([row for row in rows if row["part"] == part] for part in ("check", "policies", "worth"))
     nights = [night for row in checks for night in row["nights"]]
     tried = Counter(name for night in nights for name in night["tried"])
     won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
@@ -148,7 +167,11 @@ def summary(rows: Sequence[Row]) -> Row:
         "weeks": len(played),
         "policies": {name: _of_policy(name, played) for name in SHIPPED if played},
         "improvements": {
-            name: {"percent_of_the_best_quarter": by_chance[name], "percent_when_picked_by_merit": by_merit[name]}
+            name: {
+                "percent_of_the_best_quarter": by_chance[name],
+                "percent_when_picked_by_merit": by_merit[name],
+                "saves": _saves(name, weighed),
+            }
             for name in LATEST.improvements
             if played
         },
