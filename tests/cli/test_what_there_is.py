@@ -91,4 +91,6 @@ def test_a_name_behind_a_table_tells_more(capsys: pytest.CaptureFixture[str], wo
 @pytest.mark.parametrize("word", FAULTS)
 def test_the_pager_of_a_fault_names_the_target_of_its_example(word, capsys):
     assert run(["faults", word]) == 0
-    assert quote(f"faults.{word}-say", target=FAULTS[word].example) in Heard(capsys.readouterr().out)
+    said = capsys.readouterr().out
+    road = quote("faults.between", sides="n1 … n3")
+    assert quote(f"faults.{word}-say", target=road if word == "link" else FAULTS[word].example) in Heard(said)

@@ -186,8 +186,10 @@ def test_from_a_lost_stand_one_looks_first_at_the_last_page() -> None:
     past = Past(choose(find("first-cut")), (), 43 * S)
     played = Played(past, Rewind(past.setting, Stops(Options())), Race(), 0, ())
     log = [SimpleNamespace(at=14 * S, kind="fault"), SimpleNamespace(at=42 * S, kind="over")]
-    left, game = SimpleNamespace(left_ppm=5), SimpleNamespace(keeper=None)
-    views = [SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log) for stars in (0, 1)]
+    left, game = SimpleNamespace(left_ppm=5, spent=False), SimpleNamespace(keeper=None)
+    views = [
+        SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log, savable=False) for stars in (0, 1)
+    ]
     assert [played.look_back(game, whole=view).moment.at for view in views] == [14 * S, 42 * S]
 
 

@@ -17,10 +17,12 @@ from capgame.game.console import Answer
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, find_edition
 from capgame.levels.level import Level
 from capgame.tui.clock import Bridge, LiveRun, Stops
 from capgame.tui.settings import Options
+
+ZONES = find_edition("odd-one-out", "0350526e35cc1082")  # whose instants these tests know
 
 FIRST_CUT = replace(find("first-cut"), duration_us=30_000_000)
 MOVES = ("route eu n1", "route eu home", "route us n2", "route eu n3", "route us home", "route eu n2")
@@ -115,7 +117,7 @@ def test_groups_that_fall_together_stop_the_clock_once() -> None:
 
     async def main(bridge: Bridge) -> None:
         options = Options(stop_at_pages=False)
-        live = await open_run(bridge, "pb-semi", level=find("odd-one-out"), options=options)
+        live = await open_run(bridge, "pb-semi", level=ZONES, options=options)
         found.extend(await stops_of(live, 30 * S))
 
     in_textual(main)
@@ -127,7 +129,7 @@ def test_every_page_stops_the_clock() -> None:
     found = []
 
     async def main(bridge: Bridge) -> None:
-        live = await open_run(bridge, level=find("odd-one-out"))
+        live = await open_run(bridge, level=ZONES)
         found.extend(at for kind, at in await stops_of(live, 45 * S) if kind == "page")
 
     in_textual(main)
