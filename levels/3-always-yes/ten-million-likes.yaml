@@ -56,7 +56,7 @@ faults:
     link: n1 <-> n3
     loss: 10%
     duplicate: 15%
-    say: On top of that, a router between n1 and n3 is dropping and duplicating a few messages.
+    say: A router between n1 and n3 has its own problem and is dropping and duplicating a few messages.
   - at: fault 1 + 8s..10s
     for: 20s
     crash: n2
