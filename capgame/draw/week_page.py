@@ -435,7 +435,7 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
         x = canvas.spans(
             x, y, Span(f" {place} ", paint.background, True, hue, meta),
             Span(name, paint.text if product.shown else paint.muted, product.shown, meta=meta),
-            Span(" ≠– " if product.hurt and not product.shown else "    ", paint.fault, True),
+            Span(" !  " if product.hurt and not product.shown else "    ", paint.fault, True),
         )  # fmt: skip
     weather = Span(night.weather, paint.unanswered)
     room = canvas.width - x - measure([weather]) - 4
