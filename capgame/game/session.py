@@ -261,17 +261,15 @@ class Session:
         geography = self.cluster.geography
         return geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
 
-    def _hear_nemesis(self, turn: Turn, fault: str) -> None:
+    def _hear_nemesis(self, turn: Turn, active: Active, text: str) -> None:
         for service in self.services:
-            service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
-        if turn == "refused":
-            if not self.nemesis.begun[-1].fault.unseen_us:
-                self.log.say(self.now, "info", say("console.fault-failed", fault=fault))
-        elif turn == "ends":
-            ended = (one for one in reversed(self.nemesis.begun) if one.ended == self.now)
-            over = next(one for one in ended if fault in _spellings(one))
-            if self.diagnosis.was_found(over, self.now):
-                self.log.say(self.now, "info", cleared(over))
+            service.judge.history.note("nemesis", self.now, f"{turn} {text}")
+        if turn != "begins" and self.diagnosis.was_found(active, self.now):
+            told = self._cleared(active) if turn == "ends" else say("console.fault-failed", fault=text)
+            self.log.say(self.now, "info", told)
+
+    def _cleared(self, active: Active) -> str:
+        return cleared(active)
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:
@@ -280,11 +278,6 @@ class Session:
         for service in self.services:
             service.judge.history.note("move", self.now, text)
         self.log.say(self.now, "you", say("console.move-done", text=text))
-
-
-def _spellings(active: Active) -> tuple[str, str]:
-    """As the script has it, and as it turned out."""
-    return f"{active.fault.word} {active.fault.target}", f"{active.fault.word} {active.target}"
 
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:

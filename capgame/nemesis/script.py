@@ -256,13 +256,13 @@ class Change:
 
 @dataclass(slots=True)
 class Nemesis:
-    """Runs the faults of one script. `announce(turn, fault)` hears of every beginning and end."""
+    """Runs the faults of one script. `announce(turn, active, text)` hears of every beginning and end."""
 
     cluster: Cluster
     topology: Topology
     faults: Sequence[Fault]
     whois: Whois
-    announce: Callable[[Turn, str], None] = lambda _turn, _fault: None
+    announce: Callable[[Turn, Active, str], None] = lambda *_: None
     attempt: Attempt = lambda word, target: f"nobody here knows how to {word} {target}"
     workers: Mapping[str, Body] = field(default_factory=dict)  # by name: whom `holder` may turn out to be
     begun: list[Active] = field(default_factory=list)  # in the order of their beginnings, ended ones too
@@ -335,7 +335,7 @@ class Nemesis:
         active.target = " ".join(active.machines) or NOBODY
         for name in active.machines:
             self._machines.begin(fault, name)
-        self._say("begins", f"{fault.word} {active.target}")
+        self._say("begins", active, f"{fault.word} {active.target}")
         if not (active.machines and FAULTS[fault.word].lasts):
             active.ended = active.began
 
@@ -345,9 +345,9 @@ class Nemesis:
         active.target, active.ended = target, active.began
         why = self.attempt(word, target)
         if why is None:
-            self._say("begins", f"{word} {target}")
+            self._say("begins", active, f"{word} {target}")
         else:
-            self._say("refused", f"{word} {target}: {why}")
+            self._say("refused", active, f"{word} {target}: {why}")
 
     def lift(self, fault: Fault) -> None:
         """A fault that holds nobody any more, or whose cause is gone: no need to wait for its end."""
@@ -366,7 +366,8 @@ class Nemesis:
             network.calm(list(active.pairs), _effects(fault))
         for name in active.machines:
             self._machines.end(fault, name)
-        self._say("ends", f"{fault.word} {fault.target if fault.word == 'link' else active.target}")  # as it began
+        target = fault.target if fault.word == "link" else active.target  # as it began
+        self._say("ends", active, f"{fault.word} {target}")
         self._remember()
 
     # ── links
@@ -378,14 +379,14 @@ class Nemesis:
         active.shape, active.pairs = shape(chosen, self.topology), resolve(chosen, self.topology)
         active.target = show_link(chosen) if asks(link) else fault.target
         self.cluster.network.disturb(list(active.pairs), _effects(fault))
-        self._say("begins", f"link {fault.target}")
+        self._say("begins", active, f"link {fault.target}")
 
     def _cut(self, active: Active, cut: Cut) -> None:
         chosen = self._chosen(active, cut)
         active.shape = shape(chosen, self.topology)
         active.pairs = resolve(chosen, self.topology)
         self.cluster.network.cut(list(active.pairs))
-        self._say("begins", f"cut {active.target}")
+        self._say("begins", active, f"cut {active.target}")
         if active.fault.flap is not None:
             self._at(active.began + active.fault.flap.down_us, FAULT_END, self._flap, active)
 
@@ -438,9 +439,9 @@ class Nemesis:
 
     # ── the record
 
-    def _say(self, turn: Turn, fault: str) -> None:
-        self.cluster.timeline.record(f"nemesis {turn} {fault}")
-        self.announce(turn, fault)
+    def _say(self, turn: Turn, active: Active, text: str) -> None:
+        self.cluster.timeline.record(f"nemesis {turn} {text}")
+        self.announce(turn, active, text)
 
     def _remember(self, wiped: tuple[str, ...] = ()) -> None:
         links, machines = self.cluster.network.links, self.cluster.machines

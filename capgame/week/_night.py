@@ -21,7 +21,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import OK
 from capgame.levels.level import PageCall
 from capgame.moves import Attention, Move, parse_now
-from capgame.nemesis.script import Turn
+from capgame.nemesis.script import Active
 from capgame.nemesis.words import Fault
 from capgame.sim.clients import Clients
 from capgame.sim.timeline import FAULT
@@ -139,15 +139,10 @@ class WeekSession(Session):
             (network.disturb if lossy else network.calm)([*ways, *(way[::-1] for way in ways)], loss)
             self._is_lossy = lossy
 
-    def _hear_nemesis(self, turn: Turn, fault: str) -> None:
+    def _cleared(self, active: Active) -> str:
         """A machine that replays its log is paused, but to whoever has restarted it that is part of the restart."""
-        node = fault.removeprefix("pause ")
-        if turn != "ends" or node not in self.boots.values():
-            super()._hear_nemesis(turn, fault)
-            return
-        for service in self.services:
-            service.judge.history.note("nemesis", self.now, f"{turn} {fault}")
-        self.log.say(self.now, "info", say("week.booted", node=node))
+        booted = active.fault.word == "pause" and self.boots.get(active.began) == active.target
+        return say("week.booted", node=active.target) if booted else super()._cleared(active)
 
     def close_night(self) -> None:
         """Fog lifts, and the copies catch up."""

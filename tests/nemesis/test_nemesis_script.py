@@ -300,7 +300,7 @@ def test_a_transfer_is_tried_and_noted_when_refused(why: str | None, told: str) 
         return why
 
     lab, nemesis = staged(
-        Fault(1 * S, "transfer", "n2"), announce=lambda *words: said.append(" ".join(words)), attempt=attempt
+        Fault(1 * S, "transfer", "n2"), announce=lambda turn, _, text: said.append(f"{turn} {text}"), attempt=attempt
     )
     lab.advance(2 * S)
     assert asked == [("transfer", "n2")]
