@@ -18,12 +18,12 @@ from typing import NamedTuple
 
 from capgame.checkers.durability import Ending, Finals, Promotions
 from capgame.checkers.verdict import Anomaly, Kind, Referee
-from capgame.game.refusals import IN_TIME, LATE, REFUSED, Fate, fate, readable
+from capgame.game.refusals import IN_TIME, LATE, REFUSED, Fate, fate
 from capgame.game.result import CONTEXT, ZERO, Tally, amount, lost_write_price
 from capgame.history.operation import OK, Completion, History, Operation
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.words import phrase, say
+from capgame.words import phrase, reason, say
 from capgame.workloads.workload import Workload
 
 # ── The live counters of a run: told of every invocation, completion and charge, asked at any moment.
@@ -472,7 +472,7 @@ class Judge:
         if op.completion is OK:
             self._count_answer(op, now)
         if why:
-            told = say("refusals.group-told", group=op.group, why=readable(why))
+            told = say("refusals.group-told", group=op.group, why=reason(why))
             self.log.say_once(f"{op.group}: {why}", now, "late", told)
         self.workload.completed(op)
         self.meters.completed(op)

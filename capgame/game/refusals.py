@@ -8,7 +8,6 @@ Rules:
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -480,21 +479,3 @@ def _whom(ops: Sequence[Operation]) -> str:
     """Who was asked last: "n3", "n1 and n2", or the replicas when there are many."""
     asked = sorted({op.asked for op in ops if op.asked is not None})
     return listed(asked) if 0 < len(asked) < 3 else say("refusals.any-replica")
-
-
-# ── Reasons whose wording histories have frozen, and that read badly.
-
-_REWORDED = {
-    "refusals.shown-not-heard": re.compile(
-        r"(?P<region>\S+) has not heard yet what its customer had seen in (?P<other>.+)"
-    ),
-    "refusals.shown-unsure-tail": re.compile(r"(?P<node>\S+) is not sure to be the tail"),
-}
-
-
-def readable(why: str) -> str:
-    """Why a node has refused, as a screen tells it."""
-    for id_, wording in _REWORDED.items():
-        if found := wording.fullmatch(why):
-            return say(id_, **found.groupdict())
-    return reason(why)

@@ -13,7 +13,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from capgame.game.refusals import Fate, fate, readable
+from capgame.game.refusals import Fate, fate
 from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
 from capgame.nemesis.words import FAULTS
@@ -32,7 +32,7 @@ from capgame.telling.trouble import (
     wrongly,
 )
 from capgame.values.units import show_ms
-from capgame.words import joined, listed, phrase, say, term, together
+from capgame.words import joined, listed, phrase, reason, say, term, together
 
 if TYPE_CHECKING:
     from capgame.game.result import Tally
@@ -309,7 +309,7 @@ class _Scene:
                 "headline.crowded", slow=say(STOPPED["slow"], who=crowded.name), waiting=crowded.waiting, requests=count
             )
         if group.why:
-            return say("headline.were-told", requests=count, why=readable(group.why))
+            return say("headline.were-told", requests=count, why=reason(group.why))
         if group.silence:
             return say("headline.silent", nodes=listed(group.asks.split()), requests=count)
         return say("headline.said-no", nodes=listed(self._refusing(group)), requests=count)

@@ -20,7 +20,7 @@ from capgame.checkers.sentence import undated, who
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES, Judge
-from capgame.game.refusals import Cause, Fate, fate, readable
+from capgame.game.refusals import Cause, Fate, fate
 from capgame.game.result import Result, worst_of
 from capgame.history.operation import Operation
 from capgame.levels.level import Level
@@ -31,7 +31,7 @@ from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds
-from capgame.words import joined, listed, phrase, say
+from capgame.words import joined, listed, phrase, reason, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
@@ -180,9 +180,9 @@ class Teller:
         if became is Fate.LATE:
             came = say("story.late", took=took, promised=_length(op.deadline_us))
         elif became is Fate.REFUSED:
-            came = say("story.refuses", node=asked, why=readable(op.why))
+            came = say("story.refuses", node=asked, why=reason(op.why))
         elif op.why:
-            came = say("story.says-later", node=asked, took=took, why=readable(op.why))
+            came = say("story.says-later", node=asked, took=took, why=reason(op.why))
         else:
             return Step(ended, "missed", say("story.gives-up", took=took), (who(op),))
         return Step(ended, "missed", came, (asked, who(op)))

@@ -96,22 +96,27 @@ def term(word: str) -> str:
 def reason(text: str) -> str:
     """Why a node has refused, for a reader. Histories and digests hold it in English, so it is known by its wording:
     the room `reasons` has each that there is. Those of somebody's own strategy stay as they are."""
-    if _language != ENGLISH:
-        for id_, wording in _wordings():
-            if found := wording.fullmatch(text):
-                return say(id_, **{name: reason(it) if name == "why" else it for name, it in found.groupdict().items()})
+    for id_, wording in _wordings(_language == ENGLISH):
+        if found := wording.fullmatch(text):
+            return say(id_, **{name: reason(it) if name == "why" else it for name, it in found.groupdict().items()})
     return text
 
 
 @cache
-def _wordings() -> list[tuple[str, re.Pattern[str]]]:
-    """Those with more words of their own first: `{node} is not the tail` before `{node} is not the {place}`."""
+def _wordings(english: bool) -> list[tuple[str, re.Pattern[str]]]:
+    """Those with more words of their own first: `{node} is not the tail` before `{node} is not the {place}`. One that
+    reads badly is shown as `refusals.shown-ID`; English needs no others."""
     found = []
     for id_, (text,) in catalogue("reasons").items():
+        shown = f"refusals.shown-{id_.partition('.')[2]}"
+        if shown not in catalogue("refusals"):
+            if english:
+                continue
+            shown = id_
         parts = [(before, f"(?P<{name}>.+?)" if name else "") for before, name, _, _ in Formatter().parse(text)]
         pattern = "".join(re.escape(before) + name for before, name in parts)
-        found.append((-sum(len(before) for before, _ in parts), id_, re.compile(pattern)))
-    return [(id_, pattern) for _, id_, pattern in sorted(found)]
+        found.append((-sum(len(before) for before, _ in parts), shown, pattern))
+    return [(id_, re.compile(pattern)) for _, id_, pattern in sorted(found)]
 
 
 def phrase(marks: str, *clauses: object) -> str:

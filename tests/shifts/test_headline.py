@@ -9,14 +9,13 @@ from pathlib import Path
 from quotes import Heard, Quote, quote
 from world import edition, level, watched
 
-from capgame.game.refusals import readable
 from capgame.game.session import Session
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.telling.trouble import Present
-from capgame.words import say, term
+from capgame.words import reason, say, term
 
 S = 1_000_000
 GRAY = str(Path(__file__).parent.parent / "levels" / "brown-night.yaml")  # n3 is 20 times slower from 5 s on
@@ -446,7 +445,7 @@ def test_a_node_whose_peers_are_dead_is_not_called_isolated() -> None:
 
 
 def test_a_frozen_reason_is_shown_in_plainer_words() -> None:
-    assert readable("n4 is not sure to be the tail") == say("refusals.shown-unsure-tail", node="n4")
-    unheard = readable("eu has not heard yet what its customer had seen in us")
-    assert unheard == say("refusals.shown-not-heard", region="eu", other="us")
-    assert readable("out of tea") == "out of tea"
+    assert reason("n4 is not sure to be the tail") == say("refusals.shown-unsure-tail", node="n4")
+    unheard = reason("eu has not heard yet what its customer had seen in us")
+    assert unheard == say("refusals.shown-not-heard-yet", region="eu", other="us")
+    assert reason("out of tea") == "out of tea"
