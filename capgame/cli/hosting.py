@@ -86,12 +86,14 @@ def act_serve(options: argparse.Namespace) -> int:
 def _evening(options: argparse.Namespace, more: tuple[Path, ...]) -> Evening:
     """What is typed is refused before anybody comes."""
     from capgame.web.http_server import Evening
-    from capgame.week import week_named
+    from capgame.week import spelt, week_named
 
     if options.week is not None:
         if options.level or options.seed or options.seed_per:
             raise BadInput(Problem("--week", "", say("cli.with", other="--level, --seed"), say("cli.leave-one-out")))
-        return Evening(folders=tuple(path.absolute() for path in more), week=week_named(options.week, "--week"))
+        name = week_named(options.week, "--week")
+        folders = tuple(path.absolute() for path in more)
+        return Evening(folders=folders, week=spelt(name) if "/" in options.week else name)
     if options.seed and options.seed_per:
         raise BadInput(Problem("--seed-per", "", say("cli.with", other="--seed"), say("cli.leave-one-out")))
     if not options.level and (options.seed or options.seed_per):

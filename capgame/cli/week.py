@@ -57,8 +57,8 @@ def act(options: argparse.Namespace) -> int:
         return _headless(name, options)
     if options.json:
         raise BadInput(Problem("--json", "", say("cli.for-screen"), say("cli.policy-advice")))
-    if "/" in (options.seed or options.date or ""):  # its plain name may open another edition's that is under way
-        name = f"{weeks.bare(name)}/{weeks.edition_in(name)}"
+    if "/" in (options.seed or options.date or ""):
+        name = weeks.spelt(name)
     return open_week(options, name)
 
 

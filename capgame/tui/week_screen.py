@@ -116,7 +116,7 @@ def pasted(text: str) -> LongPageScreen | None:
         return None
 
     def play(screen: LongPageScreen, name: str) -> None:
-        screen.app.post_message(Follow(f"week={weeks.bare(name)}/{weeks.edition_in(name)}"))
+        screen.app.post_message(Follow(f"week={weeks.spelt(name)}"))
 
     async def judge_it(screen: LongPageScreen) -> None:
         view = await judge(text, screen.game.platform, by=weeks.judged)

@@ -78,7 +78,10 @@ def week_named(text: str, thing: str = "--seed") -> str:
                 Problem(thing, f"{text}/{edition}", say("week.an-edition"), say("week.editions", editions=editions))
             )
         name = named(week_named(text, thing), int(edition))
-        return name if _is_name(name) else bare(name)
+        if not _is_name(name):
+            advice = say("week.edition-since", edition=int(edition), since=EDITIONS[int(edition)].since)
+            raise BadInput(Problem(thing, f"{text}/{edition}", say("week.a-week-of-edition"), advice))
+        return name
     if "-" not in text and thing != "--date":
         canonical(text, thing)
         return text.strip().upper()
@@ -104,6 +107,11 @@ def edition_in(name: str) -> int:
 def named(name: str, edition: int) -> str:
     """The name of a seed or a date in an edition."""
     return bare(name) if edition_in(bare(name)) == edition else f"{bare(name)}/{edition}"
+
+
+def spelt(name: str) -> str:
+    """With its edition, whichever that is: a plain name may open a week of another one that is under way."""
+    return f"{bare(name)}/{edition_in(name)}"
 
 
 def seed_of(name: str) -> str:
@@ -258,8 +266,7 @@ def _night(found: Any) -> Played:
 
 def keep(progress: Progress, record: WeekRecord) -> None:
     """One text a week: two saves that are joined must not make one week of two. Each edition has its own."""
-    key = f"{bare(record.name)}/{edition_in(record.name)}"
-    progress.choose(**{PRACTISED if record.practice else KEPT: {key: _text(record)}})
+    progress.choose(**{PRACTISED if record.practice else KEPT: {spelt(record.name): _text(record)}})
 
 
 def meant(progress: Progress, name: str) -> WeekRecord | None:

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from argparse import Namespace
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import pairwise
@@ -14,6 +15,7 @@ from quotes import Heard, is_not, quote, refusal
 
 from capgame import week as weeks
 from capgame.cli.app import run
+from capgame.cli.hosting import _evening
 from capgame.cli.week import _page
 from capgame.draw.week_page import RUNBOOKS
 from capgame.errors import NotVerified
@@ -401,8 +403,10 @@ def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, 
 
 
 def test_a_name_says_its_edition_only_where_that_is_not_the_usual_one():
-    names = ["kiwi/1", "kiwi/2", "2026-12-08/1", "2026-12-08/2"]
-    assert list(map(weeks.week_named, names)) == ["KIWI/1", "KIWI", "2026-12-07", "2026-12-07"]
+    names = ["kiwi/1", "kiwi/2", "2026-12-08/1"]
+    assert list(map(weeks.week_named, names)) == ["KIWI/1", "KIWI", "2026-12-07"]
+    with refusal("week.edition-since", edition=2):
+        weeks.week_named("2026-12-08/2")
     with refusal("week.editions"):
         weeks.week_named("KIWI/9")
 
@@ -497,6 +501,11 @@ def test_an_edition_that_is_spelt_out_reaches_the_screen(monkeypatch):
     for seed in ("kiwi", "kiwi/1", "kiwi/2"):
         run(["week", "--seed", seed])
     assert opened == ["KIWI", "KIWI/1", "KIWI/2"]
+
+
+def test_an_edition_that_is_spelt_out_reaches_a_class():
+    asked = [Namespace(week=week, level=None, seed=None, seed_per=None) for week in ("kiwi", "kiwi/2")]
+    assert [_evening(options, ()).week for options in asked] == ["KIWI", "KIWI/2"]
 
 
 def test_no_policy_tells_of_nights_that_are_not_open_yet(monkeypatch, capsys):
