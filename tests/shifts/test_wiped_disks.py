@@ -101,9 +101,10 @@ def test_a_blank_copy_that_answers_alone_does_not_speak_for_a_full_one_that_cann
     assert "lost-write" not in counts
 
 
-def test_a_wiped_node_that_was_forced_out_shows_no_split_although_it_was_told_to_read_its_own_copy():
-    text = LEVEL.format(monitor="", strategy="is: raft", workload=REGISTERS, faults="{at: 5s, crash: n3, disk: wipe}")
-    level = load_text(text + "moves: {budget: 6, allow: [reads, force]}\n")
-    result = run_level(level, moves=["3s reads n3 stale", "6s force n1 n2"]).result
+@pytest.mark.parametrize(("verb", "faults"), [("force", "{at: 5s, crash: n3, disk: wipe}"), ("reconfigure", "")])
+def test_a_node_that_was_left_out_shows_no_split_although_it_was_told_to_read_its_own_copy(verb, faults):
+    text = LEVEL.format(monitor="", strategy="is: raft", workload=REGISTERS, faults=faults)
+    level = load_text(text + "moves: {budget: 6, allow: [reads, force, reconfigure]}\n")
+    result = run_level(level, moves=["3s reads n3 stale", f"6s {verb} n1 n2"]).result
     assert len(result.moves_done) == 2
     assert not {"diverged-write", "lost-write"} & {kind for kind, count in result.counts.items() if count}

@@ -548,3 +548,8 @@ def test_measuring_goes_on_where_it_was_ended(tmp_path, capsys):
     path.write_text(whole.splitlines(keepends=True)[0])
     assert run(["week", "--measure", str(path), "--weeks", "1", "--json"]) == 0
     assert (path.read_text(), capsys.readouterr().out) == (whole, found)
+
+
+def test_the_first_edition_has_the_budgets_that_it_was_released_with():
+    tally = Week("KIWI/1").session.tally
+    assert (int(tally.uptime.size), int(tally.truth.size)) == (509, 100)

@@ -9,9 +9,11 @@ from players import playing
 from quotes import quote
 
 from capgame import week as weeks
+from capgame.levels.catalogue import find
 from capgame.moves import parse_now
 from capgame.records import calendar
 from capgame.records.progress import Progress
+from capgame.tui.campaign import Campaign
 from capgame.tui.events import CodePasted, Follow
 from capgame.tui.week_screen import DayScreen, NightScreen, WeeksScreen, opening
 from capgame.week import Week, WeekRecord
@@ -224,3 +226,11 @@ def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
             await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
 
     asyncio.run(play())
+
+
+def test_home_shows_the_nights_of_this_week_that_were_begun_in_an_earlier_edition(tmp_path, monkeypatch):
+    monkeypatch.setattr(calendar, "today", lambda: date(2026, 12, 30))
+    a_week_of(tmp_path, "2026-12-28/1", 1)
+
+    level = find("first-cut")
+    assert Campaign(level, Progress(tmp_path), lambda: (level,)).home().week == "✗"
