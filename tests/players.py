@@ -37,6 +37,7 @@ from capgame.tui.shift_screen import ShiftScreen
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # a frame of those who wait
 PATIENT_S = 20.0  # with what will never come
+_MOST_LAYOUTS = 12  # one after another, each asked for by the last
 
 # Whoever presses a key sleeps until the game is idle: twice 20 ms, a minute in all tests. It is seen in less.
 _wait.SLEEP_GRANULARITY = 0.004
@@ -82,8 +83,23 @@ class Player:
         assert isinstance(self.app.screen, ShiftScreen), self.app.screen
         return self.app.screen
 
+    async def look(self) -> None:
+        """Let the screen catch up. Textual lays it out by a timer, which may or may not have rung."""
+        for _ in range(_MOST_LAYOUTS):
+            await self.pilot._wait_for_screen()
+            if not self.app.screen_stack:  # the game has ended
+                return
+            screen = self.app.screen
+            parts = screen.walk_children(with_self=True)
+            waits = self.app.message_queue_size or any(one.message_queue_size or one._layout_required for one in parts)
+            if not (waits or screen._scroll_required or screen._recompose_required or screen._callbacks):
+                return
+            screen._on_timer_update()
+
     async def press(self, *keys: str) -> None:
-        await self.pilot.press(*keys)
+        for key in keys:
+            await self.app._press_keys([key])
+            await self.look()
 
     async def burst(self, text: str) -> None:
         """All keys at once, as a terminal delivers what was typed while the game was busy."""
@@ -91,16 +107,17 @@ class Player:
         for character in text:
             self.app.post_message(events.Key(names.get(character, character), character))
         await self.pilot.pause()
+        await self.look()
 
     async def resize(self, width: int, height: int) -> None:
         """Textual hands a new size on a little later, in case there comes another."""
         await self.pilot.resize_terminal(width, height)
         await self.until(lambda: self.app.screen.size == (width, height))
-        await self.pilot.pause()
 
     async def frames(self, count: int, real_us: int = FRAME_US) -> None:
         for _ in range(count):
             await self.clock.tick(real_us)
+        await self.look()
 
     async def until_it_stops(self, most: int = 4_000) -> int:
         """Let the clock run until it stops by itself, or the shift is over, and see it stand; when that was."""
@@ -111,6 +128,7 @@ class Player:
             await self.clock.tick(SECOND_US)
         if shift.live.session.now < shift.live.session.duration:
             await self.clock.tick(SECOND_US)
+        await self.look()
         return shift.live.session.now
 
     async def until_it_is_over(self, most: int = 4_000) -> None:
@@ -139,6 +157,7 @@ class Player:
         while time.monotonic() < end:
             await self.pilot.pause()
             if ready():
+                await self.look()
                 return
             await asyncio.sleep(0.02)
         raise AssertionError(self.text)
@@ -160,6 +179,7 @@ class Player:
         x, y = self.where(words)
         await self.pilot.click(offset=(x + (len(words) // 2 if isinstance(words, str) else 1), y), times=times)
         await self.pilot.pause()
+        await self.look()
 
 
 @lru_cache
@@ -218,7 +238,9 @@ async def playing(
         if isinstance(app.screen, HomeScreen):
             app.screen._choose((level or FIRST_CUT).id)  # a win has marked the next one
             await pilot.pause()  # on a busy machine it is not laid out yet
-        yield Player(app, pilot, clock)
+        player = Player(app, pilot, clock)
+        await player.look()
+        yield player
     assert app.failure.error is None, app.failure.error
 
 
