@@ -420,11 +420,10 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
     left = [Span(say("week.top.week" if wide else "week.top.left"), paint.muted)]
-    for mark, count in ((say("week.top.uptime"), night.left.uptime), (say("week.top.truth"), night.left.truth)):
-        left += [
-            Span(f" {max(0, count)}", paint.text if count > 0 else paint.wrong, True),
-            Span(f" {mark}", paint.muted),
-        ]
+    for id_, count in (("week.top.uptime", night.left.uptime), ("week.top.truth", night.left.truth)):
+        before, figure, after = f" {say(id_, left=max(0, count))}".partition(str(max(0, count)))
+        hue = paint.text if count > 0 else paint.wrong
+        left += [Span(before, paint.muted), Span(figure, hue, True), Span(after, paint.muted)]
     left = left if wide or measure(left) <= LEFT_OVER else left[1:]
     canvas.right(canvas.width - 2, 0, Span("  "), *left, bg=paint.panel)
     x = 1

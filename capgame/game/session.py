@@ -265,7 +265,10 @@ class Session:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {text}")
         if turn != "begins" and self.diagnosis.was_found(active, self.now):
-            told = self._cleared(active) if turn == "ends" else say("console.fault-failed", fault=text)
+            fault, _, why = text.partition(": ")
+            told = (
+                self._cleared(active) if turn == "ends" else say("console.fault-failed", fault=fault, why=reason(why))
+            )
             self.log.say(self.now, "info", told)
 
     def _cleared(self, active: Active) -> str:

@@ -533,7 +533,7 @@ def _monitor(level: Level) -> str:
     monitor = level.cluster.monitor
     if monitor is None:
         return ""
-    seats = ", ".join(monitor.sites) or say("briefing.monitor-on-copies")
+    seats = listed(monitor.sites, "") or say("briefing.monitor-on-copies")
     if not monitor.auto:
         return say("briefing.monitor", seats=seats)
     return say("briefing.monitor-acts", seats=seats, count=quorum_of(geography(level)))

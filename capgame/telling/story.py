@@ -152,14 +152,9 @@ class Teller:
         """One operation that was not served, and when such were served again."""
         op = self._operations[number - 1]
         asked, what = op.asked or say("story.nobody"), label(replace(op, completion=None), self._versions)
+        asks = say("story.asks" if op.asked else "story.asks-nobody", who=who(op), node=asked, what=what)
         steps = [
-            Step(
-                op.at,
-                "ok",
-                joined(say("story.asks", who=who(op), node=asked, what=what), self._passed_on(op)),
-                (who(op), asked),
-                what,
-            ),
+            Step(op.at, "ok", joined(asks, self._passed_on(op)), (who(op), asked), what),
             self._came(op, asked),
             *self._again(op, cause),
         ]
@@ -180,7 +175,7 @@ class Teller:
         if became is Fate.LATE:
             came = say("story.late", took=took, promised=_length(op.deadline_us))
         elif became is Fate.REFUSED:
-            came = say("story.refuses", node=asked, why=reason(op.why))
+            came = say("story.refuses" if op.asked else "story.nobody-refuses", node=asked, why=reason(op.why))
         elif op.why:
             came = say("story.says-later", node=asked, took=took, why=reason(op.why))
         else:

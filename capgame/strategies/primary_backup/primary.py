@@ -38,7 +38,7 @@ from capgame.strategies.primary_backup.shipping import (
 from capgame.strategies.strategy import on_terms
 from capgame.values.log import Entry
 from capgame.values.quorum import majority
-from capgame.words import say
+from capgame.words import listed, say
 
 BEAT_US = 100_000  # how often the primary speaks when it has nothing to say
 
@@ -147,7 +147,7 @@ class Primary(Role):
         behind = self.shipping.behind
         return (
             say("strategies.pb-alone") if self.fallback.alone else "",
-            say("strategies.pb-behind", behind=", ".join(behind), count=len(behind)) if behind else "",
+            say("strategies.pb-behind", behind=listed(behind, ""), count=len(behind)) if behind else "",
             "" if self.lease.valid else say("strategies.pb-lease-over"),
         )
 
