@@ -441,9 +441,10 @@ class LockReferee:
             return None
         job, newer = done[before - 1]
         did = say("judge.job-done", who=phrases.who(op), key=op.key or say("judge.the-lock"), when=phrases.by_node(op))
-        later_job = partial(say, "judge.newer-job", who=phrases.who(newer), when=phrases.by_node(newer))
+        granted = phrases.by_node(newer)
         why = phrases.or_undated(
-            later_job(done=phrases.ended(job)), lambda: phrases.undated(later_job(done="")).strip()
+            say("judge.newer-job", who=who(newer), when=granted, done=phrases.ended(job)),
+            lambda: say("judge.newer-job-undated", who=who(newer), when=phrases.undated(granted)),
         )
         return self._say(Kind.DOUBLE_EXECUTION, phrase("{}, {}", did, why), op, newer, job, own)
 

@@ -9,7 +9,7 @@ Rules:
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -188,26 +188,18 @@ def ended(op: Operation) -> str:
 
 def from_node(op: Operation) -> str:
     """When it was answered, and who answered it: "at 14.2 s from n3"."""
-    return _when_and_where("judge.from", op)
+    return _when_and_where(op, "judge.from", "judge.from-undated")
 
 
 def by_node(op: Operation) -> str:
     """When it was acknowledged, and by whom: "at 14.2 s by n3"."""
-    return _when_and_where("judge.by", op)
+    return _when_and_where(op, "judge.by", "judge.by-undated")
 
 
-def _when_and_where(id_: str, op: Operation) -> str:
-    """Timed as one clause, and not part by part: every wrong answer of a run has two."""
-    at, node = op.ended, op.node
-    if not node or not op.timed or at is None:
-        return words.say(id_, when=ended(op), node=node) if node else ended(op)
-
-    def again(spell: Spell | None) -> str:
-        if spell is None:
-            return words.say(id_, when="", node=node).strip()
-        return words.say(id_, when=words.say("judge.at", instant=spell(at)), node=node)
-
-    return _timed(again(_tenths), (at,), again)
+def _when_and_where(op: Operation, id_: str, undated_id: str) -> str:
+    if not op.node:
+        return ended(op)
+    return or_undated(say(id_, when=ended(op), node=op.node), partial(say, undated_id, node=op.node))
 
 
 def although(answer: str, proof: str) -> str:
@@ -352,79 +344,122 @@ def first(operations: Sequence[Operation | None]) -> list[Operation]:
 
 # ── Instants in a sentence. How each is written depends on the others, which are known only when the sentence is whole.
 #
-# So a clause that names one is `Timed`: it can be said again. The judges put their clauses together with `say`,
-# `phrase` and `listed` from here, which keep that; to `+`, `join` and a format it is a text, in tenths.
+# So a text that names one keeps what it was made of: a small tree, which `told_apart` and `undated` say again. The
+# judges build it with `seconds`, `say`, `phrase`, `listed` and `or_undated` from here. To all else (`+`, `join`, a
+# format, a pickle) it is its text, with instants in tenths.
 
-Spell = Callable[[int], str]
 DECIMALS = 6  # of a second: instants are microseconds
 TENTH = 100_000
 
 
-class Timed(str):
-    """`again(spell)` has its instants written in another way; `again(None)` is for where its time stands beside it."""
-
-    __slots__ = ("again", "instants")
-    again: Callable[[Spell | None], str]
-    instants: tuple[int, ...]  # those that are still to be told apart
+class _Timed(str):
+    __slots__ = ()
 
     def __reduce__(self) -> tuple[type[str], tuple[str]]:
         return str, (str(self),)
 
 
-def _timed(text: str, instants: tuple[int, ...], again: Callable[[Spell | None], str]) -> str:
-    timed = Timed(text)
-    timed.instants, timed.again = instants, again
-    return timed
+class _Instant(_Timed):
+    """A leaf: "14.2 s"."""
+
+    __slots__ = ("at",)
+    at: int
+
+
+class _Clause(_Timed):
+    """Its text is `tell(parts)`, and one of those is timed."""
+
+    __slots__ = ("parts", "tell")
+    parts: Collection[object]
+    tell: Callable[[Any], str]
+
+
+class _Either(_Timed):
+    """Its text is `dated`; where its time stands beside it, it reads `undated()`."""
+
+    __slots__ = ("dated", "undated")
+    dated: str
+    undated: Callable[[], str]
 
 
 def seconds(at: int) -> str:
     """An instant of the shift: "14.2 s"."""
-    return _timed(_tenths(at), (at,), lambda spell: (spell or _tenths)(at))
+    instant = _Instant(f"{at // (10 * TENTH)}.{at // TENTH % 10} s")
+    instant.at = at
+    return instant
 
 
 def say(id_: str, /, **named: Any) -> str:
-    said, instants = words.say(id_, **named), _instants(named.values())
-    if instants is None:
-        return said
-    return _timed(said, instants, lambda spell: words.say(id_, **{key: _again(it, spell) for key, it in named.items()}))
+    return _clause(words.say(id_, **named), named.values(), partial(_say_with, id_, named))
+
+
+def _say_with(id_: str, names: Iterable[str], parts: Iterable[object]) -> str:
+    return words.say(id_, **dict(zip(names, parts, strict=True)))
 
 
 def phrase(marks: str, *clauses: object) -> str:
-    return _of_clauses(lambda told: words.phrase(marks, *told), clauses)
+    return _clause(words.phrase(marks, *clauses), clauses, lambda parts: words.phrase(marks, *parts))
 
 
 def listed(names: Sequence[str], last: str = "and") -> str:
-    return _of_clauses(partial(words.listed, last=last), names)
+    return _clause(words.listed(names, last), tuple(names), partial(words.listed, last=last))
 
 
-def _of_clauses(tell: Callable[[Sequence[Any]], str], clauses: Sequence[object]) -> str:
-    said, instants = tell(clauses), _instants(clauses)
-    return (
-        said if instants is None else _timed(said, instants, lambda spell: tell([_again(it, spell) for it in clauses]))
-    )
+def _clause(text: str, parts: Collection[object], tell: Callable[[Any], str]) -> str:
+    for part in parts:
+        if isinstance(part, _Timed):
+            clause = _Clause(text)
+            clause.parts, clause.tell = parts, tell
+            return clause
+    return text
 
 
 def or_undated(said: str, without: Callable[[], str]) -> str:
     """A clause that reads otherwise where its time stands beside it."""
-    if not isinstance(said, Timed):
-        return said
-    return _timed(said, said.instants, lambda spell: said.again(spell) if spell else without())
+    return _either(said, without) if isinstance(said, _Timed) else said
 
 
-def undated(said: str) -> str:
+def _either(dated: str, undated: Callable[[], str]) -> str:
+    either = _Either(dated)
+    either.dated, either.undated = dated, undated
+    return either
+
+
+def undated(said: Any) -> Any:
     """Without the instants at which things were answered, and the others in tenths."""
-    return str(_again(said, None))
+    if isinstance(said, _Clause):
+        return said.tell([undated(part) for part in said.parts])
+    return said.undated() if isinstance(said, _Either) else said
 
 
 def told_apart(said: str, beside: str = "") -> str:
     """The finished sentence: one decimal to each instant, and more where two would read alike: `at 1.93 s`, after
     `at 1.92 s`. `beside` is the rest of the sentence, where this is a part of one."""
-    if not isinstance(said, Timed):
+    if not isinstance(said, _Timed):
         return said
-    instants = {*said.instants, *(beside.instants if isinstance(beside, Timed) else ())}  # in no order
-    alike = len(instants) > 1 and len({at // TENTH for at in instants}) < len(instants)
-    finished = said.again(partial(_fewest, instants)) if alike else said
-    return _timed(finished, (), lambda spell: finished if spell else said.again(None))
+    instants = _instants((said, beside), set())
+    alike = len({at // TENTH for at in instants}) < len(instants)
+    # As a plain text, which a longer sentence leaves as it is.
+    return _either(str(_respelt(said, instants) if alike else said), partial(undated, said))
+
+
+def _instants(parts: Iterable[object], found: set[int]) -> set[int]:
+    for part in parts:
+        if isinstance(part, _Clause):
+            _instants(part.parts, found)
+        elif isinstance(part, _Either):
+            _instants((part.dated,), found)
+        elif isinstance(part, _Instant):
+            found.add(part.at)
+    return found
+
+
+def _respelt(part: object, instants: set[int]) -> object:
+    if isinstance(part, _Clause):
+        return part.tell([_respelt(each, instants) for each in part.parts])
+    if isinstance(part, _Either):
+        return _respelt(part.dated, instants)
+    return _fewest(instants, part.at) if isinstance(part, _Instant) else part
 
 
 def _fewest(instants: set[int], at: int) -> str:
@@ -432,23 +467,6 @@ def _fewest(instants: set[int], at: int) -> str:
     return next(cut(at) for cut in cuts if cut(at) not in map(cut, instants - {at}))
 
 
-def _tenths(at: int) -> str:
-    return f"{at // (10 * TENTH)}.{at // TENTH % 10} s"
-
-
 def _cut(at: int, decimals: int) -> str:
     whole, rest = divmod(at, 10**DECIMALS)
     return f"{whole}.{rest // 10 ** (DECIMALS - decimals):0{decimals}d} s"
-
-
-def _instants(parts: Iterable[object]) -> tuple[int, ...] | None:
-    """None where no part is timed."""
-    found = None
-    for part in parts:
-        if type(part) is Timed:
-            found = (found or ()) + part.instants
-    return found
-
-
-def _again(part: object, spell: Spell | None) -> object:
-    return part.again(spell) if isinstance(part, Timed) else part
