@@ -11,15 +11,24 @@ from __future__ import annotations
 import difflib
 import unicodedata
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.words import listed, say
 
 
 class CapgameError(Exception):
-    """The root of everything capgame raises on purpose."""
+    """The root of everything capgame raises on purpose. `of` names the file or code that it is about; `gist` is what is
+    left to say where a screen has shown that, and how it ended."""
 
     exit_code = 2
+
+    def __init__(self, told: str, *, of: str = "", gist: str = "") -> None:
+        super().__init__(plain(say("errors.of-thing", thing=of, problem=told)) if of else told)
+        self._of, self._gist = of, gist or told
+
+    def beside(self, name: str) -> str:
+        """As it reads where it is plain what it is about."""
+        return plain(self._gist) if self._of == name else str(self)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +60,12 @@ class Problem:
         told = say("errors.of-thing", thing=plain(str(self.thing)), problem=self.complaint)
         return place + advised(told, self.advice)
 
+    def beside(self, name: str) -> str:
+        """As it reads where it is plain what it is about."""
+        if self.where:
+            return str(replace(self, where="") if self.where == name else self)
+        return advised(self.complaint, self.advice) if self.thing == name else str(self)
+
 
 class BadInput(CapgameError):
     """An input that cannot be used; carries every problem found, not only the first."""
@@ -58,6 +73,9 @@ class BadInput(CapgameError):
     def __init__(self, *problems: Problem) -> None:
         super().__init__("\n".join(str(problem) for problem in problems))
         self.problems = problems
+
+    def beside(self, name: str) -> str:
+        return "\n".join(problem.beside(name) for problem in self.problems)
 
 
 class NotVerified(CapgameError):

@@ -384,7 +384,8 @@ def lines(checked: Sequence[Checked]) -> list[str]:
         if it.page:
             line = f"{it.page[0]} — {it.why}" if it.why else it.page[0]
         else:
-            named = it.why.startswith(plain(it.name))
+            first = it.refused.problems[0] if it.refused else None
+            named = first is not None and (first.where or first.thing).startswith(it.name)
             line = say("cli.refused", why=it.why if named else f"{it.name}: {it.why}")
         said.append(shorten(plain(line), LINE_SENTENCE_MAX))
     counts = Counter(it.verdict for it in checked)

@@ -191,7 +191,7 @@ class _Reader:
             advice = say("records.replay-advice", magic=MAGIC, format=FORMAT, suffix=SUFFIX)
             raise BadInput(Problem("file", lines[0], say("records.a-replay"), advice, f"{self.name}:{first}"))
         if version != FORMAT:
-            raise Undecided(say("records.newer-form", name=self.name, version=version[:9], format=FORMAT, newer=NEWER))
+            raise Undecided(say("records.newer-form", version=version[:9], format=FORMAT, newer=NEWER), of=self.name)
         if not rules.isdigit():
             advice = say("records.rules-advice", rules=RULES)
             raise BadInput(Problem("rules", rules, say("records.a-rules-version"), advice, f"{self.name}:{first + 1}"))
@@ -293,7 +293,7 @@ def _meant(key: str) -> str:
 def check_rules(rules: int, name: str) -> int:
     """The version of the rules that judged a recording. Raises Undecided for one that is not known yet."""
     if rules > RULES:
-        raise Undecided(say("records.newer-rules", name=name, newer=NEWER, theirs=rules, ours=RULES))
+        raise Undecided(say("records.newer-rules", newer=NEWER, theirs=rules, ours=RULES), of=name)
     return rules
 
 

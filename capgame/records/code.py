@@ -120,7 +120,7 @@ def _letters(text: str, name: str, form: str) -> str:
     if begins[1] == WEEK != form:
         raise BadInput(Problem(name, "", say("records.a-code-of-one"), say("records.week-advice")))
     if begins[1] != form:
-        raise Undecided(say("records.newer-form", name=name, format=FORMAT, newer=NEWER, version=begins[1]))
+        raise Undecided(say("records.newer-form", format=FORMAT, newer=NEWER, version=begins[1]), of=name)
     found = text[begins.end() : begins.end() + TEXT_MAX].upper().translate(ALIKE)
     return _STRANGE.sub("", found)
 

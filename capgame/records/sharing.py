@@ -111,7 +111,7 @@ def with_what_was_said(replay: Replay, text: str) -> Replay:
     level, night, ending, shown, score = found.groups()
     if (level, night) != (replay.level, replay.seed):
         what = say("records.text-differs", level=level, night=night, seed=replay.seed, its_level=replay.level)
-        raise NotVerified(plain(say("records.not-verified-why", name=replay.name, what=what)))
+        raise NotVerified(say("records.not-verified-why", what=what), of=replay.name)
     said = {"outcome": OUTCOMES[ending], "score": score} | (
         {"stars": str(len(shown) - shown.count("☆"))} if shown else {}
     )

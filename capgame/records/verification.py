@@ -26,7 +26,7 @@ from typing import Any
 
 from capgame import garbage
 from capgame.chair import puzzle as defence
-from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, plain, shorten
+from capgame.errors import BadInput, CapgameError, NotVerified, Undecided, shorten
 from capgame.game.headless import Hook, ignore
 from capgame.game.result import RULES, MoveMade, Outcome, Result, parting
 from capgame.levels.catalogue import find_edition, is_earlier, load_text
@@ -195,7 +195,7 @@ def verify(
     level = level_of(replay)
     if level.hash != replay.level_hash:
         why = say("records.other-level", id=level.id, hash=level.hash)
-        raise NotVerified(plain(say("records.other-hash", name=replay.name, why=why, level_hash=replay.level_hash)))
+        raise NotVerified(say("records.other-hash", why=why, level_hash=replay.level_hash), of=replay.name)
     try:
         run = replay.choices.run(level, until_us=replay.until_us, traced=traced, begun=begun, hooks=hooks)
     except BadInput:
@@ -207,9 +207,8 @@ def verify(
         raise _older(replay, run.result)
     if differences:
         more = len(differences) - SHOWN_MAX
-        rest = [say("records.and-more", more=more)] if more > 0 else []
-        said = "\n  ".join([say("records.not-verified", name=replay.name), *differences[:SHOWN_MAX], *rest])
-        raise NotVerified(plain(said))
+        shown = differences[:SHOWN_MAX] + ([say("records.and-more", more=more)] if more > 0 else [])
+        raise NotVerified("\n  ".join([say("records.not-verified"), *shown]), of=replay.name, gist="\n".join(shown))
     return Verification(level, run.result)
 
 
@@ -234,7 +233,7 @@ def level_of(replay: Replay) -> Level:
     if level is None:
         raise Unverified(replay, say("records.other-edition", level=replay.level, level_hash=replay.level_hash))
     if level.id != replay.level:
-        raise NotVerified(plain(say("records.brings-other", name=replay.name, level=replay.level, id=level.id)))
+        raise NotVerified(say("records.brings-other", level=replay.level, id=level.id), of=replay.name)
     return level
 
 
@@ -284,12 +283,12 @@ class Unverified(Undecided):
     """
 
     def __init__(self, replay: Replay, why: str, today: Result | None = None) -> None:
-        lines = [say("records.own-account", name=replay.name, why=why, replay=_said(replay))]
+        lines = [say("records.own-account", why=why, replay=_said(replay))]
         if today:
             came = _came(ENDINGS[today.outcome], today.score, today.stars)
             lines.append(say("records.by-today", came=came))
         self.command = shlex.join(["capgame", "play", replay.level, "--seed", replay.seed])
-        super().__init__(plain("\n  ".join([*lines, say("records.night-again", command=self.command)])))
+        super().__init__("\n  ".join([*lines, say("records.night-again", command=self.command)]), of=replay.name)
         self.replay, self.why, self.today = replay, why, today
 
     @property
@@ -420,7 +419,7 @@ def _verified(replay: Replay) -> Verification:
 
 def _too_long(replay: Replay) -> Undecided:
     why = say("records.too-long", level=replay.level)
-    return Undecided(plain(say("records.not-judged", name=replay.name, why=why)))
+    return Undecided(say("records.not-judged", why=why), of=replay.name)
 
 
 @contextmanager

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass, replace
 from enum import Enum
 
@@ -85,8 +84,7 @@ def judged(text: str) -> CodeView:
         replay = recordings(text[:second], PASTED)[0].replay
         run = verify(replay)
     except CapgameError as error:
-        said = str(error).removeprefix(say("records.not-verified", name=PASTED) + "\n")  # the tag says that
-        return verdict(error.exit_code, None, re.sub(rf"(?m)^{PASTED}(: |\uff1a)", "", said))
+        return verdict(error.exit_code, None, error.beside(PASTED))
     if _is_attack(run.level, run.result):
         from capgame.chair.puzzle import shipped_puzzle
 

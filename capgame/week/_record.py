@@ -133,7 +133,7 @@ def title_of(name: str) -> str:
 
 
 def day_name(day: int) -> str:
-    return say("week.days").split()[day]
+    return say(f"week.day-{day % 7 + 1}")
 
 
 # ── records
@@ -320,18 +320,18 @@ def verified(code: str, name: str = "code", before: str = "") -> tuple[Week, Wee
         text = zlib.decompressobj(-15, zdict=_USUAL).decompress(content, _TEXT_MOST).decode()
     claimed = _read(text)
     if claimed is None and re.match(r"\[\d+,", text) and text[1:].partition(",")[0] not in map(str, EDITIONS):
-        raise Undecided(say("week.code.edition", name=name))
+        raise Undecided(say("week.code.edition"), of=name)
     if claimed is None or claimed.tonight is not None or (claimed.coffee or 0) > max(0, len(claimed.nights) - 1):
         raise BadInput(Problem(name, "", say("week.code.none"), say("week.code.ours")))
     if is_dated(claimed.name) and (bare(claimed.name) > this_week() or len(claimed.nights) > open_nights(claimed)):
-        raise NotVerified(say("week.code.early", name=name))
+        raise NotVerified(say("week.code.early"), of=name)
     week, found = resume(claimed)
     if found != claimed and rules != RULES:
-        raise Undecided(say("week.code.rules", name=name, theirs=rules, ours=RULES, came=came(claimed)))
+        raise Undecided(say("week.code.rules", theirs=rules, ours=RULES, came=came(claimed)), of=name)
     if found != claimed:
-        raise NotVerified(say("week.code.differs", name=name, claims=came(claimed), came=came(found)))
+        raise NotVerified(say("week.code.differs", claims=came(claimed), came=came(found)), of=name)
     if not _is_told_truly(before, week, found):
-        raise NotVerified(say("week.code.text", name=name, came=came(found)))
+        raise NotVerified(say("week.code.text", came=came(found)), of=name)
     return week, found
 
 
@@ -365,12 +365,20 @@ def came(record: WeekRecord) -> str:
 
 def lines(week: Week, record: WeekRecord) -> list[str]:
     """To show: a line for the week, and one for each night. In a shell they are comments."""
-    nights = [
-        f"#{day_name(night.day)[:3]} {mark_of(night)} {_bar(night)} {100 * night.served // night.offered}%"
-        + f" {say('week.coffee')}" * (night.day == record.coffee)
+    nights = [f"#{day} {how}" for day, how in nights_told(week, record)]
+    return [f"#capgame {title_of(bare(record.name))}: {came(record)}", *nights]
+
+
+def nights_told(week: Week, record: WeekRecord) -> list[tuple[str, str]]:
+    """Each night's day, and how it went."""
+    return [
+        (
+            day_name(night.day)[:3],
+            f"{mark_of(night)} {_bar(night)} {100 * night.served // night.offered}%"
+            + f" {say('week.coffee')}" * (night.day == record.coffee),
+        )
         for night in week.booked
     ]
-    return [f"#capgame {title_of(bare(record.name))}: {came(record)}", *nights]
 
 
 def _bar(night: Booking) -> str:

@@ -22,7 +22,7 @@ from capgame.week._record import (
     code_of,
     day_name,
     is_dated,
-    lines,
+    nights_told,
     outcome_of,
     seed_name,
     seed_of,
@@ -192,9 +192,8 @@ def judged(text: str) -> CodeView:
     try:
         week, record = verified(code, PASTED, text[:begin])
     except CapgameError as error:
-        return verdict(error.exit_code, None, str(error).removeprefix(f"{PASTED}: "))
-    nights = [(line[1:4], line[5:]) for line in lines(week, record)[1:]]
-    facts = ((say("week.key.week"), record.name), (say("week.came-to"), came(record)), *nights)
+        return verdict(error.exit_code, None, error.beside(PASTED))
+    facts = ((say("week.key.week"), record.name), (say("week.came-to"), came(record)), *nights_told(week, record))
     return replace(verdict(0, None, ""), facts=facts)
 
 

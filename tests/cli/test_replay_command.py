@@ -100,7 +100,7 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
     ("code", "exit_code", "says"),
     [
         ("cap1:04XG", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
-        ("cap9:04XG", 3, quote("records.newer-form", name="code", version=9)),
+        ("cap9:04XG", 3, "code: " + quote("records.newer-form", version=9)),
         ("cap1:", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
     ],
 )

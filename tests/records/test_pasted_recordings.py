@@ -138,7 +138,7 @@ def test_all_codes_of_a_text_are_verified(
     said = capsys.readouterr()
     verified = [line.split(": ")[0] for line in said.out.splitlines()]
     assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", say("cli.verified-of", count=5, good=3)]
-    assert quote("records.not-verified", name=f"{chat}:2") + " " + quote(
+    assert f"{chat}:2: " + quote("records.not-verified") + " " + quote(
         "records.claim-differs", key="score", claimed=31
     ) in Heard(said.err)
     assert f"{chat}:4: " + quote("errors.is-not-at-all", expected=quote("records.whole")) in Heard(said.err)

@@ -210,7 +210,7 @@ def test_a_run_that_takes_longer_than_it_looks_is_given_up(monkeypatch: pytest.M
     late = judge(long)
     assert (late.result, late.exit_code) == (None, 3)
     assert Heard(late.why).startswith(
-        quote("records.not-judged", name="Ann", why=quote("records.too-long", level="first-cut"))
+        "Ann: " + quote("records.not-judged", why=quote("records.too-long", level="first-cut"))
     )
     monkeypatch.setattr(verification, "SECONDS_MOST", 60.0)
     assert judge(recordings(encode(short(us=20_000), FIRST), "Ben")[0]).result
