@@ -446,7 +446,7 @@ def told_of(attacked: Level, result: Result) -> tuple[str, str]:
         what = say("chair.attack-unpriced", puzzle=attacked.title)
     else:
         what = say("chair.attack-told", puzzle=attacked.title, price=cost)
-    return what, say("chair.attack-broke", sentence=lie.sentence.rstrip(".")) if lie else say("chair.attack-held")
+    return what, say("chair.attack-broke", sentence=lie.sentence) if lie else say("chair.attack-held")
 
 
 def shipped_puzzle(attacked: Level) -> Level | None:

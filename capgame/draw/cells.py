@@ -20,7 +20,6 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from capgame.errors import plain
-from capgame.words import without_last_sentence
 
 MARKS_MOST = 4  # accents on one letter; more would climb into the lines above
 
@@ -34,6 +33,7 @@ _OPENING = frozenset(("Ps", "Pi", "Sc"))
 _CLOSING = frozenset(("Pe", "Pf", "Po", "Pd", "Lm"))  # also commas, dashes, and the signs that make a letter long
 _FULL_MARK = r"[\u3001-\u3011\uff01-\uff0f\uff1a-\uff1f]"
 _NO_BLANK = re.compile(f"(?<={_FULL_MARK}) | (?={_FULL_MARK})")  # YAML sets one where the author ended a line
+_FULL_STOP = re.compile(r"\.(?= )|\u3002(?![\u201d\uff09]|$)")
 _LAST_CLAUSE = re.compile(r"(.+)(?:[:;] |[\uff1a\uff1b\uff08]| \().*")
 _WORD = re.compile(r"( *)((?:[^ ]|(?<=\d) (?=m?s(?![A-Za-z])))+)")  # a number keeps its unit
 
@@ -140,11 +140,25 @@ def excerpt(text: str, width: int, most: int, *, clauses: bool = False) -> list[
     `clauses` even of the first one only what comes before a colon, a semicolon or a bracket."""
     text = " ".join(str(text).split())
     while len(lines := wrap(text, width)) > most or any(width_of(word) > width for _, word in _words(text)):
-        shorter = without_last_sentence(text)
+        shorter = _without_last_sentence(text)
         if shorter == text and not (clauses and (shorter := _LAST_CLAUSE.sub(r"\1", text)) != text):
             return []
         text = shorter
     return lines
+
+
+def first_sentences(text: str, room: int = 0) -> str:
+    """As many whole sentences as there is room for in one line, and the first in any case."""
+    while width_of(text) > room and (shorter := _without_last_sentence(text)) != text:
+        text = shorter
+    return text
+
+
+def _without_last_sentence(text: str) -> str:
+    """A text may be cut at a full stop as a line is broken at a blank, whoever wrote it: of a level's story there is
+    nothing but the text. The only sentence stays."""
+    ends = [found.end() for found in _FULL_STOP.finditer(text)]
+    return text[: ends[-1]] if ends else text
 
 
 def fitting(room: int, *ways: str) -> str:

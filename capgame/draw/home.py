@@ -118,11 +118,9 @@ def _first_run(canvas: Canvas, y: int, home: HomeView) -> None:
     for row in range(y, y + rows):
         canvas.put(2, row, "▌", paint.you, paint.you_band)
     for row, line in enumerate(lines):
-        lead = clip(opening, width_of(line)) if row == 0 else ""
-        canvas.spans(
-            5, y + air + row, Span(lead, paint.text, bold=True), Span(line.removeprefix(lead), paint.text),
-            bg=paint.you_band,
-        )  # fmt: skip
+        lead = 0 if row else len(opening)
+        spans = Span(line[:lead], paint.text, bold=True), Span(line[lead:], paint.text)
+        canvas.spans(5, y + air + row, *spans, bg=paint.you_band)
     enter = canvas.caps.get(ENTER, ENTER)
     meta = ("key", enter)
     x = canvas.spans(

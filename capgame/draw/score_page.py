@@ -501,8 +501,8 @@ def _sentence(canvas: Canvas, x: int, y: int, report: PostmortemView, rows: int)
     paint = canvas.palette
     lines = excerpt(joined(report.lead, report.sentence), max(1, canvas.width - 1 - x), rows)  # the lists have the rest
     for row, line in enumerate(lines):
-        lead = clip(report.lead, width_of(line)) if row == 0 else ""
-        text = Span(line.removeprefix(lead), paint.data if report.outcome == "lost" else paint.muted)
+        lead = line[: len(report.lead)] if row == 0 else ""
+        text = Span(line[len(lead) :], paint.data if report.outcome == "lost" else paint.muted)
         canvas.spans(x, y + row, Span(lead, lead_hue(canvas, report), bold=True), text)
 
 

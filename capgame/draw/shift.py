@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
-from capgame.draw.cells import clip, last_cells, unwrap, width_of, wrap
+from capgame.draw.cells import clip, first_sentences, last_cells, unwrap, width_of, wrap
 from capgame.draw.look import Look
 from capgame.draw.map import draw_map, map_places
 from capgame.draw.palette import NIGHT, Palette
@@ -21,7 +21,7 @@ from capgame.draw.time_axis import draw_timeline
 from capgame.moves import FREE
 from capgame.nemesis.words import FAULTS
 from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView
-from capgame.words import later, say, without_last_sentence
+from capgame.words import later, say
 
 LEAST_WIDTH, LEAST_HEIGHT = 80, 24
 WIDE, TALL = 100, 32
@@ -87,7 +87,7 @@ def _headline_rows(view: ShiftView, look: Look, width: int, least: int) -> int:
         lines = _lines(view.headline, width)
         last = _fitted(lines, least)[-1]
         room = width - 1 - last.x
-        return least if width_of(_whole_sentences(last.text, room)) <= room else len(lines)
+        return least if width_of(first_sentences(last.text, room)) <= room else len(lines)
     return max(least, headline_rows(said if said.mood == "you" else said._replace(suggestions=()), width))
 
 
@@ -188,7 +188,7 @@ def draw_headline(canvas: Canvas, view: ShiftView, look: Look) -> None:
             offered = _kept(headline, room - width_of(line.text))
             canvas.right(width - 1, top + row, *_caps(paint, offered))
             room -= _width(offered) + 1
-        canvas.put(line.x, top + row, clip(_whole_sentences(line.text, room), max(1, room)), paint.text)
+        canvas.put(line.x, top + row, clip(first_sentences(line.text, room), max(1, room)), paint.text)
 
 
 def headline_rows(headline: Headline, width: int) -> int:
@@ -207,7 +207,7 @@ def _lines(headline: Headline, width: int) -> list[_Line]:
     x = 1 + width_of(_tag(headline, width)) + 1
     first, *more = str(headline.sentence).split("\n")
     lines = [_Line(x, line) for line in wrap(first, max(1, width - x - 2)) or [""]]
-    return lines + [_Line(1, line) for part in more for line in wrap(_whole_sentences(part, width - 2), width - 2)]
+    return lines + [_Line(1, line) for part in more for line in wrap(first_sentences(part, width - 2), width - 2)]
 
 
 def _beside(headline: Headline, width: int) -> int | None:
@@ -226,13 +226,6 @@ def _fitted(lines: list[_Line], rows: int) -> list[_Line]:
     last = lines[rows - 1]
     rest = unwrap(line.text for line in lines[rows - 1 :] if line.x == last.x)
     return [*lines[: rows - 1], _Line(last.x, rest)]
-
-
-def _whole_sentences(text: str, room: int) -> str:
-    """As many whole sentences as there is room for, and the first in any case."""
-    while width_of(text) > room and (shorter := without_last_sentence(text)) != text:
-        text = shorter
-    return text
 
 
 def _kept(headline: Headline, room: int) -> tuple[Suggestion, ...]:

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.values.sequential import READS
-from capgame.words import listed, reason, say
+from capgame.words import known_reason, listed, reason, say
 
 # ── Who could have served how much of a shift, from the faults alone.
 #
@@ -388,6 +388,7 @@ def fate(op: Operation) -> Fate:
 
 # ── refusals
 
+LACKING = ("reasons.no-lock", "reasons.drained", "reasons.all-drained")  # they failed, and nobody has refused them
 Plural = Callable[[str], str]
 Key = tuple[str, Fate, str, Ceiling]
 
@@ -439,12 +440,10 @@ def _cause(key: Key, ops: list[Operation], plural: Plural) -> Cause:
 
 def told(became: Fate, why: str, subject: str, ops: Sequence[Operation]) -> str:
     """What became of operations that were not answered, in one sentence about `subject`."""
-    lacking, why = why.startswith("no "), reason(why)
+    lacking, why = known_reason(why)[0] in LACKING, reason(why)
     match became:
         case Fate.REFUSED | Fate.UNANSWERED if lacking:
-            return say(
-                "refusals.had", subject=subject, why=why
-            )  # "writes had no primary in reach", but "writes were refused: n1 is fenced"
+            return say("refusals.had", subject=subject, why=why)
         case Fate.REFUSED:
             return say("refusals.refused", subject=subject, why=why)
         case _ if why:

@@ -27,7 +27,7 @@ from capgame.nodes._faults import names
 from capgame.nodes._recording import Op, Recording
 from capgame.nodes._trail import Finding, in_minority, seconds, shown
 from capgame.nodes._workloads import WORKLOADS
-from capgame.words import say
+from capgame.words import capital, say
 
 
 @dataclass(slots=True)
@@ -68,7 +68,7 @@ def _operation(op: Op) -> Operation:
 def _finding(recording: Recording, anomaly: Anomaly) -> Finding:
     ops = [recording.ops[identity - 1] for identity in anomaly.operations]
     sentence = plain(anomaly.sentence)
-    return Finding(anomaly.kind.value, f"{sentence[:1].upper()}{sentence[1:]}.", ops)
+    return Finding(anomaly.kind.value, f"{capital(sentence)}.", ops)
 
 
 def _checked(recording: Recording) -> Judged:

@@ -269,9 +269,7 @@ def _outcome(attempt: Attempt, known: Known) -> Outcome:
         tried = say("chair.tried-up-to", price=chair.holds)
         return Outcome(say("chair.tag-holds"), "ok", (say("chair.it-holds"), tried, prose(chair.afterwards)))
     if wrong:
-        return Outcome(
-            say("chair.tag-broken"), "wrong", (phrase("{}.", wrong.sentence.rstrip(".")), *_worth(attempt, known))
-        )
+        return Outcome(say("chair.tag-broken"), "wrong", (phrase("{}.", wrong.sentence), *_worth(attempt, known)))
     if known.asked:
         return Outcome(say("chair.tag-sure"), "you", (say("chair.sure"),))
     if known.given_up:

@@ -19,7 +19,7 @@ from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Sugge
 from capgame.tui.background import Projector
 from capgame.tui.clock import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
-from capgame.words import joined, later, say
+from capgame.words import capital, joined, later, say
 
 BACK, AGAIN, HINT = (
     Suggestion("←", later("keys.go-back")),
@@ -122,8 +122,7 @@ def _spelt(move: Move, console: Console) -> Headline:
 
 
 def _sentence(words: str) -> str:
-    words = str(words)
-    return say("game.sentence", words=words[:1].upper() + words[1:])
+    return say("game.sentence", words=capital(words))
 
 
 def _follows(console: Console) -> str:

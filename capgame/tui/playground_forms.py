@@ -40,7 +40,7 @@ from capgame.tui.settings import HELP_KEY
 from capgame.tui.settings import Keys as Caps
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.values.units import SECOND_US, TENTH_US, clock, show_duration
-from capgame.words import later, phrase, say
+from capgame.words import capital, later, phrase, say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
@@ -74,7 +74,7 @@ class FaultForm:
         rows = [
             Row(
                 "fault",
-                say("game.sentence", words=str(word.help)[:1].upper() + str(word.help)[1:]),
+                say("game.sentence", words=capital(word.help)),
                 word.word,
                 tuple(FAULTS),
                 only=True,
@@ -313,7 +313,7 @@ def less(lost: str) -> Headline | None:
 
 
 def is_less(told: Headline | None) -> bool:
-    return told is not None and told.tag == LESS
+    return told is not None and told.tag is LESS
 
 
 def over(result: Result) -> Headline:

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
 from capgame.draw.canvas import Canvas, Rect
-from capgame.draw.cells import pad
+from capgame.draw.cells import first_sentences, pad
 from capgame.draw.look import CommandLine, Look, Motion, Planned
 from capgame.draw.map import StillMap
 from capgame.draw.panels import draw_drawer, draw_side, draw_top
@@ -35,7 +35,7 @@ from capgame.tui.orders import Orders
 from capgame.tui.painting import Appearance, Painting, straight
 from capgame.tui.picking import Console, Doing, Picking
 from capgame.tui.settings import HELP_KEY, Keys
-from capgame.words import joined, later, say, without_last_sentence
+from capgame.words import joined, later, say
 
 PARTS = ("top", "map", "side", "headline", "timeline", "breaks", "moves", "command", "keys", "small")
 _DRAW: dict[str, Callable[[Canvas, ShiftView, Look], None]] = {
@@ -259,9 +259,7 @@ def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenSta
             return state.told
         if live.paused and live.stop is not None and live.stop.kind == "loss" and gone(view):
             said, broken = lost(view), view.broken or (view.headline.sentence if view.headline.urgent else "")
-            while brief and (shorter := without_last_sentence(broken)) != broken:
-                broken = shorter
-            return said._replace(sentence=joined(broken, said.sentence))
+            return said._replace(sentence=joined(first_sentences(broken) if brief else broken, said.sentence))
         if state.quiet and live.running:
             return QUIET
         if state.last_night and view.headline.mood == "calm" and live.stop is None and view.now < LAST_NIGHT_US:

@@ -37,7 +37,7 @@ from capgame.values.units import ALIKE, ALPHABET, seed_of_name
 from capgame.web.served_games import ServedGame, ServedGames
 from capgame.web.visitor import Visit
 from capgame.week import WON, WeekRecord, all_kept
-from capgame.words import say, spoken
+from capgame.words import capital, say, spoken
 
 # Cookies: a browser has one jar for all servers of a machine, so the name of each ends with what is the server's own.
 PLAYER, TEACHER = "capgame-player", "capgame-teacher"
@@ -173,7 +173,7 @@ class Server:
         if player is None:
             return self._page("join.html")
         if why := self.games.full(player.id):
-            return self._page("full.html", 503, why=why[0].upper() + why[1:])
+            return self._page("full.html", 503, why=capital(why))
         return self._page("play.html", name=player.name)
 
     async def _socket(self, request: web.Request) -> web.StreamResponse:

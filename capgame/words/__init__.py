@@ -23,9 +23,11 @@ from capgame.words._catalogues import (
 )
 from capgame.words._speech import (
     VARIABLE,
+    capital,
     clauses,
     each,
     joined,
+    known_reason,
     language_named,
     language_of_locale,
     later,
@@ -40,7 +42,6 @@ from capgame.words._speech import (
     spoken,
     term,
     together,
-    without_last_sentence,
 )
 
 __all__ = [
@@ -49,10 +50,12 @@ __all__ = [
     "MADE_UP",
     "PROSE",
     "VARIABLE",
+    "capital",
     "catalogue",
     "clauses",
     "each",
     "joined",
+    "known_reason",
     "language_named",
     "language_of_locale",
     "languages",
@@ -71,5 +74,4 @@ __all__ = [
     "term",
     "together",
     "translation",
-    "without_last_sentence",
 ]

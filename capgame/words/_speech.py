@@ -8,7 +8,7 @@ import re
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import cache, reduce
+from functools import cache, lru_cache, reduce
 from string import Formatter
 from typing import Any
 
@@ -94,29 +94,33 @@ def term(word: str) -> str:
 
 
 def reason(text: str) -> str:
-    """Why a node has refused, for a reader. Histories and digests hold it in English, so it is known by its wording:
-    the room `reasons` has each that there is. Those of somebody's own strategy stay as they are."""
-    for id_, wording in _wordings(_language == ENGLISH):
-        if found := wording.fullmatch(text):
-            return say(id_, **{name: reason(it) if name == "why" else it for name, it in found.groupdict().items()})
-    return text
+    """Why a node has refused, for a reader. One that reads badly is shown as `refusals.shown-ID`; those of somebody's
+    own strategy stay as they are."""
+    id_, named = known_reason(text)
+    if not id_:
+        return text
+    shown = f"refusals.shown-{id_.partition('.')[2]}"
+    told = {name: reason(it) if name == "why" else it for name, it in named.items()}
+    return say(shown if shown in catalogue("refusals") else id_, **told)
+
+
+@lru_cache(maxsize=1024)
+def known_reason(text: str) -> tuple[str, Mapping[str, str]]:
+    """Its id in the room `reasons` and what it names; no id, where it is none of ours. Histories and digests hold a
+    reason as a frozen text, so that is all there is to know it by."""
+    for id_, parts in _reasons():
+        if all(own in text for own, _ in parts):  # patterns take long to make, and a run needs few of them
+            pattern = "".join(re.escape(own) + (f"(?P<{name}>.+?)" if name else "") for own, name in parts)
+            if found := re.fullmatch(pattern, text):
+                return id_, found.groupdict()
+    return "", {}
 
 
 @cache
-def _wordings(english: bool) -> list[tuple[str, re.Pattern[str]]]:
-    """Those with more words of their own first: `{node} is not the tail` before `{node} is not the {place}`. One that
-    reads badly is shown as `refusals.shown-ID`; English needs no others."""
-    found = []
-    for id_, (text,) in catalogue("reasons").items():
-        shown = f"refusals.shown-{id_.partition('.')[2]}"
-        if shown not in catalogue("refusals"):
-            if english:
-                continue
-            shown = id_
-        parts = [(before, f"(?P<{name}>.+?)" if name else "") for before, name, _, _ in Formatter().parse(text)]
-        pattern = "".join(re.escape(before) + name for before, name in parts)
-        found.append((-sum(len(before) for before, _ in parts), shown, pattern))
-    return [(id_, re.compile(pattern)) for _, id_, pattern in sorted(found)]
+def _reasons() -> list[tuple[str, list[tuple[str, str | None]]]]:
+    """Those with more words of their own first: `{node} is not the tail` before `{node} is not the {place}`."""
+    found = [(id_, [part[:2] for part in Formatter().parse(text)]) for id_, (text,) in catalogue("reasons").items()]
+    return sorted(found, key=lambda one: -sum(len(own) for own, _ in one[1]))
 
 
 def phrase(marks: str, *clauses: object) -> str:
@@ -140,10 +144,10 @@ def _mark(english: str) -> str:
     return say(_MARKS[english]) if english in _MARKS else ""
 
 
-def without_last_sentence(text: str) -> str:
-    """For where there is no room for all; the only one stays."""
-    ends = [found.end() for found in re.finditer(r"\.(?= )|。(?![”）]|$)", text)]
-    return text[: ends[-1]] if ends else text
+def capital(text: str) -> str:
+    """A clause at the head of a sentence."""
+    text = str(text)
+    return text[:1].upper() + text[1:]
 
 
 def joined(*sentences: str) -> str:

@@ -36,23 +36,23 @@ def op(
 def test_a_cause_is_who_how_why_and_whose() -> None:
     """Three refusals of the same kind, one that nobody could have served, one that was late; the served say nothing."""
     ops = [
-        op(1, 20 * S, Completion.FAIL, f="write", why="no primary in reach"),
+        op(1, 20 * S, Completion.FAIL, f="write", why="no lock in time"),
         op(2, 21 * S, Completion.OK),
-        op(3, 23 * S, Completion.FAIL, f="write", why="no primary in reach"),
-        op(4, 22 * S, Completion.FAIL, why="no primary in reach"),
-        op(5, 60 * S, Completion.FAIL, why="no primary in reach"),
+        op(3, 23 * S, Completion.FAIL, f="write", why="no lock in time"),
+        op(4, 22 * S, Completion.FAIL, why="no lock in time"),
+        op(5, 60 * S, Completion.FAIL, why="no lock in time"),
         op(6, 26 * S, Completion.OK, took=812 * MS, group="east"),
     ]
     classes = [Ceiling.MAJORITY] * 4 + [Ceiling.NOBODY, Ceiling.ONE_HISTORY]
     assert causes(ops, classes) == (
         Cause(
-            "refused: no primary in reach",
+            "refused: no lock in time",
             "west",
             3,
             20 * S,
             23 * S,
             Ceiling.MAJORITY,
-            say("refusals.had", subject="reads and writes", why="no primary in reach"),
+            say("refusals.had", subject="reads and writes", why="no lock in time"),
         ),
         Cause(
             "late",
@@ -64,13 +64,13 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             say("refusals.late-once", took=812, promised=400),
         ),
         Cause(
-            "refused: no primary in reach",
+            "refused: no lock in time",
             "west",
             1,
             60 * S,
             60 * S,
             Ceiling.NOBODY,
-            say("refusals.had", subject="reads", why="no primary in reach"),
+            say("refusals.had", subject="reads", why="no lock in time"),
         ),
     )
 

@@ -61,9 +61,9 @@ def test_what_older_rules_judged_otherwise_is_told(
     assert run(["replay", str(path), "--json"]) == 3
     said = capsys.readouterr()
     assert said.err == (
-        say(
+        f"{path}: "
+        + say(
             "records.own-account",
-            name=path,
             why=say("records.older-rules", theirs=4, ours=RULES),
             replay="first-cut, raft, "
             + say("cli.night", seed="KIWI")

@@ -30,7 +30,7 @@ DONE = (
     "draw/*.py",
     "workloads/*.py",
 )
-# Texts with words in them that are no sentences: a move as it is typed, kinds, a part of a frozen reason, a pattern.
+# Texts with words in them that are no sentences: a move as it is typed, kinds.
 IDS = {
     " esc ",
     "as a code:",
@@ -42,8 +42,6 @@ IDS = {
     "reads {} stale",
     "takes over",
     "in time",
-    "no ",
-    r" at [\d.]+ s",
 }
 TYPED = ("capgame ", "#capgame ", "play {} --", "LATIN (")
 CODE = re.compile(r'="|\(\?[:P]|(?:sans-serif|monospace| · capgame)$')  # markup, a pattern, fonts, the name of the game
