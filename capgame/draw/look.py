@@ -74,6 +74,7 @@ class Planned(NamedTuple):
     begins: int
     ends: int | None  # None: it lasts to the end
     chosen: bool  # keys move it, and take it out
+    tag: str = ""  # what is left of the label where there is little room
 
 
 @dataclass(frozen=True, slots=True)

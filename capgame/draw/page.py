@@ -245,20 +245,21 @@ GLYPH_WIDTH, WORD_WIDTH = 9, 14
 GLYPH_COLUMN = 50  # of a wide page
 
 
-def help_page(width: int, keys: Keys, look: Look) -> Canvas:
-    """All of it, as high as it needs to be. `keys` are all that are bound, in words."""
-    page = look.canvas(width, 300)
+def help_page(width: int, keys: Keys, look: Look, first: Sequence[Section] = ()) -> Canvas:
+    """All of it, as high as it needs to be. `keys` are all that are bound, in words; `first` is about the level."""
+    page = look.canvas(width, 400)
+    top = _sections(page, 1, 1, width - 2, first, WORD_WIDTH) if first else 1
     bound = Section(say("help.keys"), tuple(Entry(key, label, "you") for key, label in keys))
     if width >= WIDE:
-        left = _sections(page, 1, 1, GLYPH_COLUMN - 2, GLYPHS, GLYPH_WIDTH)
-        right = _keys(page, GLYPH_COLUMN + 2, 1, width - GLYPH_COLUMN - 3, bound)
+        left = _sections(page, 1, top, GLYPH_COLUMN - 2, GLYPHS, GLYPH_WIDTH)
+        right = _keys(page, GLYPH_COLUMN + 2, top, width - GLYPH_COLUMN - 3, bound)
         right = _sections(page, GLYPH_COLUMN + 2, right, width - GLYPH_COLUMN - 3, WORDS, WORD_WIDTH)
         for line in wrap(STRETCHED, GLYPH_COLUMN - 2):
             page.put(1, left, line, page.palette.muted)
             left += 1
         y = max(left, right - 1)
     else:
-        y = _keys(page, 1, 1, width - 2, bound)
+        y = _keys(page, 1, top, width - 2, bound)
         y = _sections(page, 1, y, width - 2, GLYPHS, GLYPH_WIDTH)
         y = _sections(page, 1, y, width - 2, WORDS, WORD_WIDTH)
         for line in wrap(STRETCHED, width - 2):

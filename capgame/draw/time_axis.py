@@ -20,7 +20,7 @@ from capgame.draw.canvas import Canvas, Meta, Rect, Span
 from capgame.draw.cells import clip, width_of
 from capgame.draw.look import Look, Planned
 from capgame.levels.level import Level, Region
-from capgame.nemesis.sentences import label
+from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock, show_rate
@@ -60,9 +60,9 @@ def jagged(length: int) -> str:
     return ("╱╲" * length)[:length]
 
 
-def _name_within(label: str, room: int) -> str:
-    """A fault's, or its first word, between blanks; or nothing."""
-    return next((f" {said} " for said in (label, label.partition(" ")[0]) if width_of(said) <= room), "")
+def _name_within(room: int, *names: str) -> str:
+    """The first of a fault's names that fits, between blanks; or nothing."""
+    return next((f" {said} " for said in names if said and width_of(said) <= room), "")
 
 
 def column_of(view: ShiftView, width: int, at: int) -> int:
@@ -123,8 +123,9 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
     newest = lasting[-1]
     label = each(list(dict.fromkeys(fault.label for fault in lasting)))
-    label = label if width_of(label) <= room_after else newest.label
     room_before = now - column_of(view, canvas.width, newest.begins) - 2
+    if width_of(label) > room_after:
+        label = _name_within(max(room_after, room_before), newest.label, newest.tag).strip()
     if width_of(label) <= room_after:
         canvas.put(now + 2, 0, label, canvas.palette.fault, bold=True)
     elif width_of(label) <= room_before:
@@ -146,8 +147,7 @@ def _fault(
     length = max(1, end - begin)
     canvas.put(begin, 0, jagged(length), paint.fault, paint.fault_band)
     room = (end if following is None else min(end, column_of(view, canvas.width, following))) - begin
-    if over and room >= width_of(fault.label) + 3:
-        name = f" {fault.label} "
+    if over and (name := _name_within(room - 3, fault.label, fault.tag)):
         canvas.put(_clear_of(head, begin + 1, width_of(name), begin + room), 0, name, paint.text, paint.fault_band)
     else:
         canvas.put(begin, 0, "▏", paint.fault)
@@ -178,7 +178,7 @@ def _planned(canvas: Canvas, view: ShiftView, fault: Planned, place: int, head: 
     length = max(1, end - begin)
     if fault.begins > view.now:
         canvas.put(begin, 0, jagged(length), paint.muted, paint.panel)
-        canvas.put(begin + 1, 0, _name_within(fault.label, length - 3), paint.data, paint.panel)
+        canvas.put(begin + 1, 0, _name_within(length - 3, fault.label, fault.tag), paint.data, paint.panel)
     if fault.chosen:
         label = f" {fault.label} "
         x = _clear_of(head, max(1, min(begin, width - 1 - width_of(label))), width_of(label), width - 1)
@@ -368,14 +368,14 @@ def _course_faults(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) -
 def _course_fault(
     canvas: Canvas, rect: Rect, y: int, report: PostmortemView, fault: FaultSpan, following: int
 ) -> None:  # fmt: skip
-    """A jagged piece with its name in it, or with the first word of it, where the next one leaves room."""
+    """A jagged piece with its name in it, or with its tag, where the next one leaves room."""
     paint = canvas.palette
     ends = report.duration if fault.ends is None else fault.ends
     begin, end = course_column(report, rect.width, fault.begins), course_column(report, rect.width, ends)
     length = max(1, end - begin)
     canvas.put(rect.x + begin, y, jagged(length), paint.fault, paint.fault_band)
     room = min(end, course_column(report, rect.width, max(following, fault.begins))) - begin - 4
-    canvas.put(rect.x + begin + 2, y, _name_within(fault.label, room), paint.text, paint.fault_band)
+    canvas.put(rect.x + begin + 2, y, _name_within(room, fault.label, fault.tag), paint.text, paint.fault_band)
 
 
 def _course_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, selected: CauseView | None) -> None:
@@ -533,8 +533,8 @@ def _script_fault(canvas: Canvas, row: int, level: Level, place: int) -> None:
     canvas.put(
         begin, row, MARKS[FAULTS[fault.word].drawn_as] or "▏", paint.fault, paint.fault_band, bold=True, meta=meta
     )
-    name = f" {label(fault)} "
     after = _next_begins(level, place, canvas.width)
+    name = _name_within(max(length - 3, after - begin - length - 2), label(fault), tag(fault))
     if width_of(name) + 1 <= length:
         canvas.put(begin + 1, row, name, paint.text, paint.fault_band, meta=meta)
     elif begin + length + width_of(name) <= after:

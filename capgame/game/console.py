@@ -26,7 +26,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
-from capgame.values.units import parse_instant, show_duration, show_seconds
+from capgame.values.units import SECOND_US, parse_instant, show_duration, show_seconds
 from capgame.words import ENGLISH, clauses, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
@@ -246,6 +246,9 @@ class Effects:
         clock = self._machine(node).clock
         if clock.wall - clock.skew_us != self.services[0].timeline.now:
             return None
+        setting = self.services[0].setting
+        if in_fog(setting) or any(fault.unseen_us for fault in setting.level.faults):
+            return say("console.clock-in-step", node=node)  # whether that is right takes a probe
         time_server = say("console.time-server", skew_us=show_duration(abs(clock.skew_us))) if clock.skew_us else ""
         return say("console.clock-right", node=node, time_server=time_server)
 
@@ -370,10 +373,12 @@ class Effects:
 
 
 def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
-    """What a probe reports of a machine: whether it runs, what it is, and what is wrong with it, its clock or links."""
+    """What a probe reports of a machine: whether it runs, what it is, what is wrong with it, its clock or its links,
+    and how much it can do."""
     machine, seen = service.cluster.machines[name], service.snapshots().get(name)
     if seen is None or machine.paused:
-        return say("console.seen-down", node=name) if seen is None else say("console.seen-paused", node=name)
+        stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
+        return say("console.and-full", found=stopped) if machine.disk.full else stopped
     wrong = {
         say("console.is-fenced"): machine.fenced,
         say("console.is-full"): machine.disk.full,
@@ -387,9 +392,13 @@ def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
     if any(active.fault.word == "load" and name in active.machines for active in unseen):
         said.append(say("console.is-loaded"))
     said += at_node(unseen, name)
-    return say(
+    found = say(
         "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=clauses(said)
     )
+    if machine.queue is None or not service.cluster.geography.capacity.service_us:
+        return found
+    rate = SECOND_US / machine.queue.service_us
+    return say("console.can-do", found=found, rate=f"{rate:,.0f}" if rate >= 10 else f"{rate:.2g}")
 
 
 def _first(whys: Sequence[str | None]) -> str | None:

@@ -24,7 +24,7 @@ from capgame.levels.value_types import Line, Prose, choose, count, named, names_
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
 from capgame.nemesis.cuts import HOLDER, Topology, asks, parse_cut, parse_link, parse_machines, resolve
 from capgame.nemesis.fault import parse_fault
-from capgame.nemesis.sentences import label, spell
+from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import COMMON_KEYS, FAULTS, Fault, Target
 from capgame.words import later, say
 
@@ -147,7 +147,7 @@ def _cost(fault: Fault, words: Words, topology: Topology) -> int:
     if not prices:
         known = ", ".join(name for name, _ in words)
         advice = say("loader.words-advice", known=known)
-        raise BadInput(Problem("chair", label(fault), say("loader.an-allowed-fault"), advice))
+        raise BadInput(Problem("chair", f"{fault.word} {fault.target}", say("loader.an-allowed-fault"), advice))
     return min(prices)
 
 

@@ -20,7 +20,7 @@ from itertools import combinations, product
 from typing import NoReturn
 
 from capgame.errors import BadInput, Problem
-from capgame.words import phrase, say
+from capgame.words import listed, phrase, say, together
 
 ALL = "*"
 
@@ -141,17 +141,16 @@ def tell_cut(text: str) -> str:
         case OneWay(source, target):
             return say("faults.hears-nothing", target=_tell(target), source=_tell(source), count=_many(target))
         case Bridge(left, middle, right):
-            return say(
-                "faults.only-hears", middle=_tell(middle), left=_tell(left), right=_tell(right), count=_many(middle)
-            )
+            one, other = together(_called(left)), together(_called(right))
+            return say("faults.only-hears", middle=_tell(middle), left=one, right=other, count=_many(middle))
         case Ring(nodes):
             return say("faults.ring", nodes=_tell(nodes))
+        case Sides((one, other)):
+            return say("faults.out-of-reach", side=_tell(one), other=_tell(other))
         case Sides(sides):
-            return " | ".join(map(_tell, sides))
-        case Halves():
-            return say("faults.halves")
-        case Majority():
-            return say("faults.minority")
+            return say("faults.all-apart", sides=listed([together(_called(side)) for side in sides]))
+        case drawn:
+            return say("faults.halves" if isinstance(drawn, Halves) else "faults.minority")
 
 
 def show_link(link: Sides | OneWay) -> str:
@@ -272,11 +271,13 @@ def _show(side: Side) -> str:
 
 
 def _tell(side: Side) -> str:
-    """The same for a player: `c:us` are us’s customers."""
-    return " ".join(
-        say("faults.customers", group=name.text.removeprefix(CLIENTS)) if name.text.startswith(CLIENTS) else name.text
-        for name in side
-    )
+    return listed(_called(side))
+
+
+def _called(side: Side) -> list[str]:
+    """The same for a player: `c:us` are the customers in us."""
+    names = (say("faults.all-others") if name.text == ALL else name.text for name in side)
+    return [say("faults.customers", group=it.removeprefix(CLIENTS)) if it.startswith(CLIENTS) else it for it in names]
 
 
 def _but_all(side: Side) -> Side:

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from capgame.nemesis.cuts import ALL, OneWay, Side, Sides, parse_cut, parse_link, tell_cut
+from capgame.nemesis.cuts import ALL, Name, OneWay, Side, Sides, parse_cut, parse_link, parse_machines, tell_cut
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
@@ -26,7 +25,7 @@ def plainly(fault: Fault, target: str = "") -> str:
     who, kind = target or fault.target, FAULTS[fault.word].target
     if kind is Target.LINK:
         return say("faults.link-say", target=_road(who))
-    names = who.split() if kind is Target.MACHINES else [_in_words(tell_cut(who)) if kind is Target.CUT else who]
+    names = who.split() if kind is Target.MACHINES else [tell_cut(who) if kind is Target.CUT else who]
     return say(f"faults.{fault.word}-say", target=listed(names), count=len(names))
 
 
@@ -42,13 +41,40 @@ def cleared(active: Active) -> str:
 
 
 def label(fault: Fault, target: str = "") -> str:
-    """What the timeline reads: `cut n3 | n1 n2`."""
-    return f"{fault.word} {_in_words(target or fault.target)}"
+    """What the timeline reads: `n3 cut off`, `n1 down`."""
+    who = target or fault.target
+    match FAULTS[fault.word].target:
+        case Target.CUT:
+            return _cut_label(who)
+        case Target.LINK:
+            return say("faults.link-label", link=tag(fault), road=_road(who))
+        case Target.MACHINES:
+            who = _named(parse_machines(who, fault.word))
+    return say(f"faults.{_kind(fault)}-label", target=who)
 
 
-def _in_words(sides: str) -> str:
-    """Whoever reads `n1 | *` for the first time wonders what the star is."""
-    return re.sub(r"(?<=\| )\*|^\*(?= \|)", lambda _: say("faults.all-others"), sides)
+def tag(fault: Fault) -> str:
+    """The same in a word or two, without whom it befalls."""
+    return say(f"faults.{_kind(fault)}-tag")
+
+
+def _kind(fault: Fault) -> str:
+    if fault.word == "link" and fault.option("delay", 0):
+        return "delay"
+    return "wipe" if fault.option("disk", "") == "wipe" else fault.word
+
+
+def _cut_label(target: str) -> str:
+    match parse_cut(target):
+        case Sides((one, other)) if (Name(ALL),) in (one, other):
+            return say("faults.alone-label", side=_named(other if one == (Name(ALL),) else one))
+        case Sides((one, other)):
+            few, many = sorted((one, other), key=len)
+            return say("faults.cut-label", side=_named(few), other=_named(many))
+        case Sides(sides):
+            return say("faults.apart-label", sides=_apart(sides))
+        case _:
+            return tell_cut(target)
 
 
 def at_node(faults: Sequence[Active], node: str) -> list[str]:

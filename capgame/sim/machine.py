@@ -141,6 +141,10 @@ class Queue:
         return len(self._waiting) + (self._served is not None)
 
     @property
+    def service_us(self) -> int:
+        return self._service_us
+
+    @property
     def overloaded(self) -> bool:
         if self._served is None:
             return False

@@ -40,6 +40,7 @@ class Snapshot:
     own_count: bool = False  # how much it holds is counted in its own way: others may have as much, and another count
     meter: str = ""
     notes: tuple[str, ...] = ()
+    line: tuple[str, ...] = ()  # where nodes stand in a line: who does, from the head on, as far as it knows
 
 
 class Scenario(NamedTuple):

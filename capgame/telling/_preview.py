@@ -406,6 +406,8 @@ def _moot(seen: Present, verb: str, args: Args) -> str:
     node = seen.nodes.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags
     whole = len(args) >= len(VERBS[verb].arguments)
+    if verb == "clock" and seen.veil.hides_reasons:  # that it is right is not known
+        return ""
     return seen.session.operator.moot(Move(verb, args)) if whole and not undoes else ""
 
 

@@ -85,7 +85,7 @@ class Veil:
 
 def _unknown(node: NodeView) -> NodeView:
     """Only what the operator has set there."""
-    return NodeView(node.name, node.region, "", False, 0, node.epoch_letter, None, 0, flags=node.flags)
+    return NodeView(node.name, node.region, "", False, 0, "", None, 0, flags=node.flags)
 
 
 def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) -> NodeView:
@@ -101,6 +101,7 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) ->
         role=told.role or node.role if node.role == "resource" else told.role,
         leads=told.leads,
         epoch=told.epoch,
+        epoch_letter=node.epoch_letter,
         newest=told.newest if holds else None,
         lag=told.last - newest if node.epoch_letter and holds else 0,
         own_count=node.own_count,

@@ -13,15 +13,17 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from capgame.game.console import offered
 from capgame.game.judge import LOSSES
 from capgame.game.result import amounts
 from capgame.game.session import LOOK_US, Session
+from capgame.game.setting import Setting
 from capgame.history.operation import OK
-from capgame.moves import FREE, VERBS
+from capgame.moves import FREE, VERBS, Argument, Verb
 from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
-from capgame.words import joined, phrase, say
+from capgame.words import joined, later, phrase, say
 
 Args = tuple[str, ...]
 
@@ -61,6 +63,12 @@ def is_for_good(verb: str, fact: Fact | None) -> bool:
 
 
 # ── what is known
+
+
+def is_probed(session: Session) -> bool:
+    """Whether there is a node to see in the fog that a probe has just looked at."""
+    looks = session.operator.effects.looks.values()
+    return session.level.cluster.fog and any(session.now - at < LOOK_US for at in looks)
 
 
 def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: bool) -> Fact:
@@ -151,3 +159,54 @@ def _price(session: Session) -> Decimal:
     """Of one lost update."""
     prices = amounts(session.service.level.score.prices)
     return next((prices[kind] for kind in LOSSES if kind in prices), Decimal(1))
+
+
+# ── What a level's moves and knobs do on any night, for whoever has never met them: the top of the help.
+
+MORE = {
+    "fence": later("help.more-fence"),
+    "drain": later("help.more-drain"),
+    "repair": later("help.more-repair"),
+    "reconcile": later("help.more-reconcile"),
+    "reconfigure": later("help.more-reconfigure"),
+}
+
+
+def moves_told(setting: Setting) -> list[tuple[Verb, str]]:
+    """Those that are offered, each with what it does, and with the verb that takes it back."""
+    board, found = offered(setting), []
+    for verb in (verb for verb in board.verbs if not verb.undoes):
+        said = [_sentence(verb.help), str(MORE.get(verb.name, ""))]
+        if verb.name == "reconcile":
+            said += [say(f"help.merge-{way}") for way in board.merges]
+        if verb.name == "reconfigure" and any(part.strategy.in_line for part in setting.parts):
+            said.append(say("help.chain-order"))
+        if verb.undone_by is not None:
+            said.append(say("help.undone-by", verb=verb.undone_by.name))
+        found.append((verb, joined(*said)))
+    return found
+
+
+def knobs_told(setting: Setting) -> list[tuple[str, str]]:
+    """Those of the plan and those that `tune` turns, each with what it decides and where it is set."""
+    board, found = offered(setting), []
+    for part in setting.parts:
+        for name, knob in part.strategy.knobs.items():
+            called = part.begins + name
+            tuned, planned = "tune" in board.allow and called in board.knobs, name in part.level.plan_knobs
+            if not tuned and not planned:
+                continue
+            values = "|".join(board.knobs.get(called, ())) or Argument.VALUE.value
+            said = [
+                _sentence(knob.help),
+                say("help.not-fence") if name == "fencing" and "fence" in board.allow else "",
+                say("help.planned") if planned else "",
+                say("help.tuned", knob=called, values=values) if tuned else "",
+            ]
+            found.append((called, joined(*said)))
+    return found
+
+
+def _sentence(help_: str) -> str:
+    said = str(help_)
+    return phrase("{}.", said[:1].upper() + said[1:])

@@ -18,7 +18,7 @@ from capgame.game.refusals import Ceiling, Fate
 from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
-from capgame.nemesis.sentences import label
+from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, Summary, ending, unanswered, wrong_answers
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
@@ -289,7 +289,7 @@ def _second(row: OneSecond) -> SecondView:
 
 
 def _faults(level: Level) -> tuple[FaultSpan, ...]:
-    spans = [FaultSpan(label(f), FAULTS[f.word].drawn_as, f.at, _ends(f)) for f in level.faults]
+    spans = [FaultSpan(label(f), FAULTS[f.word].drawn_as, f.at, _ends(f), tag(f)) for f in level.faults]
     return tuple(sorted(spans, key=lambda span: span.begins))
 
 

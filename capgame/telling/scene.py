@@ -24,7 +24,7 @@ from capgame.levels.acts import place_of
 from capgame.levels.rules import DIRECTORY
 from capgame.moves import Verb
 from capgame.nemesis.script import Active
-from capgame.nemesis.sentences import label
+from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import MonitorSeat, console_seat
@@ -333,8 +333,16 @@ def _between_nodes(pair: tuple[str, str]) -> bool:
 def _links(session: Session) -> tuple[tuple[str, str], ...]:
     """Between which nodes there is one; of a line, only those from each to the next."""
     if session.service.setting.strategy.in_line:
-        return tuple(pairwise(session.cluster.members))
+        return tuple(pairwise(_line(session)))
     return tuple(pair for pair in session.cluster.network.links if pair[0] < pair[1] and _between_nodes(pair))
+
+
+def _line(session: Session) -> tuple[str, ...]:
+    """From its head on, as the newest epoch has it; in fog as it began."""
+    cluster = session.cluster
+    seen = () if session.level.cluster.fog else session.service.snapshots().values()
+    newest = max((one for one in seen if one.line), key=lambda one: one.epoch, default=None)
+    return newest.line if newest is not None else cluster.geography.chain or cluster.members
 
 
 def _flights(session: Session, veil: Veil) -> tuple[FlightView, ...]:
@@ -387,11 +395,13 @@ def _seconds(session: Session) -> tuple[SecondView, ...]:
 def faults_of(session: Session, shown: Callable[[Active], bool] = lambda _: True) -> tuple[FaultSpan, ...]:
     """What has begun, and what is announced."""
     begun = [
-        FaultSpan(label(a.fault, a.target), FAULTS[a.fault.word].drawn_as, a.began, _ended(session, a))
+        FaultSpan(label(a.fault, a.target), FAULTS[a.fault.word].drawn_as, a.began, _ended(session, a), tag(a.fault))
         for a in filter(shown, session.nemesis.begun)
     ]
     warned = [
-        FaultSpan(f"{fault.word}?", "warning", fault.at, None if fault.for_us is None else fault.at + fault.for_us)
+        FaultSpan(
+            phrase("{}?", tag(fault)), "warning", fault.at, None if fault.for_us is None else fault.at + fault.for_us
+        )
         for fault in session.level.faults
         if fault.warn_us is not None and fault.at - fault.warn_us <= session.now < fault.at
     ]
@@ -450,7 +460,9 @@ def nodes_of(session: Session) -> tuple[NodeView, ...]:
     seen = _aligned(session)
     members = session.cluster.members
     reference = _reference({name: seen[name] for name in members if name in seen})
-    return tuple(_node(session, name, seen.get(name), reference) for name in session.cluster.machines)
+    line = _line(session) if session.service.setting.strategy.in_line else ()
+    nodes = (_node(session, name, seen.get(name), reference) for name in session.cluster.machines)
+    return tuple(replace(node, place=line.index(node.name) + 1) if node.name in line else node for node in nodes)
 
 
 def _aligned(session: Session) -> dict[str, Snapshot]:
@@ -497,11 +509,7 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
         return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
     holds, figure = held(session.service, name)
     view = replace(view, holds=holds, holds_figure=figure, untold=untold(session.service, name))
-    line = session.cluster.members if strategy.in_line else ()
-    place = line.index(name) + 1 if name in line else 0
-    return _with_copy(
-        replace(view, place=place), seen, reference or seen, witness=name in session.cluster.geography.witnesses
-    )
+    return _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
 
 
 def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: bool) -> NodeView:

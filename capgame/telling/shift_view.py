@@ -175,6 +175,7 @@ class FaultSpan(NamedTuple):
     kind: str  # "warning", or what its word is drawn as: "cut", "crash", "pause", "slow", "link", "clock", ...
     begins: int
     ends: int | None  # None while it lasts
+    tag: str = ""  # what is left of the label where there is little room
 
 
 class MoveMark(NamedTuple):

@@ -21,7 +21,7 @@ from capgame.draw.briefing import (
 )
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.page import rows_above
-from capgame.game.setting import find_offer
+from capgame.game.setting import Setting, choose, find_offer
 from capgame.telling.briefing_view import BriefingView
 from capgame.tui.campaign import Campaign
 from capgame.tui.events import GoHome, Play
@@ -67,6 +67,10 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
     def on_mount(self) -> None:
         """Whoever typed on while this was opened may have marked another level at home."""
         self._campaign.choose(self._level)
+
+    @property
+    def about(self) -> Setting:
+        return choose(self._campaign.level, offer=self._campaign.offer)
 
     def retell(self) -> None:
         self._plan.brief = self._campaign.briefing()

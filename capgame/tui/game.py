@@ -368,10 +368,11 @@ class CapgameApp(App[int], inherit_bindings=False):
             self.push_screen(MovesPalette(placeholder=say("game.search"), id="--command-palette"))
 
     def action_help(self) -> None:
-        from capgame.tui.game_screen import HELP, help_screen
+        from capgame.tui.game_screen import HELP, GameScreen, help_screen
 
         if self.screen.name != HELP:
-            self.push_screen(help_screen())
+            about = (screen.about for screen in reversed(self.screen_stack) if isinstance(screen, GameScreen))
+            self.push_screen(help_screen(setting=next(filter(None, about), None)))
 
     def action_settings(self) -> None:
         from capgame.tui.settings_screen import SETTINGS, SettingsScreen

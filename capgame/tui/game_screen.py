@@ -16,8 +16,9 @@ from textual.screen import Screen
 
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.look import Look
-from capgame.draw.page import draw_long_page, draw_question, help_page, rows_above
+from capgame.draw.page import Entry, Section, draw_long_page, draw_question, help_page, rows_above
 from capgame.draw.shift import keys_of
+from capgame.game.setting import Setting
 from capgame.records.progress import Progress
 from capgame.tui.background import KeeperProcess, PostmortemWorker, Projector
 from capgame.tui.campaign import Campaign
@@ -97,6 +98,11 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     def on_hit(self, hit: Meta, clicks: int) -> None:
         """Something that is no key was clicked."""
+
+    @property
+    def about(self) -> Setting | None:
+        """What is played or planned here, for the help."""
+        return None
 
     def retell(self) -> None:
         """The language has changed: whoever keeps sentences asks for them again."""
@@ -283,12 +289,26 @@ def building_keys(*, desktop: bool) -> Keys:
     return tuple(ELSEWHERE if row is AT_A_DESKTOP and not desktop else row for row in BUILDING)
 
 
-def help_screen(table: Keys = KEYS) -> LongPageScreen:
+def _of_level(setting: Setting, look: Look) -> list[Section]:
+    from capgame.telling.evidence import knobs_told, moves_told
+
+    moves = [
+        Entry(f"{look.caps.get(verb.key, verb.key)}  {verb.name} {'◆' * verb.cost} ", does, "you")
+        for verb, does in moves_told(setting)
+    ]
+    knobs = [Entry(f"{name} ", does, "you") for name, does in knobs_told(setting)]
+    both = (say("help.moves"), moves), (say("help.knobs"), knobs)
+    return [Section(title, tuple(entries)) for title, entries in both if entries]
+
+
+def help_screen(table: Keys = KEYS, setting: Setting | None = None) -> LongPageScreen:
+    """Over a shift or its plan it begins with the moves and knobs of that `setting`."""
+
     def page(width: int, look: Look) -> Canvas:
         keys = tuple(
             (" ".join("".join(keys_of(cap, look.caps)) for cap in str(caps).split()), label) for caps, label in table
         )
-        return help_page(width, keys, look)
+        return help_page(width, keys, look, _of_level(setting, look) if setting else ())
 
     return LongPageScreen(HELP, later("game.help"), page)
 

@@ -22,12 +22,13 @@ from textual.message import Message
 from capgame.draw.canvas import Meta
 from capgame.draw.cells import width_of
 from capgame.draw.shift import too_small
-from capgame.game.session import LOOK_US, Session
-from capgame.game.setting import choose
+from capgame.game.session import Session
+from capgame.game.setting import Setting, choose
 from capgame.levels.level import Level
 from capgame.moments.past import Moment, Race
 from capgame.moves import VERBS
 from capgame.records.progress import Progress
+from capgame.telling.evidence import is_probed
 from capgame.telling.shift_view import Headline, ShiftView, Suggestion
 from capgame.tui.attempt import Attempt, Start, standing
 from capgame.tui.clock import LiveRun, spend_rest, told
@@ -175,12 +176,6 @@ def is_quiet(session: Session, *, bears_trouble: bool = False) -> bool:
     return bears_trouble or (missed <= now - MISSED_US and not any(service.hurt for service in session.services))
 
 
-def is_probed(session: Session) -> bool:
-    """Whether there is a node to see in the fog that a probe has just looked at."""
-    looks = session.operator.effects.looks.values()
-    return session.level.cluster.fog and any(session.now - at < LOOK_US for at in looks)
-
-
 # ── shift screen
 
 WATCHING = later("game.only-watching")
@@ -264,6 +259,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     @property
     def live(self) -> LiveRun:
         return self.attempt.live
+
+    @property
+    def about(self) -> Setting:
+        return self.setting
 
     @property
     def view(self) -> ShiftView:

@@ -22,7 +22,7 @@ from capgame.levels.level import Level
 from capgame.levels.open_file import DRAFTS, OpenFile
 from capgame.levels.value_types import read_slug
 from capgame.moments.past import Past
-from capgame.nemesis.sentences import label
+from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.playground.cluster_form import NAME, changed, faults_of, form_of, left_out, replaced, why, without
 from capgame.playground.drafts import Drafts, Stage, only_adds, remember, sees_from
@@ -475,7 +475,8 @@ WAYS = (
 def planned(level: Level, chosen: int | None) -> tuple[Planned, ...]:
     """Of the level on its night, in the order of its file."""
     return tuple(
-        Planned(label(fault), fault.at, _ends(fault), place == chosen) for place, fault in enumerate(level.faults)
+        Planned(label(fault), fault.at, _ends(fault), place == chosen, tag(fault))
+        for place, fault in enumerate(level.faults)
     )
 
 

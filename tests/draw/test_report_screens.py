@@ -116,7 +116,8 @@ def test_one_offer_is_no_choice() -> None:
 def test_hostile_strings_show_plain() -> None:
     """Titles, sentences, groups, seeds and sources reach the terminal without anything it would obey."""
     level = replace(LEVEL, title=HOSTILE, story=HOSTILE, teaches=HOSTILE, debrief=replace(LEVEL.debrief, aha=HOSTILE,
-                    ask=HOSTILE, sources=(HOSTILE,)), faults=(replace(LEVEL.faults[0], target=HOSTILE),))  # fmt: skip
+                    ask=HOSTILE, sources=(HOSTILE,)),
+                    faults=(replace(LEVEL.faults[0], word="stale-plan", target=HOSTILE),))  # fmt: skip
     cause = refusal(f"refused: {HOSTILE}", 9, 1, 2, "yours", HOSTILE) | {"group": HOSTILE}
     bad = result(refusals=(cause,), moves=(HOSTILE,), seed=HOSTILE, offer=HOSTILE, contracts={HOSTILE: "kept"})
     points = (FrontierPoint(HOSTILE, 700, 300, PointKind.ALONE),)

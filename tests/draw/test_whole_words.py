@@ -41,7 +41,10 @@ def test_the_thought_to_keep_is_never_cut_short() -> None:
 
 
 def test_faults_and_moves_are_named_whole_or_counted() -> None:
-    faults = (FaultSpan("pause holder", "pause", 12 * S, 22 * S), FaultSpan("crash holder", "crash", 30 * S, None))
+    faults = (
+        FaultSpan("pause holder", "pause", 12 * S, 22 * S, "pause"),
+        FaultSpan("crash holder", "crash", 30 * S, None),
+    )
     moves = tuple(MoveMark(at * S, f"tune replication semi{at}", True) for at in (10, 20, 30, 40))
     canvas = LOOK.canvas(60, 8)
     draw_course(canvas, Rect(0, 0, 60, 8), replace(view_of(won()), faults=faults, moves=moves), None)

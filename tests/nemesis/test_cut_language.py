@@ -44,13 +44,14 @@ def test_every_shape_can_be_written(text: str, cut: Cut) -> None:
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("us | eu ap", "us | eu ap"),
+        ("us | eu ap", say("faults.out-of-reach", side="us", other="eu and ap")),
+        ("a | b c | d", say("faults.all-apart", sides="a, (b, c) and d")),
         ("* -/> n1", say("faults.hears-nobody", target="n1", count=1)),
         ("n1 -/> *", say("faults.nobody-hears", source="n1")),
-        ("n1 -/> [n2 n3]", say("faults.hears-nothing", target="n2 n3", source="n1", count=2)),
-        ("n1 n2 ~n3~ n4 n5", say("faults.only-hears", middle="n3", left="n1 n2", right="n4 n5", count=1)),
-        ("ring(n1 n2 n3 n4)", say("faults.ring", nodes="n1 n2 n3 n4")),
-        ("c:eu | n4 n5", say("faults.customers", group="eu") + " | n4 n5"),
+        ("n1 -/> [n2 n3]", say("faults.hears-nothing", target="n2 and n3", source="n1", count=2)),
+        ("n1 n2 ~n3~ n4 n5", say("faults.only-hears", middle="n3", left="(n1, n2)", right="(n4, n5)", count=1)),
+        ("ring(n1 n2 n3 n4)", say("faults.ring", nodes="n1, n2, n3 and n4")),
+        ("c:eu | n4 n5", say("faults.out-of-reach", side=say("faults.customers", group="eu"), other="n4 and n5")),
         ("n4 -/> c:eu", say("faults.hears-nothing", target=say("faults.customers", group="eu"), source="n4", count=2)),
     ],
 )

@@ -16,9 +16,10 @@ from capgame.levels.guide import editor_schema
 from capgame.levels.level import NOTICE_US, pages
 from capgame.nemesis.cuts import Topology
 from capgame.nemesis.fault import parse_fault
-from capgame.nemesis.sentences import label, sentence
+from capgame.nemesis.sentences import label, sentence, tag
 from capgame.nemesis.swarm import kinds, word_of
 from capgame.nemesis.words import COMMON_KEYS, FAULTS, FaultWord, Option, OptionKind
+from capgame.words import speaking
 
 HARBOUR = (Path(__file__).parents[1] / "levels" / "harbour.yaml").read_text(encoding="utf-8")
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4")}, groups=("us", "eu"))
@@ -59,7 +60,17 @@ def test_a_level_loads_with_it_and_the_pager_has_its_words(row: FaultWord) -> No
     assert fault == parse_fault(keys(row), LEVEL)
     assert (30_000_000 + NOTICE_US, (sentence(fault),)) in [(page.at, page.says) for page in pages(level)]
     assert row.example.split()[0] in sentence(fault)
-    assert label(fault) == f"{row.word} {row.example}"
+    assert row.example.split()[0] in label(fault)
+
+
+@every_word
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_a_timeline_names_it_in_words(row: FaultWord, language: str) -> None:
+    fault = parse_fault(keys(row), LEVEL)
+    with speaking(language):
+        said = label(fault) + tag(fault)
+    assert not set("|*<>[]~") & set(said)
+    assert language == "en" or not {row.word} & set(said.split())
 
 
 @every_word

@@ -26,7 +26,7 @@ def test_the_first_cut() -> None:
     fault = parse_fault({"at": "12s", "for": "30s", "cut": "n3 | n1 n2", "say": "eu is alone."}, LEVEL)
     assert fault == Fault(12_000_000, "cut", "n3 | n1 n2", for_us=30_000_000, say="eu is alone.")
     assert sentence(fault) == "eu is alone."
-    assert label(fault) == "cut n3 | n1 n2"
+    assert label(fault) == say("faults.cut-label", side="n3", other="n1 and n2")
 
 
 @pytest.mark.parametrize(
@@ -165,4 +165,13 @@ def test_every_example_of_the_table_parses() -> None:
 def test_the_pager_names_who_it_turned_out_to_be() -> None:
     fault = parse_fault({"at": "1s", "pause": "leader"}, LEVEL)
     assert sentence(fault, "n2") == say("faults.pause-say", target="n2", count=1)
-    assert label(fault, "n2") == "pause n2"
+    assert label(fault, "n2") == say("faults.pause-label", target="n2")
+
+
+@pytest.mark.parametrize(
+    "cut", ["n1 | *", "* | n1", "n1 | n2 | n3", "n4 -/- [n1 n3]", "* -/> n1", "n1 ~n2~ n3", "c:us | n1", "halves"]
+)
+def test_no_mark_of_a_script_is_left_in_what_a_player_reads_of_a_cut(cut: str) -> None:
+    fault = Fault(0, "cut", cut)
+    assert not set("|*<>[]~/") & set(label(fault) + sentence(fault))
+    assert "c:" not in label(fault) + sentence(fault)

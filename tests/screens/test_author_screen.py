@@ -45,7 +45,7 @@ def editor(player: Player) -> LevelText:
 async def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Path) -> None:
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
-        assert "cut n3 | n1 n2" in player.text.split(say("screens.what-happens"))[1]
+        assert f"▏ {say('faults.cut-tag')} " in player.text.split(say("screens.what-happens"))[1]
         row = editor(player).document.lines.index("    cut: n3 | n1 n2")
         editor(player).go_to(row + 1, len("    cut: n3") + 1)
         await player.press("3")
@@ -143,7 +143,7 @@ async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
     """A fault leads to its line, a mistake to its place, a word is taken, and keys are pressed by their caps."""
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
-        await player.click("cut n3 | n1 n2 ╲")
+        await player.click(f"{say('faults.cut-tag')} ╲")
         assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
         editor(player).go_to(26, len("duration: 60") + 1)
         await player.press("backspace", "backspace")

@@ -6,8 +6,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import pytest
 from many import few_levels
-from players import Player, left_alone, playing
+from players import FIRST_CUT, Player, left_alone, playing
 from quotes import quote
 
 from capgame.draw.canvas import Ink
@@ -267,3 +268,19 @@ async def test_every_level_is_briefed(tmp_path: Path) -> None:
             assert level.title in player.text
             assert player.text.isascii()
             await player.press("escape")
+
+
+@pytest.mark.parametrize(("over", "size"), [(BriefingScreen, (120, 40)), (ShiftScreen, (80, 24))])
+async def test_help_begins_with_the_moves_and_knobs_of_the_level(tmp_path: Path, over: type, size: Any) -> None:
+    level = replace(FIRST_CUT, moves=replace(FIRST_CUT.moves, allow=("fence", "tune"), knobs=("fencing",)))
+    async with playing(tmp_path, level=level, won=True, at_once=True, offer="pb-async", size=size) as player:
+        await player.until(lambda: screen_of(player) is BriefingScreen)
+        if over is ShiftScreen:
+            await player.press("enter")
+            await player.until(lambda: screen_of(player) is ShiftScreen)
+        await player.press("question_mark")
+        await player.until(lambda: quote("help.moves") in player.text)
+        assert quote("help.more-fence") in player.text
+        assert quote("help.not-fence") in player.text
+        assert quote("help.tuned", knob="fencing", values="off|try|must") in player.text
+        assert quote("help.more-drain") not in player.text

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from players import Player, playing
+from quotes import quote
 
 from capgame.levels.catalogue import load_text
 from capgame.moves import VERBS
@@ -37,3 +38,12 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         assert player.shift.live.speed == 1
         await until(player, 33)
         assert player.shift.live.speed == 4
+
+
+async def test_the_inspector_gives_no_load_and_no_links_that_only_a_probe_could_see(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=load_text(FOGGED), at_once=True) as player:
+        await player.press("enter")
+        await until(player, 2)
+        await player.press("i")
+        await player.until(lambda: quote("screens.probe-to-see") in player.text)
+        assert " 0/s" not in player.text

@@ -86,7 +86,7 @@ def test_a_slow_machine_is_seen() -> None:
     run(session.timeline, main)
     shown = view(session)
     assert [node.state for node in shown.nodes] == ["ok", "ok", "slow", "ok", "ok"]
-    assert [(span.label, span.kind) for span in shown.faults] == [("slow n3", "slow")]
+    assert [(span.label, span.kind) for span in shown.faults] == [(say("faults.slow-label", target="n3"), "slow")]
     session.close()
 
 

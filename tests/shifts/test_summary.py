@@ -66,7 +66,11 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
     assert lines.happened == (
         say("summary.fault", at="0:12", fault=say("faults.cut-off-from", side="n3", other="n1 and n2", count=1))
         + " "
-        + say("refusals.refused", subject="eu's " + say("causes.requests"), why="n3 hears no leader")
+        + say(
+            "refusals.refused",
+            subject=say("summary.theirs", group="eu", what=say("causes.requests")),
+            why="n3 hears no leader",
+        )
     )
     assert lines.next == say("advice.others-answered", group="eu")
 
@@ -108,7 +112,7 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
     assert Heard(told("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-befell", target="n1"))
         + " "
-        + quote("refusals.unanswered", subject="north's " + say("causes.requests"))
+        + quote("refusals.unanswered", subject=say("summary.theirs", group="north", what=say("causes.requests")))
     )
 
 

@@ -9,6 +9,7 @@ from quotes import Heard, quote
 from world import WORKLOADS as LINES
 from world import level
 
+from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import load_file, load_text
@@ -106,3 +107,9 @@ def test_what_was_given_and_has_not_arrived_has_a_row_of_its_own() -> None:
     assert sent is not None
     assert sent.rows[-1].text == quote("things.under-way")
     assert sent.rows[-1].text != calm.rows[-1].text
+
+
+def test_a_line_is_shown_in_the_order_that_it_has_now() -> None:
+    shown = view(run_level(level("chain"), moves=["2s reconfigure n1 n4 n2 n3"], until_us=6 * S).session)
+    assert shown.links == (("n1", "n4"), ("n4", "n2"), ("n2", "n3"))
+    assert [node.place for node in shown.nodes] == [1, 3, 4, 2, 0]

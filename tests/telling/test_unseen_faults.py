@@ -12,6 +12,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import load_bytes
 from capgame.levels.level import pages
 from capgame.sim.stepped import step
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.tui.clock import Stops, _news
 from capgame.tui.settings import options_of
@@ -197,3 +198,32 @@ def test_headline_timeline_and_blame_agree_whether_a_clock_was_set_right(how, me
     assert (seen.headline.mood == "calm") is mended
     assert (seen.faults[0].ends is not None) is mended
     assert (not session.explain(session.service, "n1", session.now)) is mended
+
+
+def test_a_silent_machine_shows_no_epoch():
+    silent, heard = view(at(5, "crash: n1")).nodes[:2]
+    assert not silent.epoch_letter
+    assert heard.epoch_letter
+
+
+@pytest.mark.parametrize("word", ["crash", "pause"])
+def test_a_probe_finds_the_full_disk_of_a_machine_that_has_stopped(word):
+    seen = view(at(5, f"disk-full: n1}}\n  - {{at: 3s, {word}: n1", "4s probe n1"))
+    assert any(quote("console.and-full") in Heard(line.text) for line in seen.log)
+
+
+@pytest.mark.parametrize(("node", "rate"), [("n1", "1.5"), ("n2", "60")])
+def test_a_probe_says_how_much_a_machine_can_do_now(node, rate):
+    text = (LEVEL % "slow: n1, factor: 40").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
+    session = run_level(load_bytes(text.encode(), "slow.yaml"), moves=[f"4s probe {node}"], until_us=5 * S).session
+    assert any(quote("console.can-do", rate=rate) in Heard(line.text) for line in view(session).log)
+
+
+def test_setting_a_clock_does_not_tell_a_right_one_from_one_with_a_wrong_time_server():
+    right, wrong = (at(5, f"clock: {node}, skew: 30s", "4s clock n1").operator.records[0] for node in ("n2", "n1"))
+    assert right.why == wrong.why == say("console.clock-in-step", node="n1")
+
+
+def test_no_preview_says_that_a_clock_is_right_while_something_is_unseen():
+    session = at(4, "disk-full: n1")
+    assert preview(session, "clock", ("n2",), view(session).nodes).says == say("preview.clock-unseen", node="n2")

@@ -426,6 +426,7 @@ class Chain(Strategy):
             waits_for=(successor,) if waiting and successor is not None else (),
             meter=say("strategies.chain-open", waiting=waiting) if waiting >= MANY_OPEN else "",
             notes=tuple(filter(None, self.remarks())),
+            line=self.register.configuration.chain,
         )
 
     def remarks(self) -> Sequence[str]:
