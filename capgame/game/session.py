@@ -24,7 +24,7 @@ from capgame.levels.level import PageCall, pages
 from capgame.moves import Board, parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
 from capgame.nemesis.script import Active, Nemesis, Turn
-from capgame.nemesis.sentences import cleared, plainly, sentence
+from capgame.nemesis.sentences import cleared, label, plainly, sentence
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
 from capgame.sim.cluster import Auditor, Cluster
@@ -265,7 +265,7 @@ class Session:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {text}")
         if turn != "begins" and self.diagnosis.was_found(active, self.now):
-            fault, _, why = text.partition(": ")
+            fault, why = label(active.fault, active.target), text.partition(": ")[2]
             told = (
                 self._cleared(active) if turn == "ends" else say("console.fault-failed", fault=fault, why=reason(why))
             )

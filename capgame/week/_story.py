@@ -271,7 +271,11 @@ def from_dusk(seen: ShiftView, day: int, *, whole: bool = True) -> ShiftView:
 def with_boots(seen: ShiftView, week: Week) -> ShiftView:
     """The pause in which a machine replays its log is shown as its restart."""
     boots = week.session.boots
-    faults = (one._replace(label=f"restart {boots[one.begins]}") if one.begins in boots else one for one in seen.faults)
+    named = {at: say("faults.restart-label", target=node) for at, node in boots.items()}
+    faults = (
+        one._replace(label=named[one.begins], tag=say("faults.restart-tag")) if one.begins in named else one
+        for one in seen.faults
+    )
     return replace(seen, faults=tuple(faults))
 
 

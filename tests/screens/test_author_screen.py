@@ -143,7 +143,7 @@ async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
     """A fault leads to its line, a mistake to its place, a word is taken, and keys are pressed by their caps."""
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
-        await player.click(f"{say('faults.cut-tag')} ╲")
+        await player.click(f"▏ {say('faults.cut-tag')} ")
         assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
         editor(player).go_to(26, len("duration: 60") + 1)
         await player.press("backspace", "backspace")

@@ -63,8 +63,8 @@ def test_what_befell_whom_is_told() -> None:
     told = [line.text for line in session.log.lines]
     assert say("faults.slow-over", target="n3 and n5", count=2) in told
     assert say("faults.crash-over", target="n4 and n5", count=2) in told
-    assert any(Heard(line).startswith(quote("console.fault-failed", fault="transfer n3: …")) for line in told)
-    assert any(Heard(line).startswith(quote("console.fault-failed", fault="stale-plan 18s: …")) for line in told)
+    assert quote("console.fault-failed", fault=say("faults.transfer-label", target="n3")) in told
+    assert quote("console.fault-failed", fault=say("faults.stale-plan-label", target="18s")) in told
 
 
 def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:
