@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import multiprocessing
 import os
-import pickle
 import sys
 import threading
 from collections.abc import Callable, Iterator
@@ -31,7 +30,7 @@ from textual.drivers.web_driver import WebDriver
 
 from capgame.errors import plain
 from capgame.levels.catalogue import find
-from capgame.pool import Lost, Pool, answer, read
+from capgame.pool import Lost, Pool, answer, packed, read
 from capgame.records.progress import Progress
 from capgame.tui.campaign import FIRST
 from capgame.tui.game import CapgameApp
@@ -151,7 +150,7 @@ class ForkedWorker(Pool):
         self._asking = ThreadPoolExecutor(1)  # waits for the answers
 
     def submit(self, task: Callable[[], T]) -> Future[T]:
-        return self._asking.submit(self._ask, pickle.dumps(task))
+        return self._asking.submit(self._ask, packed(task))
 
     def _ask(self, task: bytes) -> Any:
         try:
