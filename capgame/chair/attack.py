@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from functools import cache, partial
+from functools import partial
 from itertools import islice, tee
 from typing import NamedTuple
 
@@ -22,7 +22,7 @@ from capgame.levels.chair_key import Chair, fills
 from capgame.levels.level import Level
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.pool import Pool, ThisProcess, in_order
-from capgame.strategies.user_strategies import load_strategies
+from capgame.strategies.user_strategies import load_once
 from capgame.values.units import SECOND_US
 from capgame.words import say
 
@@ -395,8 +395,5 @@ class Search:
 def _attack_there(puzzle: Puzzle, script: Script) -> Attack:
     """In another process, which needs the user's strategies too."""
     for path in puzzle.loads:
-        _load_once(path)
+        load_once(path)
     return attack(puzzle, script)
-
-
-_load_once = cache(load_strategies)

@@ -346,10 +346,10 @@ def _rewritten(level: Level, keys: Mapping[str, Any]) -> Level:
 
 def as_level(puzzle: Puzzle, script: Script, name: str = "") -> str:
     """A level file that plays the script, and is called `name`."""
-    from capgame.levels.open_file import Line, rewritten
+    from capgame.levels.open_file import rewritten
 
     named = {"seed": puzzle.level.seed} | ({"id": name} if name else {})
-    faults = [Line(spell(fault)) for fault in script] or None
+    faults = [spell(fault) for fault in script] or None
     return rewritten(puzzle.level.source, {**named, "chair": None, "faults": faults})
 
 
@@ -376,10 +376,9 @@ HASH = re.compile("[0-9a-f]{16}")
 
 def defence(puzzle: Level, script: Script) -> Level:
     """The level in which a script is played against a puzzle. Raises BadInput."""
-    from capgame.levels.open_file import Line
 
     warned = (replace(fault, warn_us=min(WARNED_US, fault.at) or None) for fault in script)
-    return _defence(puzzle, [Line(spell(fault)) for fault in warned], puzzle.path)
+    return _defence(puzzle, [spell(fault) for fault in warned], puzzle.path)
 
 
 def _defence(puzzle: Level, faults: Any, name: str) -> Level:
@@ -462,12 +461,12 @@ def shipped_puzzle(attacked: Level) -> Level | None:
 
 
 def shortened(attacked: Level) -> str:
-    from capgame.levels.open_file import Line, flow
+    from capgame.levels.open_file import flow
 
     puzzle = shipped_puzzle(attacked)
     if puzzle is None:
         return attacked.source
-    return f"{SHORT}{puzzle.id} {puzzle.hash} {flow([Line(spell(fault)) for fault in attacked.faults])}"
+    return f"{SHORT}{puzzle.id} {puzzle.hash} {flow([spell(fault) for fault in attacked.faults])}"
 
 
 def lengthened(short: str) -> Level | None:

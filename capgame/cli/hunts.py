@@ -23,7 +23,7 @@ from capgame.game.setting import topology
 from capgame.levels.catalogue import find, id_for
 from capgame.levels.chair_key import BREAKS, PRICE_MAX, Chair, price_of
 from capgame.levels.level import Level
-from capgame.levels.open_file import Line, flow
+from capgame.levels.open_file import flow
 from capgame.levels.workload_key import CONTRACTS
 from capgame.nemesis.sentences import spell
 from capgame.nemesis.words import Fault
@@ -351,7 +351,7 @@ def _told(search: Search, broken: Mapping[str, Any] | None) -> Iterator[str]:
     if broken is not None:
         cheaper = say("cli.break-cheapest") if found.held >= found.price - 1 else held
         yield say("cli.break-broken", price=found.price, tried=tried, cheaper=cheaper)
-        yield from (f"  {flow(Line(spell(fault)))}" for fault in found.script)
+        yield from (f"  {flow(spell(fault))}" for fault in found.script)
         yield phrase("{}: {}", broken["kind"], broken["sentence"])
         yield say("cli.break-nights", count=len(broken["nights"]), broken=sum(broken["nights"].values()))
         yield f"  {broken['command']}"

@@ -119,6 +119,10 @@ class Choices:
     def of_play(cls, play: Play) -> Self:
         return cls(play.strategy, play.seed, play.knobs, play.moves)
 
+    def setting(self, level: Level) -> Setting:
+        """Raises BadInput for choices that the level does not have."""
+        return choose(level, offer=self.offer, knobs=dict(self.knobs), seed=self.seed)
+
     def run(self, level: Level, **how: Unpack[How]) -> Run:
         """Raises BadInput for choices that the level does not have."""
         return run_level(level, strategy=self.offer, knobs=dict(self.knobs), seed=self.seed, moves=self.moves, **how)

@@ -30,7 +30,6 @@ from capgame.levels.catalogue import read_file
 from capgame.levels.key import keys_of
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX, Scalar, Sequence, place
-from capgame.levels.names import Mapping as NamesMapping
 from capgame.levels.names import Mapping as Tree
 from capgame.levels.yaml_reader import read_yaml
 from capgame.words import say
@@ -307,13 +306,13 @@ def write_figures(path: Path, figures: Iterable[Figure]) -> list[str]:
     return said
 
 
-def _claims(tree: NamesMapping) -> Iterator[tuple[str, Scalar]]:
+def _claims(tree: Tree) -> Iterator[tuple[str, Scalar]]:
     """Every claim of a file, with the name of its play."""
     plays = tree.get("plays")
     for play in plays if isinstance(plays, Sequence) else ():
-        expect = play.get("expect") if isinstance(play, NamesMapping) else None
+        expect = play.get("expect") if isinstance(play, Tree) else None
         for claim in expect if isinstance(expect, Sequence) else ():
-            if isinstance(play, NamesMapping) and isinstance(claim, Scalar):
+            if isinstance(play, Tree) and isinstance(claim, Scalar):
                 yield str(play["name"]), claim
 
 

@@ -31,7 +31,7 @@ from capgame.levels.catalogue import READING, load_text
 from capgame.levels.chair_key import Chair, fills
 from capgame.levels.expect import Failed
 from capgame.levels.level import Level
-from capgame.levels.open_file import Line, flow
+from capgame.levels.open_file import flow
 from capgame.lint._criteria import ENOUGH_SEEDS, RULES, Nights, evenness, slow
 from capgame.lint.tries import (
     SCHEMA,
@@ -115,7 +115,7 @@ class _Auditor:
         found = Search(replace(self.puzzle, known=()), most, runs=SEARCH_RUNS_MOST).run()
         self.runs += found.tried
         if found.violation is not None:
-            script = flow([Line(spell(fault)) for fault in found.script])
+            script = flow([spell(fault) for fault in found.script])
             yield self._found("cheaper", script, say("chair.lint-cheaper", price=found.price))
         elif found.held < most:
             tried = say("chair.lint-up-to", price=most)

@@ -379,7 +379,7 @@ class Remainder:
 def carry_out(level: Level, trials: Mapping[Trial, bool], claimed: Mapping[Trial, Iterable[str]]) -> Found:
     """Play trials of one setting. True: to the end; else a lost one may end as `LOST`."""
     first = next(iter(trials))
-    setting = choose(level, offer=first.offer, knobs=dict(first.knobs), seed=first.seed)
+    setting = first.setting(level)
     everybody = [_ahead(setting, one, whole, claimed.get(one, ())) for one, whole in trials.items()]
     traced = any("digest" in claim for one in trials for claim in claimed.get(one, ()))
     found: Found = {}

@@ -14,7 +14,7 @@ from capgame.game.headless import Choices, knobs_of, script_of
 from capgame.game.result import LOST_SCORE_MOST, Result, budgets_spent, parted_by_moves
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.game.setting import Setting, choose
+from capgame.game.setting import Setting
 from capgame.levels.level import Level
 from capgame.moments.copies import Job, Moves, go_on
 from capgame.moves import parse_move
@@ -38,6 +38,13 @@ class Past(NamedTuple):
     setting: Setting
     moves: Moves
     until: int
+
+    @classmethod
+    def of(cls, level: Level, choices: Choices, stopped_us: int | None = None) -> Past:
+        """To the end of the level, unless it was stopped. Raises BadInput."""
+        setting = choices.setting(level)
+        until = level.duration_us if stopped_us is None else stopped_us
+        return cls(setting, tuple(script_of(setting, choices.moves)), until)
 
     @property
     def last(self) -> Moment:
@@ -256,9 +263,8 @@ class Opponent(NamedTuple):
     def race(self, *, alike: bool) -> Race:
         """For a run of that night; `alike` if it has the same plan, so that only moves set the two apart."""
         result = self.result
-        setting = choose(self.level, offer=result.offer, knobs=self.knobs, seed=result.seed)
-        until = self.level.duration_us if result.stopped_us is None else result.stopped_us
-        past = Past(setting, tuple(script_of(setting, [move.line for move in result.moves_done])), until)
+        done = tuple(move.line for move in result.moves_done)
+        past = Past.of(self.level, replace(Choices.of_result(result, self.level), moves=done), result.stopped_us)
         return Race(THEIRS, course_of(result), past, past.moves if alike else None)
 
 

@@ -103,9 +103,8 @@ def changed(text: str, before: Mapping[str, str], form: Mapping[str, str]) -> st
         promised = {name: text for name, text in score.items() if name not in ("model", "prices")}
         keys |= {"deadline": _deadline(form), "score": Line({**_judged(form), **promised})}
     if "strategies" in keys and isinstance(offers, Mapping) and len(offers) > 1:
-        others = {name: Line(knobs) if isinstance(knobs, Mapping) else knobs for name, knobs in offers.items()}
         keys["strategies"] = keys["strategies"] | {
-            name: one for name, one in others.items() if name != form["strategy"]
+            name: one for name, one in _lines(offers).items() if name != form["strategy"]
         }
     return fitting(rewritten(text, keys)) if keys else text
 
@@ -243,14 +242,10 @@ def replaced(text: str, place: int, fault: Keys) -> str:
 
 
 def _with(text: str, faults: Sequence[Keys]) -> str:
-    keys: dict[str, Any] = {"faults": [_faults_written(fault) for fault in faults] or None}
+    keys: dict[str, Any] = {"faults": list(faults) or None}
     if not faults:  # rules may wait for a page, and nothing rings any more
         keys |= {"moves": None, "lesson": None}
     return fitting(rewritten(text, keys))
-
-
-def _faults_written(fault: Keys) -> dict[str, Any]:
-    return {key: Line(value) if isinstance(value, Mapping) else value for key, value in fault.items()}
 
 
 def of_one_night(text: str) -> str:
@@ -267,7 +262,7 @@ def of_one_night(text: str) -> str:
         "id": NAME,
         "causes": None,
         "cluster": _with_clients(tree, level.cause),
-        "faults": [_faults_written(_tonight(*each)) for each in faults if _is_of(level.cause, each[1])] or None,
+        "faults": [_tonight(*each) for each in faults if _is_of(level.cause, each[1])] or None,
         "pages": [_tonight(*each) for each in pages if _is_of(level.cause, each[1])] or None,
         "plays": [_own_play(*each) for each in plays if not each[1].seed] or None,
     }

@@ -11,10 +11,10 @@ from __future__ import annotations
 
 import shlex
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cache, partial
+from functools import partial
 from hashlib import sha256
 from itertools import combinations, count
 from pathlib import Path
@@ -30,7 +30,7 @@ from capgame.soak.dice import draw_case
 from capgame.soak.shrink import Shrinker
 from capgame.soak.trial import PLAY, CaseOutcome, carry_out, claim_of
 from capgame.strategies import STRATEGIES
-from capgame.strategies.user_strategies import load_strategies
+from capgame.strategies.user_strategies import load_once
 from capgame.values.units import LENGTH_MAX, SECOND_US, canonical, show_duration, show_rate, show_seconds, show_share
 from capgame.values.units import spell as spell_seed
 from capgame.words import listed, say
@@ -157,11 +157,8 @@ def _run(plan: Plan, number: int) -> CaseOutcome:
 def _run_there(plan: Plan, number: int) -> CaseOutcome:
     """In another process, which needs the user's strategies too."""
     for path in plan.loads:
-        _load_once(path)
+        load_once(path)
     return _run(plan, number)
-
-
-_load_once = cache(load_strategies)
 
 
 # ── as data
@@ -319,7 +316,7 @@ def _keys(level: Level) -> dict[str, Any]:
         "seed": level.seed,
     }
     if level.faults:
-        keys["faults"] = [Line(_lines(spell_fault(fault))) for fault in level.faults]
+        keys["faults"] = [spell_fault(fault) for fault in level.faults]
     rules = level.moves
     keys["moves"] = Line(
         {
@@ -393,7 +390,3 @@ def _parameter(takes: str, value: Any) -> str:
             return "on" if value else "off"
         case _:
             return str(value)
-
-
-def _lines(keys: Mapping[str, Any]) -> dict[str, Any]:
-    return {key: Line(value) if isinstance(value, Mapping) else value for key, value in keys.items()}

@@ -20,9 +20,7 @@ from capgame.draw.canvas import Canvas
 from capgame.draw.look import Look
 from capgame.draw.page import code_page
 from capgame.errors import BadInput, CapgameError, Undecided, plain
-from capgame.game.headless import script_of
 from capgame.game.result import Result
-from capgame.game.setting import choose
 from capgame.levels.catalogue import editions
 from capgame.levels.level import Level
 from capgame.moments.past import KeptRun, Past, Race, course_of
@@ -118,12 +116,10 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
 
 def _played(replay: Replay, options: Options, result: Result | None = None) -> Played:
     """A verified replay, as if it had been played here; `result` is what came of it."""
-    setting = choose(level_of(replay), offer=replay.offer, knobs=replay.knobs, seed=replay.seed)
-    until = setting.level.duration_us if replay.until_us is None else replay.until_us
-    past = Past(setting, tuple(script_of(setting, replay.moves)), until)
+    past = Past.of(level_of(replay), replay.choices, replay.until_us)
     race = Race()
     race.course = [] if result is None else course_of(result)
-    return Played(past, Rewind(setting, Stops(options)), race, 0, ())
+    return Played(past, Rewind(past.setting, Stops(options)), race, 0, ())
 
 
 def look_at(screen: LongPageScreen, replay: Replay, result: Result | None, *, plays: bool = False) -> None:
