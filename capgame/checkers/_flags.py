@@ -24,14 +24,13 @@ view that is charged later had told about other elements stays told.
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Collection
 from enum import Enum
 from typing import Any, NamedTuple
 
+from capgame.checkers.verdict import NEVER
 from capgame.history.operation import Operation
 
-NEVER = sys.maxsize
 Element = Any
 
 

@@ -22,16 +22,13 @@ Complexity: O(1) amortized, and see `sums.py` for updates that fail after somebo
 
 from __future__ import annotations
 
-import sys
 from collections import deque
 from collections.abc import Hashable
 from typing import Any
 
 from capgame.checkers.sums import Broken, Claims
-from capgame.checkers.verdict import Budget
+from capgame.checkers.verdict import NEVER, Budget
 from capgame.history.operation import Operation
-
-NEVER = sys.maxsize
 
 NOBODY: dict[int, Operation] = {}  # of the many holdings that nothing gives back; nothing is ever put there
 

@@ -59,6 +59,7 @@ from capgame.checkers.verdict import (
     Anomaly,
     Budget,
     Call,
+    Check,
     Kind,
     Result,
     Verdict,
@@ -71,7 +72,7 @@ from capgame.checkers.verdict import (
 )
 from capgame.errors import Undecided
 from capgame.history.operation import Operation, Recorded
-from capgame.values.sequential import State
+from capgame.values.sequential import ACQUIRE, JOB, RELEASE, State
 from capgame.words import later
 
 # ── Locks without leases: who has one has it until he releases it.
@@ -120,7 +121,6 @@ def _owned(recorded: Recorded, budget: Budget, *, reentrant: bool, fenced: bool)
     return _judge(recorded, budget, _step(times), Held(), argument)
 
 
-Check = Callable[[Recorded, Budget], Result]
 reentrant_mutex: Check = partial(_owned, reentrant=True, fenced=False)
 fenced_mutex: Check = partial(_owned, reentrant=False, fenced=True)
 reentrant_fenced_mutex: Check = partial(_owned, reentrant=True, fenced=True)
@@ -259,7 +259,6 @@ REENTRANT_FENCED_MODEL = Model(
 # ── Locks with leases, and their live referee.
 
 LOCK = "lock"  # the workload
-ACQUIRE, RELEASE, JOB = "acquire", "release", "job"
 
 
 class Grants:

@@ -18,7 +18,6 @@ from capgame.checkers import (
     sequential_consistency,
     tickets_referee,
 )
-from capgame.checkers import _key_values as append_kv
 from capgame.checkers import causal_referee as causal
 from capgame.checkers import set as sets
 from capgame.checkers import transactions as isolation
@@ -124,7 +123,7 @@ __all__ = ["MODELS", "Model"]
 _ALL = (
     REGISTER_MODEL,
     CAS_REGISTER_MODEL,
-    append_kv.APPEND_KV,
+    _key_values.APPEND_KV,
     SEQUENTIAL,
     CAUSAL,
     TRANSACTIONAL_CAUSAL,

@@ -22,10 +22,9 @@ Rules:
 
 from __future__ import annotations
 
-import sys
 from array import array
 from bisect import bisect_left
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
 from operator import attrgetter
 from typing import Any
@@ -37,11 +36,12 @@ from capgame.checkers._impossible import without_idle
 from capgame.checkers._linearizable import Searched
 from capgame.checkers.durability import Finals
 from capgame.checkers.order_search import ILLEGAL, NOTHING, Nature, Search
-from capgame.checkers.verdict import NEVER as CALLS_NEVER
 from capgame.checkers.verdict import (
+    NEVER,
     Anomaly,
     Budget,
     Call,
+    Check,
     Kind,
     Referee,
     Result,
@@ -202,8 +202,6 @@ def _acknowledged(write: Operation, before: int) -> bool:
 # Those that do not contradict had an operation open when v first returned, and no stretch is looked at twice for one
 # value: an accepted read costs O(log n + c) amortized, c being how many operations on the key are open at once.
 # A charged read may look at every value newer than the last accepted read of v, to find the best proof.
-
-NEVER = sys.maxsize
 
 
 class Zone:
@@ -374,7 +372,7 @@ def step(call: Call, state: State) -> State:
     old, new = call.argument
     if state == old:
         return ILLEGAL if call.no else new
-    return state if call.no or call.returned == CALLS_NEVER else ILLEGAL
+    return state if call.no or call.returned == NEVER else ILLEGAL
 
 
 def needs(call: Call) -> Any:
@@ -422,7 +420,6 @@ THING = Searched(begin, impossible.charge_for, impossible.alone)
 FEED = Feed()
 ID = "feed"  # of the workload
 UPDATES = (POST, SET_ACL)
-Check = Callable[[Recorded, Budget], Result]
 _OUTCOME = attrgetter(*[field.name for field in fields(Operation)][6:])  # all that stands behind its value
 
 

@@ -24,7 +24,7 @@ judges at the end what was not charged: the read at which no order was left, set
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
 
@@ -45,7 +45,7 @@ from capgame.checkers._linearizable import Rounds, unheard
 from capgame.checkers.causal_referee import CausalReferee
 from capgame.checkers.order_search import Search
 from capgame.checkers.register_referee import outlines
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, by_key, charge, known, result
+from capgame.checkers.verdict import Anomaly, Budget, Check, Kind, Result, Spent, Verdict, by_key, charge, known, result
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import INITIAL, READ, READS, WRITE
 from capgame.words import later
@@ -93,11 +93,10 @@ def finish(
     charged: Collection[int],
     budget: Budget,
     context: sentence.Context = sentence.no_context,
-    initial: Any = INITIAL,
 ) -> list[Anomaly]:
     """What is wrong at the end beside what was charged live; as much of it as the budget finds."""
     anomalies: list[Anomaly] = []
-    _charge(operations, initial, set(charged), anomalies, budget, context)
+    _charge(operations, INITIAL, set(charged), anomalies, budget, context)
     return anomalies
 
 
@@ -481,7 +480,6 @@ def explained_in_real_time(recorded: Recorded, budget: Budget) -> bool:
 # end with their part of the budget.
 
 SHORT_PROOFS_SHARE = 4  # of the budget, one part goes into an order
-Check = Callable[[Recorded, Budget], Result]
 
 
 def or_short_proof(check: Check) -> Check:

@@ -25,9 +25,8 @@ it would explain the gap as well. Complexity: O(updates), and that of subset sum
 
 from __future__ import annotations
 
-import sys
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -36,7 +35,7 @@ from typing import Any, NamedTuple, TypeVar
 from capgame.checkers import sentence as phrases
 from capgame.checkers.durability import Ending, Promotions, usurper
 from capgame.checkers.sentence import say
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, refuted
+from capgame.checkers.verdict import NEVER, Anomaly, Budget, Check, Kind, Result, charge, happened, refuted
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import READS
 
@@ -233,7 +232,6 @@ def _moved(anomaly: Anomaly, key: str) -> Anomaly:
 # Complexity: constant for an operation, and O(claims made while it was open) for an update that fails: each claim is
 # looked at once for each update that was open when it was made and failed, O(c) in all.
 
-NEVER = sys.maxsize
 NUMBERS = (int, float, Fraction, Decimal)
 
 
@@ -382,7 +380,6 @@ class Ledger:
 
 ADDED = frozenset({"add", "deposit", "withdraw", "transfer"})
 ERROR = Decimal("1e-9")  # of a sum, as a part of it
-Check = Callable[[Recorded, Budget], Result]
 
 
 def in_decimals(check: Check) -> Check:

@@ -52,7 +52,7 @@ from capgame.checkers.model import (
 )
 from capgame.checkers.sentence import Context, no_context, phrase, say
 from capgame.checkers.set import because, ended, lost, repeated, showing, split
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
+from capgame.checkers.verdict import NEVER, Anomaly, Budget, Kind, Result, charge, happened, judge, refuted, unlimited
 from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation, Recorded
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
@@ -324,7 +324,6 @@ def _too_many(op: Operation, what: str, ending: Ending) -> Anomaly:
 #
 # Complexity: O(n + elements shown of such tickets times their sales).
 
-NEVER = sys.maxsize
 LISTS = (LIST, "read")
 Place = tuple[str, Any]  # key and ticket
 

@@ -9,7 +9,7 @@ Rules:
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum, StrEnum
 from typing import Any, Final, Protocol
@@ -184,6 +184,9 @@ class Budget:
         if remembered > self.memory:
             self.spent = True
             raise Spent(say("checkers.memory-spent"))
+
+
+Check = Callable[[Recorded, Budget], Result]
 
 
 # ── A referee judges while the run goes on; a checker feeds it a history that is over. So both say the same.

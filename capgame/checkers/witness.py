@@ -20,7 +20,7 @@ then says that there may be a smaller one.
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
@@ -29,12 +29,10 @@ from capgame.checkers.bank_referee import far_account
 from capgame.checkers.models import Model
 from capgame.checkers.picture import describe
 from capgame.checkers.sums import beginning, is_number
-from capgame.checkers.verdict import Anomaly, Budget, Kind, Result, Spent, Verdict, charge, happened, refuted
+from capgame.checkers.verdict import Anomaly, Budget, Check, Kind, Result, Spent, Verdict, charge, happened, refuted
 from capgame.history.operation import Operation, Recorded
 from capgame.values.sequential import CAS, READ, READS, WRITE
 from capgame.words import say
-
-Check = Callable[[Recorded, Budget], Result]
 
 WORK = 400_000  # operations that may be checked, all attempts together
 TRIES = 4_000

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from capgame import __version__, garbage, nodes
 from capgame.cli import arguments
-from capgame.cli.arguments import Argument, Command
+from capgame.cli.arguments import Argument, Command, count_of
 from capgame.cli.output import complain, print_json, read_text, write_text
 from capgame.draw.cells import hang
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, nearest, plain
@@ -266,10 +266,7 @@ def _number(flag: str, text: str, least: float = 0, most: float = DAY_S) -> floa
 
 
 def _whole(flag: str, text: str, most: int) -> int:
-    number = whole_number(text, 1, most)
-    if number is None:
-        raise BadInput(Problem(flag, text, say("cli.a-count", most=most)))
-    return number
+    return count_of(flag, text, 1, most)
 
 
 def _alone(options: argparse.Namespace, flag: str, others: Iterable[Argument]) -> None:

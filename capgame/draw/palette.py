@@ -72,8 +72,6 @@ class Palette:
     chip_silent: str  # paused, frozen
     # fills and bands
     ok_fill: str
-    unanswered_fill: str
-    wrong_fill: str
     unanswered_ink: str  # hatching on the full hue
     wrong_ink: str
     unanswered_band: str
@@ -99,7 +97,7 @@ class Palette:
             area=mix(ground, ink, 0.055), chip=mix(ground, ink, 0.15), chip_silent=mix(ground, ink, 0.10),
             chip_leads=mix(ground, ok, 0.34), chip_loses=mix(ground, wrong, 0.34),
             chip_campaigns=mix(ground, late, 0.25),
-            ok_fill=mix(ground, ok, 0.52), unanswered_fill=mix(ground, late, 0.52), wrong_fill=mix(ground, wrong, 0.52),
+            ok_fill=mix(ground, ok, 0.52),
             unanswered_ink=mix(ground, late, 0.35), wrong_ink=mix(ground, wrong, 0.35),
             unanswered_band=mix(ground, late, 0.25), wrong_band=mix(ground, wrong, 0.25),
             fault_band=mix(ground, fault, 0.30), wall_band=mix(ground, fault, 0.20), you_band=mix(ground, you, 0.32),

@@ -34,9 +34,8 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import MoveFate
+from capgame.values.units import SECOND_US, WHOLE_PPM
 from capgame.workloads.lock import LockWorkload
-
-PPM = 1_000_000
 
 
 def conclude(session: Session, settled: Session | None = None) -> Result:
@@ -69,7 +68,7 @@ def conclude(session: Session, settled: Session | None = None) -> Result:
         history_digest=trace.history_digest,
         digests=tuple(trace.digests),
         events=session.timeline.events,
-        virtual_s=session.now / PPM,
+        virtual_s=session.now / SECOND_US,
     )
 
 
@@ -102,7 +101,7 @@ def _move(record: Record) -> MoveMade:
 def _uptime(budget: Budget, totals: Second, limits: Ceilings) -> Uptime:
     return Uptime(
         value=_kept_share(budget),
-        slo=budget.slo_ppm / PPM,
+        slo=budget.slo_ppm / WHOLE_PPM,
         points=budget.points,
         spent=number(budget.spent),
         budget=number(budget.size),
@@ -127,8 +126,8 @@ def _kept_share(budget: Budget) -> float:
 
 def _truth(budget: Budget, answered: int) -> Truth:
     return Truth(
-        value=budget.value_ppm / PPM,  # in whole ppm, and not as `_kept_share` has it: who reads the JSON knows it so
-        slo=budget.slo_ppm / PPM,
+        value=budget.value_ppm / WHOLE_PPM,  # in whole ppm, unlike `_kept_share`: who reads the JSON knows it so
+        slo=budget.slo_ppm / WHOLE_PPM,
         points=budget.points,
         spent=number(budget.spent),
         budget=number(budget.size),

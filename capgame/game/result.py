@@ -19,7 +19,7 @@ from capgame.checkers.verdict import Kind
 from capgame.game.refusals import Cause
 from capgame.levels.level import ScoreRules
 from capgame.moves import MoveFate
-from capgame.values.units import SECOND_US, canonical, show_duration, show_tenths
+from capgame.values.units import SECOND_US, WHOLE_PPM, canonical, show_duration, show_tenths
 
 # ── The score: the harmonic mean of truth and uptime, both in budgets one can count.
 #
@@ -44,7 +44,6 @@ CONTEXT = Context(
 )
 LN2 = Decimal("0.69314718055994530941723212145817656807550013436026")
 ZERO, ONE = Decimal(0), Decimal(1)
-PPM = 1_000_000
 SHARE_MOST = Decimal(1000)  # 2^1000 leaves nobody a point; beyond it only overflows wait
 LOST_SCORE_MOST = 499
 
@@ -68,7 +67,7 @@ class Budget:
     @property
     def size(self) -> Decimal:
         """The whole budget, (1 - promise) x V."""
-        return CONTEXT.multiply(self.offered, Decimal(PPM - self.slo_ppm)).scaleb(-6, CONTEXT)
+        return CONTEXT.multiply(self.offered, Decimal(WHOLE_PPM - self.slo_ppm)).scaleb(-6, CONTEXT)
 
     @property
     def left(self) -> Decimal:

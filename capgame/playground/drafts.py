@@ -31,7 +31,6 @@ from capgame.moments.past import Past
 from capgame.moves import FREE, VERBS, Move, parse_now
 from capgame.playground.cluster_form import why
 from capgame.records.progress import FILE, Progress, document_in, is_newer, read_bytes, text_of
-from capgame.records.progress import FILE as SAVE
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
 from capgame.words import say
@@ -78,7 +77,7 @@ class Drafts:
     def _imported(self) -> list[dict[str, Any]]:
         """An older capgame that imports an archive leaves them in the save itself."""
         with suppress(OSError, ValueError, TypeError, KeyError, RecursionError):
-            rows = json.loads(self._path.with_name(SAVE).read_text(encoding="utf-8"))[ARCHIVED]
+            rows = json.loads(self._path.with_name(FILE).read_text(encoding="utf-8"))[ARCHIVED]
             return [row for row in rows if isinstance(row["number"], int)]
         return []
 
@@ -200,9 +199,8 @@ def own_levels(progress: Progress) -> tuple[OwnLevel, ...]:
 
 def _files(progress: Progress) -> list[tuple[Path, str]]:
     """Those that are still there."""
-    kept = progress.chosen(OWN)
     found = []
-    for name, title in kept.items() if isinstance(kept, dict) else ():
+    for name, title in progress.table(OWN).items():
         with suppress(OSError, ValueError):
             if title:
                 found.append((Path(name).stat().st_mtime, name, str(title)))

@@ -131,9 +131,7 @@ def keep(progress: Progress, day: date, result: Result) -> None:
 
 def kept(progress: Progress, day: date) -> Kept | None:
     """What was made of a date, if anything."""
-    every = progress.chosen(KEPT)
-    found = every.get(str(day)) if isinstance(every, dict) else None
-    values: list[Any] = [found.get(name) if isinstance(found, dict) else None for name in Kept._fields]
+    values: list[Any] = [progress.table(KEPT, str(day)).get(name) for name in Kept._fields]
     return Kept(*values) if all(type(value) is int and value >= 0 for value in values) else None
 
 

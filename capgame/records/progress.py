@@ -13,6 +13,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
+from functools import reduce
 from pathlib import Path
 from typing import Any, TypeAlias
 
@@ -32,17 +33,14 @@ STARS = "123"
 
 def won(progress: Progress) -> dict[str, int]:
     """Stars by puzzle. What was broken keeps its first one."""
-    kept = progress.chosen(CHAIR)
-    known = {name: of(progress, name) for name in kept} if isinstance(kept, dict) else {}
+    known = {name: of(progress, name) for name in progress.table(CHAIR)}
     counts = {name: sum(star in found for star in STARS) for name, found in known.items()}
     return {name: max(count - (MISSED in known[name]), min(count, 1)) for name, count in counts.items()}
 
 
 def of(progress: Progress, puzzle: str) -> Entry:
     """What is kept of a puzzle, whatever an older or newer game made of it."""
-    kept = progress.chosen(CHAIR)
-    found = kept.get(puzzle) if isinstance(kept, dict) else None
-    return found if isinstance(found, dict) else {}
+    return progress.table(CHAIR, puzzle)
 
 
 def note_price(progress: Progress, puzzle: str, found: Mapping[str, object]) -> None:
@@ -464,6 +462,10 @@ class Progress:
     def chosen(self, name: str) -> Any:
         """What the player has set under this name; None, or something strange, where an older or newer game did not."""
         return _table(self._document, PLAYER).get(name)
+
+    def table(self, *names: str) -> Document:
+        """The same where it is a table, or one inside of that; else an empty one."""
+        return reduce(_table, (PLAYER, *names), self._document)
 
     @property
     def _levels(self) -> dict[str, Any]:

@@ -105,9 +105,8 @@ class Campaign:
 
     def keep_plan(self) -> None:
         """Remember the plan that is played, also in later games."""
-        plans = self.progress.chosen(PLANS)
         plan = {"offer": self.offer, "knobs": dict(self.knobs(self.offer))}
-        every = {**(plans if isinstance(plans, dict) else {}), self.level.id: plan}
+        every = {**self.progress.table(PLANS), self.level.id: plan}
         self.progress.choose(**{PLANS: every, LAST: self.level.id})
 
     def race(self, night: str) -> Race:
@@ -138,15 +137,14 @@ class Campaign:
         """How a run stood from instant to instant, if it is the best so far."""
         known = self._best_course().get("score")
         if not isinstance(known, int) or result.score >= known:
-            kept = self.progress.chosen(COURSES)
             best = {
                 "score": result.score, "course": show(course), "run": self._run_of(result.seed),
                 "moves": [[move.at_us, move.text] for move in result.moves_done],
             }  # fmt: skip
-            self.progress.choose(**{COURSES: {**(kept if isinstance(kept, dict) else {}), self.level.id: best}})
+            self.progress.choose(**{COURSES: {**self.progress.table(COURSES), self.level.id: best}})
 
     def _best_course(self) -> dict[str, Any]:
-        return _kept_course(self.progress, self.level.id)
+        return self.progress.table(COURSES, self.level.id)
 
     @property
     def best_run(self) -> KeptRun | None:
@@ -283,17 +281,11 @@ class Campaign:
         return next_level(self.levels, self._past, self.level.id)
 
 
-def _kept_course(progress: Progress, level: str) -> dict[str, Any]:
-    kept = progress.chosen(COURSES)
-    found = kept.get(level) if isinstance(kept, dict) else None
-    return found if isinstance(found, dict) else {}
-
-
 def _kept_run(progress: Progress, level: str) -> KeptRun | None:
     """A course may be that of another run, where an older game played the best one."""
     from capgame.moments.past import read_run
 
-    run, best = read_run(_kept_course(progress, level)), progress.best_run(level)
+    run, best = read_run(progress.table(COURSES, level)), progress.best_run(level)
     same = run and best and (run.score, run.choices.offer, run.choices.seed) == (best.score, best.offer, best.night)
     return run if same else None
 

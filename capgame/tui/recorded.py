@@ -11,7 +11,6 @@ from capgame.checkers.explain import Reel, keys_of
 from capgame.checkers.models import Model
 from capgame.checkers.verdict import Anomaly
 from capgame.checkers.verdict import Result as Judged
-from capgame.checkers.verdict import Result as VerdictResult
 from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip, fitting, width_of, wrap
 from capgame.draw.history import draw_sessions
@@ -109,7 +108,7 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
         Binding("escape,q", "leave", later("keys.leave"), id="history.leave"),
     ]
 
-    def __init__(self, name: str, model: Model, judged: VerdictResult, recorded: Recorded) -> None:
+    def __init__(self, name: str, model: Model, judged: Judged, recorded: Recorded) -> None:
         super().__init__()
         self._title, self._model, self._judged = name, model, judged
         self._reel = Reel(recorded)

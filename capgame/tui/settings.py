@@ -86,8 +86,7 @@ class Settings:
 
     @property
     def _kept(self) -> Mapping[str, Any]:
-        found = self._progress.chosen(KEPT)
-        return found if isinstance(found, dict) else {}
+        return self._progress.table(KEPT)
 
     def _put(self, setting: Setting, value: Any) -> None:
         """Into the options, if it is one of the choices; else what suits."""

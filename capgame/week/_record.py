@@ -280,14 +280,12 @@ def kept(progress: Progress, name: str, *, practice: bool = False) -> WeekRecord
 
 
 def all_kept(progress: Progress, *, practice: bool = False) -> list[WeekRecord]:
-    table = progress.chosen(PRACTISED if practice else KEPT)
-    return [record for text in (table.values() if isinstance(table, dict) else ()) if (record := _read(text))]
+    return [record for text in progress.table(PRACTISED if practice else KEPT).values() if (record := _read(text))]
 
 
 def passed_over(progress: Progress) -> str:
     """What to say of saved weeks that this version cannot read; nothing, if there are none."""
-    table = progress.chosen(KEPT)
-    names = [key.partition("/")[0] for key, text in table.items() if not _read(text)] if isinstance(table, dict) else []
+    names = [key.partition("/")[0] for key, text in progress.table(KEPT).items() if not _read(text)]
     return say("week.other-edition", count=len(names), names=shorten(listed(names), 60)) if names else ""
 
 

@@ -52,5 +52,5 @@ def test_the_five_hues_stay_apart_in_every_theme(sight):
 @pytest.mark.parametrize("name", ["cap-night", "cap-day"])
 def test_areas_of_these_hues_stay_apart_too(name, sight):
     of = THEMES[name]
-    assert least_apart((of.ok_fill, of.unanswered_fill, of.wrong_fill, of.fault_band), sight) > 5.5
+    assert least_apart((of.ok_fill, of.unanswered, of.wrong, of.fault_band), sight) > 5.5
     assert least_apart((of.chip, of.chip_leads, of.chip_loses), sight) > 4  # who leads, and whose history is lost
