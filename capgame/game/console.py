@@ -395,8 +395,8 @@ def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
     found = say(
         "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=clauses(said)
     )
-    if machine.queue is None or not service.cluster.geography.capacity.service_us:
-        return found
+    if not (service.cluster.geography.capacity.service_us and machine.queue and machine.queue.service_us):
+        return found  # it has no limit; nor has any while the cluster settles
     rate = SECOND_US / machine.queue.service_us
     return say("console.can-do", found=found, rate=f"{rate:,.0f}" if rate >= 10 else f"{rate:.2g}")
 

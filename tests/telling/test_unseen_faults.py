@@ -227,3 +227,9 @@ def test_setting_a_clock_does_not_tell_a_right_one_from_one_with_a_wrong_time_se
 def test_no_preview_says_that_a_clock_is_right_while_something_is_unseen():
     session = at(4, "disk-full: n1")
     assert preview(session, "clock", ("n2",), view(session).nodes).says == say("preview.clock-unseen", node="n2")
+
+
+def test_a_probe_that_is_under_way_comes_back_while_the_cluster_settles():
+    text = (LEVEL % "slow: n1, factor: 40").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
+    run = run_level(load_bytes(text.encode(), "slow.yaml"), moves=["4s probe n1"], until_us=4 * S + 1)
+    assert run.judged.operator.records[0].done

@@ -134,7 +134,9 @@ def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monke
     primary = played(week).aim.primary
     assert say("week.booted", node=primary) in [line.text for line in week.session.log.lines]
     assert not [line for line in week.session.log.lines if "pause" in line.text]
-    assert [span.label for span in weeks.course_of(week).faults] == [f"crash {primary}", f"restart {primary}"]
+    assert [span.label for span in weeks.course_of(week).faults] == [
+        say(f"faults.{word}-label", target=primary) for word in ("crash", "restart")
+    ]
     week.begin()
     week.play(((week.tonight.paged, f"restart {primary}"),), 20 * SECOND)
     assert "dark" in week.tonight.alerts.values()
