@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from operator import is_
 
 from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
@@ -220,29 +219,22 @@ class Viewer:
 
     def __init__(self) -> None:
         self._seen: ShiftView | None = None
-        self._of: tuple[object, ...] = ()  # the session, its level, and what was projected of it
-        self._stood: tuple[object, ...] = ()
-        self._told_at = 0  # as of when the budgets are told
+        self._basis: tuple[object, ...] = ()
 
     def view(self, session: Session, projected: Projected) -> ShiftView:
-        stands = session.now, session.timeline.events, len(session.log.lines), session.over, session.shown, spoken()
-        seen = self._seen if stands == self._stood else None
+        seen, basis = self._seen, _basis(session, projected)
         # Of two leaders one may have been silenced just now: no other order bears on the headline before it is done.
-        if (
-            seen is not None
-            and all(map(is_, self._of, (session, session.level, projected(self._told_at))))
-            and sum(node.leads for node in seen.nodes) < 2
-        ):
-            return replace(
-                seen, attention=_attention(session), moves=_moves(session), verbs=_verbs(session, seen.nodes)
-            )
+        if seen is None or basis != self._basis or sum(node.leads for node in seen.nodes) > 1:
+            self._seen, self._basis = view(session, projected), basis
+            return self._seen
+        return replace(seen, attention=_attention(session), moves=_moves(session), verbs=_verbs(session, seen.nodes))
 
-        def noted(at: int) -> Projection | None:
-            self._told_at, self._of = at, (session, session.level, found := projected(at))
-            return found
 
-        self._seen, self._stood = view(session, noted), stands
-        return self._seen
+def _basis(session: Session, projected: Projected) -> tuple[object, ...]:
+    """All that a view depends on, but for orders that are not yet carried out."""
+    how_far = session.now, session.timeline.events, len(session.log.lines), session.over
+    late = projected(session.ledger.known(session.now)[0]) if session.level.cluster.fog else None
+    return session, session.level, session.shown, how_far, projected(session.now), late, spoken()
 
 
 def _moves(session: Session) -> tuple[MoveMark, ...]:
