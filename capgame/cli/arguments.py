@@ -111,10 +111,12 @@ EVERYWHERE = (VERSION, HELP)
 class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         if missing := re.fullmatch("the following arguments are required: (.+)", message):
-            message = say("cli.required", names=missing[1])
+            told = say("cli.required", names=missing[1])
         elif bare := re.fullmatch("argument (.+): expected one argument", message):
-            message = say("cli.needs-value", option=bare[1])
-        raise CapgameError(say("cli.see-help", prog=self.prog, message=message))
+            told = say("cli.needs-value", option=bare[1])
+        else:
+            told = message  # argparse hands on nothing but its text
+        raise CapgameError(say("cli.see-help", prog=self.prog, message=told))
 
 
 def parse(program: str, declared: Sequence[Argument], words: Sequence[str]) -> argparse.Namespace:

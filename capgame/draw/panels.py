@@ -18,7 +18,7 @@ from capgame.game.judge import LogLine
 from capgame.telling.shift_view import BudgetView, KnobView, NodeView, ProductView, ShiftView
 from capgame.values.log import parting
 from capgame.values.units import MILLISECOND_US, clock, seconds, show_seconds, show_share
-from capgame.words import later, listed, phrase, say, term
+from capgame.words import around, later, listed, phrase, say, term
 
 WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
@@ -145,13 +145,9 @@ def _ahead(view: ShiftView, look: Look) -> list[Span]:
         return [Span(say("screens.even-with", name=look.rival.name) + "  ", look.palette.muted)]
     hue = look.palette.ok if points > 0 else look.palette.unanswered
     lead = say("screens.count-points", count=abs(points))
-    told = say("screens.ahead-of" if points > 0 else "screens.behind", points=lead, name=look.rival.name)
-    before, _, after = told.partition(lead)
-    return [
-        *([Span(before, look.palette.muted)] if before else []),
-        Span(lead, hue, bold=True),
-        Span(f"{after}  ", look.palette.muted),
-    ]  # fmt: skip
+    id_ = "screens.ahead-of" if points > 0 else "screens.behind"
+    before, after = around(id_, "points", points=lead, name=look.rival.name)
+    return [Span(before, look.palette.muted), Span(lead, hue, bold=True), Span(f"{after}  ", look.palette.muted)]
 
 
 def _budget_words(canvas: Canvas, x: int, y: int, width: int, budget: BudgetView, sin: str) -> None:
@@ -357,6 +353,10 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
                 y += 1
 
 
+class _Clause(Span):
+    """It follows a comma, unless it begins a row."""
+
+
 def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, list[Span]]]:
     paint = canvas.palette
     busiest = max((count for other in view.nodes for count in other.load), default=0)
@@ -368,7 +368,7 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
         (say("screens.role"), [Span(role, paint.text, bold=True), Span(epoch, paint.muted)]),
         (say("screens.hears"), [
             Span(" ".join(node.hears) or say("screens.nobody"), paint.ok if node.hears else paint.fault),
-            Span(say("screens.hears-not", deaf=" ".join(deaf)) if deaf and node.hears else "", paint.fault),
+            *([_Clause(say("screens.hears-not", deaf=" ".join(deaf)), paint.fault)] if deaf and node.hears else ()),
         ]),
         (say("screens.load"), [
             Span(spark(node.load, busiest, 8), hue_of(canvas, node)), Span(f"  {node.per_second}/s", paint.muted),
@@ -386,14 +386,12 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     if node.state != "ok":
         facts.append((say("screens.state"), [Span(term(node.state), hue_of(canvas, node), bold=True)]))
     if node.flags:
-        facts.append(
-            (say("screens.you-set"), [Span(listed([_flag(flag) for flag in node.flags], ""), paint.unanswered)])
-        )
+        flags = listed([_flag(flag) for flag in node.flags], "")
+        facts.append((say("screens.you-set"), [Span(flags, paint.unanswered)]))
     held = [text for text in (node.holds, node.meter) if text]
     if held or (node.newest and not node.tail):  # without a log, how much it has heard of
-        facts.append(
-            (say("screens.holds"), [Span(", ".join(held) or say("screens.updates", count=node.newest), paint.text)])
-        )
+        holds = ", ".join(held) or say("screens.updates", count=node.newest)
+        facts.append((say("screens.holds"), [Span(holds, paint.text)]))
     return facts
 
 
@@ -416,10 +414,11 @@ def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Sp
     """What has no room goes on below; gives the last row."""
     at = max(x + _LABEL, canvas.put(x, y, label, canvas.palette.muted) + 1)
     for span in spans:
-        if at + width_of(span.text) <= x + width:
-            at = canvas.spans(at, y, span)
+        text = say("words.pause") + span.text if isinstance(span, _Clause) else span.text
+        if at + width_of(text) <= x + width:
+            at = canvas.spans(at, y, span._replace(text=text))
             continue
-        for line in wrap(span.text.removeprefix(say("words.pause")), max(1, width - _LABEL), 2):
+        for line in wrap(span.text, max(1, width - _LABEL), 2):
             y += at > x + _LABEL
             at = canvas.spans(x + _LABEL, y, span._replace(text=line))
     return y

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from capgame.nemesis.cuts import ALL, Name, OneWay, Side, Sides, parse_cut, parse_link, parse_machines, tell_cut
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
-from capgame.words import listed, say, together
+from capgame.words import listed, phrase, say, together
 
 if TYPE_CHECKING:
     from capgame.nemesis.script import Active
@@ -22,6 +22,11 @@ def sentence(fault: Fault, target: str = "") -> str:
 
 def plainly(fault: Fault, target: str = "") -> str:
     """What it is, whatever the level says about it."""
+    return phrase("{}.", state(fault, target))
+
+
+def state(fault: Fault, target: str = "") -> str:
+    """The same without a full stop."""
     who, kind = target or fault.target, FAULTS[fault.word].target
     if kind is Target.LINK:
         return say("faults.link-say", target=_road(who))
@@ -103,27 +108,21 @@ def _is_told(end: str) -> bool:
 SUFFERINGS = ("loss", "delay", "bandwidth", "reorder", "duplicate")  # options of a link; the first that it has is told
 
 
-def befell(active: Active, called: Sequence[str] = ()) -> str:
-    """What it did, as a sentence without a full stop: "n3 was cut off from n1 and n2"; nothing of one that befell
-    nobody. `called` are other names for its machines."""
+def befell(active: Active, called: Sequence[str] = (), tell: Callable[..., str] = say) -> str:
+    """What it did, as a clause: "n3 was cut off from n1 and n2"; nothing of one that befell nobody. `called` are other
+    names for its machines; `words.begun` tells it at the head of a sentence."""
     fault = active.fault
     match FAULTS[fault.word].target:
         case Target.MACHINES if not active.machines:
             return ""
         case Target.CUT:
-            return _cut(active.target)
+            return _cut(active.target, tell)
         case Target.LINK:
             how = next((option for option in SUFFERINGS if fault.option(option, 0)), "suffered")
-            return _begun(f"faults.messages-{how}", road=_road(active.target))
+            return tell(f"faults.messages-{how}", road=_road(active.target))
         case _:
             word, names = "wipe" if fault.option("disk", "") == "wipe" else fault.word, called or active.machines
-            return _begun(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
-
-
-def _begun(id_: str, /, **named: object) -> str:
-    """With a capital, unless a name comes first: `n3` is never `N3`."""
-    said = say(id_, **named)
-    return said if said.startswith(tuple(map(str, named.values()))) else said[:1].upper() + said[1:]
+            return tell(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
 
 
 def _road(target: str) -> str:
@@ -138,17 +137,17 @@ def _way(links: OneWay | Sides) -> str:
             return say("faults.between", sides=_apart(sides))
 
 
-def _cut(target: str) -> str:
+def _cut(target: str, tell: Callable[..., str]) -> str:
     match parse_cut(target):
         case OneWay(source, away):
-            return _begun("faults.nothing-got", source=_named(source), away=_named(away))
+            return tell("faults.nothing-got", source=_named(source), away=_named(away))
         case Sides((side, other)):
             count = len(side) + (side[0].text == ALL or side[0].text.startswith(CLIENT))
-            return _begun("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
+            return tell("faults.cut-off-from", side=_named(side), other=_named(other), count=count)
         case Sides(sides):
-            return _begun("faults.cut-apart", sides=_apart(sides))
+            return tell("faults.cut-apart", sides=_apart(sides))
         case _:
-            return _begun("faults.was-cut", target=target)
+            return tell("faults.was-cut", target=target)
 
 
 def _named(side: Side) -> str:

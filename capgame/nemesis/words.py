@@ -26,7 +26,7 @@ from capgame.errors import BadInput, Problem
 from capgame.sim.hardware import SLOWEST_PPM
 from capgame.sim.timeline import Streams, below
 from capgame.values.units import SECOND_US, parse_instant, show_duration
-from capgame.words import later, say
+from capgame.words import later, phrase, say
 
 if TYPE_CHECKING:
     from capgame.sim.machine import Machine
@@ -233,7 +233,7 @@ class FaultWord:
     @property
     def say(self) -> str:
         """The pager's sentence, with {target}."""
-        return say(f"faults.{self.word}-say", target="{target}", count=1)
+        return phrase("{}.", say(f"faults.{self.word}-say", target="{target}", count=1))
 
     def option(self, name: str) -> Option | None:
         return next((option for option in self.options if option.name == name), None)

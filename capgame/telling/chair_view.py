@@ -25,7 +25,7 @@ from capgame.history.operation import OK
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.nemesis.cuts import HOLDER
-from capgame.nemesis.sentences import plainly, spell_option
+from capgame.nemesis.sentences import plainly, spell_option, state
 from capgame.nemesis.words import Fault
 from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
@@ -248,7 +248,7 @@ def _means(fault: Fault) -> str:
             return say("chair.means-lying-disk")
         case word, _:
             options = ", ".join(f"{name} {spell_option(word, name, value)}" for name, value in fault.options)
-            return phrase("{}: {}.", plainly(fault).rstrip("."), options) if options else plainly(fault)
+            return phrase("{}: {}.", state(fault), options) if options else plainly(fault)
 
 
 def runs(level: Level) -> tuple[str, ...]:

@@ -23,7 +23,7 @@ from capgame.moves import FREE, VERBS, Argument, Verb
 from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
-from capgame.words import joined, later, phrase, say
+from capgame.words import capital, joined, later, phrase, say
 
 Args = tuple[str, ...]
 
@@ -208,5 +208,4 @@ def knobs_told(setting: Setting) -> list[tuple[str, str]]:
 
 
 def _sentence(help_: str) -> str:
-    said = str(help_)
-    return phrase("{}.", said[:1].upper() + said[1:])
+    return phrase("{}.", capital(help_))

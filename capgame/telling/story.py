@@ -31,7 +31,7 @@ from capgame.sim.cluster import endpoint
 from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds
-from capgame.words import joined, listed, phrase, reason, say
+from capgame.words import begun, joined, listed, phrase, reason, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
@@ -330,7 +330,7 @@ class Context:
             between = [session for session in before if session in after]
             if active.machines and not touched and len(between) == 1:
                 touched, called[0] = tuple(between), phrase("{} ({})", between[0], called[0])
-            yield Step(active.began, "fault", phrase("{}.", befell(active, called)), touched)
+            yield Step(active.began, "fault", phrase("{}.", befell(active, called, begun)), touched)
 
     def takeovers(self, since: int, last: int) -> list[Step]:
         """Who took over meanwhile, and whether the player had asked for it."""

@@ -275,7 +275,7 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
     how = _how(run, worst)
     if cause.leads:
         return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
-    what = [] if _outdated(run, worst) else [_as_clause(run, said) for said in map(befell, cause.faults) if said]
+    what = [] if _outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
     if what:
         at = _at(cause.faults[0].began)
         return joined(
@@ -288,12 +288,6 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
         return joined(say("summary.no-fault"), how)
     right = listed([_move(move) for move in right_moves(level, run)])
     return say("summary.after-moves", moves=right, how=how) if right else how
-
-
-def _as_clause(run: Run, said: str) -> str:
-    """Without its capital, unless that is a name's."""
-    topology = run.judged.setting.topology
-    return said if said.startswith((*topology.nodes, *topology.regions)) else said[0].lower() + said[1:]
 
 
 def _saved(cause: RootCause) -> str:

@@ -23,6 +23,8 @@ from capgame.words._catalogues import (
 )
 from capgame.words._speech import (
     VARIABLE,
+    around,
+    begun,
     capital,
     clauses,
     each,
@@ -50,6 +52,8 @@ __all__ = [
     "MADE_UP",
     "PROSE",
     "VARIABLE",
+    "around",
+    "begun",
     "capital",
     "catalogue",
     "clauses",

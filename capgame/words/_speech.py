@@ -7,7 +7,7 @@ import os
 import re
 import sys
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import cache, lru_cache, reduce
 from string import Formatter
 from typing import Any
@@ -53,6 +53,30 @@ def say(id_: str, /, **named: Any) -> str:
 def _english(id_: str, named: dict[str, Any]) -> str:
     forms = catalogue(id_.partition(".")[0])[id_]
     return forms[len(forms) > 1 and named["count"] != 1].format_map(named)
+
+
+def _entry(id_: str, named: dict[str, Any]) -> str:
+    """The text of the catalogue that `say` fills in."""
+    room = id_.partition(".")[0]
+    if _language != ENGLISH and (own := translation(_language, room).get(id_)):
+        with suppress(LookupError, ValueError):
+            _filled(form := own[plural(_language)(named["count"]) if len(own) > 1 else 0], named)
+            return form
+    forms = catalogue(room)[id_]
+    return forms[len(forms) > 1 and named["count"] != 1]
+
+
+def begun(id_: str, /, **named: Any) -> str:
+    """As `say`, with a capital, unless a name comes first: `n3` is never `N3`."""
+    said = say(id_, **named)
+    return said if _entry(id_, named).startswith("{") else capital(said)
+
+
+def around(id_: str, name: str, /, **named: Any) -> tuple[str, str]:
+    """What a sentence says before and behind one of its names, for a painter who sets that off."""
+    before, place, _ = _entry(id_, named).partition(f"{{{name}}}")
+    said, end = say(id_, **named), len(_filled(before + place, named))
+    return said[: end - len(named[name])], said[end:]
 
 
 class _Later(str):

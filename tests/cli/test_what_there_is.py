@@ -92,5 +92,5 @@ def test_a_name_behind_a_table_tells_more(capsys: pytest.CaptureFixture[str], wo
 def test_the_pager_of_a_fault_names_the_target_of_its_example(word, capsys):
     assert run(["faults", word]) == 0
     said = capsys.readouterr().out
-    road = quote("faults.between", sides="n1 … n3")
-    assert quote(f"faults.{word}-say", target=road if word == "link" else FAULTS[word].example) in Heard(said)
+    spelt = {"link": quote("faults.between", sides="n1 … n3"), "cut": quote("faults.out-of-reach", side="n3")}
+    assert quote(f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example)) in Heard(said)

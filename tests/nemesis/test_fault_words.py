@@ -164,7 +164,7 @@ def test_every_example_of_the_table_parses() -> None:
 
 def test_the_pager_names_who_it_turned_out_to_be() -> None:
     fault = parse_fault({"at": "1s", "pause": "leader"}, LEVEL)
-    assert sentence(fault, "n2") == say("faults.pause-say", target="n2", count=1)
+    assert sentence(fault, "n2") == say("faults.pause-say", target="n2", count=1) + "."
     assert label(fault, "n2") == say("faults.pause-label", target="n2")
 
 

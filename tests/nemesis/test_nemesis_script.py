@@ -13,7 +13,7 @@ from capgame.nemesis.cuts import Topology, tell_cut
 from capgame.nemesis.script import Nemesis
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import Fault, Flap
-from capgame.words import say, speaking
+from capgame.words import begun, say, speaking
 
 TOPOLOGY = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))
 SLOW = (("factor", 100),)
@@ -94,8 +94,9 @@ def test_whose_link_it_was_is_told() -> None:
     lab, nemesis = staged(fault, leader="n2")
     lab.advance(1 * S)
     assert befell(nemesis.begun[0]) == quote("faults.messages-loss", road=say("faults.between", sides="n2 and n3"))
+    assert befell(nemesis.begun[0], tell=begun)[0].isupper()
     with speaking("zh_CN"):
-        assert befell(nemesis.begun[0]).startswith("n2 ")  # here the name comes first, and takes no capital
+        assert befell(nemesis.begun[0], tell=begun).startswith("n2 ")  # here the name comes first, and takes no capital
 
 
 def test_a_flapping_cut_comes_and_goes_until_its_end() -> None:

@@ -212,9 +212,8 @@ def test_a_move_whose_time_is_not_up_is_pending_when_a_run_is_stopped() -> None:
 def test_a_page_names_whom_a_script_meant() -> None:
     """Its `leader` was n3 when the cut began."""
     run = played(level("raft", faults=("at: 5s, for: 5s, cut: leader | *",)), until_s=8)
-    assert say("faults.cut-say", target=say("faults.out-of-reach", side="n3", other=say("faults.all-others"))) in [
-        line.text for line in run.session.log.lines
-    ]
+    cut = say("faults.out-of-reach", side="n3", other=say("faults.all-others"))
+    assert say("faults.cut-say", target=cut) + "." in [line.text for line in run.session.log.lines]
 
 
 def test_the_pager_tells_what_came_of_an_order_that_took_long() -> None:
