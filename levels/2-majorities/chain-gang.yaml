@@ -9,14 +9,15 @@ teaches: >
   fine.
 story: >
   Four machines pass every write down a chain, and each serves reads for its own zone. It's fast, and it never lies. At
-  0:28 the big game ends and everyone reaches for their phone. Until then, it should be a quiet evening. Any weak links?
+  0:28 the big game ends, and at 0:55 the whole town films the fireworks. The night tech fixes whatever breaks in about
+  half a minute, and never tells anyone. Any weak links?
 
 cluster:
   regions:
-    a: {nodes: n1, clients: {0s: 2/s, 28s: 26/s}}
-    b: {nodes: n2, clients: {0s: 4/s, 28s: 10/s}}
-    c: {nodes: n3, clients: {0s: 4/s, 28s: 38/s}}
-    d: {nodes: n4, clients: {0s: 4/s, 28s: 10/s}}
+    a: {nodes: n1, clients: {0s: 2/s, 28s: 30/s, 40s: 3/s, 55s: 35/s}}
+    b: {nodes: n2, clients: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
+    c: {nodes: n3, clients: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}}
+    d: {nodes: n4, clients: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
   rtt: {inside: 2ms, a~b: 3ms, a~c: 3ms, a~d: 3ms, b~c: 3ms, b~d: 3ms, c~d: 3ms}
   chain: [n1, n2, n3, n4]
   capacity: 62/s
@@ -26,9 +27,9 @@ strategies:
   chain: {reads: tail}
   raft: {leader: n1}
 
-workload: {kind: register, keys: 60, reads: 80%}
+workload: {kind: register, keys: 60, reads: 90%}
 deadline: {read: 250ms, write: 600ms}
-duration: 48s
+duration: 61s
 seed: CHAIN
 
 causes:
@@ -36,34 +37,35 @@ causes:
     was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.
   busy:
     was: n2 wasn't just busy. It was running 40 times slower.
-    clients: {b: {0s: 4/s, 28s: 38/s}, c: {0s: 4/s, 28s: 10/s}}
+    clients: {b: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}, c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
   full:
     was: "The tail, n4, had a full disk. n2 was just busy."
-    clients: {c: {0s: 4/s, 28s: 10/s}, d: {0s: 4/s, 28s: 38/s}}
+    clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}}
   cable:
     was: Every machine was fine. The cable between n1 and n2 was slow.
-    clients: {c: {0s: 4/s, 28s: 10/s}, d: {0s: 4/s, 28s: 22/s}}
+    clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 28/s, 40s: 3/s, 55s: 35/s}}
 
 faults:
-  - {at: 8s..13s, for: 46s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: 8s..11s, for: 29s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 12s, load: n2, rate: 15/s, unseen: 14s}
-  - {at: fault 1 + 0s, for: 46s, slow: n2, factor: 40, unseen: 14s, if: busy, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
-  - {at: fault 1 + 0s, for: 46s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
-  - {at: fault 1 + 0s, for: 46s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 29s, slow: n2, factor: 40, unseen: 14s, if: busy, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 29s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 29s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
 pages:
   - {at: 26s, if: tired, say: "The game is ending. Zone c has the big screen, and the stadium is about to empty into zone a."}
   - {at: 26s, if: busy, say: "The game is ending. Zone b has the big screen, and the stadium is about to empty into zone a."}
   - {at: 26s, if: full or cable, say: "The game is ending. Zone d has the big screen, and the stadium is about to empty into zone a."}
+  - {at: 41s, say: "It's quiet again. The fireworks are at 0:55, with about 35 requests a second in every zone."}
 
-moves: {budget: 4, refill: 10s, allow: [probe, reconfigure, route, restart], from: page}
+moves: {budget: 4, refill: 6s, allow: [probe, reconfigure, route, restart], from: page}
 
 score:
-  uptime: 69%
+  uptime: 71%
   truth: 99%
-  weights: {write: 3}
+  weights: {write: 11}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 960]
+  stars: [700, 940]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
@@ -82,6 +84,10 @@ plays:
     strategy: craq
     moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n1]
     expect: [stars < 3]
+  - name: one machine short for the fireworks
+    strategy: craq
+    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n1, page 2 + 0s route a n2]
+    expect: [stars is 2]
   - name: reference
     strategy: craq
     moves:
@@ -97,6 +103,14 @@ plays:
       - page 1 + 1s route d n1 if full
       - page 2 + 0s route a n2 if tired or full or cable
       - page 2 + 0s route a n3 if busy
+      - page 3 + 1s reconfigure n1 n2 n4 n3 if tired
+      - page 3 + 1s reconfigure n1 n3 n4 n2 if busy
+      - page 3 + 1s reconfigure n1 n2 n3 n4 if full
+      - page 3 + 1s reconfigure n2 n3 n4 n1 if cable
+      - page 3 + 6s route a home
+      - page 3 + 6s route c home if tired
+      - page 3 + 6s route b home if busy
+      - page 3 + 6s route d home if full
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 
@@ -106,16 +120,18 @@ hints:
     first, and probe it. Busy isn't the same as stuck.
   - >
     A machine outside the chain still has customers, and it forwards all their reads to the tail. Who will have room for
-    them when the game ends and zone a fills up, too?
+    them when the game ends? And can three machines carry four full zones?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`, and send its zone to the quiet machine: `route c n1`. If it's the
-    n1-n2 cable, drop n1. When the game ends, move zone a to a machine with room: `route a n2`.
+    n1-n2 cable, drop n1. When the game ends, move zone a to a machine with room: `route a n2`. In the lull, add the
+    repaired machine back at the tail, `reconfigure n1 n2 n4 n3`, and send everyone home.
 
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
     Heartbeats are cheap; real work isn't. You had to watch the work, then get the others to drop the weak link, since
     no machine can make that call alone. Its customers still had to go somewhere, and no machine had room for two crowds.
+    Nobody invites a dropped machine back, either.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"

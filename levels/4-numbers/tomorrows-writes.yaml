@@ -8,8 +8,8 @@ teaches: >
   With last-write-wins, the fastest clock wins. Fixing the clock doesn't fix what's already been written.
 story: >
   Every profile has three replicas. When two versions conflict, the newer one wins. Customers change their photo, get a
-  confirmation, and then see the old one again. There are no errors, and every light is green. So what are they
-  complaining about?
+  confirmation, and then see the old one again. There are no errors, and every light is green. IT is patching the
+  older machines, which reboot twice: before 0:15, and again at 0:33. So what are customers complaining about?
 
 cluster:
   regions:
@@ -23,41 +23,52 @@ strategies:
 
 workload: {kind: register, reads: 50%, keys: 8}
 deadline: 200ms
-duration: 80s
+duration: 82s
 seed: OWL
 
 causes:
   ahead:
-    was: "n2's clock jumped 45 s ahead. Later, n3's fell behind."
-    third-star: 890
-  server: {was: "n2's time server was 30 s behind, so resetting the clock didn't help. Later, n3 jumped ahead."}
+    was: "n2's clock battery was dead, so each reboot put it 45 s ahead. Later, n3's clock fell behind."
+  server:
+    was: "n2's time server was 30 s behind, so resetting the clock didn't help. Later, n3 jumped ahead."
+    third-star: 900
   behind:
-    was: "n1's clock fell behind, which left nothing to clean up. Later, n3's jumped ahead."
-    third-star: 920
-    clients: {us: 7/s}
+    was: "Each reboot set n1's clock back, which left nothing to clean up. Later, n3's jumped ahead."
+    third-star: 885
+    clients: {us: 12/s}
   outvoted:
-    was: "n1 and n3 both jumped ahead, and only n2 was right. Later, n1 fell behind."
-    third-star: 925
+    was: "Each reboot put n1 and n3 ahead, and only n2 was right. Later, n1 fell behind."
+    third-star: 885
 
 faults:
-  - {at: 12s..15s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
-  - {at: 46s..50s, clock: n3, jump: -30s, unseen: 20s, if: ahead, say: 'Another customer: "My new address disappears as soon as I save it."'}
+  - {at: 11s..14s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
+  - {at: 52s..55s, clock: n3, jump: -30s, unseen: 20s, if: ahead, say: 'Another customer: "My new address disappears as soon as I save it."'}
   - {at: fault 1 + 0s, clock: n2, skew: -30s, unseen: 20s, if: server, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 1 + 0s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 2 + 0s, clock: n3, jump: 45s, unseen: 20s, if: server or behind, say: 'Another customer: "My new address disappears as soon as I save it."'}
   - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: 'Another customer: "My new address disappears as soon as I save it."'}
+  # A dead clock battery: every boot sets the clock wrong again. The briefing has told of the reboots, so they don't page.
+  - {at: fault 1 + 0s, for: 100ms, crash: n2, if: ahead or server, page: 10m}
+  - {at: fault 1 + 0s, for: 100ms, crash: n1, if: behind, page: 10m}
+  - {at: fault 1 + 0s, for: 100ms, crash: [n1, n3], if: outvoted, page: 10m}
+  - {at: 33s, for: 100ms, crash: n2, if: ahead or server, page: 10m}
+  - {at: 33s, for: 100ms, crash: n1, if: behind, page: 10m}
+  - {at: 33s, for: 100ms, crash: [n1, n3], if: outvoted, page: 10m}
+  - {at: 33s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 8s, say: 'The first customer: "Three times."'}
+  - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: 'The first customer: "Three times."'}
+  - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: 'The first customer: "Three times."'}
 
-moves: {budget: 4, refill: 14s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
+moves: {budget: 5, refill: 9s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
 
 score:
   uptime: 90%
   truth: 95%
   prices: {lost-write: 1, stale-read: 0.4}
-  stars: [700, 865]
+  stars: [700, 878]
 
 plays:
-  - {name: idle, expect: [outcome is lost, uptime is 100%, counts.lost-write >= 10]}
+  - {name: idle, expect: [outcome is lost, uptime >= 99%, counts.lost-write >= 10]}
   - name: tempting, set the clocks right
     moves: [page 1 + 2s clock n2, page 2 + 2s clock n3]
     expect: [outcome is lost, "page 1 + 25s wrong(10s) >= 5"]
@@ -75,6 +86,17 @@ plays:
     cause: server
     moves: [page 1 + 4s clock n2, page 2 + 4s clock n3, page 2 + 6s reconcile all lww]
     expect: [stars < 3]
+  - name: surprised by the second reboot
+    moves:
+      - page 1 + 1s clock n2
+      - page 1 + 2s reconcile all lww
+      - page 2 + 0s clock n2
+      - page 2 + 1s reconcile all lww
+      - page 3 + 1s clock n3
+    expect: [stars is 2]
+  - name: nobody home when it reboots
+    moves: [page 1 + 1s clock n2, page 1 + 2s reconcile all lww, 31s route eu n1, page 3 + 1s clock n3]
+    expect: [stars is 3]
   - name: probe everything, clean up later
     moves: [page 1 + 2s probe n1, page 1 + 3s probe n2, page 1 + 4s clock n2, page 1 + 16s reconcile all lww, page 2 + 3s clock n3]
     expect: [stars < 3]
@@ -87,9 +109,15 @@ plays:
       - page 1 + 1s clock n3 if outvoted
       - page 1 + 1s route eu n1 if server
       - page 1 + 2s reconcile all lww if ahead or outvoted
-      - page 2 + 1s clock n3 if ahead or server or behind
-      - page 2 + 1s clock n1 if outvoted
-      - page 2 + 2s reconcile all lww if server or behind
+      - 33.5s clock n2 if ahead
+      - 33.5s clock n1 if behind or outvoted
+      - 33.5s clock n3 if outvoted
+      - 34s reconcile all lww if ahead or outvoted
+      - page 3 + 1s clock n3 if ahead or behind
+      - page 2 + 1s clock n3 if server
+      - page 3 + 1s clock n1 if outvoted
+      - page 3 + 2s reconcile all lww if behind
+      - page 2 + 2s reconcile all lww if server
     expect: [stars is 3]
 lesson: {without: [reconcile]}
 
@@ -97,16 +125,18 @@ hints:
   - Everyone gets an answer, but many answers are wrong. How does a replica decide which of two versions to keep?
   - >
     See whose customers are losing writes before you spend a `probe`. A slow clock hurts its own customers, and a fast
-    one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then.
+    one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then. And what had just
+    happened when the clock went wrong?
   - >
     Fix each bad clock, e.g., `clock n2`. If it was ahead, follow up with `reconcile all lww` to restamp its writes. If
-    the time server is to blame, send that node's customers elsewhere: `route eu n1`.
+    the time server is to blame, send that node's customers elsewhere: `route eu n1`. The reboot at 0:33 undoes your fix, so
+    route them away before it, or fix the clock again right after.
 
 debrief:
   aha: >
     Every request got a response, all night long. Fixing a fast clock stops new writes from the future, but the old ones
     keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes just
-    lose until you fix it or stop using it.
+    lose until you fix it or stop using it. And setting a clock doesn't fix whatever set it wrong.
   ask: Which of your data stores settle conflicts by timestamp? Who would notice a clock that's a minute fast?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"
