@@ -8,9 +8,9 @@ teaches: >
   A majority waits for its fastest members; a chain waits for its slowest. Nobody votes out a machine that says it's
   fine.
 story: >
-  Four machines pass every write down a chain, and each serves reads for its own zone. It's fast, and it never lies. At
-  0:28 the big game ends, and at 0:55 the whole town films the fireworks. The night tech fixes whatever breaks in about
-  half a minute, and never tells anyone. Any weak links?
+  Four machines pass every write down a chain, and each serves reads for its own zone, up to 62 requests a second. At 0:28
+  the big game ends, and at 0:55 the whole town films the fireworks. The night tech fixes whatever breaks in about half a
+  minute, and never tells anyone. Any weak links?
 
 cluster:
   regions:
