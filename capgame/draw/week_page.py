@@ -18,7 +18,7 @@ from capgame.draw.time_axis import draw_timeline
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
-from capgame.words import joined, listed, phrase, say
+from capgame.words import catalogue, joined, listed, phrase, say
 
 LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
@@ -175,10 +175,11 @@ def runbook_page(week: Week, first: str, width: int, look: Look) -> Canvas:
     for page in sorted(book, key=lambda page: page != first):
         sheet.head(say(f"week.page.{page}"))
         for cause in book[page]:
-            sign, *plays = say(f"week.runbook.{cause}").split("\n")
-            sheet.text(sign, paint.text)
+            sheet.text(say(f"week.runbook.{cause}"), paint.text)
+            plays = [f"week.runbook.{cause}.{way}" for way in ("fix", "safe", "fast")]
+            plays = [play for play in plays if play in catalogue("week")]
             for (label, hue), play in zip(_ways(sheet, len(plays)), plays, strict=True):
-                sheet.text(play, hue, label=f"  {label}", indent=9)
+                sheet.text(say(play), hue, label=f"  {label}", indent=9)
     return sheet.done()
 
 
