@@ -5,7 +5,23 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.game.result import FORMAT, RULES, Result, from_json
+from capgame.levels.level import Cluster, Level, MoveRules, Offer, RateStep, Region, ScoreRules, WorkloadSpec
 
+SMALL_CUT = Level(
+    id="small-cut",
+    title="A Small Cut",
+    act=1,
+    number=1,
+    cluster=Cluster((Region("us", ("n1",), (RateStep(0, 20_000),)),), {("us", "us"): 2_000}, {("us", "us"): 2_000}),
+    offers=(Offer("raft", "raft"), Offer("pb-async", "primary-backup", unlock="first-win")),
+    workload=WorkloadSpec("register", 8, (("read", 700_000), ("write", 300_000))),
+    deadline_us={"read": 400_000, "write": 400_000},
+    duration_us=60_000_000,
+    seed="KIWI",
+    faults=(),
+    moves=MoveRules(3, 20_000_000, ("route",)),
+    score=ScoreRules("linearizable", 930_000, 990_000),
+)
 HALF = {"value": 1.0, "slo": 0.9, "points": 1000, "spent": 0, "budget": 100}
 COUNTS = {"offered": 1000, "in_time": 1000, "late": 0, "refused": 0, "unanswered": 0}
 JUDGED: dict[str, Any] = {

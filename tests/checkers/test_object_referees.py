@@ -92,18 +92,22 @@ def test_the_referee_says_what_the_world_knows_about_the_node():
 # ── set
 
 
+def viewed(who, at, node, shown, proof):
+    """That a view came `with` or `without` the element 7, although that cannot be."""
+    view = quote("judge.viewed", who=who, key="k2", when=f"{dated(at)}…{node}")
+    return quote("judge.although", answer=quote(f"judge.{shown}", answer=view, element=7), proof=proof)
+
+
+def its(update, fate, at, node):
+    return quote(f"judge.its-{fate}", noun=say(f"judge.noun.{update}"), when=dated(at, by=node))
+
+
 def test_a_view_without_an_acknowledged_element_is_stale():
     shift = Recording(SetReferee())
     shift.did("add", 7, node="n2")
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.without", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.3 s')}…n1"), element=7
-        ),
-        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.add"), when=dated("0.1 s", by="n2")),
-    )
+    assert shift.said == viewed("eu1", "0.3 s", "n1", "without", its("add", "was-acknowledged", "0.1 s", "n2"))
 
 
 def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
@@ -112,12 +116,8 @@ def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
     shift.did("view", (7,), node="n2")  # recovered
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.without", answer=quote("judge.viewed", who="eu2", key="k2", when=f"{dated('0.5 s')}…n1"), element=7
-        ),
-        proof=quote("judge.seen-there", who="eu1", when=f"{dated('0.3 s')}…n2"),
+    assert shift.said == viewed(
+        "eu2", "0.5 s", "n1", "without", quote("judge.seen-there", who="eu1", when=f"{dated('0.3 s')}…n2")
     )
 
 
@@ -127,13 +127,7 @@ def test_an_element_that_was_removed_is_there_in_a_view_of_the_past():
     shift.did("remove", 7, node="n2")
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.with", answer=quote("judge.viewed", who="eu2", key="k2", when=f"{dated('0.5 s')}…n3"), element=7
-        ),
-        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.remove"), when=dated("0.3 s", by="n2")),
-    )
+    assert shift.said == viewed("eu2", "0.5 s", "n3", "with", its("remove", "was-acknowledged", "0.3 s", "n2"))
 
 
 def test_an_element_that_was_seen_gone_does_not_come_back():
@@ -144,12 +138,8 @@ def test_an_element_that_was_seen_gone_does_not_come_back():
     shift.did("view", ())
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.with", answer=quote("judge.viewed", who="eu4", key="k2", when=f"{dated('0.8 s')}…n3"), element=7
-        ),
-        proof=quote("judge.seen-gone", who="eu3", when=f"{dated('0.6 s')}…n1"),
+    assert shift.said == viewed(
+        "eu4", "0.8 s", "n3", "with", quote("judge.seen-gone", who="eu3", when=f"{dated('0.6 s')}…n1")
     )
 
 
@@ -157,13 +147,7 @@ def test_an_element_that_nobody_added_is_a_phantom():
     shift = Recording(SetReferee())
     shift.did("view", (7,))
     assert shift.kinds == ["phantom-read"]
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.with", answer=quote("judge.viewed", who="eu0", key="k2", when=f"{dated('0.1 s')}…n1"), element=7
-        ),
-        proof=quote("judge.never-added"),
-    )
+    assert shift.said == viewed("eu0", "0.1 s", "n1", "with", quote("judge.never-added"))
 
 
 def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
@@ -172,13 +156,7 @@ def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
     view = shift.did("view", (7,))
     shift.fail(add, node="n2")
     assert shift.charges[0].operations == (view.id, add.id)
-    assert shift.said == quote(
-        "judge.although",
-        answer=quote(
-            "judge.with", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.2 s')}…n1"), element=7
-        ),
-        proof=quote("judge.its-then-refused", noun=say("judge.noun.add"), when=dated("0.3 s", by="n2")),
-    )
+    assert shift.said == viewed("eu1", "0.2 s", "n1", "with", its("add", "then-refused", "0.3 s", "n2"))
 
 
 def test_a_view_that_relied_on_a_removal_is_charged_when_that_fails():
@@ -478,7 +456,7 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
         answer=quote(
             "judge.without", answer=quote("judge.listed", who="eu1", key="e1", when=f"{dated('0.3 s')}…n2"), element=1
         ),
-        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.reserve"), when=dated("0.1 s", by="n1")),
+        proof=its("reserve", "was-acknowledged", "0.1 s", "n1"),
     )
 
 
@@ -490,7 +468,7 @@ def test_so_is_a_cancellation_that_finds_nothing():
     assert shift.said == quote(
         "judge.although",
         answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when=f"{dated('0.3 s')}…n2"),
-        proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.reserve"), when=dated("0.1 s", by="n1")),
+        proof=its("reserve", "was-acknowledged", "0.1 s", "n1"),
     )
 
 

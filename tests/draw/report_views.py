@@ -7,7 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from results import made
+from results import SMALL_CUT, made
 
 from capgame.draw.canvas import Canvas, Ink
 from capgame.draw.home import draw_home
@@ -17,17 +17,7 @@ from capgame.draw.postmortem import draw_postmortem
 from capgame.game.headless import Frontier, left_alone
 from capgame.game.result import Result, points, score
 from capgame.levels.acts import Career
-from capgame.levels.level import (
-    Cluster,
-    Debrief,
-    Level,
-    MoveRules,
-    Offer,
-    RateStep,
-    Region,
-    ScoreRules,
-    WorkloadSpec,
-)
+from capgame.levels.level import Cluster, Debrief, RateStep, Region, ScoreRules
 from capgame.nemesis.words import Fault
 from capgame.telling.home_view import HomeView, LevelRecord, home_view
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
@@ -36,21 +26,12 @@ from capgame.tui.game_screen import KEYS as HELP_KEYS
 S = 1_000_000
 OFFERED, UPTIME, TRUTH = 1_800, Decimal(126), Decimal(18)  # asked in all, and the two budgets: 93% and 99%
 
-LEVEL = Level(
-    id="small-cut",
-    title="A Small Cut",
-    act=1,
-    number=1,
+LEVEL = replace(
+    SMALL_CUT,
     cluster=Cluster(
         (Region("us", ("n1", "n2"), (RateStep(0, 20_000),)), Region("eu", ("n3",), (RateStep(0, 10_000),))), {}, {}
     ),
-    offers=(Offer("raft", "raft"), Offer("pb-async", "primary-backup", unlock="first-win")),
-    workload=WorkloadSpec("register", 8, (("read", 700_000), ("write", 300_000))),
-    deadline_us={"read": 400_000, "write": 400_000},
-    duration_us=60 * S,
-    seed="KIWI",
     faults=(Fault(12 * S, "cut", "n3 | n1 n2", 30 * S),),
-    moves=MoveRules(3, 20 * S, ("route",)),
     score=ScoreRules("linearizable", 930_000, 990_000, contracts=("no-lost-writes",)),
     teaches="When the network is cut, someone waits or someone is wrong.",
     story="02:13. The fibre is down. Europe still has customers, and they can still see both continents.",

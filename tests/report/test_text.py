@@ -2,25 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from quotes import Heard, quote
-from results import made
+from results import SMALL_CUT, made
 
 from capgame.game.headless import rerun
 from capgame.game.result import Result
-from capgame.levels.level import (
-    Cluster,
-    Debrief,
-    Level,
-    MoveRules,
-    Offer,
-    RateStep,
-    Region,
-    ScoreRules,
-    WorkloadSpec,
-)
+from capgame.levels.level import Debrief, Level
 from capgame.report.text import fewest_line, postmortem
 from capgame.telling.causes import Summary
 from capgame.words import say
@@ -28,20 +19,8 @@ from capgame.words import say
 
 @pytest.fixture
 def level() -> Level:
-    return Level(
-        id="small-cut",
-        title="A Small Cut",
-        act=1,
-        number=1,
-        cluster=Cluster((Region("us", ("n1",), (RateStep(0, 20_000),)),), {("us", "us"): 2_000}, {("us", "us"): 2_000}),
-        offers=(Offer("raft", "raft"), Offer("pb-async", "primary-backup")),
-        workload=WorkloadSpec("register", 8, (("read", 700_000), ("write", 300_000))),
-        deadline_us={"read": 400_000, "write": 400_000},
-        duration_us=60_000_000,
-        seed="KIWI",
-        faults=(),
-        moves=MoveRules(3, 20_000_000, ("route",)),
-        score=ScoreRules("linearizable", 930_000, 990_000),
+    return replace(
+        SMALL_CUT,
         plan_knobs=("reads",),
         debrief=Debrief(aha="Someone waits, or someone is wrong. " * 9, ask="Who decides? " * 20),
         shipped=True,

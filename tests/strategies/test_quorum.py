@@ -195,13 +195,19 @@ def test_without_strangers_the_side_without_homes_answers_nothing() -> None:
     assert isinstance(write.reply, Unsure)
 
 
-def test_a_hint_is_shown_while_its_home_is_away() -> None:
-    """Whoever stands in answers with what it keeps; a home that is back answers without it."""
+def hinted():
+    """The homes are cut off, and strangers keep a write of 7 for them."""
     cluster = hall()
     cluster.cut(LEFT, RIGHT)
     cluster.advance(1 * S)
     cluster.write("n4", 7)
     cluster.advance(100 * MS)
+    return cluster
+
+
+def test_a_hint_is_shown_while_its_home_is_away() -> None:
+    """Whoever stands in answers with what it keeps; a home that is back answers without it."""
+    cluster = hinted()
     during = cluster.read("n5")
     cluster.advance(100 * MS)
     cluster.heal(LEFT, RIGHT)
@@ -230,11 +236,7 @@ def test_a_hint_that_is_not_acknowledged_is_brought_again() -> None:
 
 def test_hints_survive_a_power_cut_and_not_a_wipe() -> None:
     for fate, kept in (("lose", 1), ("wipe", 0)):
-        cluster = hall()
-        cluster.cut(LEFT, RIGHT)
-        cluster.advance(1 * S)
-        cluster.write("n4", 7)
-        cluster.advance(100 * MS)
+        cluster = hinted()
         cluster.crash("n5", fate)
         cluster.boot("n5")
         cluster.advance(10 * MS)
@@ -305,11 +307,7 @@ def test_anti_entropy_that_is_off_leaves_it_as_it_is_until_an_operator_asks() ->
 def test_repair_brings_hints_home_from_either_end() -> None:
     """Asked of the keeper, or of the home."""
     for node in ("n5", "n2"):
-        cluster = hall()
-        cluster.cut(LEFT, RIGHT)
-        cluster.advance(1 * S)
-        cluster.write("n4", 7)
-        cluster.advance(100 * MS)
+        cluster = hinted()
         cluster.heal(LEFT, RIGHT)
         cluster.advance(1 * S)
         assert held(cluster, "n2") == []

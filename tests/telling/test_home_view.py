@@ -4,36 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from results import SMALL_CUT as LEVEL
+
 from capgame.levels.acts import Career, left_off, next_level
-from capgame.levels.level import (
-    Cluster,
-    Level,
-    MoveRules,
-    Offer,
-    Play,
-    RateStep,
-    Region,
-    ScoreRules,
-    WorkloadSpec,
-)
+from capgame.levels.level import Level, Play
 from capgame.telling.home_view import LevelRecord, home_view
-
-LEVEL = Level(
-    id="small-cut",
-    title="A Small Cut",
-    act=1,
-    number=1,
-    cluster=Cluster((Region("us", ("n1",), (RateStep(0, 20_000),)),), {}, {}),
-    offers=(Offer("raft", "raft"), Offer("pb-async", "primary-backup", unlock="first-win")),
-    workload=WorkloadSpec("register", 8, (("read", 700_000), ("write", 300_000))),
-    deadline_us={"read": 400_000},
-    duration_us=60_000_000,
-    seed="KIWI",
-    faults=(),
-    moves=MoveRules(3, 20_000_000, ("route",)),
-    score=ScoreRules("linearizable", 930_000, 990_000),
-)
-
 
 WON = LevelRecord(861, 3, "raft", 1, 756, 1000, 4, fewest=1)
 

@@ -79,41 +79,35 @@ def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
     assert (again.digest, again.booked, record.marks[0]) == (played.digest, played.booked, weeks.WON)
 
 
-def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp_path):
+async def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp_path):
     def saved():
         return weeks.kept(Progress(tmp_path), "KIWI")
 
-    async def play():
-        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
-            await player.press("enter")
-            await to_the_next_stop(player)
-            paged = player.app.screen.go.week.tonight.paged
-            assert saved().until == paged
-            await player.press("left")
-            assert quote("week.no-way-back") in player.text
-            await player.press("r", "e", "1", "l", "l")
-            assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
-            await player.press("escape")
-            assert isinstance(player.app.screen, WeeksScreen)
-            await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, NightScreen) and "◆◆◆◆◇" in player.text)
-            assert player.app.screen.go.week.tonight.now == paged
-
-    asyncio.run(play())
+    async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+        await player.press("enter")
+        await to_the_next_stop(player)
+        paged = player.app.screen.go.week.tonight.paged
+        assert saved().until == paged
+        await player.press("left")
+        assert quote("week.no-way-back") in player.text
+        await player.press("r", "e", "1", "l", "l")
+        assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
+        await player.press("escape")
+        assert isinstance(player.app.screen, WeeksScreen)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, NightScreen) and "◆◆◆◆◇" in player.text)
+        assert player.app.screen.go.week.tonight.now == paged
 
 
-def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
+async def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
     nights = [Night(((4_000_000, TROUBLES["cable"]),), (0, 0, 0), 1)] * 7
     monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
 
-    async def play():
-        async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
-            await player.press("enter")
-            await to_the_next_stop(player)
-            await player.press("h")
-            await player.until(lambda: say("week.runbook.cable")[:40] in player.text)
-
-    asyncio.run(play())
+    async with playing(tmp_path, size=(80, 24), first=partial(opening, "KIWI")) as player:
+        await player.press("enter")
+        await to_the_next_stop(player)
+        await player.press("h")
+        await player.until(lambda: say("week.runbook.cable")[:40] in player.text)
 
 
 def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
@@ -139,23 +133,20 @@ def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
     assert [move for _, move in weeks.kept(Progress(tmp_path), "KIWI").tonight.moves] == ["use circuit"]
 
 
-def test_the_clock_stops_at_a_page_that_was_not_known_when_a_long_frame_began(tmp_path, monkeypatch):
+async def test_the_clock_stops_at_a_page_that_was_not_known_when_a_long_frame_began(tmp_path, monkeypatch):
     rollout = TROUBLES["rollout"]
     nights = [Night(((2_000_000, rollout), (14_000_000, rollout.then)), (0, 0, 0), 1, victims="beside far")] * 7
     monkeypatch.setattr("capgame.week._week.nights_of", lambda _: nights)
 
-    async def play():
-        async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
-            await player.press("enter")
-            await to_the_next_stop(player)
-            screen = player.app.screen
-            screen.attempt.go(True)
-            while screen.go.week.by_night and screen.live.running:
-                await screen.live.frame(60_000_000)
-                assert screen.go.week.tonight.now <= 17_000_000
-            assert screen.go.week.tonight.now == 17_000_000
-
-    asyncio.run(play())
+    async with playing(tmp_path, first=partial(opening, "KIWI")) as player:
+        await player.press("enter")
+        await to_the_next_stop(player)
+        screen = player.app.screen
+        screen.attempt.go(True)
+        while screen.go.week.by_night and screen.live.running:
+            await screen.live.frame(60_000_000)
+            assert screen.go.week.tonight.now <= 17_000_000
+        assert screen.go.week.tonight.now == 17_000_000
 
 
 def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
@@ -210,22 +201,19 @@ def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_g
     assert weeks.kept(Progress(tmp_path), "2026-12-21", practice=True).marks == weeks.WON
 
 
-def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
+async def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
     a_week_of(tmp_path / "theirs", "MANGO", 1)
     code = weeks.code_of(weeks.kept(Progress(tmp_path / "theirs"), "MANGO"))
 
-    async def play():
-        async with playing(tmp_path, won=True) as player:
-            player.app.post_message(Follow("week=2026-12-02"))
-            await player.until(
-                lambda: quote("week.title.dated", name="2026-11-30") + " · " + quote("week.note.late") in player.text
-            )
-            player.app.post_message(CodePasted(f"look: {code}"))
-            await player.until(lambda: quote("week.key.same") in player.text)
-            await player.press("v")
-            await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
-
-    asyncio.run(play())
+    async with playing(tmp_path, won=True) as player:
+        player.app.post_message(Follow("week=2026-12-02"))
+        await player.until(
+            lambda: quote("week.title.dated", name="2026-11-30") + " · " + quote("week.note.late") in player.text
+        )
+        player.app.post_message(CodePasted(f"look: {code}"))
+        await player.until(lambda: quote("week.key.same") in player.text)
+        await player.press("v")
+        await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
 
 
 def test_home_shows_the_nights_of_this_week_that_were_begun_in_an_earlier_edition(tmp_path, monkeypatch):
