@@ -84,10 +84,12 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0) -> list[Summ
     """The lines in the order in which they are read, and the hints that were asked for."""
     first = report.lines
     if first is None:
-        counted = joined(_how_it_was_played(report), report.lead, report.sentence)
+        how, cost = (report.so_far.happened, report.so_far.cost) if report.so_far else ("", "")
+        counted = joined(_how_it_was_played(report), report.lead, report.sentence, how)
         found = [
             SummaryLine(say("report.happened"), counted, 0),
             SummaryLine(say("report.led-to-it"), f"{WAITING} {'·' * (waited % 4)}", 1),
+            SummaryLine(say("report.cost"), cost, 9),
         ]
     else:
         happened = joined(_how_it_was_played(report), first.happened)

@@ -204,11 +204,14 @@ class Ahead:
     charged: Decimal
     broken: tuple[str, ...]  # contracts
     losses: tuple[Loss, ...]
+    spent: tuple[Decimal, Decimal] | None = None  # of uptime and of truth, by what the live meters said then
 
     def on(self, tally: Tally) -> Tally:
-        """The budgets with this taken out of them."""
+        """The budgets with this taken out of them. What they have been charged since may be just what it foresaw, and
+        is not counted twice."""
         kept = {name: kept and name not in self.broken for name, kept in tally.contracts.items()}
-        uptime, truth = _drained(tally.uptime, self.unserved), _drained(tally.truth, self.charged)
+        was = self.spent or (tally.uptime.spent, tally.truth.spent)
+        uptime, truth = _drained(tally.uptime, was[0], self.unserved), _drained(tally.truth, was[1], self.charged)
         return replace(tally, uptime=uptime, truth=truth, contracts=kept)
 
 
@@ -245,6 +248,7 @@ def _ahead(judge: Judge, then: Tally, charges: int) -> Ahead:
         charged=CONTEXT.subtract(tally.truth.spent, then.truth.spent),
         broken=tuple(name for name, kept in tally.contracts.items() if then.contracts[name] and not kept),
         losses=_losses(judge, judge.charges[charges:]),
+        spent=(then.uptime.spent, then.truth.spent),
     )
 
 
@@ -259,5 +263,5 @@ def _losses(judge: Judge, charges: Sequence[Charge]) -> tuple[Loss, ...]:
     return tuple(sorted(losses, key=lambda loss: (-loss.price, -loss.count)))
 
 
-def _drained(budget: Budget, by: Decimal) -> Budget:
-    return replace(budget, spent=CONTEXT.add(budget.spent, by))
+def _drained(budget: Budget, was: Decimal, by: Decimal) -> Budget:
+    return replace(budget, spent=max(budget.spent, CONTEXT.add(was, by)))

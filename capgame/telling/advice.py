@@ -308,7 +308,7 @@ def _offer(level: Level, play: Play) -> str:
 
 def _wins(level: Level, result: Result, offer: str, moves: Sequence[str]) -> bool:
     try:
-        run = replace(Choices.of_result(result, level), offer=offer, moves=tuple(moves)).run(level)
+        run = replace(Choices.of_result(result, level), offer=offer, moves=tuple(moves)).run(level, traced=False)
     except BadInput:  # a move, or a knob, that this strategy does not have
         return False
     return run.result.won
@@ -325,11 +325,11 @@ def play_again(
     hooks: Sequence[tuple[int, Hook]] = (),
 ) -> Run:  # fmt: skip
     """The run of a result once more, with other moves if they are given, and without the faults at these places of the
-    night's script."""
+    night's script. It has no digest, which would take a third of its time."""
     choices = Choices.of_result(result, level)
     choices = choices if moves is None else replace(choices, moves=tuple(moves))
     level = _without(night(level, result.seed), quiet) if quiet else level
-    return choices.run(level, until_us=result.stopped_us, hooks=hooks)
+    return choices.run(level, until_us=result.stopped_us, hooks=hooks, traced=False)
 
 
 class Reruns:

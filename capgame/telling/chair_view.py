@@ -25,7 +25,7 @@ from capgame.history.operation import OK
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.nemesis.cuts import HOLDER
-from capgame.nemesis.sentences import plainly, spell_option, state
+from capgame.nemesis.sentences import label, plainly, spell_option, state
 from capgame.nemesis.words import Fault
 from capgame.sim.requests import CLIENT
 from capgame.sim.stepped import run
@@ -226,8 +226,12 @@ def _track(attempt: Attempt, place: int) -> TrackView:
     """Called as it is on offer, with whom it befalls."""
     one = attempt.placed[place]
     name, word = attempt.puzzle.words[one.word]
-    whom = one.fault.target.replace("*", say("faults.all-others")).replace(HOLDER, say("chair.holder"))
-    said = joined(name, CUSTOMERS.sub(lambda found: say("chair.customers", group=found[1]), whom).replace("-/>", "→"))
+    whom = one.fault.target.removesuffix(" | *")  # to cut a machine is to cut it from the rest
+    if set(whom) & set("|*<>/~("):
+        said = phrase("{}: {}", name, label(one.fault))
+    else:
+        whom = whom.replace(HOLDER, say("chair.holder"))
+        said = joined(name, CUSTOMERS.sub(lambda found: say("chair.customers", group=found[1]), whom))
     return TrackView(said, word.price, one.fault.at, attempt.ends(place), place == attempt.chosen, _means(one.fault))
 
 

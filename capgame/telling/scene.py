@@ -104,6 +104,8 @@ def budgets(session: Session, stands: Standing) -> tuple[BudgetView, BudgetView]
     in_kind = say(
         "scene.truth-left", left=max(0, int(tally.truth.left)), answers=tally.truth.affords(price), kind=term(kind)
     )
+    if live.truth.kept and not tally.truth.kept:  # it is not gone yet
+        in_kind = say("scene.truth-at-risk", left=int(live.truth.left))
     uptime = _budget(
         say("common.uptime"), tally.uptime, live.uptime, say("scene.uptime-left", left=max(0, int(tally.uptime.left)))
     )
@@ -121,10 +123,11 @@ def _budget(name: str, budget: Budget, live: Budget, left: str) -> BudgetView:
     return BudgetView(name, budget.value_ppm, budget.slo_ppm, budget.left_ppm, budget.points, left, at_risk_ppm=ahead)
 
 
-def products(session: Session, tallies: Sequence[Tally]) -> tuple[ProductView, ...]:
+def products(session: Session, stands: Standing) -> tuple[ProductView, ...]:
     """A row for each, where there are several."""
     if len(session.services) < 2:
         return ()
+    tallies, live = stands.tallies, stands.live
     return tuple(
         ProductView(
             name=service.name,
@@ -134,6 +137,7 @@ def products(session: Session, tallies: Sequence[Tally]) -> tuple[ProductView, .
             score=tallies[place].score,
             shown=place == session.shown,
             hurt=service.hurt,
+            spent=(not live[place].uptime.kept, not live[place].truth.kept),
         )
         for place, service in enumerate(session.services)
     )
@@ -169,6 +173,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
     cuts, fog = _links_with(session, "cut", veil), veil.fog
     stands = standing(session, projected)
     tally, (uptime, truth) = stands.tallies[session.shown], budgets(session, stands)
+    savable = all(each.holds for each in stands.live) and not all(each.holds for each in stands.tallies)
     return ShiftView(
         level=level.id,
         title=prose(level.title),
@@ -181,8 +186,8 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         uptime=uptime,
         truth=truth,
         at_risk=told(session.service, stands.losses[session.shown]),
-        savable=all(each.holds for each in stands.live) and not all(each.holds for each in stands.tallies),
-        broken="" if fog else _broken(session, stands.tallies),
+        savable=savable,
+        broken="" if fog else _broken(session, stands.tallies if savable else stands.live),
         score=min(each.score for each in stands.tallies),
         stars=min(each.stars for each in stands.tallies),
         attention=_attention(session),
@@ -199,7 +204,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         moves=_moves(session),
         verbs=_verbs(session, nodes),
         knobs=_knobs(session),
-        products=products(session, stands.tallies),
+        products=products(session, stands),
         seats=_seats(session),
         noise=_links_with(session, "link", veil),
         fog=fog,

@@ -66,6 +66,7 @@ class ProductView(NamedTuple):
     score: int
     shown: bool
     hurt: bool = False  # its customers are refused, late or answered wrongly now
+    spent: tuple[bool, bool] = (False, False)  # whether its uptime, and its truth, is overspent for good
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,7 +40,7 @@ from capgame.telling.advice import (
 from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, worth
 from capgame.telling.comparison import short_of_the_best
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import clauses, joined, listed, phrase, say
+from capgame.words import clauses, joined, listed, phrase, say, spoken
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -257,7 +257,23 @@ def summary(level: Level, run: Run, events: int = CHEAP) -> Summary:
 
 def of_result(level: Level, result: Result) -> Summary:
     """That of a run which is played again for it."""
-    return summary(level, play_again(level, result))
+    key = _key(level, result)
+    return summary(level, _played.pop(key) if key in _played else play_again(level, result))
+
+
+_played: dict[tuple[str, ...], Run] = {}  # by `so_far`, for the `of_result` that follows it
+
+
+def _key(level: Level, result: Result) -> tuple[str, ...]:
+    return spoken(), level.hash, result.digest, *result.script
+
+
+def so_far(level: Level, result: Result) -> Summary:
+    """What the run tells by itself, before the others that find what to blame: how it went wrong, and what it cost."""
+    _played.clear()
+    run = _played[_key(level, result)] = play_again(level, result)
+    suffered = impacts(run)
+    return Summary(_how(run, suffered[0]) if suffered and not result.won else "", _cost(run, suffered), "")
 
 
 def ready() -> None:

@@ -248,6 +248,12 @@ class PostmortemWorker:
         """Every offer of the level left alone on this seed."""
         return await self.about(frontier, level, seed)
 
+    async def so_far(self, level: Level, result: Result) -> Summary | None:
+        """What is known of them after one run, where all may take seven."""
+        from capgame.telling.summary import so_far
+
+        return await self.about(so_far, level, result)
+
     async def summary(self, level: Level, result: Result) -> Summary | None:
         """The first three lines of a run's postmortem."""
         from capgame.telling.summary import of_result

@@ -95,8 +95,11 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         return Headline(say("game.page"), "trouble", stop.say + so, caps)
     if stop is not None and stop.kind == "found":
         return Headline(say("game.found"), "you", stop.say, caps)
-    if stop is not None and stop.kind == "fall" and told.mood != "trouble":
-        return Headline(say("game.under-half"), "trouble", say("game.under-half-told", who=stop.say), caps)
+    if stop is not None and stop.kind == "fall":
+        why = say("game.under-half-told", who=stop.say)
+        if told.mood != "trouble":
+            return Headline(say("game.under-half"), "trouble", why, caps)
+        told = told if brief else told._replace(sentence=f"{told.sentence}\n{why}")
     return told._replace(suggestions=caps)
 
 
@@ -161,8 +164,9 @@ def gone(view: ShiftView) -> str:
     shown = {say("screens.uptime"): view.uptime, say("screens.truth"): view.truth}
     budgets = [(name, budget.left_ppm) for name, budget in shown.items() if view.savable or budget.spent]
     for product in (product for product in view.products if not product.shown):
-        budgets += [(say("game.uptime-of", name=product.name), product.uptime_left_ppm)]
-        budgets += [(say("game.truth-of", name=product.name), product.truth_left_ppm)]
+        lefts = product.uptime_left_ppm, product.truth_left_ppm
+        halves = zip(("game.uptime-of", "game.truth-of"), lefts, product.spent, strict=True)
+        budgets += [(say(id_, name=product.name), left) for id_, left, spent in halves if view.savable or spent]
     over = next((name for name, left in budgets if left < 0), "")
     if view.savable:
         return say("game.budget-at-risk", name=over) if over else say("game.contract-at-risk")
@@ -171,10 +175,11 @@ def gone(view: ShiftView) -> str:
 
 def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
-    chance = say("game.would-lose") if view.savable else say("game.cannot-win")
-    return Headline(
-        gone(view).upper(), "trouble", chance, (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))
-    )
+    if view.savable:
+        chance, caps = say("game.would-lose"), (Suggestion("space", say("keys.resume")), BACK, AGAIN, HINT)
+    else:
+        chance, caps = say("game.cannot-win"), (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))
+    return Headline(gone(view).upper(), "trouble", chance, caps)
 
 
 # ── What the screen shows of a run: a view, renewed as often as it is painted, and how the run stands as it is.

@@ -103,6 +103,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
         async def sum_up() -> None:
             waiting = self.set_interval(WAITS_S, wait)
+            await self._findings.begin()
+            self.repaint()
             await self._findings.sum_up()
             waiting.stop()
             self.repaint()
@@ -300,16 +302,22 @@ class Findings:
         self._went_back = went_back
         self._frontier: Frontier | None = None
         self._lines: Summary | None = None
+        self._so_far: Summary | None = None
         self.report: PostmortemView = self._view()
 
     def _view(self) -> PostmortemView:
-        return postmortem_view(
+        view = postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
             left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
         )  # fmt: skip
+        return replace(view, so_far=self._so_far)
 
     def retell(self) -> None:
-        self._lines = None
+        self._lines = self._so_far = None
+        self.report = self._view()
+
+    async def begin(self) -> None:
+        self._so_far = await self._worker.so_far(self.level, self.result)
         self.report = self._view()
 
     async def sum_up(self) -> None:

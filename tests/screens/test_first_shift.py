@@ -227,3 +227,11 @@ async def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
         await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
         await player.press("1")
         assert player.shift.setting.offer.name == "raft"
+
+
+async def test_a_stop_for_an_outage_is_explained_under_the_trouble(tmp_path: Path) -> None:
+    options = Options(ink=Ink.FULL, reduced_motion=True, stop_at_pages=False, kernel="stepped")
+    async with playing(tmp_path, level=AWAKE, options=options) as player:
+        await player.press("space")
+        await player.until_it_stops()
+        await player.until(lambda: quote("game.under-half-told", who="eu") in player.text)

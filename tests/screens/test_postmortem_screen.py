@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
 
 import pytest
@@ -69,7 +70,7 @@ async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path
 
     async with playing(tmp_path, size=(80, 24), won=True, at_once=True) as player:
         await player.end_with(result, left=True)
-        await player.until(lambda: quote("report.cost") in player.text)
+        await player.until(lambda: player.app.screen.report.lines and quote("report.cost") in player.text)
         assert quote("report.you-left", left="0:06") in player.text
         assert quote("report.you-left") in Heard(" ".join(player.text.split()))
         first = player.text
@@ -90,3 +91,23 @@ async def test_an_offer_of_this_level_is_not_taken_along_by_a_key_that_came_befo
         await player.pilot.pause()
         assert isinstance(player.app.screen, BriefingScreen)
         assert "Two Rooms" in player.text
+
+
+async def test_how_it_went_wrong_and_what_it_cost_are_read_while_the_blame_is_still_sought(
+    tmp_path: Path, lost: Result, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        sought, summary = asyncio.Event(), player.app.postmortems.summary
+
+        async def slowly(*given):
+            await sought.wait()
+            return await summary(*given)
+
+        monkeypatch.setattr(player.app.postmortems, "summary", slowly)
+        await player.end_with(lost)
+        await player.until(lambda: quote("report.cost") in player.text)
+        assert quote("summary.theirs", group="eu") in player.text
+        assert quote("report.waiting") in player.text
+        sought.set()
+        await player.until(lambda: quote("report.to-try") in player.text)
+        assert quote("report.waiting") not in player.text

@@ -18,6 +18,7 @@ from capgame.levels.catalogue import find, load_text
 from capgame.sim.stepped import step
 from capgame.telling.evidence import told
 from capgame.telling.scene import Viewer, unprojected, view
+from capgame.telling.shift_view import ProductView
 from capgame.tui.background import KeeperProcess, Projector
 from capgame.tui.headlines import LiveView, gone, lost
 from capgame.words import say, speaking
@@ -120,3 +121,26 @@ def test_what_a_probe_has_seen_is_not_put_down_to_the_monitor():
     text = FULL % "on" + "faults: [{at: 1s, crash: n1}]\nmoves: {budget: 3, allow: [probe, restart]}\n"
     session = run_level(load_text(text), moves=["3s probe n1"], until_us=5 * S).session
     assert told(session, "restart", ("n1",), view(session).nodes).says == say("evidence.probed-down", node="n1")
+
+
+def test_a_loss_that_has_come_true_since_it_was_foreseen_is_not_counted_twice():
+    tally = Session(choose(load_text(FULL % "off"))).judge.meters.tally
+    most = tally.truth.size
+    ahead = Ahead(Decimal(0), most, (), (), spent=(Decimal(0), Decimal(0)))
+    charged = replace(tally, truth=replace(tally.truth, spent=most))
+    assert ahead.on(tally).truth.spent == ahead.on(charged).truth.spent == most
+    assert ahead.on(charged).holds
+
+
+def test_who_may_still_win_is_told_what_is_left_and_to_go_on():
+    seen = seen_with({8: (500, ())})
+    assert seen.truth.left_count == quote("scene.truth-at-risk")
+    assert lost(seen).suggestions[0] == ("space", say("keys.resume"))
+
+
+def test_another_products_budget_that_is_only_at_risk_is_not_called_gone():
+    other = ProductView("bank", "raft", 1, -1, 0, shown=False)
+    seen = replace(seen_with({8: (500, ())}), savable=False)
+    assert gone(replace(seen, products=(other,))) == say("game.contract-broken")
+    spent = other._replace(spent=(False, True))
+    assert gone(replace(seen, products=(spent,))) == say("game.budget-gone", name=say("game.truth-of", name="bank"))
