@@ -9,7 +9,8 @@ teaches: >-
   them together.
 story: >
   Alice unfriends her boss and posts what she really thinks of him. Later she deletes the post and friends him again.
-  Friend lists and posts live on different machines and travel by different routes. What does the boss see?
+  Friend lists and posts live on different machines and travel by different routes, so one can overtake the other.
+  Whenever a machine is cut off, the pager tells you once replication has settled. What does the boss see?
 
 cluster:
   regions:
@@ -25,7 +26,7 @@ strategies:
 
 workload: {kind: feed, users: 2, hot: 90%, own: on, read: 64%, post: 18%, set-acl: 18%}
 deadline: {read: 700ms, write: 700ms}
-duration: 70s
+duration: 74s
 seed: FEED
 
 causes:
@@ -33,12 +34,12 @@ causes:
     was: The first spinner was eu-lists, which had frozen. The second was us-posts, which someone had unplugged.
   posts:
     was: The first spinner was a GC pause on us-lists. The second was eu-posts, which someone had unplugged.
-    third-star: 885
+    third-star: 870
   america:
     was: The first spinner was us-posts, which had frozen. The second was eu-lists, which someone had unplugged.
   door:
     was: The first spinner was eu-posts, which had frozen. The second was eu-door, cut off from its neighbors.
-    third-star: 895
+    third-star: 890
 
 faults:
   - {at: 3s..5s, for: 13s, cut: us | eu, say: The us-eu cable has been cut.}
@@ -57,6 +58,8 @@ faults:
 pages:
   - at: fault 1 + 15s
     say: The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
+  - at: fault 1 + 51s
+    say: Replication has settled. Nothing that left the unplugged machine is still on its way across the ocean.
 
 moves: {budget: 4, refill: 7s, allow: [probe, tune, restart, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 
@@ -66,7 +69,7 @@ score:
   truth: 99%
   prices: {leak: 15}
   contracts: [no-leaks]
-  stars: [700, 845]
+  stars: [700, 830]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost, uptime >= 95%]}
@@ -123,7 +126,7 @@ plays:
       - page 5 + 1s route eu us-lists if posts or america
       - page 5 + 1s route us eu-posts if lists
       - page 5 + 1s route eu eu-lists if door
-      - page 5 + 4s tune dependency-wait off if posts or lists or america
+      - page 6 + 0s tune dependency-wait off if posts or lists or america
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune, route]}
 
@@ -136,7 +139,7 @@ hints:
     regions wait for what they've already seen. What if it's stuck on the unplugged machine?
   - >
     Choose `causal` and `tune get-transactions on` before eu-door moves. Restart a frozen machine. If one is unplugged,
-    route its customers away, give replication 3 s to drain, then `tune dependency-wait off`.
+    route its customers away, wait for the page that says replication has settled, then `tune dependency-wait off`.
 
 debrief:
   aha: >

@@ -9,8 +9,8 @@ teaches: >
   short leases are safe.
 story: >
   Robots pay the bills overnight. Each drawer has a lock so nothing gets paid twice, and the ledger records whatever
-  it's told. A job takes 300 ms, and a lock is released 8 s after its holder dies. But some holders are only napping.
-  What happens when they wake up?
+  it's told. A job takes 300 ms, and a lock is released 8 s after its holder dies. But some holders are only napping,
+  for up to 13 s. What happens when they wake up? At least the lock service is fast, now that someone's turned off fsync.
 
 cluster:
   regions:
@@ -23,44 +23,49 @@ strategies:
 
 workload: {kind: lock, work: 100%, locks: 6, hold: 300ms}
 deadline: 1500ms
-duration: 66s
+duration: 72s
 seed: OWL
 
 causes:
-  leader:
-    was: The second quiet robot was waiting on n1, too slow to lead but still sending heartbeats. The third had died.
-    third-star: 915
   ledger:
-    was: The second quiet robot had died. The third was waiting on the ledger, which was hung.
-    third-star: 825
+    was: The lock service rebooted and lost count of its tokens. Later, the ledger hung.
+    third-star: 810
   hung:
-    was: The second quiet robot was waiting on the ledger, which was hung. The third had died.
+    was: The ledger hung. Later, the lock service rebooted and lost count of its tokens.
+  leader:
+    was: n1 was too slow to lead but kept sending heartbeats. Later, the lock service rebooted and lost count of its tokens.
+    third-star: 860
   successor:
-    was: The second quiet robot had died. The third was waiting on n2, which had taken over as leader and slowed down.
-    third-star: 910
+    was: n2 took over as leader and slowed down. Later, the lock service rebooted and lost count of its tokens.
+    third-star: 845
 
 faults:
-  - {at: 6s..8s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}
-  - {at: fault 1 + 19s..20s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another robot has gone quiet. It should be done by now.}
-  - {at: fault 1 + 37s..38s, crash: holder, unseen: 10s, if: leader or hung, page: 1s, say: That makes three quiet robots. Is it the batteries?}
-  - {at: fault 2 + 0s, crash: holder, unseen: 10s, if: ledger or successor, page: 1s, say: Another robot has gone quiet. It should be done by now.}
+  - {at: 4s..6s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}
+  - {at: fault 1 + 21s..22s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: ledger, say: "The power flickered, and the whole lock service rebooted. It's handing out tokens again, starting from 1."}
+  - {at: fault 2 + 23s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: hung or leader or successor, say: "The power flickered, and the whole lock service rebooted. It's handing out tokens again, starting from 1."}
   - {at: fault 2 + 0s, pause: r1, unseen: 10s, if: hung, page: 1s, say: Another robot has gone quiet. It should be done by now.}
-  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: That makes three quiet robots. Is it the batteries?}
-  - {at: fault 3 + 0s, transfer: n2, if: successor, page: 1s}
-  - {at: fault 3 + 0s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: That makes three quiet robots. Is it the batteries?}
+  - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another robot has gone quiet. It should be done by now.}
+  - {at: fault 2 + 0s, for: 23s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another robot has gone quiet. It should be done by now.}
+  - {at: fault 2 + 0s, transfer: n2, if: successor, page: 1s}
+  - {at: fault 2 + 0s, for: 23s, slow: n2, factor: 100, unseen: 10s, if: successor, page: 1s, say: Another robot has gone quiet. It should be done by now.}
+  - {at: fault 2 + 8s, for: 12s, pause: holder, unseen: 1s, if: ledger}
+  - {at: fault 3 + 8s, for: 12s, pause: holder, unseen: 1s, if: hung or leader or successor}
+  # From the very start, so that the reboot brings back no lock that was held.
+  - {at: 0s, lose-sync: [n1, n2, n3], unseen: 2m}
+  - {at: fault 1 + 13500ms, crash: holder, unseen: 1m}
+  - {at: fault 1 + 14s, crash: holder, unseen: 1m}
   - {at: fault 1 + 15s, crash: holder, unseen: 1m}
-  - {at: fault 1 + 30s, crash: holder, unseen: 1m}
-  - {at: fault 1 + 33s, crash: holder, unseen: 1m}
+  - {at: fault 2 + 14s, crash: holder, unseen: 1m, if: hung or leader or successor}
 pages:
   - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks the bill but not the clock."}
 
-moves: {budget: 3, refill: 8s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
+moves: {budget: 4, refill: 8s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
 score:
-  uptime: 73%
+  uptime: 61.5%
   truth: 99%
-  prices: {double-execution: 12}
-  stars: [700, 820]
+  prices: {double-execution: 3.6}
+  stars: [630, 800]
 
 plays:
   - {name: idle, expect: [outcome is lost, counts.double-execution >= 1]}
@@ -69,31 +74,38 @@ plays:
   - name: tempting, a shorter lease for those who wait
     moves: [page 1 + 4s tune ttl 1s]
     expect: [outcome is lost, counts.double-execution >= 1]
-  - {name: tokens and the old lease, moves: [page 1 + 2s tune fencing on], expect: [stars < 3]}
   - {name: shoot the lock service, moves: [page 1 + 4s fence n1], expect: [outcome is lost]}
-  - name: blame the robots again
-    moves: [page 1 + 0s tune fencing on, page 1 + 0s tune ttl 300ms]
+  - name: tokens from a service that lost count
+    moves: [page 1 + 0s tune fencing on, page 1 + 0s tune ttl 300ms, page 4 + 1s restart r1]
     expect: [outcome is lost, truth is 100%]
+  - name: no more tokens, and still a short lease
+    moves: [page 1 + 0s tune fencing on, page 1 + 0s tune ttl 300ms, page 3 + 1s tune fencing off, page 4 + 1s restart r1]
+    expect: [stars is 2, counts.double-execution is 1]
+  - name: a long lease all night and no tokens
+    moves: [page 1 + 0s tune ttl 15s, page 4 + 1s restart r1]
+    expect: [stars < 3, counts.double-execution >= 1]
   - name: a new leader for a hung ledger
     cause: hung
     moves: [page 1 + 0s tune fencing on, page 1 + 0s tune ttl 300ms, page 3 + 1s transfer n2]
     expect: [outcome is lost]
-  - name: a lease with room to spare
-    moves: [page 1 + 0s tune fencing on, page 1 + 0s tune ttl 2s, page 3 + 1s transfer n2, page 3 + 1s drain n1]
-    expect: [stars is 2]
   - name: reference
     moves:
       - page 1 + 0s tune fencing on
       - page 1 + 0s tune ttl 300ms
-      - page 3 + 0s probe n1 if leader or ledger or successor
       - page 3 + 0s probe r1 if hung
+      - page 3 + 0s probe n1 if leader
+      - page 3 + 0s probe n2 if successor
+      - page 3 + 1s restart r1 if hung
       - page 3 + 1s transfer n2 if leader
       - page 3 + 1s drain n1 if leader
-      - page 3 + 1s restart r1 if hung
+      - page 3 + 1s transfer n1 if successor
+      - page 3 + 1s drain n2 if successor
+      - page 3 + 1s tune ttl 15s if ledger
+      - page 3 + 1s tune fencing off if ledger
       - page 4 + 0s probe r1 if ledger
-      - page 4 + 0s probe n2 if successor
       - page 4 + 1s restart r1 if ledger
-      - page 4 + 1s transfer n1 if successor
+      - page 4 + 1s tune ttl 15s if hung or leader or successor
+      - page 4 + 1s tune fencing off if hung or leader or successor
     expect: [stars is 3, truth is 100%]
 lesson: {without: [tune]}
 
@@ -101,16 +113,19 @@ hints:
   - >-
     A short lease expires while its robot naps. A long one keeps everyone waiting on a dead robot. Who else could tell
     an old key from a new one?
-  - When a robot goes quiet, look at the others. Are they still working? If not, probe the leader or the ledger.
+  - >-
+    When a robot goes quiet, are the others still working? If not, probe the leader or the ledger. After the reboot,
+    compare the tokens. And if you stop checking them, what's left to stop a robot that naps?
   - >
-    `tune fencing on` makes the ledger reject old tokens, so a lease as short as one job is safe: `tune ttl 300ms`. If
-    the ledger hangs, `restart r1`. If the leader is slow, `transfer n3` and drain the old one.
+    `tune fencing on`, then `tune ttl 300ms`. Hung ledger: `restart r1`. Slow leader: `transfer n3` and drain the old
+    one. After the reboot, tokens start over, so undo both: `tune ttl 15s`, `tune fencing off`.
 
 debrief:
   aha: >
     No lock service can stop a worker that doesn't know its time is up. The ledger can, because it's seen the newer
-    token. That makes short leases safe, so no one has to wait on a dead worker. But no lease will help if the lock
-    service or the ledger itself is stuck.
+    token, and that makes short leases safe. But tokens have to keep going up. Without fsync, the reboot reset them, and
+    the ledger rejected everyone. Once you turn fencing off, you're betting on time again: the lease has to outlast the
+    longest nap.
   ask: >-
     Which of your jobs run under a lock? What would the resource behind it do with a write that shows up a minute late?
   sources:

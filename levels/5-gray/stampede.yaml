@@ -9,7 +9,8 @@ teaches: >
 story: >
   One machine holds the money, and four are replicas. A coworker would rather give each one a share to spread the load.
   Tonight the upgrade robot is replacing n2 through n5. It just learned to do four things at once, and it's very proud
-  of itself. What could go wrong?
+  of itself. The primary is rated for 60 requests a second, though in the last load test, timeouts and retries
+  snowballed once it was more than two-thirds busy. What could go wrong?
 
 cluster:
   regions:
@@ -30,14 +31,14 @@ seed: OWL
 causes:
   copies:
     was: All four new machines came up empty and asked n1 for everything at once.
-    third-star: 875
+    third-star: 865
   hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
   hot:
     was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."
-    third-star: 855
+    third-star: 835
   rack:
     was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."
-    third-star: 865
+    third-star: 855
 
 faults:
   - at: 16s..19s
@@ -55,7 +56,7 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
 pages:
-  - {at: 40s, say: "Marketing emailed an apology. Expect 65 requests a second, plus retries, from 0:44 to 0:52. A primary can handle 60."}
+  - {at: 40s, say: "Marketing emailed an apology. Expect 65 requests a second, plus retries, from 0:44 to 0:52. A primary is rated for 60."}
   - {at: 52s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
 moves: {budget: 6, refill: 15s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
@@ -64,7 +65,7 @@ score:
   uptime: 45%
   prices: {lost-write: 8}
   contracts: [money-conserved]
-  stars: [700, 810]
+  stars: [700, 800]
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
@@ -110,7 +111,7 @@ hints:
     something still wrong with n1, or is it just swamped?
   - >-
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
-    Customers retry when they have to wait, so a primary needs headroom.
+    Customers retry when they have to wait, so a primary needs headroom. How much did it need in the load test?
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
     slow: promote a fast replica and drain the slow ones. At 0:43, `shed dc 40`; at 0:52, `shed dc 0`.
@@ -119,7 +120,8 @@ debrief:
   aha: >
     The robot finished in no time. The outage didn't. If the cause is still there, fix it; shedding load only hides it.
     If it's gone, retries and resyncs are what's keeping the system down. To recover, cut back on work and requests,
-    then let the traffic back in. It's cheaper to shed before the queue fills. Shares wouldn't need a resync, but a share dies with its disk.
+    then let the traffic back in. It's cheaper to shed before the queue fills, and down to what the primary can
+    answer on time: 40 requests a second, not its rated 60. Shares wouldn't need a resync, but a share dies with its disk.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"
