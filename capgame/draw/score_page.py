@@ -25,6 +25,7 @@ from capgame.draw.page import draw_page
 from capgame.draw.panels import health_bar, percent
 from capgame.draw.shift import TALL, WIDE, draw_keys, draw_too_small, too_small
 from capgame.draw.time_axis import draw_course
+from capgame.telling.causes import Summary
 from capgame.telling.comparison import BothView, WithCause
 from capgame.telling.postmortem_view import HalfView, OfferView, PostmortemView
 from capgame.values.units import clock, show_share
@@ -51,9 +52,10 @@ class SummaryLine(NamedTuple):
 
 def draw_summary(
     size: tuple[int, int], report: PostmortemView, look: Look, *, choices: Keys = (), hints: int = 0, waited: int = 0,
+    so_far: Summary | None = None,
 ) -> Canvas:  # fmt: skip
     """The whole page. `choices` are the keys that lead on; `hints`: so many were asked for; `waited` moves a mark while
-    there is nothing to read yet."""
+    there is no more to read than what is known `so_far`."""
     canvas = look.canvas(*size)
     if too_small(*size):
         draw_too_small(canvas)
@@ -67,7 +69,7 @@ def draw_summary(
     kept = report.outcome == "won" and not hints  # a thought to keep, which the lines leave room for
     thought = takeaway_rows(report, width, KEEP_MOST) + 1 if kept and report.lines else 0
     room = Rect(x, top, width, foot - 1 - top - thought)
-    below = _blocks(canvas, room, blocks(report, hints, waited), gap=2 if roomy else 1)
+    below = _blocks(canvas, room, blocks(report, hints, waited, so_far), gap=2 if roomy else 1)
     if kept:
         below = _keep(canvas, Rect(x, below + 1, width, foot - 2 - below), report)
     rows = min(COURSE_MOST, foot - 2 - below)  # rather than half a page of nothing, and always at the foot of it
@@ -80,11 +82,11 @@ def draw_summary(
     return canvas
 
 
-def blocks(report: PostmortemView, hints: int = 0, waited: int = 0) -> list[SummaryLine]:
+def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summary | None = None) -> list[SummaryLine]:
     """The lines in the order in which they are read, and the hints that were asked for."""
     first = report.lines
     if first is None:
-        how, cost = (report.so_far.happened, report.so_far.cost) if report.so_far else ("", "")
+        how, cost = (so_far.happened, so_far.cost) if so_far else ("", "")
         counted = joined(_how_it_was_played(report), report.lead, report.sentence, how)
         found = [
             SummaryLine(say("report.happened"), counted, 0),

@@ -322,14 +322,14 @@ def _wins(level: Level, result: Result, offer: str, moves: Sequence[str]) -> boo
 
 def play_again(
     level: Level, result: Result, *, moves: Sequence[str] | None = None, quiet: Collection[int] = (),
-    hooks: Sequence[tuple[int, Hook]] = (),
+    hooks: Sequence[tuple[int, Hook]] = (), traced: bool = False,
 ) -> Run:  # fmt: skip
     """The run of a result once more, with other moves if they are given, and without the faults at these places of the
-    night's script. It has no digest, which would take a third of its time."""
+    night's script. Unless it is `traced` it has no digest, which would take a third of its time."""
     choices = Choices.of_result(result, level)
     choices = choices if moves is None else replace(choices, moves=tuple(moves))
     level = _without(night(level, result.seed), quiet) if quiet else level
-    return choices.run(level, until_us=result.stopped_us, hooks=hooks, traced=False)
+    return choices.run(level, until_us=result.stopped_us, hooks=hooks, traced=traced)
 
 
 class Reruns:

@@ -135,7 +135,6 @@ class PostmortemView:
     was: str = ""  # what was behind its pages, in a level with several causes
     other_causes: int = 0
     went_back: bool = False  # its stars are hollow
-    so_far: Summary | None = None  # what is known of the `lines` until they are there
 
     @property
     def causes(self) -> tuple[CauseView, ...]:

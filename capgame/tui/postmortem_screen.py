@@ -125,8 +125,9 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         if self.report.other_causes:
             keys = (("c", say("verdict.causes-key")), *keys)
         return draw_summary(
-            size, self.report, self.look(keys), choices=self._choices(), hints=self._hints, waited=self._waited
-        )
+            size, self.report, self.look(keys), choices=self._choices(), hints=self._hints, waited=self._waited,
+            so_far=self._findings.so_far,
+        )  # fmt: skip
 
     def _choices(self) -> Keys:
         """What one may do next, the obvious thing first."""
@@ -302,23 +303,21 @@ class Findings:
         self._went_back = went_back
         self._frontier: Frontier | None = None
         self._lines: Summary | None = None
-        self._so_far: Summary | None = None
+        self.so_far: Summary | None = None  # what is known of those lines until they are there
         self.report: PostmortemView = self._view()
 
     def _view(self) -> PostmortemView:
-        view = postmortem_view(
+        return postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
             left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
         )  # fmt: skip
-        return replace(view, so_far=self._so_far)
 
     def retell(self) -> None:
-        self._lines = self._so_far = None
+        self._lines = self.so_far = None
         self.report = self._view()
 
     async def begin(self) -> None:
-        self._so_far = await self._worker.so_far(self.level, self.result)
-        self.report = self._view()
+        self.so_far = await self._worker.so_far(self.level, self.result)
 
     async def sum_up(self) -> None:
         self._lines = await self._worker.summary(self.level, self.result) or told_alone(self.result)

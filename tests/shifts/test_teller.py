@@ -65,7 +65,7 @@ def test_who_looks_changes_nothing(result: Result) -> None:
     """The run that is watched is the run: its digest is the same."""
     run = play_again(find("two-rooms"), result)
     watch = Watch(run.service.judge.history.operations[100:110], 0, run.judged.duration)
-    assert play_again(find("two-rooms"), result, hooks=watch.hooks()).result.digest == result.digest
+    assert play_again(find("two-rooms"), result, traced=True, hooks=watch.hooks()).result.digest == result.digest
     assert any(trail.had for trail in watch.trails.values())
 
 
