@@ -120,6 +120,10 @@ class Meters:
         self.tally.truth.spend(price)
         self._truth_burn.put(self._now, price)
 
+    def is_open(self, op: Operation) -> bool:
+        """Whether its client still waits for an operation."""
+        return op.id in self._open
+
     def is_charged(self, op: Operation) -> bool:
         """Whether an operation has paid already."""
         return op.id in self._charged
@@ -133,6 +137,7 @@ class Meters:
         for op in self._open.values():
             if op.id not in self._missed:
                 self._miss(op, self._now, Fate.UNANSWERED)
+        self._open.clear()
 
     def group_window(self, group: str, now: int) -> GroupWindow:
         """How the last two seconds of that group went."""
@@ -445,6 +450,7 @@ class Judge:
     served_by: dict[tuple[str, int], int] = field(default_factory=dict)  # (node, second): answers it gave
     _referee: Referee = field(init=False)
     _paid: dict[int, Decimal] = field(default_factory=dict)  # by write: what the wrong answers cost that it has caused
+    _owed: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)  # by open operation: its wrong step
 
     def __post_init__(self) -> None:
         self._referee = self.workload.referee(self.model, self.explain)
@@ -464,6 +470,8 @@ class Judge:
         self.history.complete(op, completion, now, answer.value, answer.node or None, why, answer.no)
         if not op.part_of:
             self._count(op, why, now)
+        if op.id in self._owed:
+            self._charge(*self._owed.pop(op.id))
         anomaly = self._referee.complete(op)
         if anomaly is not None:
             self._charge(anomaly, self._price(anomaly))
@@ -487,6 +495,9 @@ class Judge:
         op = self._offered(anomaly.operations[0])
         if self.meters.is_charged(op):
             return  # an operation of several steps pays once
+        if self.meters.is_open(op):
+            self._owed.setdefault(op.id, (anomaly, price))  # and not before it has ended
+            return
         self.charges.append(Charge(anomaly, price))
         for cause in dict.fromkeys(anomaly.operations[1:]):
             self._paid[cause] = self._paid.get(cause, Decimal(0)) + price
@@ -524,6 +535,8 @@ class Judge:
         can ever show again, so it is lost; that they differ is nobody's answer.
         """
         self.meters.close()
+        for number in list(self._owed):
+            self._charge(*self._owed.pop(number))
         ending = Ending(self.history.operations, finals, promotions, self.timeline.now, self.explain)
         for wrong in self.workload.finish(ending):
             if wrong.key not in silent or wrong.kind in GONE:

@@ -204,3 +204,17 @@ def test_nobody_holds_what_somebody_else_was_told_to_hold(offer: str) -> None:
             release = released.get((lock, one.value))
             gap = (other.ended or 0) - (one.at)
             assert (release is not None and release.at <= (other.ended or 0)) or gap >= 5 * S
+
+
+def test_a_job_whose_first_step_was_answered_wrongly_pays_once_it_has_ended() -> None:
+    """A lock service that forgets a release says "held" to a job, which goes on asking."""
+    forgets = (
+        "faults:\n  - {at: 2s, lose-sync: [n1, n2, n3]}\n  - {at: 8s, for: 200ms, crash: [n1, n2, n3], disk: lose}\n"
+    )
+    level = load_text(WHOLE.source.replace("faults:\n", forgets))
+    run = run_level(replace(level, faults=level.faults[:2], duration_us=14 * S), strategy="raft")
+
+    steps = [run.session.judge.history.operations[one.anomaly.operations[0] - 1] for one in run.session.judge.charges]
+    jobs = [step.part_of for step in steps if step.f == "acquire"]
+    assert len(set(jobs)) == len(jobs) > 0
+    assert sum(run.result.counts.values()) == len(steps)
