@@ -3,7 +3,8 @@
 Rules:
 1. A move is accepted or refused at `now`; its effect (`console.py`) is an entry of the timeline, `takes` later, within
    the shift.
-2. Attention is taken when a move is accepted, and returned if it is refused at its effect. A refusal says why.
+2. Attention is taken when a move is accepted, and returned if it is refused at its effect, unless the level has no
+   `refund`. A refusal says why.
 3. A move that would change nothing is refused at once: what it asks for is so already, or under way.
 4. Moves of one instant apply in the order they were given.
 """
@@ -564,7 +565,7 @@ class Operator:
         move = record.move
         why = reason(self.effects.carry_out(move) or "")
         record.fate, record.why = MoveFate.FAILED if why else MoveFate.DONE, why
-        if why:
+        if why and self.setting.level.moves.refund:
             self.attention = self.attention.give_back(move.cost, self._timeline.now)
         self._timeline.record(f"move {'refused' if why else 'done'} {move.text}")
         self.announce(move.text, why)

@@ -32,6 +32,7 @@ from capgame.levels.value_types import (
     Price,
     Prose,
     Slo,
+    Switch,
     choose,
     code,
     count,
@@ -335,6 +336,7 @@ class MoveRules:
         parsed(read_from, among((START, FIRST_PAGE)), f"`{START}`, `{FIRST_PAGE}`"),
         Key("from", later("reference.with-page-nobody-is"), unset=f"`{START}`"),
     ] = False
+    refund: Annotated[Switch, Key("refund", later("reference.refund"))] = True
 
 
 @dataclass(frozen=True, slots=True)

@@ -78,6 +78,7 @@ ROWS: Rows = {
     "moves.allow": (["[route, tune]"], ["[rout]", "route"]),
     "moves.knobs": (["[reads]", "[]"], ["[red]", "reads"]),
     "moves.from": (["page", "start"], ["now"]),
+    "moves.refund": (["on", "off"], ["half"]),
     "plan.knobs": (["[election-timeout]"], ["[elections]", "all"]),
     "score.model": (["linearizable", "causal"], ["strict"]),
     "score.weights": (["{read: 2}", "{read: 0.5, write: '3'}"], ["{read: 0}", "{reed: 1}", "{read: '1.1234567'}"]),

@@ -233,3 +233,10 @@ def test_a_probe_that_is_under_way_comes_back_while_the_cluster_settles():
     text = (LEVEL % "slow: n1, factor: 40").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
     run = run_level(load_bytes(text.encode(), "slow.yaml"), moves=["4s probe n1"], until_us=4 * S + 1)
     assert run.judged.operator.records[0].done
+
+
+@pytest.mark.parametrize(("refund", "left"), [("", 3), (", refund: off", 2)])
+def test_without_a_refund_a_clock_that_needed_no_setting_costs_what_a_probe_does(refund, left):
+    text = (LEVEL % "clock: n2, jump: 30s").replace("[probe, clock]", "[probe, clock]" + refund)
+    session = run_level(load_bytes(text.encode(), "paid.yaml"), moves=["4s clock n1"], until_us=5 * S).session
+    assert view(session).attention.have == left
