@@ -59,7 +59,7 @@ faults:
   - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: 'The first customer: "Three times."'}
   - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: 'The first customer: "Three times."'}
 
-moves: {budget: 5, refill: 9s, allow: [probe, clock, reconcile, repair, fence, route], from: page}
+moves: {budget: 5, refill: 9s, allow: [probe, clock, reconcile, repair, fence, route], from: page, refund: off}
 
 score:
   uptime: 90%
