@@ -42,9 +42,12 @@ with mock.patch("datetime.datetime", OneDay):  # whoever asks for the day has it
     import test_random_hands
     from command import capgame
 
+    from capgame.words import say
+
 NIGHTS = ("", "KIWI7", "MANGO")  # the level's own, and two that are everybody's
 SIZES = ((120, 40), (80, 24))
 FRAMES = 6  # of a quarter of a second, until what was begun is drawn
+UNDER_WAY = ("game.sending", "game.fetching")  # what a screen says until another process has answered
 WALL = re.compile(r'"wall_s": [\d.]+')  # how long it took
 
 
@@ -76,6 +79,7 @@ def screen(name: str, size: tuple[int, int]) -> bytes:
                 expected, *steps = test_random_hands.SCENES[name]
                 await test_random_hands.Hands(player, name).begin(expected, *steps)
                 await player.frames(FRAMES, 250_000)
+                await player.until(lambda: not any(say(id_) in player.text for id_ in UNDER_WAY))
                 await player.pilot.pause()
                 strips = player.app.screen._compositor.render_strips()
                 cells = [f"{part.text}{part.style}" for strip in strips for part in [*strip, "\n"] if part != "\n"]
