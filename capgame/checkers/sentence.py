@@ -197,9 +197,15 @@ def by_node(op: Operation) -> str:
 
 
 def _when_and_where(op: Operation, id_: str, undated_id: str) -> str:
-    if not op.node:
-        return ended(op)
-    return or_undated(say(id_, when=ended(op), node=op.node), partial(say, undated_id, node=op.node))
+    """One clause, and not one for each part: every wrong answer of a run has two."""
+    if not op.node or not op.timed or op.ended is None:
+        return words.say(id_, when=ended(op), node=op.node) if op.node else ended(op)
+    node, parts = op.node, (seconds(op.ended),)
+
+    def tell(parts: Sequence[object]) -> str:
+        return words.say(id_, when=words.say("judge.at", instant=parts[0]), node=node)
+
+    return _either(_clause(tell(parts), parts, tell), partial(words.say, undated_id, node=node))
 
 
 def although(answer: str, proof: str) -> str:

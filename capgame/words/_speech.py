@@ -41,8 +41,7 @@ def speaking(language: str) -> Iterator[None]:
 
 def say(id_: str, /, **named: Any) -> str:
     """A sentence with what it tells of; in English where the language lacks it."""
-    room = id_.partition(".")[0]
-    if _language != ENGLISH and (own := translation(_language, room).get(id_)):
+    if _language != ENGLISH and (own := translation(_language, id_.partition(".")[0]).get(id_)):
         try:
             return _filled(own[plural(_language)(named["count"]) if len(own) > 1 else 0], named)
         except (LookupError, ValueError):
