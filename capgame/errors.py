@@ -121,6 +121,11 @@ def advised(problem: str, advice: str) -> str:
     return say("errors.with-advice", problem=problem, advice=plain(str(advice))) if advice else problem
 
 
+def why_not(error: Exception) -> str:
+    """What the system says of a file, as a clause: "no space left on device"."""
+    return str(getattr(error, "strerror", None) or error).lower()
+
+
 def close_to(name: str, names: Iterable[str]) -> list[str]:
     """Those that somebody may have meant, the closest first."""
     return difflib.get_close_matches(name, list(names), n=2, cutoff=0.55)

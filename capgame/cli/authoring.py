@@ -17,7 +17,7 @@ from capgame.cli.output import Bar, complain, print_json
 from capgame.cli.play import ink_named, on_terminal
 from capgame.cli.run_options import DASK, LOAD, as_far_as_it_comes, loaded, offering, pool_of
 from capgame.draw.cells import drawn, hang, pad
-from capgame.errors import BadInput, Problem, nearest, plain
+from capgame.errors import BadInput, Problem, nearest, plain, why_not
 from capgame.levels.catalogue import (
     PLAYTEST,
     STDIN,
@@ -134,8 +134,7 @@ def _write(path: Path, text: str) -> None:
     except FileExistsError:
         raise BadInput(Problem("PATH", str(path), say("cli.a-new-file"), say("cli.exists"))) from None
     except (OSError, ValueError) as error:
-        why = str(getattr(error, "strerror", None) or error).lower()
-        raise BadInput(Problem("PATH", str(path), say("cli.not-written", why=why))) from None
+        raise BadInput(Problem("PATH", str(path), say("cli.not-written", why=why_not(error)))) from None
 
 
 NEW_COMMAND = Command(NEW_ARGUMENTS, NEW_EXAMPLES, new_act)

@@ -62,7 +62,6 @@ ARGUMENTS = (
 EXAMPLES = ("capgame check history.edn --model cas-register", "capgame check run.jsonl --workload bank --json")
 UNKNOWN = Literal("unknown")  # as what keys begin with
 OF_KEY = re.compile(r'([^="\[{(]+)=(.+)', re.DOTALL)
-NOT_EMPTY = later("check.not-empty")
 KEYED = {None: None, "keyed": True, "plain": False}
 DIFFERS = {None: None, "differs": True, "nothing": False}
 ORDERS = {None: False, "lines": True}
@@ -187,7 +186,7 @@ def _told(model: Model, recorded: Recorded, judged: Result, options: argparse.Na
         return _explained(model, recorded, judged, options, more)
     except (MemoryError, RecursionError):
         pass  # the verdict stands without
-    recorded = replace(recorded, notes=(*recorded.notes, str(UNEXPLAINED)))
+    recorded = replace(recorded, notes=(*recorded.notes, say("check.unexplained")))
     return model, recorded, judged, None, None, more
 
 
@@ -203,7 +202,6 @@ def _explained(model: Model, recorded: Recorded, judged: Result, options: argpar
 
 # ── what could not be judged here, or not be explained
 
-UNEXPLAINED = later("check.unexplained")
 PIECE = MEGABYTE = 1 << 20
 ITSELF = 45 * MEGABYTE  # without any history
 OF_TEXT, OF_LINE = 4, 350  # bytes of memory for a byte of text, or for a short line: measured with registers
@@ -368,7 +366,7 @@ def _was_not_empty(model: Model, recorded: Recorded, judged: Result) -> tuple[st
         return ()
     budget = Budget.of(len(recorded.operations), None)
     again = judged_from(Beginnings(unknown=True), model, recorded, budget)[1]
-    return (str(NOT_EMPTY),) if again.verdict is Verdict.VALID else ()
+    return (say("check.not-empty"),) if again.verdict is Verdict.VALID else ()
 
 
 def _read(path: str, name: str, ways: dict[str, Any]) -> Recorded:

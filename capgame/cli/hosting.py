@@ -39,7 +39,6 @@ PLAYERS, PLAYERS_MOST = 20, 500
 MEGABYTES = 2_000
 ROOM = "class"  # in the folder of saves
 USUAL = {"http": ":80", "https": ":443"}  # ports that browsers leave out
-ONLY_HERE = later("cli.serve-only-here")
 BY_NAME = later("cli.serve-by-name")
 EXTRA = later("cli.serve-extra")
 SERVE_ARGUMENTS = (
@@ -137,7 +136,7 @@ def _address(host: str, port: int) -> str:
 
 def _hint(host: str) -> str:
     if host in LOOPBACK:
-        return ONLY_HERE
+        return say("cli.serve-only-here")
     return BY_NAME if host in EVERYWHERE else ""
 
 

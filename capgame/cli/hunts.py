@@ -18,7 +18,7 @@ from capgame.cli.app import INTERRUPTED
 from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import Told, Waiting, complain, print_json, write_text
 from capgame.cli.run_options import DASK, LOAD, as_far_as_it_comes, knobs, level_of, loaded, pool_of
-from capgame.errors import BadInput, Problem, Undecided, nearest
+from capgame.errors import BadInput, Problem, Undecided, nearest, why_not
 from capgame.game.setting import topology
 from capgame.levels.catalogue import find, id_for
 from capgame.levels.chair_key import BREAKS, PRICE_MAX, Chair, price_of
@@ -101,8 +101,7 @@ def _make_room(folder: str | None) -> None:
         try:
             Path(folder).mkdir(parents=True, exist_ok=True)
         except OSError as error:
-            why = str(error.strerror or error).lower()
-            expected = say("cli.a-folder-why", why=why)
+            expected = say("cli.a-folder-why", why=why_not(error))
             raise BadInput(Problem("--out", folder, expected, say("cli.folder-advice"))) from None
 
 

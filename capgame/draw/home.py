@@ -75,7 +75,7 @@ def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
         x = canvas.put(1, 0, "CAP", paint.text, bold=True)
         x = canvas.spans(x, 0, Span("╱", paint.fault, bold=True), Span("GAME", paint.text, bold=True))
         legend = [Span("▲", paint.you), Span(" " + say("screens.fewest-legend"), paint.muted)]
-        x = canvas.spans(x + 2, 0, *(legend if home.stars else [Span(SHORT_TAGLINE, paint.muted)]))
+        x = canvas.spans(x + 2, 0, *(legend if home.stars else [Span(say("screens.tagline-short"), paint.muted)]))
         if home.stars:
             canvas.spans(x + 2, 0, *_tonight(canvas, home, title=False))
         return 1
@@ -502,7 +502,6 @@ def deeds_page(size: tuple[int, int], deeds: Sequence[DeedView], look: Look) -> 
 # ── The name of the game, cut in two.
 
 TAGLINE = (later("screens.tagline-1"), later("screens.tagline-2"))
-SHORT_TAGLINE = later("screens.tagline-short")
 WIDTH = 30
 _LETTERS = ("█▀▀ ▄▀█ █▀█ █▀▀ ▄▀█ █▀▄▀█ █▀▀", "█▄▄ █▀█ █▀▀ █▄█ █▀█ █ ▀ █ ██▄")
 _SPELLED = ("", "C A P     G A M E")  # half blocks have no shape in ascii

@@ -31,7 +31,7 @@ from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.game.refusals import Ceiling, Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, HalfView, PointKind, PostmortemView
-from capgame.values.units import seconds, show_share
+from capgame.values.units import seconds, show_amount, show_share
 from capgame.words import listed, say, term
 
 COURSE_ROWS = 9
@@ -317,14 +317,10 @@ def _half(canvas: Canvas, rect: Rect, y: int, half: HalfView, what: str, sin: st
     paint = canvas.palette
     canvas.spans(
         rect.x + 2, y, Span(pad(f"{half.name} ".lower(), 8), paint.muted),
-        Span(_amount(half.spent), paint.text if half.kept else sin, bold=True),
-        Span(f" {what} ", paint.muted), Span(_amount(half.budget), paint.text, bold=True),
+        Span(show_amount(half.spent), paint.text if half.kept else sin, bold=True),
+        Span(f" {what} ", paint.muted), Span(show_amount(half.budget), paint.text, bold=True),
         Span(" " + say("report.spare"), paint.muted),
     )  # fmt: skip
-
-
-def _amount(amount: float) -> str:
-    return f"{amount:,.1f}".removesuffix(".0")
 
 
 # ── How much was served, and who could have served the rest: one bar from nothing to all that was asked.
@@ -357,7 +353,7 @@ def draw_ceilings(
 
 def within_reach(ceilings: tuple[tuple[str, int], ...]) -> str:
     """What each way to serve could have reached: "within reach: a majority 98.9%, any copy 100%"."""
-    shares = [f"{who} {_decimal(ppm // 1_000)}%" for who, ppm in ceilings]
+    shares = [f"{who} {show_amount(ppm // 1_000 / 10)}%" for who, ppm in ceilings]
     return say("report.reach", shares=listed(shares, "")) if shares else ""
 
 
@@ -404,11 +400,7 @@ def _entry(canvas: Canvas, part: CeilingPart, name: str) -> list[Span]:
 def _width(part: CeilingPart) -> str:
     """A part in percent. It goes from one rounded height to the next, so that what is shown adds up to 100."""
     tenths = part.reach_ppm // 1_000 - (part.reach_ppm - part.share_ppm) // 1_000
-    return "<0.1" if part.share_ppm and not tenths else _decimal(tenths)
-
-
-def _decimal(tenths: int) -> str:
-    return f"{tenths / 10:.1f}".removesuffix(".0")
+    return "<0.1" if part.share_ppm and not tenths else show_amount(tenths / 10)
 
 
 # ── The frontier: uptime against truth of every run, in points, so that neglecting either can be seen to sink it.

@@ -149,8 +149,6 @@ def _drawer(area: Rect, view: ShiftView, look: Look) -> Rect:
 # a line break begins a row of its own, under the tag: of a question, what would follow of the answer that is marked.
 # The keys to answer it stand beside the question then.
 
-YOU_CAN = later("screens.you-can")
-
 
 class _Line(NamedTuple):
     """A row of it: where it begins, and what stands there."""
@@ -178,7 +176,7 @@ def draw_headline(canvas: Canvas, view: ShiftView, look: Look) -> None:
     offered = headline.suggestions
     if offered and len(lines) < rows and place is None:
         # To go on is no advice, where there is more to do than that.
-        spans = [Span(YOU_CAN if len(offered) > 1 else "", paint.muted), *_caps(paint, offered)]
+        spans = [Span(say("screens.you-can") if len(offered) > 1 else "", paint.muted), *_caps(paint, offered)]
         canvas.spans(max(1, min(lines[0].x, width - measure(spans))), top + len(lines), *spans)
         offered = ()
     place = min(len(lines), rows) - 1 if place is None else place
@@ -383,8 +381,6 @@ def _cap(canvas: Canvas, key: str, name: str) -> tuple[Span, ...]:
 
 # ── The command line: what the keys have spelt so far, what would complete it, and what it costs.
 
-INVITATION = later("screens.invitation")
-
 
 def draw_command(canvas: Canvas, view: ShiftView, look: Look) -> None:  # noqa: ARG001 (every part is called alike)
     """One row: `: route eu n1        costs ◆   takes 0.5 s`."""
@@ -397,7 +393,7 @@ def draw_command(canvas: Canvas, view: ShiftView, look: Look) -> None:  # noqa: 
     ghost_from = 1 if line.open else 0
     end = canvas.put(end + ghost_from, 0, line.ghost[ghost_from:], paint.muted)
     if not line.text and not line.ghost and not line.open and not line.note:
-        end = canvas.put(3, 0, clip(INVITATION, room), paint.muted)
+        end = canvas.put(3, 0, clip(say("screens.invitation"), room), paint.muted)
     if line.note and end + 2 < canvas.width - 1:
         note = clip(line.note, canvas.width - end - 3)
         canvas.right(canvas.width - 2, 0, Span(note, paint.unanswered if line.refused else paint.muted))

@@ -135,7 +135,6 @@ def format_named(name: str) -> str:
 #    them has no time, no time of the file is believed.
 
 REMARKS_MAX = 1_000
-OVERLAP = later("formats.overlap")
 ALIKE = {"broadcast": "add"}  # Maelstrom's name for it
 MEANT = (CAS, TRANSFER)
 ON_LOGS = frozenset((SEND, POLL, TXN))
@@ -282,7 +281,7 @@ class Pairing:
         notes = [] if by_lines else self._put_in_order()
         if alone:
             self._overlap()
-            notes.append(str(OVERLAP))
+            notes.append(say("formats.overlap"))
         found = meant(self._operations, self._lines, self._shapes, keyed, self._source)
         operations = found.operations
         if found.keyed and not (dialect.sure or self.about.workload):

@@ -324,7 +324,6 @@ STEPS = ("r", "w", "append", "add", "inc", "read", "write", "cas")
 SHORT = {"read": "r", "write": "w"}
 WRITES = ("w", "append")
 READ_STEP = NAMES["r"]  # the quick reader's own object, which `is` tells five times sooner
-ADVICE = later("formats.steps-advice")
 
 
 def is_transaction(value: Any) -> bool:
@@ -364,7 +363,7 @@ class Answers:
             place = next(place for place, pair in enumerate(zip(asked, told, strict=True)) if not same(*pair))
             thing, value = say("formats.step", place=place + 1), told[place]
             expected = say("formats.one-step", asked=shorten(spell(asked[place])), asked_line=asked_line)
-        self._source.refuse_at(line, 1, Problem(thing, spell(value), expected, ADVICE))
+        self._source.refuse_at(line, 1, Problem(thing, spell(value), expected, say("formats.steps-advice")))
 
     def notes(self) -> list[str]:
         """How answers were taken that might have said more."""

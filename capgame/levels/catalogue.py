@@ -28,7 +28,7 @@ from typing import Any, TypeVar
 from platformdirs import user_cache_path
 
 from capgame import cache as sealed
-from capgame.errors import BadInput, Problem, nearest, plain
+from capgame.errors import BadInput, Problem, nearest, plain, why_not
 from capgame.levels.level import Level
 from capgame.levels.names import BYTES_MAX
 from capgame.levels.value_types import read_slug
@@ -225,8 +225,7 @@ def read_file(path: Path, thing: str, advice: str = "") -> bytes:
         with path.open("rb") as file:
             return file.read(BYTES_MAX + 1)  # the cap refuses the rest without reading it
     except (OSError, ValueError) as error:  # a path with a NUL is a ValueError
-        why = str(getattr(error, "strerror", None) or error).lower()
-        raise BadInput(Problem(thing, str(path), say("loader.readable", why=why), advice)) from None
+        raise BadInput(Problem(thing, str(path), say("loader.readable", why=why_not(error)), advice)) from None
 
 
 def load_text(text: str, name: str = "level") -> Level:

@@ -27,7 +27,7 @@ from capgame.errors import BadInput, Problem, nearest
 from capgame.levels.workload_key import ANOMALIES, CONTRACTS
 from capgame.nemesis.cuts import LETTER
 from capgame.values.units import WHOLE_PPM, on_night, parse_duration, parse_instant, parse_share
-from capgame.words import later, say
+from capgame.words import say
 
 Value: TypeAlias = Fraction | str | None
 Argument: TypeAlias = str | int
@@ -130,7 +130,6 @@ _SENTENCE = re.compile(
 )
 _NUMBER = re.compile(r"-?[0-9]{1,12}(?:\.[0-9]{1,9})?")
 _WORD = re.compile(rf"(?!_){LETTER}(?:{LETTER}|[.-])*")
-_EXAMPLE = later("loader.expect-advice")
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,7 +152,7 @@ class Expectation:
             advice = (
                 say("loader.quote-this", text='"24s served(eu, 2s) >= 99%"')
                 if text.count("(") != text.count(")")
-                else _EXAMPLE
+                else say("loader.expect-advice")
             )
             raise BadInput(Problem("expectation", text, say("loader.an-expectation"), advice))
         if found["at"] is None and found["call"] is None and found["subject"] not in ("leader", "primary"):

@@ -24,7 +24,7 @@ from difflib import SequenceMatcher
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, Problem, why_not
 from capgame.files import encoding_of, free, replace, target
 from capgame.levels.catalogue import read_file
 from capgame.levels.key import keys_of
@@ -86,7 +86,7 @@ class OpenFile:
                 replace(kept, theirs)
             replace(self.path, data)
         except OSError as error:
-            raise self._refusal((error.strerror or str(error)).lower()) from None
+            raise self._refusal(why_not(error)) from None
         self.take(data)
         self.drop_draft()
         return kept

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from capgame import files
-from capgame.errors import BadInput, CapgameError, Problem, Undecided
+from capgame.errors import BadInput, CapgameError, Problem, Undecided, why_not
 from capgame.files import decoded
 from capgame.game.console import check_move
 from capgame.game.setting import Setting, choose
@@ -305,8 +305,7 @@ def archive_of(progress: Progress) -> str:
     try:
         text = decoded(read_bytes(kept)) if kept.exists() else text_of({})
     except (OSError, ValueError) as error:
-        why = str(getattr(error, "strerror", None) or error).lower()
-        raise BadInput(Problem("save", str(kept), say("building.readable", why=why))) from None
+        raise BadInput(Problem("save", str(kept), say("building.readable", why=why_not(error)))) from None
     document = document_in(text.encode())
     more = {key: rows for key, rows in ((ARCHIVED, built), (LEVELS, _levels_of(progress))) if rows}
     return json.dumps({**document, **more}, indent=1) + "\n" if more and document is not None else text

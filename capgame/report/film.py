@@ -35,7 +35,7 @@ from capgame.telling.shift_view import ShiftView
 from capgame.telling.summary import summary
 from capgame.telling.trouble import harmed
 from capgame.values.units import SECOND_US, clock
-from capgame.words import joined, later, prose, say
+from capgame.words import joined, prose, say
 
 FORMAT = "capgame-film-1"
 APART_US = 250_000  # between two frames, unless there would be more than
@@ -233,7 +233,6 @@ def met(service: Service, charge: Charge) -> int:
 
 # ── A run as a page that plays it back.
 
-FOG = later("pages.fog")
 SCRIPTS = ("common.js", "map.js", "course.js", "shift.js")
 
 
@@ -243,7 +242,7 @@ def shift_page(shot: Shot) -> str:
     counted = result.outcome is not Outcome.PENDING  # stars are for a shift that is over
     fields = {
         "title": prose(level.title),
-        "about": joined(" ".join(prose(level.story).split()), FOG if level.cluster.fog else ""),
+        "about": joined(" ".join(prose(level.story).split()), say("pages.fog") if level.cluster.fog else ""),
         "score": str(result.score),
         "stars": stars(result.stars) if counted else "",
         "stars_said": say("pages.stars", count=result.stars) if counted else say("pages.no-stars-yet"),

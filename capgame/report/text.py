@@ -22,6 +22,7 @@ from capgame.levels.level import Level
 from capgame.records.sharing import ENDINGS
 from capgame.telling.causes import Summary
 from capgame.telling.summary import summary
+from capgame.values.units import show_amount
 from capgame.words import later, phrase, prose, say
 
 WIDTH = 80
@@ -95,7 +96,7 @@ def _budgets(result: Result) -> list[str]:
 
 def _budget(name: str, budget: Half) -> str:
     shares = pad(say(f"cli.head-{name}"), 8) + f"{percent(budget.value):>9}{percent(budget.slo):>10}"
-    return f"{shares}{_number(budget.spent):>10}{_number(budget.budget):>11}{budget.points:>8}"
+    return f"{shares}{show_amount(budget.spent):>10}{show_amount(budget.budget):>11}{budget.points:>8}"
 
 
 def _counts(result: Result) -> list[str]:
@@ -167,10 +168,6 @@ def _line(text: str) -> str:
 def percent(share: float) -> str:
     """Rounded down, so that 100% means all of it."""
     return f"{int(share * 10_000 + 1e-6) / 100:.2f}".rstrip("0").rstrip(".") + "%"
-
-
-def _number(value: object) -> str:
-    return f"{float(str(value)):,.1f}".removesuffix(".0")
 
 
 # ── What the charges of a run come to beside the fewest that would explain it, where that can be told.

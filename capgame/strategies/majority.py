@@ -40,8 +40,6 @@ from capgame.words import later, say
 
 __all__ = ["WIPED", "Majority", "Put", "Told"]
 
-FORGETFUL = later("strategies.majority-wiped")
-
 
 # ── What nodes ask each other: the newest version of a key, to store one, and what a wiped node has forgotten.
 
@@ -242,7 +240,7 @@ class Majority(Strategy):
             log_from=sum(one.version.number for one in told),
             notes=(
                 say("strategies.keys", count=len(told)),
-                *(() if self.recovery.remembers else (str(FORGETFUL),)),
+                *(() if self.recovery.remembers else (say("strategies.majority-wiped"),)),
             ),
         )
 

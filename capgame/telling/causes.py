@@ -25,7 +25,7 @@ from capgame.game.result import Budget, Outcome, Result, WrongAnswer, amount, am
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
-from capgame.values.units import show_seconds
+from capgame.values.units import show_amount, show_seconds
 from capgame.words import joined, listed, phrase, say, term
 
 # ── What customers suffered in a run that is over, the costliest first: "28 acknowledged writes are gone".
@@ -356,10 +356,12 @@ def _weaker(result: Result) -> str:
 
 def _unserved(result: Result) -> str:
     uptime = result.uptime
-    missing, offered, budget = uptime.offered - uptime.in_time, uptime.offered, _amount(uptime.budget)
+    missing, offered, budget = uptime.offered - uptime.in_time, uptime.offered, show_amount(uptime.budget)
     if uptime.spent == missing:
         return say("causes.missed", missing=missing, offered=offered, budget=budget)
-    return say("causes.missed-weighed", missing=missing, offered=offered, spent=_amount(uptime.spent), budget=budget)
+    return say(
+        "causes.missed-weighed", missing=missing, offered=offered, spent=show_amount(uptime.spent), budget=budget
+    )
 
 
 def _whose(result: Result) -> str:
@@ -378,7 +380,7 @@ def _whose(result: Result) -> str:
 
 
 def _cost(result: Result) -> str:
-    spent, budget = _amount(result.truth.spent), _amount(result.truth.budget)
+    spent, budget = show_amount(result.truth.spent), show_amount(result.truth.budget)
     return say("causes.cost", count=len(result.anomalies), spent=spent, budget=budget)
 
 
@@ -394,11 +396,6 @@ def _most_wrong(result: Result) -> str:
 def _contracts(result: Result) -> str:
     broken = [name for name, how in result.contracts.items() if how == "broken"]
     return say(f"causes.broke.{broken[0]}") if broken else say("causes.broke-one")
-
-
-def _amount(amount: float) -> str:
-    """A count of a budget: "125.5", "18"."""
-    return f"{amount:,.1f}".removesuffix(".0")
 
 
 def worth(result: Result) -> str:

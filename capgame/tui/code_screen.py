@@ -44,7 +44,6 @@ TOLD_S = 10  # for which a verdict stands over the run that it is of
 NAME = "code"  # how messages call one
 SENDING = later("game.sending")
 SENT = later("game.sent")
-NOT_KEPT = later("game.best-not-kept")
 NOT_SENT = later("game.not-sent")
 
 
@@ -90,7 +89,7 @@ def share_best(screen: GameScreen, campaign: Campaign) -> None:
     level, best = campaign.level, campaign.best_run
     if best is None:
         played = campaign.progress.best(level.id).played
-        screen.notify(NOT_KEPT if played else say("game.nothing-to-share"), markup=False)
+        screen.notify(say("game.best-not-kept") if played else say("game.nothing-to-share"), markup=False)
         return
 
     async def play_it(page: LongPageScreen) -> None:

@@ -21,7 +21,7 @@ from textual.message import Message
 from textual.strip import Strip
 from textual.widgets import TextArea
 
-from capgame.errors import BadInput, plain
+from capgame.errors import BadInput, plain, why_not
 from capgame.levels.guide import Help, Mistake, help_at, instant_at, place_of
 from capgame.levels.level import Level
 from capgame.levels.open_file import STAND_INS, Manuscript, OpenFile
@@ -264,7 +264,6 @@ def _plainly(found: re.Match[str]) -> str:
 # Disks may be slow, so what happens by itself is done on a thread; only the author's own ctrl+s is waited for.
 
 LOOK_EVERY_S, DRAFT_AFTER_S = 0.3, 1.0
-OLD_DRAFT = later("editor.old-draft")
 THEIRS = later("editor.theirs")
 
 
@@ -282,7 +281,7 @@ class Saving:
         """Say what there is to know before the first key."""
         self._offered = self._file.draft()
         if self._offered is not None:
-            self._say(OLD_DRAFT)
+            self._say(say("editor.old-draft"))
         elif why := self._file.why_not:
             self._say(say("editor.unwritable", name=self._file.path.name, why=why))
 
@@ -327,7 +326,7 @@ class Saving:
         try:
             self._file.keep_draft(text)
         except OSError as error:
-            return say("editor.no-draft", why=(error.strerror or str(error)).lower())
+            return say("editor.no-draft", why=why_not(error))
         return ""
 
     def _tell_of(self, theirs: bytes) -> None:

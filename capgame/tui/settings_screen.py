@@ -30,7 +30,6 @@ ON_A_KEY: Keys = (
     HELP_KEY,
 )
 ASKING: Keys = (("esc", later("keys.cancel")),)
-THEME_HELP = later("settings.theme-help")
 
 
 class _Line(NamedTuple):
@@ -73,7 +72,7 @@ class SettingsScreen(PageScreen, inherit_bindings=False):
         back = SettingRow(say("settings.all-keys"), say("settings.reset"), say("settings.reset-help"), turns=False)
         return [
             _Line(heads(say("settings.looks"))),
-            _Line(SettingRow(say("settings.theme"), self.app.theme, THEME_HELP), self._turn_theme),
+            _Line(SettingRow(say("settings.theme"), self.app.theme, say("settings.theme-help")), self._turn_theme),
             *map(self._line, LOOK),
             _Line(heads(say("settings.clock"))),
             *map(self._line, CLOCK),

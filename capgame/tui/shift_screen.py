@@ -573,7 +573,6 @@ class ShiftRenderer:
 
 # ── The hints of a level, one after the other, in the headline's place; only once a budget is gone.
 
-TOO_EARLY = later("game.hints-later")
 NONE = later("game.no-hints")
 
 
@@ -588,7 +587,7 @@ class Hints:
         """Why there is none just now; nothing, if there is one."""
         if not self.texts:
             return NONE
-        return "" if gone(view) else TOO_EARLY
+        return "" if gone(view) else say("game.hints-later")
 
     def next(self) -> Headline:
         """After the last comes the first again."""

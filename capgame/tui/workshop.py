@@ -15,7 +15,7 @@ from capgame import files
 from capgame.draw.canvas import Canvas, Meta
 from capgame.draw.look import Look, Planned
 from capgame.draw.shift import draw_shift
-from capgame.errors import BadInput, CapgameError
+from capgame.errors import BadInput, CapgameError, why_not
 from capgame.game.result import Result
 from capgame.levels.catalogue import SUFFIX, load_file, load_text
 from capgame.levels.level import Level
@@ -382,7 +382,7 @@ class Saving:
             tell(say("sandbox.not-saved", why=why(bad)), refused=True)
             return stage.text
         except OSError as error:
-            tell(say("sandbox.not-saved", why=f"{path}: {(error.strerror or str(error)).lower()}"), refused=True)
+            tell(say("sandbox.not-saved", why=f"{path}: {why_not(error)}"), refused=True)
             return stage.text
         self.file = path.absolute()
         self._drafts.note(self.file, text.encode())
@@ -455,7 +455,7 @@ class SaveForm:
                 return say("sandbox.exists", path=path)
             return "" if path.absolute().parent.is_dir() else say("sandbox.no-folder", parent=path.parent)
         except OSError as error:  # a folder of somebody else, or a name that is too long
-            return say("sandbox.cannot-save", strerror=(error.strerror or str(error)).lower())
+            return say("sandbox.cannot-save", strerror=why_not(error))
 
     def pointed(self, said: Mapping[str, str], hit: Meta) -> tuple[str, str] | None:  # noqa: ARG002 (see above)
         return None

@@ -98,6 +98,11 @@ def parse_share(text: str, thing: str = "share", *, signed: bool = False) -> int
     return sign * ppm
 
 
+def show_amount(amount: float) -> str:
+    """To a tenth, where it has one: "1,125.5", "18"."""
+    return f"{amount:,.1f}".removesuffix(".0")
+
+
 def show_count(number: int, thing: str, several: str = "") -> str:
     """`1 hint`, `2 hints`, `3 entries`."""
     return f"{number:,} {thing if number == 1 else several or f'{thing}s'}"
