@@ -83,7 +83,9 @@ def _entries(text: str) -> Iterator[tuple[str, Forms, str]]:
 
 
 def _text(quoted: str) -> str:
-    text = "".join([line.strip()[1:-1] for line in quoted.rstrip().split("\n")])
+    text = quoted.rstrip()[1:-1]
+    if "\n" in text:  # an editor has wrapped it
+        text = re.sub(r'"[ \t]*\n"', "", text)
     return re.sub(r"\\(.)", lambda it: _ESCAPED.get(it[1], it[1]), text) if "\\" in text else text
 
 
