@@ -69,6 +69,16 @@ def nights(level: str, seed: str) -> bytes:
     return b"".join(command("run", level, "--json", "--strategy", each["offer"], *how) for each in offers)
 
 
+async def place_faults(player: players.Player, keys: list[str]) -> None:
+    """Each once the night before it is drawn: another process plays it."""
+    nights = player.app.screen.nights
+    await player.until(lambda: nights.known.course)
+    for key in keys:
+        before = nights.known.course
+        await player.press(key)
+        await player.until(lambda before=before: nights.known.course is not before)
+
+
 def screen(name: str, size: tuple[int, int]) -> bytes:
     """The cells of a screen with their colours."""
 
@@ -77,7 +87,10 @@ def screen(name: str, size: tuple[int, int]) -> bytes:
         try:
             async with players.playing(folder, size=size, won=True) as player:
                 expected, *steps = test_random_hands.SCENES[name]
-                await test_random_hands.Hands(player, name).begin(expected, *steps)
+                keys = steps[1:] if name == "other chair" else []
+                await test_random_hands.Hands(player, name).begin(expected, *steps[: len(steps) - len(keys)])
+                if keys:
+                    await place_faults(player, keys)
                 await player.frames(FRAMES, 250_000)
                 await player.until(lambda: not any(say(id_) in player.text for id_ in UNDER_WAY))
                 await player.pilot.pause()
