@@ -28,7 +28,7 @@ from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
 from capgame.values.units import SECOND_US, parse_instant, show_duration, show_seconds
-from capgame.words import ENGLISH, clauses, each, later, listed, reason, say, speaking, term
+from capgame.words import ENGLISH, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
 #
@@ -380,8 +380,10 @@ def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
     if seen is None or machine.paused:
         stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
         return say("console.and-full", found=stopped) if machine.disk.full else stopped
-    wrong = {
+    severed, spoilt = at_node(unseen, name)
+    wrong = {  # the worst first
         say("console.is-fenced"): machine.fenced,
+        **dict.fromkeys(severed, True),
         say("console.is-full"): machine.disk.full,
         say("console.is-slow"): machine.slowness > 1,
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded,
@@ -392,10 +394,10 @@ def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
         said.append(say("console.is-ahead" if off_us > 0 else "console.is-behind", by=show_seconds(abs(off_us))))
     if any(active.fault.word == "load" and name in active.machines for active in unseen):
         said.append(say("console.is-loaded"))
-    said += at_node(unseen, name)
-    found = say(
-        "console.seen-up" if said else "console.seen-well", node=name, role=term(seen.role), trouble=clauses(said)
-    )
+    worst, *more = said + spoilt or [""]
+    found = say("console.seen-up" if worst else "console.seen-well", node=name, role=term(seen.role), trouble=worst)
+    for trouble in more:  # each has names of its own: in one sentence the lists would run together
+        found = say("console.seen-also", found=found, trouble=trouble)
     if not (service.cluster.geography.capacity.service_us and machine.queue and machine.queue.service_us):
         return found  # it has no limit; nor has any while the cluster settles
     rate = SECOND_US / machine.queue.service_us

@@ -3,9 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from itertools import permutations
 from typing import TYPE_CHECKING
 
-from capgame.nemesis.cuts import ALL, Name, OneWay, Side, Sides, parse_cut, parse_link, parse_machines, tell_cut
+from capgame.nemesis.cuts import (
+    ALL,
+    Name,
+    OneWay,
+    Side,
+    Sides,
+    Topology,
+    asks,
+    parse_cut,
+    parse_link,
+    parse_machines,
+    resolve,
+    tell_cut,
+)
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.requests import CLIENT, MONITOR
 from capgame.values.units import show_duration, show_rate, show_share
@@ -82,9 +96,30 @@ def _cut_label(target: str) -> str:
             return tell_cut(target)
 
 
-def at_node(faults: Sequence[Active], node: str) -> list[str]:
-    """What faults of links are to one machine, in clauses: "nothing from n1 and n2 reaches it"."""
-    found: dict[str, dict[str, None]] = {}
+def labels(faults: Sequence[tuple[Fault, str]], topology: Topology) -> list[str]:
+    """The `label` of each, with whom it befell. Faults that spoil every link between them, alike and at the same time,
+    are one to the player: to name either would clear the links of the other."""
+    found = [label(*one) for one in faults]
+    alike: dict[tuple[str, int, int | None], dict[int, Sides | OneWay]] = {}
+    for place, (fault, target) in enumerate(faults):
+        if fault.word == "link" and not asks(links := parse_link(target or fault.target)):
+            alike.setdefault((_kind(fault), fault.at, fault.for_us), {})[place] = links
+    for (kind, _, _), some in alike.items():
+        spoilt = {pair for links in some.values() for pair in resolve(links, topology)} if len(some) > 1 else set()
+        if spoilt and spoilt >= {*permutations(topology.nodes, 2)}:
+            for place in some:
+                found[place] = say(f"faults.every-{kind}-label")
+    return found
+
+
+SEVERED = ("cut-off", "unheard", "deaf", "flapping")  # the worst first
+SPOILT = ("bad-link", "slow-link")
+
+
+def at_node(faults: Sequence[Active], node: str) -> tuple[list[str], list[str]]:
+    """What faults of links are to one machine, in clauses: "nothing from n1 and n2 reaches it". Those of links that are
+    cut, and those of links that are only bad; of one that is cut off there is no more to say."""
+    found: dict[str, dict[str, None]] = {kind: {} for kind in (*SEVERED, *SPOILT)}
     for active in faults:
         unheard = [source for source, target in active.pairs if target == node]
         deaf = [target for source, target in active.pairs if source == node]
@@ -95,8 +130,20 @@ def at_node(faults: Sequence[Active], node: str) -> list[str]:
                 kind = "flapping" if active.fault.flap else "cut-off"
             else:
                 kind = "unheard" if peer in unheard else "deaf"
-            found.setdefault(kind, {})[_endpoint(peer)] = None
-    return [say(f"faults.found-{kind}", peers=listed([*peers]), count=len(peers)) for kind, peers in found.items()]
+            found[kind][peer] = None
+
+    def told(kinds: Sequence[str]) -> list[str]:
+        peers = {
+            kind: [one for one in found[kind] if kind == "cut-off" or one not in found["cut-off"]] for kind in kinds
+        }
+        return [say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some]
+
+    return told(SEVERED), told(SPOILT)
+
+
+def _ends(names: Sequence[str]) -> str:
+    """Machines first: after "customers in eu" one would be read as another place that has customers."""
+    return listed([_endpoint(name) for name in sorted(names, key=lambda name: name.startswith(CLIENT))])
 
 
 def _is_told(end: str) -> bool:
@@ -151,7 +198,7 @@ def _cut(target: str, tell: Callable[..., str]) -> str:
 
 
 def _named(side: Side) -> str:
-    return listed([_endpoint(name.text) for name in side])
+    return _ends([name.text for name in side])
 
 
 def _apart(sides: tuple[Side, ...]) -> str:

@@ -16,9 +16,10 @@ from typing import NamedTuple
 from capgame.game.headless import Frontier
 from capgame.game.refusals import Ceiling, Fate
 from capgame.game.result import Half, OneSecond, Result, Uptime
+from capgame.game.setting import topology
 from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
-from capgame.nemesis.sentences import label, tag
+from capgame.nemesis.sentences import labels, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, Summary, ending, unanswered, wrong_answers
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
@@ -289,7 +290,8 @@ def _second(row: OneSecond) -> SecondView:
 
 
 def _faults(level: Level) -> tuple[FaultSpan, ...]:
-    spans = [FaultSpan(label(f), FAULTS[f.word].drawn_as, f.at, _ends(f), tag(f)) for f in level.faults]
+    named = zip(level.faults, labels([(f, "") for f in level.faults], topology(level)), strict=True)
+    spans = [FaultSpan(name, FAULTS[f.word].drawn_as, f.at, _ends(f), tag(f)) for f, name in named]
     return tuple(sorted(spans, key=lambda span: span.begins))
 
 

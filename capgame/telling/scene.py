@@ -23,7 +23,7 @@ from capgame.levels.acts import place_of
 from capgame.levels.rules import DIRECTORY
 from capgame.moves import Verb
 from capgame.nemesis.script import Active
-from capgame.nemesis.sentences import label, tag
+from capgame.nemesis.sentences import labels, tag
 from capgame.nemesis.words import FAULTS
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import MonitorSeat, console_seat
@@ -391,9 +391,10 @@ def _seconds(session: Session) -> tuple[SecondView, ...]:
 
 def faults_of(session: Session, shown: Callable[[Active], bool] = lambda _: True) -> tuple[FaultSpan, ...]:
     """What has begun, and what is announced."""
+    known = [*filter(shown, session.nemesis.begun)]
     begun = [
-        FaultSpan(label(a.fault, a.target), FAULTS[a.fault.word].drawn_as, a.began, _ended(session, a), tag(a.fault))
-        for a in filter(shown, session.nemesis.begun)
+        FaultSpan(name, FAULTS[a.fault.word].drawn_as, a.began, _ended(session, a), tag(a.fault))
+        for a, name in zip(known, labels([(a.fault, a.target) for a in known], session.nemesis.topology), strict=True)
     ]
     warned = [
         FaultSpan(

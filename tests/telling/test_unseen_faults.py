@@ -17,7 +17,7 @@ from capgame.telling.scene import view
 from capgame.tui.clock import Stops, _news
 from capgame.tui.settings import options_of
 from capgame.tui.shift_screen import is_quiet
-from capgame.words import say
+from capgame.words import say, term
 
 S = 1_000_000
 LEVEL = """
@@ -83,6 +83,34 @@ def test_a_probe_of_its_machine_finds_it_and_says_what_it_is(fault, finding):
     assert not seen.unseen
     assert causes(seen)
     assert any(finding in line.text for line in seen.log)
+
+
+def with_more(*faults):
+    """The first of them with the level's page, the others beside it."""
+    return faults[0] + "".join(f"}}\n  - {{at: 2s, unseen: 6s, {one}" for one in faults[1:])
+
+
+def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
+    faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
+    ((_, said),) = at(5, faults, "4s probe n1").cluster.news
+    cut_off = say("faults.found-cut-off", peers="n2 and n3", count=2)
+    assert said == say(
+        "console.seen-also",
+        found=say("console.seen-up", node="n1", role=term(view(at(5, faults)).nodes[0].role), trouble=cut_off),
+        trouble=say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1),
+    )
+
+
+def test_a_probe_names_machines_before_customers():
+    ((_, said),) = at(5, "cut: a | b", "4s probe n1").cluster.news
+    assert f"n2, n3 and {say('faults.customers', group='b')}" in said
+
+
+def test_faults_that_slow_every_link_between_them_are_named_as_one():
+    faults = with_more("link: n1 <-> n2, delay: 35ms", "link: n3 <-> *, delay: 190ms")
+    assert {one.label for one in view(at(5, faults, "4s probe n1")).faults} == {say("faults.every-delay-label")}
+    (found,) = view(at(5, faults, "4s probe n3")).faults  # which has not seen the link between the others
+    assert "n3" in found.label
 
 
 def test_a_probe_elsewhere_or_too_early_finds_nothing():
