@@ -98,7 +98,7 @@ def _rows(canvas: Canvas, brief: BriefingView, *, stars: bool) -> list[Row]:
         (
             say("screens.pay-with"),
             [[Span("◆" * purse.budget, paint.you), Span(" " + say("screens.attention", every=every), paint.muted)]],
-            "",
+            say("screens.from-page") if purse.from_page else "",
         )
     )
     return rows

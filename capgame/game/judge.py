@@ -23,7 +23,7 @@ from capgame.game.result import CONTEXT, ZERO, Tally, amount, lost_write_price
 from capgame.history.operation import OK, Completion, History, Operation
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.words import phrase, reason, say
+from capgame.words import known_reason, phrase, reason, say
 from capgame.workloads.workload import Workload
 
 # ── The live counters of a run: told of every invocation, completion and charge, asked at any moment.
@@ -369,6 +369,12 @@ class LogLine(NamedTuple):
     text: str
     anomaly: Anomaly | None = None  # of a wrong answer
     product: str = ""  # whose it is, of several
+    why: str = ""  # of a refusal: what its client was told
+
+
+def is_stale_token(why: str) -> bool:
+    """Whether a refusal is that of a resource which has seen a newer token."""
+    return known_reason(why)[0] == "reasons.token"
 
 
 class Log:
@@ -385,11 +391,11 @@ class Log:
         insort(self.lines, line, key=lambda line: line.at)
         del self.lines[:-MOST]
 
-    def say_once(self, key: str, at: int, kind: str, text: str, anomaly: Anomaly | None = None) -> None:
+    def say_once(self, key: str, at: int, kind: str, text: str, anomaly: Anomaly | None = None, why: str = "") -> None:
         """Add a line, unless the same key was said before: the first of its kind is news, the hundredth is a number."""
         if key not in self._said:
             self._said.add(key)
-            self.add(LogLine(at, kind, text, anomaly))
+            self.add(LogLine(at, kind, text, anomaly, why=why))
 
     def of(self, product: str) -> Log:
         """The same log as one of several products writes it: each of its lines says whose it is."""
@@ -409,6 +415,7 @@ class _Column(Log):
 
 # ── judge
 
+TOKENS_US = 5_000_000  # the pager tells of one refused token in so long
 LOSSES = (Kind.LOST_WRITE, Kind.DIVERGED_WRITE, Kind.LOST_ADD, Kind.LOST_SEAT)
 GONE = (Kind.LOST_WRITE, Kind.LOST_ADD, Kind.LOST_SEAT, Kind.MONEY_LOST)
 
@@ -481,7 +488,8 @@ class Judge:
             self._count_answer(op, now)
         if why:
             told = say("refusals.group-told", group=op.group, why=reason(why))
-            self.log.say_once(f"{op.group}: {why}", now, "late", told)
+            news = f"token {now // TOKENS_US}" if is_stale_token(why) else why  # every one has other numbers
+            self.log.say_once(f"{op.group}: {news}", now, "late", told, why=why)
         self.workload.completed(op)
         self.meters.completed(op)
 

@@ -441,6 +441,18 @@ class Diagnosis:
         found = self.by_monitoring(since, until).items()
         return back + [at for at, faults in found if any(one.pairs or nodes.keys() & one.machines for one in faults)]
 
+    def is_overtaken(self, active: Active, since: int) -> bool:
+        """Whether all that it does is a part of a later cut or crash, which was there to be seen since an instant."""
+        return any(
+            later.fault.word in ("cut", "crash")
+            and active.began < later.began
+            and not later.fault.unseen_us
+            and (later.ended is None or later.ended > since)
+            and {*active.machines} <= {*later.machines}
+            and all(pair in later.pairs or {*pair} & {*later.machines} for pair in active.pairs)
+            for later in self.nemesis.begun
+        )
+
     def _found_at(self, active: Active) -> int:
         """By a probe, by the move that is named for it (`clock n2`), or by waiting."""
         if not active.fault.unseen_us:

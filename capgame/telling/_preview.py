@@ -61,7 +61,11 @@ def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
     if fenced:
         says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
         return Fact(text, node.lag >= 0, says)
-    return Fact(text, False, say("preview.perhaps-two"), harmful=True)
+    old = seen.veil.probed_primary()
+    if not old or old == node.name:
+        return Fact(text, False, say("preview.perhaps-two"), harmful=True)
+    state = seen.nodes[old].state if seen.nodes[old].state in ("down", "paused") else "up"
+    return Fact(text, False, say(f"preview.probed-{state}", old=old, node=node.name), harmful=True)  # it may be behind
 
 
 def _successor(seen: Present, node: NodeView, leading: Sequence[str]) -> Fact:

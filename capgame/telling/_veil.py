@@ -3,14 +3,15 @@
 Rules:
 1. In fog a node is as the monitor last saw it, unless it was probed lately. No link, message or reason is seen.
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
-   that arrive. A machine that it has stopped is silent, whether it is down or paused.
+   that arrive. A machine that it has stopped is silent, whether it is down or paused. That a resource turns a token
+   away is a symptom too: it names no fault, and nothing else would tell of it.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.game.judge import LogLine
+from capgame.game.judge import LogLine, is_stale_token
 from capgame.game.session import LOOK_US, Session
 from capgame.nemesis.script import Active
 from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
@@ -48,11 +49,23 @@ class Veil:
             node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
         )
 
+    def probed_primary(self) -> str:
+        """Who was last seen to lead, if nobody else was, a probe has just looked at it, and it has not stepped down."""
+        session = self._session
+        seat, looks = console_seat(session.cluster), session.operator.effects.looks
+        leads = {name: sighting.vitals.leads for name, sighting in seat.sightings.items()} if seat is not None else {}
+        probed = [name for name, at in looks.items() if session.now - at < LOOK_US]
+        leads |= {name: seen.leads for name, seen in session.service.snapshots().items() if name in probed}
+        leading = [name for name, does in leads.items() if does]
+        return leading[0] if len(leading) == 1 and leading[0] in probed else ""
+
     def group(self, group: GroupView) -> GroupView:
         """Customers know whether they were answered, but not why not; in fog, nor whether the answer was right."""
         if self.fog:
             group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
-        return replace(group, why="", cut_off=False) if self.hides_reasons else group
+        if not self.hides_reasons:
+            return group
+        return replace(group, why=group.why if not self.fog and is_stale_token(group.why) else "", cut_off=False)
 
     def line(self, line: LogLine, told_at: int) -> LogLine | None:
         """A line of the pager, as far as it is news that a console has. In fog what is wrong is told late, and who
@@ -63,7 +76,7 @@ class Veil:
             return line
         if line.anomaly is not None:
             return line._replace(anomaly=replace(line.anomaly, because=""))
-        return None if line.kind == "late" else line
+        return None if line.kind == "late" and not is_stale_token(line.why) else line
 
     def _by_symptoms(self, node: NodeView) -> NodeView:
         session = self._session

@@ -426,6 +426,7 @@ class PurseView:
     verbs: tuple[tuple[str, int], ...]  # with prices
     budget: int
     refill_us: int
+    from_page: bool = False  # nothing can be done before the first one
 
 
 @dataclass(frozen=True, slots=True)
@@ -495,7 +496,8 @@ def briefing_view(
         keys=level.workload.keys,
         contract=contract(level),
         purse=PurseView(
-            tuple((verb, VERBS[verb].cost) for verb in level.moves.allow), level.moves.budget, level.moves.refill_us
+            tuple((verb, VERBS[verb].cost) for verb in level.moves.allow), level.moves.budget, level.moves.refill_us,
+            level.moves.from_page,
         ),
         offers=_marked(offer_cards(setting, unlocked, tried=tried), () if won else new),
         knobs=plan_knobs(setting, tried=tried),

@@ -172,27 +172,25 @@ def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
 # ── the best run that is known
 
 
-def short_of_the_best(level: Level, run: Run) -> str:
+def short_of_the_best(run: Run, best: Run) -> str:
     """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead."""
-    best = _best(level, run.result.seed)
-    if best is None or not best.result.won:
-        return ""
     behind, points = _behind(run, best), Compared(run.result, best.result).points
-    if points > 0:
-        said = say("verdict.behind-the-best", count=points)
-    else:
-        said = say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
+    if points <= 0:  # what the other run does better has won it nothing
+        return say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
+    said = say("verdict.behind-the-best", count=points)
     return joined(said, say("verdict.the-best-has", what=clauses(behind))) if behind else said
 
 
-def _best(level: Level, seed: str) -> Run | None:
+def best_known(level: Level, seed: str) -> Run | None:
+    """What the level's own way comes to on a night, if it wins."""
     play = next((play_on(level, play, seed) for play in level.plays if play.name == REFERENCE), None)
     if play is None:
         return None
     try:
-        return replace(Choices.of_play(play), seed=seed).run(level, traced=False)
+        best = replace(Choices.of_play(play), seed=seed).run(level, traced=False)
     except BadInput:  # it answers a page that does not ring on this night
         return None
+    return best if best.result.won else None
 
 
 def _behind(run: Run, best: Run) -> list[str]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
+from itertools import chain, pairwise, permutations, product
 
 from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
@@ -51,7 +51,7 @@ from capgame.telling.shift_view import (
     ShiftView,
     VerbView,
 )
-from capgame.telling.trouble import TOLD, bearable, charged, harmed
+from capgame.telling.trouble import TOLD, bearable, charged, harmed, only_sums
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
 from capgame.words import joined, listed, phrase, prose, say, spoken, term
@@ -152,6 +152,8 @@ def told(service: Service, losses: Sequence[Loss]) -> str:
     count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
     whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
     what = term(first.f) if count == 1 else service.workload.plural(first.f)
+    if first.kind is Kind.LOST_ADD and only_sums(service):
+        return say("harm.sum-short.will", count=count, what=what)
     return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
 
 
@@ -266,10 +268,18 @@ def _attention(session: Session) -> AttentionView:
 
 
 def _regions(session: Session, cuts: tuple[CutView, ...]) -> tuple[RegionView, ...]:
-    """A region is called cut off when it stands on a side of a wall that is not the main one."""
+    """A region is called cut off when the walls leave it no way to the main part, not even through another region."""
     walls = [cut.sides for cut in cuts if cut.kind == "regions" and not cut.open]
-    off = {name for sides in walls for side in sides if side != _main_side(session, sides) for name in side}
-    return tuple(RegionView(region.name, region.nodes, region.name in off) for region in session.level.cluster.regions)
+    apart = {pair for sides in walls for one, other in permutations(sides, 2) for pair in product(one, other)}
+    regions = session.level.cluster.regions
+    if not walls:
+        return tuple(RegionView(region.name, region.nodes, False) for region in regions)
+    parts: list[tuple[str, ...]] = []
+    for name in (region.name for region in regions if region.nodes):
+        near = [part for part in parts if any((name, other) not in apart for other in part)]
+        parts = [*(part for part in parts if part not in near), (*chain(*near), name)]
+    off = {*chain(*parts)} - {*_main_side(session, tuple(parts))}
+    return tuple(RegionView(region.name, region.nodes, region.name in off) for region in regions)
 
 
 def _main_side(session: Session, sides: tuple[tuple[str, ...], ...]) -> tuple[str, ...]:

@@ -38,7 +38,8 @@ from capgame.telling.advice import (
     winning_moves,
 )
 from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, worth
-from capgame.telling.comparison import short_of_the_best
+from capgame.telling.comparison import best_known, short_of_the_best
+from capgame.telling.trouble import only_sums
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say, spoken
 
@@ -391,7 +392,7 @@ def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
     heir = next((reign.node for reign in service.cluster.reigns if reign.at >= last and reign.node != by), None)
     if heir is not None:
         return say("summary.heir-lacked", heir=heir, what=what, by=by)
-    return say("summary.no-copy-left", by=by, what=what)
+    return say("summary.sum-short", what=what) if only_sums(service) else say("summary.no-copy-left", by=by, what=what)
 
 
 def _unserved(service: Service, impact: Impact) -> str:
@@ -500,10 +501,15 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
 
 def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     """How much less of the costliest impact the next star asks for."""
-    result, best = run.result, short_of_the_best(level, run)
-    if result.stars >= 3 or worst is None:
+    result, known = run.result, best_known(level, run.result.seed)
+    best = short_of_the_best(run, known) if known else ""
+    if result.stars >= 3:
         return best or say("verdict.all-stars")
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
+    if known and known.result.stars <= result.stars:
+        return say("summary.star-beyond", stars=stars, wanted=wanted, best=known.result.score)
+    if worst is None:
+        return best or say("verdict.all-stars")
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
         return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)

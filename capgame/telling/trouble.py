@@ -19,6 +19,7 @@ from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import GroupView, NodeView
+from capgame.values import sequential
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
 from capgame.words import each, listed, phrase, say, term
@@ -137,6 +138,12 @@ def harmed(service: Service, anomaly: Anomaly) -> str:
     if anomaly.because:
         return phrase("{}: {}.", said, anomaly.because)
     return say("trouble.did-at", did=said, node=operation.node) if operation.node else phrase("{}.", said)
+
+
+def only_sums(service: Service) -> bool:
+    """Whether replicas hold nothing but totals. Those tell how many adds are gone, and not which: the judge charges the
+    latest, and who acknowledged these says nothing of where the loss was."""
+    return isinstance(service.workload.sequential, sequential.Counter)
 
 
 def _old(service: Service) -> str:

@@ -559,7 +559,9 @@ def _found(session: Session) -> list[str]:
     probed = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
     if not probed and not any(service.hurt for service in session.services):
         return []  # a line of the pager is enough
-    return probed + [found(faults) for faults in session.diagnosis.by_monitoring(now - 1, now).values()]
+    due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
+    news = [active for active in due if not session.diagnosis.is_overtaken(active, now - HOLD_OFF_US)]
+    return [*probed, found(news)] if news else probed
 
 
 def _healing_us(session: Session) -> int:

@@ -109,8 +109,9 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
     whose = f"{product}: " if product else ""
     tag = f"{whose}{' '.join((picking.meant.name, *picking.args))}".upper()
     if picking.argument is None:
+        asked = joined(say("game.go-ahead"), say("game.this-costs", cost=picking.verb.cost))
         caps = (Suggestion("↵", say("game.do-it")), Suggestion("esc", say("keys.take-back")))
-        return Headline(tag, "you", say("game.this-costs", cost=picking.verb.cost) + _follows(console), caps)
+        return Headline(tag, "you", asked + _follows(console), caps)
     question = picking.verb.question(len(picking.args))
     if not picking.args and not brief:
         question = joined(_sentence(picking.meant.help), question)

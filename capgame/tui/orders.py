@@ -44,6 +44,7 @@ class Orders:
         self._note_us = 0  # how long the answer has been on
         self._stands = False  # the answer says that the clock does
         self._asked_us = 0  # how long the question has been on
+        self._unanswered: Move | None = None  # it was asked for once more, and the player began to type the next
         board = attempt.live.session.board
         self.console = Console(board, self._preview)
         self.line = CommandLine(board, heard=self.hear, run=self.run, closed=self.shut)
@@ -78,6 +79,11 @@ class Orders:
     async def press(self, key: str, character: str) -> bool:
         """A key while a target is picked; whether it meant one. Whoever types `p 2 ↵` at once has read no warning."""
         if key == "enter" and self._asked_us < READ_US and self._warns:
+            return True
+        picking = self.console.picking
+        if character == ":" and picking is not None and not picking.typed:
+            self.type()
+            self._unanswered = picking.move if picking.whole else None
             return True
         known, move = self.console.press(key, self._seen.view, character)
         if known:
@@ -122,6 +128,7 @@ class Orders:
 
     def type(self, text: str = "") -> None:
         if not self._attempt.watched:
+            self._unanswered = None
             self.console.type()
             self.line.open(text)
             self.console.hear(text)
@@ -136,9 +143,11 @@ class Orders:
 
     async def run(self, text: str) -> None:
         """What was typed; what is refused comes back, to be mended."""
-        self.shut()  # before the answer: what is typed meanwhile is another move
         if not text:
+            self.shut()
             return
+        unanswered, self._unanswered = self._unanswered, None
+        self.shut()  # before the answer: what is typed meanwhile is another move
         self.line.remember(text)
         try:
             await self.give(parse_now(text))
@@ -148,14 +157,27 @@ class Orders:
             why = self.console.note
             self.type(text)
             self.say(why, refused=True)
+            self._unanswered = unanswered
+        elif unanswered is not None and self.console.doing is Doing.NOTHING and text.split()[0] != unanswered.verb:
+            self._ask(unanswered)
         self.hold()
 
     def shut(self) -> None:
+        """A question that the line has interrupted is asked again."""
         self.console.clear()
         if self._attempt.aside is not None:
             self.say(say("game.esc-back"))
         self.line.shut()
+        if self._unanswered is not None:
+            self._ask(self._unanswered)
         self.hold()
+
+    def back(self) -> bool:
+        """Out of whatever the player is at, a move with all its words; whether there was something."""
+        if self.console.doing is not Doing.PICKING:
+            return self.console.back()
+        self.console.clear()
+        return True
 
     # ── what becomes of them
 
@@ -166,12 +188,12 @@ class Orders:
         if not (is_legal and is_for_good(move.verb, self._preview(move.verb, move.args))):
             await self.submit(move)
             return
-        self.console.pick(move.verb, self._seen.view)
-        for word in move.args:
-            self.console.choose(word, self._seen.view)
-        if move.row.repeats:
-            self.console.press("enter", self._seen.view)
-        await self._go_on(None)
+        self._ask(move)
+        self.hold()
+
+    def _ask(self, move: Move) -> None:
+        self.console.ask(move, self._seen.view)
+        self._asked_us, self._unanswered = 0, None
 
     async def submit(self, move: Move) -> None:
         """Ask for a move; the answer is on the command row."""

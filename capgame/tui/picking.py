@@ -228,6 +228,11 @@ class Console:
             self.picking = self.picking.mark(_in_need(view).__eq__)
         return self._finished()
 
+    def ask(self, move: Move, view: ShiftView) -> None:
+        """Ask for a whole move once more, as if it had been picked by keys."""
+        self.clear()
+        self._go_on(replace(begin(move.verb, self.board, flags_of(view)), args=move.args, ended=move.row.repeats))
+
     def press(self, key: str, view: ShiftView, character: str = "") -> tuple[bool, Move | None]:
         """A key while picking, and what it writes: whether it meant anything, and the move it completed."""
         picking = self.picking

@@ -280,7 +280,7 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
     it stands, where the top has no row for that."""
     console, line = orders.console, orders.line
     if console.picking is not None:
-        return picked(console, console.picking)
+        return picked(console.picking)
     if console.doing is Doing.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
         note = console.note if console.refused else line.note
@@ -288,7 +288,7 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
     return CommandLine(note=console.note or at_risk, refused=console.refused)
 
 
-def picked(console: Console, picking: Picking) -> CommandLine:
+def picked(picking: Picking) -> CommandLine:
     """What the keys spell, and what it costs."""
     price = (
         say("game.nothing")
@@ -296,9 +296,8 @@ def picked(console: Console, picking: Picking) -> CommandLine:
         else "◆" * picking.meant.cost or say("game.nothing")
     )
     note = say("game.price", price=price, seconds=picking.verb.takes_us / 1_000_000)
-    fact = console.preview(picking.verb.name, picking.args) if picking.whole and picking.args else None
-    if fact is not None and not fact.good:  # a dear move is asked for once more, and this is why
-        note = f"{fact.text}   {note}"
+    if picking.whole:  # it is asked for once more, and the headline says why
+        return CommandLine(text=say("game.confirm", move=picking.words), note=note)
     ghost = "" if picking.may_end else picking.guess  # ↵ takes no more of them
     if picking.goes_on and not picking.may_end:
         ghost += " …"  # it is no whole move yet

@@ -445,7 +445,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             return
         if self._state.told is not None:
             self._state.told = None
-        elif (stepped := self.orders.console.back()) or not self._state.rest():
+        elif (stepped := self.orders.back()) or not self._state.rest():
             # Who came into the past for a move, and has given none, looks at it again.
             aside, start = self.attempt.aside, self._start
             idle = self.orders.console.doing is Doing.NOTHING

@@ -534,7 +534,7 @@ class NightScreen(ShiftScreen):
     async def action_back(self) -> None:
         if self._state.told is not None:
             self._state.told = None
-        elif not (self.orders.console.back() or self._state.rest()):
+        elif not (self.orders.back() or self._state.rest()):
             self.go.save()
             self.app.switch_screen(WeeksScreen(self.go.progress, self.go.record.name))
         self.orders.hold()

@@ -128,3 +128,12 @@ def test_line_ink_has_no_colours() -> None:
     """Without colour every run is bare."""
     page = draw_briefing((120, 40), brief(), Look(ink=Ink.LINE), BriefingLook())
     assert all(run.fg is None and run.bg is None for line in page.lines() for run in line)
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+@pytest.mark.parametrize("from_page", [True, False])
+def test_it_says_when_nothing_can_be_done_before_the_first_page(size: tuple[int, int], from_page: bool) -> None:
+    view = brief()
+    view = replace(view, purse=replace(view.purse, from_page=from_page))
+    text = Heard(draw_briefing(size, view, Look(), BriefingLook()).text())
+    assert (quote("screens.from-page") in text) is from_page

@@ -116,13 +116,12 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
 def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
-    assert picked(console, console.picking).note == say("preview.tag-only-primary") + "   " + say(
-        "game.price", price="◆◆◆", seconds=8.0
-    )
+    assert console.follows.text == say("preview.tag-only-primary")
+    assert picked(console.picking).text == say("game.confirm", move=console.picking.words)
     assert console.follows is not None
     assert console.follows.says == say("preview.only-primary", node="n1")
     assert press(console, session, ["w", "2"]) is None
-    assert picked(console, console.picking).note == say("game.price", price="◆◆◆", seconds=8.0)
+    assert picked(console.picking).note == say("game.price", price="◆◆◆", seconds=8.0)
 
 
 def press(console: Console, session: Session, keys: list[str]) -> Move | None:
@@ -192,7 +191,7 @@ async def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
             assert shift.live.session.operator.records[-1].move.text == move, player.text
         await player.press("u", "1", "enter")
         assert quote("game.this-costs", cost=3) in player.text
-        await player.press("escape", "escape", "escape")
+        await player.press("escape")
         await player.press("2")
         assert shift.live.session.service.name == "carts"
         await player.click("seats")

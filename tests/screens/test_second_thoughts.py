@@ -16,6 +16,7 @@ from capgame.moves import Move
 from capgame.tui.home_screen import HomeScreen
 from capgame.tui.picking import Doing
 from capgame.tui.postmortem_screen import PostmortemScreen
+from capgame.tui.shift_screen import ShiftScreen
 from capgame.words import say
 
 S = 1_000_000
@@ -223,3 +224,37 @@ async def test_standing_on_a_target_tells_what_would_follow(tmp_path: Path) -> N
             picking = player.shift.orders.console.picking
             assert picking is not None
             assert picking.guess == node
+
+
+async def test_escape_cancels_a_move_with_all_its_words(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        await until(player, 14 * S)
+        await player.press("r", "e", "escape")
+        await player.until(lambda: player.shift.orders.console.doing is Doing.NOTHING)
+
+
+async def test_a_colon_begins_a_typed_move_while_another_is_picked(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        await until(player, 14 * S)
+        await player.press("r")
+        await player.burst(":route eu n2\r")
+        await player.until(lambda: moves(player))
+        assert moves(player) == ["route eu n2"]
+
+
+async def test_a_move_typed_into_a_question_is_made_and_the_question_is_asked_again(tmp_path: Path) -> None:
+    level = find("your-monitor-is-lying")
+    async with playing(tmp_path, level=level, offer="by-hand", at_once=True) as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen) and player.app.screen.is_mounted)
+        await until(player, 16 * S)
+        player.shift.attempt.go(False)
+        question = quote("game.confirm", move="promote n3")
+        await player.burst(":promote n3\r")
+        await player.until(lambda: question in player.text)
+        await player.burst(":route hall n3\r")
+        await player.until(lambda: moves(player) and question in player.text)
+        assert moves(player) == ["route hall n3"]
+        await player.frames(1, real_us=S)
+        await player.press("enter")
+        await player.until(lambda: moves(player) == ["route hall n3", "promote n3"])

@@ -9,7 +9,8 @@ from quotes import Heard, quote
 from world import WORKLOADS, edition, level, watched
 
 from capgame.game.session import Session
-from capgame.levels.level import Level
+from capgame.levels.catalogue import find
+from capgame.levels.level import Level, as_if, rings
 from capgame.moves import VERBS, Verb, suggest
 from capgame.strategies import STRATEGIES
 from capgame.telling._preview import FOLLOWS, preview
@@ -168,3 +169,15 @@ def test_in_fog_a_fence_around_the_heir_itself_does_not_make_it_the_only_primary
     itself, other = facts(foggy, "", 8, "promote n2", "promote n3", moves=("4s fence n2",))
     assert itself.says == quote("preview.perhaps-two")
     assert other.says == quote("preview.others-fenced", fenced="n2", node="n3")
+
+
+@pytest.mark.parametrize(("cause", "state"), [("dead", "down"), ("hung", "paused"), ("blind", "up")])
+def test_in_fog_a_promotion_tells_what_a_probe_has_just_shown_of_the_primary(cause: str, state: str) -> None:
+    night = as_if(find("your-monitor-is-lying"), cause)
+    at = rings(night)[0] / S + 2
+    (probed,), (elsewhere,) = (
+        facts(night, "by-hand", at, "promote n3", moves=(f"page 1 + 0s probe {node}",)) for node in ("n1", "n2")
+    )
+    assert probed.says == quote(f"preview.probed-{state}", old="n1")
+    assert probed.harmful  # the heir may still be behind
+    assert elsewhere.says == quote("preview.perhaps-two")

@@ -8,18 +8,36 @@ from world import watched
 
 from capgame.draw.panels import end_of, find_fork
 from capgame.errors import plain
+from capgame.game.conclusion import project
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.level import as_if
 from capgame.sim.stepped import step
 from capgame.telling._preview import preview
-from capgame.telling.scene import view
+from capgame.telling.scene import told, view
 from capgame.telling.shift_view import Fact, ShiftView
 from capgame.words import say, term
 
 S = 1_000_000
 LEVEL = find("first-cut")
+ZONES = """
+capgame: 1
+id: zones
+title: Zones
+act: 2
+cluster:
+  regions: {a: {nodes: n1, clients: 9/s}, b: {nodes: n2, clients: 9/s}, c: {nodes: n3, clients: 9/s}}
+  rtt: {inside: 2ms, a~b: 10ms, a~c: 10ms, b~c: 10ms}
+strategies: {%s}
+workload: {kind: %s, keys: 1}
+deadline: 200ms
+duration: 8s
+seed: OWL
+faults: [%s]
+score: {uptime: 50%%}
+"""
 
 
 def seen(*instants: int, strategy: str = "raft", moves: tuple[str, ...] = ()) -> list[ShiftView]:
@@ -205,3 +223,34 @@ def test_verbs_that_the_strategy_does_not_know_are_not_offered() -> None:
     assert shown["pb-async"][1] == say(
         "console.no-such-verb", titles="Primary-backup", verb="transfer", needs=say("moves.transfer-needs"), count=1
     )
+
+
+@pytest.mark.parametrize(
+    ("cuts", "off"),
+    [(("b | c",), []), (("b | c", "a | c"), ["c"]), (("c | a b",), ["c"]), (("a | b | c",), ["b", "c"])],
+)
+def test_a_region_is_cut_off_only_when_no_cable_is_left_to_it(cuts: tuple[str, ...], off: list[str]) -> None:
+    faults = ", ".join(f"{{at: 1s, cut: {cut}}}" for cut in cuts)
+    session = watched(load_text(ZONES % ("raft: {leader: n1}", "register, reads: 50%", faults)), S + 1)
+    assert [region.name for region in view(session).regions if region.cut_off] == off
+
+
+def test_of_a_counter_that_is_short_nobody_is_named() -> None:
+    """n2 is wiped with what it alone knew. The judge charges the latest adds, which others have acknowledged."""
+    faults = "{at: 1s, cut: n2 | *}, {at: 3s, crash: n2, disk: wipe}"
+    session = Session(choose(load_text(ZONES % ("crdt: {}", "counter, add: 80%, read: 20%", faults))))
+    step(session.advance(6 * S))
+    losses = step(project(session)).products[0].losses
+    assert {loss.nodes[0] for loss in losses} == {"n1", "n3"}
+    count = sum(loss.count for loss in losses)
+    assert told(session.service, losses) == say("harm.sum-short.will", count=count, what=term("adds"))
+
+
+def test_a_ledger_that_turns_every_token_away_says_so_while_a_fault_is_unseen() -> None:
+    level = as_if(find("the-undead-leader"), "ledger")
+    rebooted = next(fault.at for fault in level.faults if fault.option("disk", "") == "lose")
+    now = view(watched(level, rebooted + 9 * S, moves=("page 1 + 0s tune fencing on", "page 1 + 0s tune ttl 300ms")))
+    assert now.unseen
+    assert quote("reasons.token", node="r1") in Heard(now.headline.sentence)
+    lines = [line for line in now.log if line.at > rebooted and quote("reasons.token") in Heard(line.text)]
+    assert 1 <= len(lines) <= 3

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from functools import cache
 
@@ -15,6 +16,7 @@ from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
 from capgame.telling.causes import Summary
+from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, summary
 from capgame.words import say, term
 
@@ -216,3 +218,17 @@ def test_a_fault_in_the_middle_of_a_sentence_has_no_capital() -> None:
     slow = small_level("raft", faults=("at: 1s, link: us <-> eu, delay: 2s",), duration="6s")
     delayed = say("faults.messages-delay", road=say("faults.between", sides="us and eu"))
     assert quote("summary.fault", fault=delayed) in Heard(summary(slow, run_level(slow)).happened)
+
+
+def test_who_has_beaten_the_reference_is_not_told_what_it_does_better() -> None:
+    best = run_level(find("first-cut"), moves=("14s route eu n1",))
+    fewer = replace(best.result.uptime, in_time=best.result.uptime.in_time - 7)
+    ahead = replace(best, result=replace(best.result, score=best.result.score + 7, uptime=fewer))
+    assert short_of_the_best(ahead, best) == say("verdict.ahead-of-the-best", count=7)
+
+
+def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() -> None:
+    level = find("two-rooms")
+    level = load_text(re.sub(r"stars: \[(\d+), \d+\]", r"stars: [\1, 999]", level.source))
+    run = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
+    assert summary(level, run).next == say("summary.star-beyond", wanted=999, stars="★★★", best=run.result.score)

@@ -134,6 +134,14 @@ def test_the_clock_stops_for_what_is_found():
     assert quote("faults.cut-say") in Heard(stops.stop_for_page(at(8, "cut: n1 | *")).say)
 
 
+@pytest.mark.parametrize(("then", "stops"), [("a | b", False), ("n2 | n3", True)])
+def test_a_finding_that_a_visible_fault_has_overtaken_does_not_stop_the_clock(then, stops):
+    session = at(8, f"cut: n1 | n2}}\n  - {{at: 5s, cut: {then}")
+    assert session.service.hurt
+    assert (Stops(options_of()).stop_for_page(session) is not None) is stops
+    assert any(line.text == quote("console.found") for line in session.log.lines)
+
+
 def test_a_finding_is_only_a_line_of_the_pager_while_everybody_is_served():
     session = at(8, "slow: n1, factor: 2")
     assert Stops(options_of()).stop_for_page(session) is None

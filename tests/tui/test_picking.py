@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.moves import Board
-from capgame.tui.picking import Console, begin
+from capgame.tui.picking import begin
 from capgame.tui.shift_picture import _picking_keys, picked
 from capgame.words import say
 
@@ -21,6 +21,6 @@ def test_one_step_back_takes_one_word() -> None:
 
 
 def test_half_a_move_is_not_shown_as_a_whole_one():
-    console, half = Console(BOARD, lambda *_: None), begin("route", BOARD, {})
-    assert [picked(console, each).ghost for each in (half, half.choose("south"))] == ["north …", "n1"]
+    half = begin("route", BOARD, {})
+    assert [picked(each).ghost for each in (half, half.choose("south"))] == ["north …", "n1"]
     assert _picking_keys(half)[0] == ("↵", say("keys.choose"))
