@@ -21,8 +21,9 @@ from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import print_json, print_table
 from capgame.draw.cells import clip
 from capgame.errors import BadInput, Problem
-from capgame.levels.catalogue import every, puzzles
+from capgame.levels.catalogue import every, find_edition, puzzles
 from capgame.levels.level import Level
+from capgame.records.calendar import PROGRAMMES
 from capgame.words import ENGLISH, PROSE, language_named, languages, later, names_in, own_name, plural, say, translation
 
 FORMAT = "capgame-words-1"
@@ -85,12 +86,20 @@ def originals() -> dict[str, list[polib.POEntry]]:
     """Every sentence in English, by its room."""
     rooms = {path.stem: list(polib.pofile(str(path))) for path in sorted(words.FOLDER.glob("*.po"))}
     told: dict[str, polib.POEntry] = {}
-    for level in (*every(), *puzzles()):
+    for name, level in _playable():
         for place, text in prose_of(level):
             if line := " ".join(text.split()):
-                told.setdefault(line, polib.POEntry(msgctxt=f"{level.id}.{place}", msgid=line))
+                told.setdefault(line, polib.POEntry(msgctxt=f"{name}.{place}", msgid=line))
     told.setdefault(UNNAMED, polib.POEntry(msgctxt="playground.title", msgid=UNNAMED))
     return rooms | {PROSE: list(told.values())}
+
+
+def _playable() -> Iterator[tuple[str, Level]]:
+    """Today's levels, and the editions that the shifts of the dates are still played in."""
+    yield from ((level.id, level) for level in (*every(), *puzzles()))
+    for name, edition in (one for programme in PROGRAMMES for one in programme.levels):
+        if level := find_edition(name, edition):
+            yield f"{name}.{edition[:4]}", level
 
 
 def prose_of(level: Level) -> Iterator[tuple[str, str]]:

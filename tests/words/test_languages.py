@@ -7,6 +7,7 @@ import pickle
 import re
 import shutil
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import polib
@@ -19,7 +20,9 @@ from capgame import words
 from capgame.cli import translations
 from capgame.cli.app import language_chosen
 from capgame.pool import Processes
+from capgame.records.calendar import FIRST, PROGRAMMES
 from capgame.records.progress import Progress
+from capgame.telling.home_view import day_views
 from capgame.words import _catalogues, joined, language_of_locale, later, listed, prose, say, speak, speaking, spoken
 
 ZH = "zh_CN"
@@ -40,6 +43,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     monkeypatch.setattr(words, "FOLDER", tmp_path)
     monkeypatch.setattr(_catalogues, "FOLDER", tmp_path)
     monkeypatch.setattr(translations, "every", tuple)
+    monkeypatch.setattr(translations, "PROGRAMMES", ())
     monkeypatch.setattr(translations, "puzzles", tuple)
     forget()
     yield tmp_path
@@ -236,3 +240,11 @@ def test_translations_have_the_names_of_their_english(language: str) -> None:
     found = list(translations.states(language, english))
     assert [entry.msgctxt for state, _, entry in found if state == "faulty"] == []
     assert any(state == "done" for state, _, _ in found)
+
+
+def test_the_shifts_of_the_dates_are_told_in_chinese_though_their_levels_have_changed(tmp_path: Path) -> None:
+    count = len(PROGRAMMES[0].levels)
+    with speaking(ZH):
+        days = day_views(Progress(tmp_path), count, FIRST + timedelta(days=count - 1))
+    assert len(days) == count
+    assert [day.story for day in days if day.story.isascii()] == []
