@@ -159,7 +159,7 @@ async def test_a_move_that_is_not_given_after_all_drops_nothing(tmp_path: Path) 
         await player.press("r", "e", "1")
         await play_until(player, 7 * S)
         played = shift.live.session
-        for typed in (("r", "e", "escape", "escape"), ("colon", "escape", "escape")):
+        for typed in (("r", "e", "escape"), ("colon", "escape", "escape")):
             await player.press("left", "less_than_sign", typed[0])
             await player.until(lambda: player.app.screen is shift and shift.orders.console.doing is not Doing.NOTHING)
             assert shift.live.session.now == 5 * S
