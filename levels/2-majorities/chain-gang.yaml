@@ -9,8 +9,8 @@ teaches: >
   fine.
 story: >
   Four machines pass every write down a chain, and each serves reads for its own zone, up to 62 requests a second. At 0:28
-  the big game ends, and at 0:55 the whole town films the fireworks. The night tech fixes whatever breaks in about half a
-  minute, and never tells anyone. Any weak links?
+  the big game ends and everyone reaches for their phone. The home team is ahead. The night tech fixes whatever breaks
+  sooner or later, and never tells anyone. Any weak links?
 
 cluster:
   regions:
@@ -55,7 +55,7 @@ pages:
   - {at: 26s, if: tired, say: "The game is ending. Zone c has the big screen, and the stadium is about to empty into zone a."}
   - {at: 26s, if: busy, say: "The game is ending. Zone b has the big screen, and the stadium is about to empty into zone a."}
   - {at: 26s, if: full or cable, say: "The game is ending. Zone d has the big screen, and the stadium is about to empty into zone a."}
-  - {at: 41s, say: "It's quiet again. The fireworks are at 0:55, with about 35 requests a second in every zone."}
+  - {at: 55s, say: "Victory fireworks! The whole town is posting videos, 35 a second in every zone."}
 
 moves: {budget: 4, refill: 6s, allow: [probe, reconfigure, route, restart], from: page}
 
@@ -103,14 +103,14 @@ plays:
       - page 1 + 1s route d n1 if full
       - page 2 + 0s route a n2 if tired or full or cable
       - page 2 + 0s route a n3 if busy
-      - page 3 + 1s reconfigure n1 n2 n4 n3 if tired
-      - page 3 + 1s reconfigure n1 n3 n4 n2 if busy
-      - page 3 + 1s reconfigure n1 n2 n3 n4 if full
-      - page 3 + 1s reconfigure n2 n3 n4 n1 if cable
-      - page 3 + 6s route a home
-      - page 3 + 6s route c home if tired
-      - page 3 + 6s route b home if busy
-      - page 3 + 6s route d home if full
+      - 41s reconfigure n1 n2 n4 n3 if tired
+      - 41s reconfigure n1 n3 n4 n2 if busy
+      - 41s reconfigure n1 n2 n3 n4 if full
+      - 41s reconfigure n2 n3 n4 n1 if cable
+      - 45s route a home
+      - 45s route c home if tired
+      - 45s route b home if busy
+      - 45s route d home if full
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 
@@ -120,7 +120,7 @@ hints:
     first, and probe it. Busy isn't the same as stuck.
   - >
     A machine outside the chain still has customers, and it forwards all their reads to the tail. Who will have room for
-    them when the game ends? And can three machines carry four full zones?
+    them when the game ends? And when it's quiet again, are you ready for whatever comes next?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`, and send its zone to the quiet machine: `route c n1`. If it's the
     n1-n2 cable, drop n1. When the game ends, move zone a to a machine with room: `route a n2`. In the lull, add the

@@ -59,7 +59,7 @@ pages:
   - at: fault 1 + 15s
     say: The cable is back up. The eu front end, eu-door, is about to move to another building, away from eu-lists.
   - at: fault 1 + 51s
-    say: Replication has settled. Nothing that left the unplugged machine is still on its way across the ocean.
+    say: "Replication has settled: whatever hasn't crossed the ocean by now never will, so nothing can arrive out of order."
 
 moves: {budget: 4, refill: 7s, allow: [probe, tune, restart, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 

@@ -8,8 +8,8 @@ teaches: >
   With last-write-wins, the fastest clock wins. Fixing the clock doesn't fix what's already been written.
 story: >
   Every profile has three replicas. When two versions conflict, the newer one wins. Customers change their photo, get a
-  confirmation, and then see the old one again. There are no errors, and every light is green. IT is patching the
-  older machines, which reboot twice: before 0:15, and again at 0:33. So what are customers complaining about?
+  confirmation, and then see the old one again. There are no errors, and every light is green. IT is patching the older
+  machines tonight, which takes a reboot or two. So what are customers complaining about?
 
 cluster:
   regions:
@@ -48,16 +48,16 @@ faults:
   - {at: fault 2 + 0s, clock: n3, jump: 45s, unseen: 20s, if: server or behind, say: 'Another customer: "My new address disappears as soon as I save it."'}
   - {at: fault 1 + 0s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 5s, say: 'Customer: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 2 + 0s, clock: n1, jump: -30s, unseen: 20s, if: outvoted, say: 'Another customer: "My new address disappears as soon as I save it."'}
-  # A dead clock battery: every boot sets the clock wrong again. The briefing has told of the reboots, so they don't page.
+  # A dead clock battery: every boot sets the clock wrong again. The reboots are too short to page.
   - {at: fault 1 + 0s, for: 100ms, crash: n2, if: ahead or server, page: 10m}
   - {at: fault 1 + 0s, for: 100ms, crash: n1, if: behind, page: 10m}
   - {at: fault 1 + 0s, for: 100ms, crash: [n1, n3], if: outvoted, page: 10m}
   - {at: 33s, for: 100ms, crash: n2, if: ahead or server, page: 10m}
   - {at: 33s, for: 100ms, crash: n1, if: behind, page: 10m}
   - {at: 33s, for: 100ms, crash: [n1, n3], if: outvoted, page: 10m}
-  - {at: 33s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 8s, say: 'The first customer: "Three times."'}
-  - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: 'The first customer: "Three times."'}
-  - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: 'The first customer: "Three times."'}
+  - {at: 33s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
+  - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
+  - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
 
 moves: {budget: 5, refill: 9s, allow: [probe, clock, reconcile, repair, fence, route], from: page, refund: off}
 

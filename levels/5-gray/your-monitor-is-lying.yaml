@@ -32,14 +32,14 @@ seed: OWL
 causes:
   blind:
     was: "n1 was fine; the tower just couldn't see it. Later, n1's disk filled up."
-    third-star: 890
+    third-star: 885
   hung: {was: "n1 was hung, with orders no replica had received. Later, n3's disk filled up."}
   dead:
     was: "n1 ran out of disk space and died. Its replicas had every order. Later, n3 slowed to a crawl."
-    third-star: 920
+    third-star: 905
   twins:
     was: "The tower just couldn't see n1. Later, both disks in the data center filled up."
-    third-star: 895
+    third-star: 890
 
 faults:
   - at: 11s..14s
