@@ -43,7 +43,7 @@ causes:
 
 faults:
   - {at: 3s..5s, for: 13s, cut: us | eu, say: The us-eu cable has been cut.}
-  - {at: fault 1 + 24s, link: eu-door <-> eu-lists, delay: 200ms, say: "eu-door has moved, and messages from eu-lists now arrive late. Customers who cross the ocean lose 15% of their requests."}
+  - {at: fault 1 + 24s, link: eu-door <-> eu-lists, delay: 200ms, say: "eu-door has moved, and messages from eu-lists now arrive late. Customers routed across the ocean lose 15% of their requests."}
   - {at: fault 1 + 24s, link: us-posts <-> eu-posts, delay: 1500ms, unseen: 1m}
   - {at: fault 1 + 24s, link: "c:eu -> [us-lists us-posts]", loss: 15%, unseen: 1m}
   - {at: fault 1 + 24s, link: "c:us -> [eu-door eu-lists eu-posts]", loss: 15%, unseen: 1m}
@@ -132,8 +132,8 @@ lesson: {without: [tune, route]}
 
 hints:
   - >
-    While the cable is cut, one strategy rejects requests and another loses track of their order. Later, a reader fetches
-    the post, then the list a fifth of a second after it. What could Alice do in between?
+    While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader fetches
+    the post, then fetches the list a fifth of a second later. What could Alice do in between?
   - >
     A silent machine may be in a GC pause, frozen, or unplugged, and a `probe` tells you which. Customers who switch
     regions wait for what they've already seen. What if it's stuck on the unplugged machine?
