@@ -20,6 +20,7 @@ from capgame.game.judge import LOSSES, Judge
 from capgame.game.refusals import Ceiling, Fate, fate, lateness
 from capgame.game.result import Result
 from capgame.game.service import Service
+from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.acts import REFERENCE
 from capgame.levels.expect import Expectation, Failed
@@ -196,8 +197,8 @@ def _wrong(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
         by = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
         what = called(impact.operations, service.workload.plural)
         yield say("advice.what-changed", at=clock(rival.at, tenths=False), node=by, what=what)
-    if impact.kind in LOSSES and (node := taken_along(run, impact)):
-        yield say("advice.disk-lost", node=node)
+    if impact.kind in LOSSES and (nodes := taken_along(run, impact)):
+        yield say("advice.disks-lost", nodes=listed(nodes)) if nodes[1:] else say("advice.disk-lost", node=nodes[0])
     setting = service.setting
     yield from _risks(service, (*setting.level.plan_knobs, *setting.level.moves.knobs), Sin.WRONG)
     yield from _right(run, service, impact, span)
@@ -205,20 +206,43 @@ def _wrong(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
         yield say("advice.strategy-fails", strategy=setting.strategy.title, how=setting.strategy.fails)
 
 
-def taken_along(run: Run, impact: Impact) -> str:
-    """Who had acknowledged most of them and lost its disk afterwards, if that is how they went."""
-    by, count = Counter(op.node for op in impact.operations if op.node).most_common(1)[0]
-    lost = any(by in change.wiped and change.at >= impact.began for change in run.judged.nemesis.changes)
-    return by if lost and 2 * count > impact.count else ""
+def taken_along(run: Run, impact: Impact) -> list[str]:
+    """Who had acknowledged most of them and lost their disks afterwards, if that is how they went: as few as it
+    takes."""
+    wiped_at = {node: change.at for change in run.judged.nemesis.changes for node in change.wiped}  # the last time
+    gone = Counter(op.node for op in impact.operations if op.node and wiped_at.get(op.node, -1) >= op.at)
+    nodes: list[str] = []
+    for node, _ in gone.most_common():
+        nodes.append(node)
+        if 2 * sum(gone[one] for one in nodes) > impact.count:
+            return sorted(nodes)
+    return []
 
 
 def _risks(service: Service, names: Iterable[str], sin: Sin) -> Iterator[str]:
-    """Knobs that the player may turn, and what they risk as they stood at the end."""
+    """Knobs that the player may turn, and what they risk as they stood at the end; none that stands where it wins."""
     for name in dict.fromkeys(names):
         knob = service.setting.strategy.knobs.get(name)
         risk = None if knob is None else knob.risk(service.cluster.knobs[name])
-        if knob is not None and risk is not None and risk.sin is sin:
+        if knob is not None and risk is not None and risk.sin is sin and not _wins_as_it_is(service, name):
             yield say("advice.knob", name=name, value=knob.show(service.cluster.knobs[name]), risk=risk.text)
+
+
+def _wins_as_it_is(service: Service, name: str) -> bool:
+    """Whether a play that wins such a night with the same offer sets a knob to what it is now and to nothing else, or
+    leaves it so."""
+    setting = service.setting
+    level, knob = setting.level, setting.strategy.knobs[name]
+    if setting.product:
+        return False  # plays speak of the whole level's offers
+    for play in _tonight_s_winners(level, setting.offer.name):
+        tunes = (line.split()[-3:] for line in moves_for(play.written or play.moves, level.cause))
+        texts = [text for key, text in play.knobs if key == name]
+        texts += [words[-1] for words in tunes if words[:2] == ["tune", name]]
+        values = [*map(knob.parse, texts)] or [choose(level, offer=setting.offer.name, seed=setting.seed).knobs[name]]
+        if all(value == service.cluster.knobs[name] for value in values):
+            return True
+    return False
 
 
 def _right(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[str]:
@@ -283,13 +307,19 @@ def winning_moves(level: Level, offer: str, calls: Sequence[int]) -> set[tuple[i
     """What the plays that win with an offer do, each move after how many of a night's pages; only asked for
     membership."""
     found: set[tuple[int, str]] = set()
+    for play in _tonight_s_winners(level, offer):
+        with suppress(BadInput):  # that night has fewer pages
+            moves = parse_script("\n".join(moves_for(play.written or play.moves, level.cause)), play.name, calls)
+            found |= {(bisect_right(calls, move.at or 0), move.text) for move in moves}
+    return found
+
+
+def _tonight_s_winners(level: Level, offer: str) -> Iterator[Play]:
+    """The plays that win with an offer on a night of this one's cause."""
     for play in _winners(level):
         of_tonight = not level.causes or play.name == REFERENCE or cause_on(level, play.seed).name == level.cause
         if _offer(level, play) == offer and of_tonight:
-            with suppress(BadInput):  # that night has fewer pages
-                moves = parse_script("\n".join(moves_for(play.written or play.moves, level.cause)), play.name, calls)
-                found |= {(bisect_right(calls, move.at or 0), move.text) for move in moves}
-    return found
+            yield play
 
 
 def _winners(level: Level) -> list[Play]:

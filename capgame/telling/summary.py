@@ -40,6 +40,7 @@ from capgame.telling.advice import (
 from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, worth
 from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
+from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say, spoken
 
@@ -52,7 +53,7 @@ from capgame.words import clauses, joined, listed, phrase, say, spoken
 #    left then, or with at most half of what made the costliest impact; else it only made things worse. After a win it
 #    is asked the other way round: without which moves would the night have been lost? Where no play wins with the
 #    strategy, it is the strategy, and no move is blamed; nor is one that a winning play makes after the same page: what
-#    is missing is another.
+#    is missing is another. Nor is one without which the night is lost much the same.
 # 2. Where no move did, the world did: that fault without which there is at most half as much of the costliest impact.
 #    Faults of one instant are one.
 # 3. What was right may have come late: then the same moves, each at most `IN_TIME_US` after its page, win.
@@ -61,6 +62,7 @@ from capgame.words import clauses, joined, listed, phrase, say, spoken
 
 IN_TIME_US = 8 * SECOND_US  # after a page: whoever needs no more than that may win
 MATTERS = Decimal("0.1")  # of a budget; less is what the messages' luck makes
+NOTICED = 20  # points
 MUCH = 7
 A_WIN, A_CONTRACT = 1_000, 100  # budgets: no saving is worth as much
 CHEAP = 150_000  # events: about a second
@@ -145,12 +147,12 @@ def _made_worse_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> Root
     if not twins:
         return RootCause()
     twin, place = max(twins, key=lambda each: _gain(run, each[0]))
-    if _gain(run, twin) >= MATTERS:
+    if _matters(run, twin):
         much = MUCH * _gain(run, twin) >= _spent(run)
         return RootCause(move=run.result.moves[place], leads=_is_to_blame(run, twin), without=twin, much=much)
     if len(twins) > 1 and budget.take():
         alone = play_again(level, run.result, moves=[])
-        if _gain(run, alone) >= MATTERS:
+        if _matters(run, alone):
             return RootCause(together=True, leads=_is_to_blame(run, alone), without=alone)
     return RootCause()
 
@@ -173,6 +175,13 @@ def _gain(run: Run, without: Run) -> Decimal:
     won: bool = without.result.won and run.result.outcome is Outcome.LOST
     kept = len(broken_contracts(run)) - len(broken_contracts(without))
     return _spent(run) - _spent(without) + A_CONTRACT * kept + A_WIN * won
+
+
+def _matters(run: Run, without: Run) -> bool:
+    """Whether the other run went better to speak of: by points that anybody would notice, or, for those of a loss
+    hardly move, by half of all that was spent."""
+    gain, points = _gain(run, without), without.result.score - run.result.score
+    return gain >= MATTERS and (points >= NOTICED or 2 * gain >= _spent(run))
 
 
 def _spent(run: Run) -> Decimal:
@@ -376,9 +385,12 @@ def _how(run: Run, impact: Impact) -> str:
 
 
 def _outdated(run: Run, impact: Impact) -> bool:
-    """Whether a clock decided what was kept, and no disk was lost with it: no fault is to blame for that."""
-    by_clock = run.service.cluster.knobs.get("conflict") == "lww"
-    return by_clock and impact.kind in LOSSES and not taken_along(run, impact)
+    """Whether a clock decided what was kept, and no disk was lost with it: no fault is to blame for that. It takes
+    another update of the same key to lose to."""
+    if run.service.cluster.knobs.get("conflict") != "lww" or impact.kind not in LOSSES or taken_along(run, impact):
+        return False
+    updates = Counter(op.key for op in run.service.judge.history.operations if op.f not in READS)
+    return 2 * sum(updates[op.key] > 1 for op in impact.operations) > len(impact.operations)
 
 
 def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:

@@ -15,7 +15,8 @@ from world import level as small_level
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
-from capgame.telling.causes import Summary
+from capgame.telling.advice import advice
+from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, summary
 from capgame.words import say, term
@@ -232,3 +233,41 @@ def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() ->
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", r"stars: [\1, 999]", level.source))
     run = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     assert summary(level, run).next == say("summary.star-beyond", wanted=999, stars="★★★", best=run.result.score)
+
+
+DISK = find("somebody-elses-disk")
+LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is away
+
+
+def test_a_write_that_nobody_wrote_over_did_not_lose_to_a_timestamp() -> None:
+    """Every key is written once here. Nor is the knob that wins the level one to change."""
+    run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=40_000_000)
+    lines = summary(DISK, run, 0)
+    assert quote("summary.no-copy-left", by="n5") in Heard(lines.happened)
+    assert quote("advice.knob") not in Heard(lines.next)
+
+
+def test_writes_that_went_with_two_disks_name_both() -> None:
+    """Neither node had acknowledged most of them."""
+    run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY)
+    lost = impacts(run)[0]
+    even = [
+        place for node in ("n4", "n5") for place in [n for n, op in enumerate(lost.operations) if op.node == node][:3]
+    ]
+    halves = replace(lost, operations=tuple(lost.operations[n] for n in even), anomalies=lost.anomalies[:6])
+    assert advice(run, halves) == say("advice.disks-lost", nodes="n4 and n5")
+
+
+def test_a_write_that_was_written_over_lost_to_a_timestamp() -> None:
+    carts = load_text(
+        CARTS.replace("siblings", "lww, r: 1, w: 1").replace("weights: {add: 2}", "prices: {stale-read: 0.001}")
+    )
+    assert say("summary.last-writer-won") in summary(carts, run_level(carts), 0).happened
+
+
+def test_a_move_that_hardly_mattered_is_not_blamed() -> None:
+    """Without it the same customers wait in vain instead of being refused, for three points more."""
+    run = run_level(DISK, strategy="strict", seed="SAWE5", moves=("11s route right n1", "12s route right n5"))
+    lines = summary(DISK, run)
+    assert "route" not in lines.happened + lines.next
+    assert Heard(lines.next).startswith(quote("advice.knob", name="sloppy", value="off"))
