@@ -338,10 +338,9 @@ class Effects:
         """From another seat: for a while the node is seen as it is, and what is found there is told."""
         now = self.services[0].timeline.now
         self.looks[node] = now
-        unseen = [active for active in self.nemesis.active if active.fault.unseen_us]
         for service in self.services:
             whose = f"{service.name}: " if service.name else ""
-            service.cluster.news.append((now, whose + found_at(service, node, unseen)))
+            service.cluster.news.append((now, whose + found_at(service, node, self.nemesis.active)))
 
     def _answer_reads(self, node: str, manner: str) -> None:
         for machine in self._usual_reads(node):
@@ -373,14 +372,14 @@ class Effects:
         return _first([each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed])
 
 
-def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
+def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     """What a probe reports of a machine: whether it runs, what it is, what is wrong with it, its clock or its links,
-    and how much it can do."""
+    and how much it can do. What the map shows already is told too: "healthy" has to be true."""
     machine, seen = service.cluster.machines[name], service.snapshots().get(name)
     if seen is None or machine.paused:
         stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
         return say("console.and-full", found=stopped) if machine.disk.full else stopped
-    severed, spoilt = at_node(unseen, name)
+    severed, spoilt = at_node(faults, name)
     wrong = {  # the worst first
         say("console.is-fenced"): machine.fenced,
         **dict.fromkeys(severed, True),
@@ -390,9 +389,9 @@ def found_at(service: Service, name: str, unseen: Sequence[Active]) -> str:
     }
     said = [what for what, is_so in wrong.items() if is_so]
     off_us = machine.clock.wall - service.timeline.now
-    if off_us and any(active.fault.word == "clock" and name in active.machines for active in unseen):
+    if off_us and any(active.fault.word == "clock" and name in active.machines for active in faults):
         said.append(say("console.is-ahead" if off_us > 0 else "console.is-behind", by=show_seconds(abs(off_us))))
-    if any(active.fault.word == "load" and name in active.machines for active in unseen):
+    if any(active.fault.word == "load" and name in active.machines for active in faults):
         said.append(say("console.is-loaded"))
     worst, *more = said + spoilt or [""]
     found = say("console.seen-up" if worst else "console.seen-well", node=name, role=term(seen.role), trouble=worst)
@@ -435,6 +434,7 @@ class Answer:
 
     accepted: bool
     why: str = ""
+    advice: str = ""  # the end of `why` that says what to type instead, if it has one
 
 
 @dataclass(slots=True)
@@ -501,7 +501,7 @@ class Operator:
         try:
             check_move(self.setting, move, self._names)
         except BadInput as bad:
-            return Answer(False, str(bad))
+            return Answer(False, str(bad), bad.problems[0].advice)
         why = self._refusal(move, now)
         record = Record(now, move, MoveFate.REFUSED if why else MoveFate.PENDING, why)
         self.records.append(record)

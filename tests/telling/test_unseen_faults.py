@@ -276,3 +276,10 @@ def test_without_a_refund_a_clock_that_needed_no_setting_costs_what_a_probe_does
     text = (LEVEL % "clock: n2, jump: 30s").replace("[probe, clock]", "[probe, clock]" + refund)
     session = run_level(load_bytes(text.encode(), "paid.yaml"), moves=["4s clock n1"], until_us=5 * S).session
     assert view(session).attention.have == left
+
+
+@pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.startswith(("cut", "link", "clock"))])
+def test_a_probe_also_tells_what_is_on_the_map_already(fault):
+    both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
+    ((_, said),) = at(5, both, "4s probe n1").cluster.news
+    assert FAULTS[fault] in said
