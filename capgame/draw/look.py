@@ -65,6 +65,7 @@ class CommandLine:
     note: str = ""
     refused: bool = False  # the note is a refusal
     open: bool = False  # being typed into
+    advice: str = ""  # what is kept of a note that has no room
 
 
 class Planned(NamedTuple):

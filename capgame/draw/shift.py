@@ -395,7 +395,8 @@ def draw_command(canvas: Canvas, view: ShiftView, look: Look) -> None:  # noqa: 
     if not line.text and not line.ghost and not line.open and not line.note:
         end = canvas.put(3, 0, clip(say("screens.invitation"), room), paint.muted)
     if line.note and end + 2 < canvas.width - 1:
-        note = clip(line.note, canvas.width - end - 3)
+        room = canvas.width - end - 3
+        note = clip(line.advice if line.advice and width_of(line.note) > room else line.note, room)
         canvas.right(canvas.width - 2, 0, Span(note, paint.unanswered if line.refused else paint.muted))
 
 

@@ -393,7 +393,10 @@ def _count(verb: Verb, args: list[str], text: str, thing: str) -> None:
     if given != wanted and not (verb.repeats and given > wanted):
         least = say("moves.or-more", wanted=wanted) if verb.repeats else str(wanted)
         complaint = say("moves.whole-move", name=verb.name, least=least, count=given)
-        raise BadInput(Problem(thing, text, complaint, say("moves.write-usage", usage=verb.usage)))
+        advice = say("moves.write-usage", usage=verb.usage)
+        if given > wanted and verb.arguments[-1] is Argument.WAY:  # several nodes are what customers have at home
+            advice = say("moves.one-way", undo=f"{verb.name} {args[0]} {HOME}")
+        raise BadInput(Problem(thing, text, complaint, advice))
 
 
 # ── A move as it is asked for: a verb, its arguments, perhaps the instant at which a script wants it; and its fate.

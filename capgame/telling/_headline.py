@@ -305,9 +305,8 @@ class _Scene:
         count = unserved(group)
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
         if crowded.waiting >= CROWD:
-            return say(
-                "headline.crowded", slow=say(STOPPED["slow"], who=crowded.name), waiting=crowded.waiting, requests=count
-            )
+            slow = say(STOPPED["slow"], who=self.present.former(crowded.name) or crowded.name)
+            return say("headline.crowded", slow=slow, waiting=crowded.waiting, requests=count)
         if group.why:
             return say("headline.were-told", requests=count, why=reason(group.why))
         if group.silence:

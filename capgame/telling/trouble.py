@@ -219,7 +219,14 @@ class Present:
         return self._at_fault(name) or self._leader_at_fault(name) or self._road(group, name)
 
     def _is(self, name: str, role: str, state: str) -> str:
-        return say(STOPPED[state], who=say("trouble.with-role", node=name, role=term(role)))
+        return say(STOPPED[state], who=self.former(name) or say("trouble.with-role", node=name, role=term(role)))
+
+    def former(self, name: str) -> str:
+        """`n1, the former primary,` as a subject; nothing, unless it has led and is seen to have been replaced."""
+        if self.fog or self.nodes[name].leads or not any(node.leads for node in self.nodes.values()):
+            return ""
+        led = any(reign.node == name for reign in self.session.cluster.reigns)
+        return say("trouble.with-former-role", node=name, role=term(self.word)) if led else ""
 
     def _road(self, group: GroupView, name: str) -> str:
         brings = self.session.service.network_brings(group.name, name)
@@ -230,7 +237,7 @@ class Present:
         if node.state in ("down", "paused"):
             return say("trouble.silent", node=name)
         if node.state != "ok":
-            return say(STOPPED[node.state], who=name)
+            return say(STOPPED[node.state], who=self.former(name) or name)
         if self.strategy.by_majority and self.is_alone(name):
             return say("trouble.may-not-answer", alone=self.alone(name))
         missing = self._waits_for(name)

@@ -152,11 +152,11 @@ class Orders:
         try:
             await self.give(parse_now(text))
         except BadInput as bad:
-            self.say(str(bad), refused=True)
+            self.say(str(bad), refused=True, advice=bad.problems[0].advice)
         if self.console.refused and self.console.doing is Doing.NOTHING:
-            why = self.console.note
+            why, advice = self.console.note, self.console.advice
             self.type(text)
-            self.say(why, refused=True)
+            self.say(why, refused=True, advice=advice)
             self._unanswered = unanswered
         elif unanswered is not None and self.console.doing is Doing.NOTHING and text.split()[0] != unanswered.verb:
             self._ask(unanswered)
@@ -207,7 +207,7 @@ class Orders:
             caution = say("screens.semicolon") + answer.why if answer.why else ""
             self.say(say("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
         else:
-            self.say(answer.why, refused=True)
+            self.say(answer.why, refused=True, advice=answer.advice)
         self.hold()
 
     def hold(self) -> None:
@@ -217,8 +217,8 @@ class Orders:
         self._attempt.live.hold("player", waits)
         self._changed()
 
-    def say(self, note: str, *, refused: bool = False) -> None:
-        self.console.say(note, refused=refused)
+    def say(self, note: str, *, refused: bool = False, advice: str = "") -> None:
+        self.console.say(note, refused=refused, advice=advice)
         self._note_us, self._stands = 0, False
 
     def listen(self, real_us: int) -> None:

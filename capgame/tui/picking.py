@@ -193,6 +193,7 @@ class Console:
     picking: Picking | None = None
     note: str = ""
     refused: bool = False  # the note is a refusal
+    advice: str = ""  # the part of the note that says what to type instead
     targets: Mapping[str, Target] = field(default_factory=dict)
     _facts: Mapping[str, Fact | None] = field(default_factory=dict)  # what would follow of each
     spelt: Move | None = None  # what stands on the command line, if that is a whole move and the level has it
@@ -350,7 +351,7 @@ class Console:
 
     def clear(self) -> None:
         self.doing, self.picking, self.spelt, self.targets = Doing.NOTHING, None, None, {}
-        self.note, self.refused = "", False
+        self.say("")
 
     def hear_of(self, records: Sequence[Record]) -> bool:
         """Whether a move that had been accepted came to nothing since the last look: the console says so."""
@@ -360,8 +361,8 @@ class Console:
             self.say(say("game.came-to-nothing", why=failed[-1].why, move=failed[-1].move.text), refused=True)
         return news
 
-    def say(self, note: str, *, refused: bool = False) -> None:
-        self.note, self.refused = note, refused
+    def say(self, note: str, *, refused: bool = False, advice: str = "") -> None:
+        self.note, self.refused, self.advice = note, refused, advice
 
 
 def _in_need(view: ShiftView) -> str:

@@ -284,7 +284,8 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
     if console.doing is Doing.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
         note = console.note if console.refused else line.note
-        return CommandLine(text=pad(line.value, TYPED_LEAST), note=note, refused=console.refused, open=True)
+        text = pad(line.value, TYPED_LEAST)
+        return CommandLine(text=text, note=note, refused=console.refused, open=True, advice=console.advice)
     return CommandLine(note=console.note or at_risk, refused=console.refused)
 
 

@@ -258,3 +258,19 @@ async def test_a_move_typed_into_a_question_is_made_and_the_question_is_asked_ag
         await player.frames(1, real_us=S)
         await player.press("enter")
         await player.until(lambda: moves(player) == ["route hall n3", "promote n3"])
+
+
+@pytest.mark.parametrize(
+    ("typed", "advice"),
+    [
+        ("route us n1 n2", say("moves.one-way", undo="route us home")),
+        ("route eu n9", say("errors.choices", names="n1, n2, n3, home", count=4)),
+    ],
+)
+async def test_a_refusal_that_has_no_room_keeps_its_next_step(tmp_path: Path, typed: str, advice: str) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await until(player, 14 * S)
+        await player.shift.orders.run(typed)
+        await player.frames(1)
+        await player.until(lambda: any(row.startswith(" : ") and advice in row for row in player.text.splitlines()))
+        assert player.shift.orders.line.value == typed

@@ -9,8 +9,9 @@ from pathlib import Path
 from quotes import Heard, Quote, quote
 from world import edition, level, watched
 
+from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.levels.catalogue import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
@@ -449,3 +450,18 @@ def test_a_frozen_reason_is_shown_in_plainer_words() -> None:
     unheard = reason("eu has not heard yet what its customer had seen in us")
     assert unheard == say("refusals.shown-not-heard-yet", region="eu", other="us")
     assert reason("out of tea") == "out of tea"
+
+
+def test_a_primary_that_was_replaced_is_called_the_former_one() -> None:
+    """It is still slow, and customers still ask it."""
+    former = say("trouble.with-former-role", node="n1", role=term("primary"))
+    for seconds, who in ((22, "n1"), (24, former)):
+        run = run_level(find("stampede"), seed="TASI8", moves=["21s promote n2"], until_us=seconds * S)
+        assert view(run.session).headline.sentence.startswith(say("trouble.is-slow", who=who))
+
+
+def test_a_slow_line_is_not_called_a_cut() -> None:
+    """Whoever asks for a share knows only that no answer came."""
+    late = say("refusals.shown-cannot-reach", node="n1")
+    run = run_level(find("stand-in"), seed="VINE3", until_us=32 * S)
+    assert say("reasons.no-share", node="b1", why=late) in view(run.session).headline.sentence
