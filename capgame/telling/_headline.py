@@ -183,6 +183,8 @@ class _Scene:
         late = say("headline.late", count=a_second(group.late), total=a_second(decided(group)))
         if a_second(decided(group)) == 1:  # too few for figures
             late = say("headline.few-late")
+        elif group.late == decided(group):
+            late = say("headline.all-late", total=a_second(group.late))
         slow, fast = self._by_kind(group)
         if slow and fast:
             late = say("headline.late-by-kind", late=late, slow=listed(slow), fast=listed(fast))
@@ -397,6 +399,8 @@ def unserved(group: GroupView) -> str:
 
 
 def requests(count: int, total: int) -> str:
+    if count == total:
+        return say("headline.all-requests", total=a_second(total))
     return say("headline.requests", count=a_second(count), total=a_second(total))
 
 
