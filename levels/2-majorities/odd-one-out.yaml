@@ -68,7 +68,7 @@ faults:
   - {at: 48.5s, transfer: n3, unseen: 1m, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
   - {at: 48.5s, transfer: n2, unseen: 1m, if: street}
   - {at: 48.5s, transfer: n1, unseen: 1m, if: across}
-  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader is rebooting for patches. Nobody gets served until the others notice."}
+  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Nobody gets served until the election is over."}
   - {at: 44s, for: 500ms, crash: leader, page: 10m}  # the briefing has told of it
 
 moves: {budget: 3, refill: 10s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}

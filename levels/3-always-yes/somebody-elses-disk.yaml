@@ -36,7 +36,7 @@ causes:
     was: "n5 lost its disk during the outage, so only n4 had all the hints."
     third-star: 895
   alone:
-    was: "n4 stayed down. That left one machine on the right, not enough for a quorum of two."
+    was: "n4 was down for the rest of the outage. That left one machine on the right, not enough for a quorum of two."
     third-star: 910
   window:
     was: The cable only held for a few seconds. The data center took its machines back during the second outage.
