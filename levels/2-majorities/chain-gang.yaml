@@ -42,7 +42,7 @@ causes:
     was: "The tail, n4, had a full disk. n2 was just busy."
     clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}}
   cable:
-    was: Every machine was fine. The cable between n1 and n2 was slow.
+    was: The cable between n1 and n2 was slow. n2 itself was just busy.
     clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 28/s, 40s: 3/s, 55s: 35/s}}
 
 faults:
