@@ -99,6 +99,12 @@ def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.Capt
     assert Heard(said.err).endswith(quote("records.night-again", command="capgame play two-rooms --seed MANGO") + " ")
 
 
+def test_no_released_level_or_puzzle_has_changed_without_its_edition_being_kept() -> None:
+    lines = (Path(__file__).parent / "editions.txt").read_text(encoding="ascii").splitlines()
+    assert len(lines) >= 39
+    assert [line for line in lines if find_edition(*line.split()) is None] == []
+
+
 def test_every_earlier_edition_is_found_by_its_hash() -> None:
     """A shipped level that was changed left its old self behind."""
     files = [path for path in (shipped_folder() / EARLIER).iterdir() if path.suffix == ".level"]
