@@ -62,7 +62,9 @@ def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
         says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
         return Fact(text, node.lag >= 0, says)
     old = seen.veil.probed_primary()
-    if not old or old == node.name:
+    given = (one.move for one in seen.session.operator.records if one.pending or one.done)
+    promoted = [move.args[0] for move in given if move.verb == "promote"]  # the monitor may not have seen that yet
+    if not old or old == node.name or promoted[-1:] not in ([], [old]):
         return Fact(text, False, say("preview.perhaps-two"), harmful=True)
     state = seen.nodes[old].state if seen.nodes[old].state in ("down", "paused") else "up"
     return Fact(text, False, say(f"preview.probed-{state}", old=old, node=node.name), harmful=True)  # it may be behind

@@ -192,6 +192,8 @@ class Orders:
         self.hold()
 
     def _ask(self, move: Move) -> None:
+        self._attempt.live.session.show_for(move.verb)  # a move in between may have been for another product
+        self._changed()
         self.console.ask(move, self._seen.view)
         self._asked_us, self._unanswered = 0, None
 

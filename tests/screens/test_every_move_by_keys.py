@@ -213,6 +213,24 @@ async def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
         assert "n1 is already the primary" in player.text
 
 
+async def test_a_question_keeps_its_warning_after_a_move_for_another_product(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True) as player:
+        await player.press("enter")
+        console, session = player.shift.orders.console, player.shift.live.session
+        while session.now < 4 * SECOND_US:  # into the cut
+            player.shift.attempt.go(True)
+            await player.frames(1, SECOND_US)
+        await player.burst(":promote n3\r")
+        await player.until(lambda: console.picking is not None)
+        warning = console.follows
+        await player.burst(":rebalance n1 n2 5")
+        await player.until(lambda: session.service.name == "seats")
+        await player.press("enter")
+        await player.until(lambda: session.operator.records and console.picking is not None)
+        assert warning is not None
+        assert console.follows == warning
+
+
 async def test_a_small_screen_answers_moves_too(tmp_path: Path) -> None:
     """Two rows of verbs leave no room for the command row at 80x24, except while it has something to say."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, at_once=True, size=(80, 24)) as player:

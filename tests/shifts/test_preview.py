@@ -181,3 +181,11 @@ def test_in_fog_a_promotion_tells_what_a_probe_has_just_shown_of_the_primary(cau
     assert probed.says == quote(f"preview.probed-{state}", old="n1")
     assert probed.harmful  # the heir may still be behind
     assert elsewhere.says == quote("preview.perhaps-two")
+
+
+@pytest.mark.parametrize("after", [2, 3.2])
+def test_in_fog_a_dead_primary_leaves_no_only_one_once_another_was_promoted(after: float) -> None:
+    night = as_if(find("your-monitor-is-lying"), "dead")
+    given = ("page 1 + 0s probe n1", "page 1 + 1.1s promote n2")
+    (third,) = facts(night, "by-hand", rings(night)[0] / S + after, "promote n3", moves=given)
+    assert third.says == quote("preview.perhaps-two")
