@@ -28,7 +28,6 @@ async def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path)
         await player.press("r")
         assert not player.shift.orders.console.note
         await player.press("question_mark")
-        await player.press("end")
         assert "J t z" in player.text
 
 
