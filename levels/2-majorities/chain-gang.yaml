@@ -9,8 +9,7 @@ teaches: >
   fine.
 story: >
   Four machines pass every write down a chain, and each serves reads for its own zone, up to 62 requests a second. At 0:28
-  the big game ends and everyone reaches for their phone. The home team is ahead. The night tech fixes whatever breaks
-  sooner or later, and never tells anyone. Any weak links?
+  the big game ends. The night tech fixes whatever breaks sooner or later, and never tells anyone. Any weak links?
 
 cluster:
   regions:

@@ -27,14 +27,14 @@ seed: PORT
 
 causes:
   flapping:
-    was: "n4 kept calling elections it couldn't win. Later, it was leader but could only reach n2."
+    was: "n4 kept calling elections it couldn't win. Later, it could only reach n2."
     third-star: 875
   deaf:
-    was: "n3 could send heartbeats but not receive. Later, n4 was leader on a slow port."
+    was: "n3 could send heartbeats but not receive. Later, n4 was on a slow port."
     third-star: 875
-  slow: {was: "n3 was leader on a slow port. Its successor, n4, could only reach n2."}
+  slow: {was: "n3 was leader on a slow port. Later, n4 could only reach n2."}
   restless:
-    was: "n1 kept calling elections it couldn't win. Later, n4 was leader on a slow port."
+    was: "n1 kept calling elections it couldn't win. Later, n4 was on a slow port."
     third-star: 910
 
 faults:
@@ -47,7 +47,7 @@ faults:
     page: 6s  # by then a few leaders have come and gone
     say: Config is arriving late or not at all, but all five lights are green.
   - {at: fault 1 + 0s, for: 40s, cut: "n5 -/- [n1 n2]", unseen: 16s, if: flapping, page: 6s}
-  - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. The maintenance crew made n4 the leader.}
+  - {at: fault 1 + 42s, transfer: n4, say: The port has been replaced. The maintenance crew is trying to make n4 the leader.}
   - {at: fault 1 + 45s, for: 28s, cut: "n4 -/- [n1 n3]", unseen: 12s, if: flapping or slow, say: The complaints are back. So much for the new port.}
   - {at: fault 1 + 45s, for: 28s, crash: n5, unseen: 12s, if: flapping or slow}
   - {at: fault 1 + 5500ms, for: 35s, cut: "* -/> n3", unseen: 12s, if: deaf, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
