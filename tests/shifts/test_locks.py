@@ -11,8 +11,11 @@ import pytest
 from quotes import Heard, dated, quote
 
 from capgame.game.headless import Run, run_level
+from capgame.game.session import Session
+from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.catalogue import load_file, load_text
+from capgame.sim.stepped import step
 from capgame.words import say, term
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
@@ -206,15 +209,26 @@ def test_nobody_holds_what_somebody_else_was_told_to_hold(offer: str) -> None:
             assert (release is not None and release.at <= (other.ended or 0)) or gap >= 5 * S
 
 
-def test_a_job_whose_first_step_was_answered_wrongly_pays_once_it_has_ended() -> None:
-    """A lock service that forgets a release says "held" to a job, which goes on asking."""
-    forgets = (
-        "faults:\n  - {at: 2s, lose-sync: [n1, n2, n3]}\n  - {at: 8s, for: 200ms, crash: [n1, n2, n3], disk: lose}\n"
-    )
-    level = load_text(WHOLE.source.replace("faults:\n", forgets))
-    run = run_level(replace(level, faults=level.faults[:2], duration_us=14 * S), strategy="raft")
+def after_amnesia() -> Session:
+    """A lock service that has forgotten a release has just said "held" to a job, which goes on asking."""
+    forgets = "  - {at: 2s, lose-sync: [n1, n2, n3]}\n  - {at: 8s, for: 200ms, crash: [n1, n2, n3], disk: lose}\n"
+    level = load_text(WHOLE.source.replace("faults:\n", f"faults:\n{forgets}"))
+    session = Session(choose(replace(level, faults=level.faults[:2], duration_us=24 * S), offer="raft"))
+    step(session.advance(9_600_000))
+    assert session.judge.charges == []
+    return session
 
-    steps = [run.session.judge.history.operations[one.anomaly.operations[0] - 1] for one in run.session.judge.charges]
-    jobs = [step.part_of for step in steps if step.f == "acquire"]
-    assert len(set(jobs)) == len(jobs) > 0
-    assert sum(run.result.counts.values()) == len(steps)
+
+def test_a_job_whose_step_was_answered_wrongly_pays_once_when_it_has_ended() -> None:
+    session = after_amnesia()
+    step(session.advance(24 * S))
+
+    steps = [session.judge.history.operations[one.anomaly.operations[0] - 1] for one in session.judge.charges]
+    assert {one.f for one in steps} == {"acquire"}
+    assert len({one.part_of for one in steps}) == len(steps)
+
+
+def test_a_job_that_never_ends_pays_for_its_wrong_step_at_settle() -> None:
+    judge = after_amnesia().judge
+    judge.settle({}, ())
+    assert {one.anomaly.kind for one in judge.charges} == {"stale-read"}

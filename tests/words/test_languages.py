@@ -22,6 +22,7 @@ from capgame.cli.app import language_chosen
 from capgame.pool import Processes
 from capgame.records.calendar import FIRST, PROGRAMMES
 from capgame.records.progress import Progress
+from capgame.telling._headline import requests
 from capgame.telling.home_view import day_views
 from capgame.words import _catalogues, joined, language_of_locale, later, listed, prose, say, speak, speaking, spoken
 
@@ -248,3 +249,9 @@ def test_the_shifts_of_the_dates_are_told_in_chinese_though_their_levels_have_ch
         days = day_views(Progress(tmp_path), count, FIRST + timedelta(days=count - 1))
     assert len(days) == count
     assert [day.story for day in days if day.story.isascii()] == []
+
+
+def test_chinese_counts_nothing_off_where_all_requests_fail() -> None:
+    with speaking("zh_CN"):
+        assert requests(20, 20).count("个") == 1
+        assert requests(10, 20).count("个") == 2
