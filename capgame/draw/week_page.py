@@ -18,7 +18,7 @@ from capgame.draw.time_axis import draw_timeline
 from capgame.telling.shift_view import ShiftView
 from capgame.values.units import SECOND_US
 from capgame.week import Booking, Cost, Debt, Saving, Week, WeekRecord, day_name
-from capgame.words import catalogue, joined, listed, phrase, say
+from capgame.words import around, catalogue, joined, listed, phrase, say
 
 LEFT, LABEL = 2, 12  # columns
 WIDEST = 110  # longer lines are hard to read
@@ -422,9 +422,10 @@ def draw_night_top(canvas: Canvas, view: ShiftView, look: Look, night: NightTop)
     canvas.fill(canvas.width - SCORE, 0, SCORE, 1, paint.panel)
     left = [Span(say("week.top.week" if wide else "week.top.left"), paint.muted)]
     for id_, count in (("week.top.uptime", night.left.uptime), ("week.top.truth", night.left.truth)):
-        before, figure, after = f" {say(id_, left=max(0, count))}".partition(str(max(0, count)))
+        figure = str(max(0, count))
+        before, after = around(id_, "left", left=figure)
         hue = paint.text if count > 0 else paint.wrong
-        left += [Span(before, paint.muted), Span(figure, hue, True), Span(after, paint.muted)]
+        left += [Span(f" {before}", paint.muted), Span(figure, hue, True), Span(after, paint.muted)]
     left = left if wide or measure(left) <= LEFT_OVER else left[1:]
     canvas.right(canvas.width - 2, 0, Span("  "), *left, bg=paint.panel)
     x = 1

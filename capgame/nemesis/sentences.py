@@ -168,8 +168,8 @@ def befell(active: Active, called: Sequence[str] = (), tell: Callable[..., str] 
             how = next((option for option in SUFFERINGS if fault.option(option, 0)), "suffered")
             return tell(f"faults.messages-{how}", road=_road(active.target))
         case _:
-            word, names = "wipe" if fault.option("disk", "") == "wipe" else fault.word, called or active.machines
-            return tell(f"faults.{word}-befell", target=listed(names) or active.target, count=len(names))
+            names = called or active.machines
+            return tell(f"faults.{_kind(fault)}-befell", target=listed(names) or active.target, count=len(names))
 
 
 def _road(target: str) -> str:

@@ -20,7 +20,7 @@ from capgame.telling._things import spare
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
-from capgame.words import capital, joined, listed, phrase, say, term
+from capgame.words import as_sentence, joined, listed, phrase, say, term
 
 # ── What follows of the verbs that decide who takes writes, and who answers at all: one function for each.
 #
@@ -445,7 +445,7 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     name = args[0].removeprefix(service.setting.begins)
     knob, knobs = service.setting.strategy.knobs[name], service.cluster.knobs
     if len(args) == 1:
-        return Fact(knob.show(knobs[name]), True, phrase("{}.", capital(knob.help)))
+        return Fact(knob.show(knobs[name]), True, as_sentence(knob.help))
     value = knob.parse(args[1])
     risk = knob.risk(value)
     says = risk.text if risk is not None else phrase("{}.", knob.help)

@@ -23,7 +23,7 @@ from capgame.moves import FREE, VERBS, Argument, Verb
 from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
-from capgame.words import capital, joined, later, phrase, say
+from capgame.words import as_sentence, joined, later, phrase, say
 
 Args = tuple[str, ...]
 
@@ -176,7 +176,7 @@ def moves_told(setting: Setting) -> list[tuple[Verb, str]]:
     """Those that are offered, each with what it does, and with the verb that takes it back."""
     board, found = offered(setting), []
     for verb in (verb for verb in board.verbs if not verb.undoes):
-        said = [_sentence(verb.help), str(MORE.get(verb.name, ""))]
+        said = [as_sentence(verb.help), str(MORE.get(verb.name, ""))]
         if verb.name == "reconcile":
             said += [say(f"help.merge-{way}") for way in board.merges]
         if verb.name == "reconfigure" and any(part.strategy.in_line for part in setting.parts):
@@ -198,14 +198,10 @@ def knobs_told(setting: Setting) -> list[tuple[str, str]]:
                 continue
             values = "|".join(board.knobs.get(called, ())) or Argument.VALUE.value
             said = [
-                _sentence(knob.help),
+                as_sentence(knob.help),
                 say("help.not-fence") if name == "fencing" and "fence" in board.allow else "",
                 say("help.planned") if planned else "",
                 say("help.tuned", knob=called, values=values) if tuned else "",
             ]
             found.append((called, joined(*said)))
     return found
-
-
-def _sentence(help_: str) -> str:
-    return phrase("{}.", capital(help_))

@@ -42,7 +42,7 @@ from capgame.tui.painting import IN_ASCII, IN_ONE_INK, NIGHT, Appearance, caps_i
 from capgame.tui.settings import STAY, Options, Settings, cap, options_of
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.tui.terminal import Failure, Platform, crashed
-from capgame.words import ENGLISH, joined, later, say, speak, spoken
+from capgame.words import ENGLISH, as_sentence, joined, later, say, speak, spoken
 
 # ── The palette: every whole move that is legal here, with its price and what would follow of it, and whatever the keys
 # of the screen do, found by a few letters.
@@ -72,7 +72,7 @@ class CommandsProvider(Provider):
             console = screen.orders.console
             for move in legal_every(console.board):
                 fact = console.preview(move.verb, move.args)
-                says = fact.says if fact is not None and fact.says else say("game.sentence", words=move.row.help)
+                says = fact.says if fact is not None and fact.says else as_sentence(move.row.help)
                 price = say("game.costs", price="◆" * move.cost or say("game.nothing"))
                 yield Command(move.text, joined(says, price), partial(screen.orders.give, move))
         if isinstance(screen, GameScreen):

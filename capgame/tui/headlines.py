@@ -19,7 +19,7 @@ from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Sugge
 from capgame.tui.background import Projector
 from capgame.tui.clock import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
-from capgame.words import capital, joined, later, say
+from capgame.words import as_sentence, joined, later, say
 
 BACK, AGAIN, HINT = (
     Suggestion("←", later("keys.go-back")),
@@ -114,7 +114,7 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
         return Headline(tag, "you", asked + _follows(console), caps)
     question = picking.verb.question(len(picking.args))
     if not picking.args and not brief:
-        question = joined(_sentence(picking.meant.help), question)
+        question = joined(as_sentence(picking.meant.help), question)
     if not picking.args and view.products and not picking.verb.protocol and picking.argument is not Argument.KNOB:
         question = joined(question, say("game.all-products"))
     return Headline(tag, "you", str(question) + _follows(console), _caps(picking, console, brief=brief))
@@ -122,11 +122,7 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
 
 def _spelt(move: Move, console: Console) -> Headline:
     """The same of a move that is typed."""
-    return Headline(move.text.upper(), "you", f"{_sentence(move.row.help)}{_follows(console)}")
-
-
-def _sentence(words: str) -> str:
-    return say("game.sentence", words=capital(words))
+    return Headline(move.text.upper(), "you", f"{as_sentence(move.row.help)}{_follows(console)}")
 
 
 def _follows(console: Console) -> str:

@@ -40,7 +40,7 @@ from capgame.tui.settings import HELP_KEY
 from capgame.tui.settings import Keys as Caps
 from capgame.tui.shift_screen import ShiftScreen
 from capgame.values.units import SECOND_US, TENTH_US, clock, show_duration
-from capgame.words import capital, later, phrase, say
+from capgame.words import as_sentence, later, phrase, say
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
@@ -74,7 +74,7 @@ class FaultForm:
         rows = [
             Row(
                 "fault",
-                say("game.sentence", words=capital(word.help)),
+                as_sentence(word.help),
                 word.word,
                 tuple(FAULTS),
                 only=True,

@@ -24,6 +24,7 @@ from capgame.words._catalogues import (
 from capgame.words._speech import (
     VARIABLE,
     around,
+    as_sentence,
     begun,
     capital,
     clauses,
@@ -53,6 +54,7 @@ __all__ = [
     "PROSE",
     "VARIABLE",
     "around",
+    "as_sentence",
     "begun",
     "capital",
     "catalogue",

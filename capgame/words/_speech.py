@@ -167,6 +167,11 @@ def _mark(english: str) -> str:
     return say(_MARKS[english]) if english in _MARKS else ""
 
 
+def as_sentence(clause: str) -> str:
+    """A clause that stands alone: with a capital and a full stop."""
+    return phrase("{}.", capital(clause))
+
+
 def capital(text: str) -> str:
     """A clause at the head of a sentence."""
     text = str(text)
