@@ -43,7 +43,7 @@ def conclude(session: Session, settled: Session | None = None) -> Result:
     judged = settled or session
     products = tuple(_of_service(judged, service, ended=judged is session) for service in judged.services)
     worst = products[worst_of(products)]
-    trace = session.timeline.trace
+    trace, (until, events) = session.timeline.trace, session.timeline.recorded
     return Result(
         format=FORMAT,
         rules=RULES,
@@ -67,8 +67,8 @@ def conclude(session: Session, settled: Session | None = None) -> Result:
         digest=trace.digest,
         history_digest=trace.history_digest,
         digests=tuple(trace.digests),
-        events=session.timeline.events,
-        virtual_s=session.now / SECOND_US,
+        events=events,
+        virtual_s=until / SECOND_US,
     )
 
 

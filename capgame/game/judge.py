@@ -545,7 +545,8 @@ class Judge:
         self.meters.close()
         for number in list(self._owed):
             self._charge(*self._owed.pop(number))
-        ending = Ending(self.history.operations, finals, promotions, self.timeline.now, self.explain)
+        at, _ = self.timeline.recorded
+        ending = Ending(self.history.operations, finals, promotions, at, self.explain)
         for wrong in self.workload.finish(ending):
             if wrong.key not in silent or wrong.kind in GONE:
                 self._charge(wrong, self._price(wrong))

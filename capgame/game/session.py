@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections import ChainMap, deque
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import count
 
 from capgame.checkers import sentence as judged
 from capgame.errors import BadInput
@@ -314,8 +315,13 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # nothing is under way and all replicas answer the same, looked at once a second, and at most 30 s. Sums must do so
 # three times running (`Workload.final_rounds`). A cluster that is left without a primary will never do so: it is at
 # rest when its answers stay the same.
+#
+# Replicas that gossip rarely get overtime, up to `ROUNDS` rounds in all: a write may have to be passed on by a third
+# node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and is not in
+# the digest: replays of replicas that never agree were recorded with 30 s.
 
 MOST_SECONDS = 30
+ROUNDS = 4
 
 
 class Settling:
@@ -336,11 +342,20 @@ class Settling:
                     machine.queue.unburden()
         audits = [Audit(service, self._unasked) for service in self._services]
         for _ in range(MOST_SECONDS):
-            quiet = [audit.begin() for audit in audits]  # before the round, or it proves little
-            await timeline.advance(timeline.now + SECOND_US)
-            agreed = [audit.agrees() for audit in audits]  # all of them: each has its answers to keep
-            if all(quiet) and all(agreed):
-                break
+            if await self._ask(audits):
+                return
+        timeline.seal()
+        for second in count(MOST_SECONDS):
+            audits = [audit for audit in audits if second < audit.seconds_most]
+            if not audits or await self._ask(audits):
+                return
+
+    async def _ask(self, audits: Sequence[Audit]) -> bool:
+        """One round of questions, which takes a second; whether all has come to rest."""
+        quiet = [audit.begin() for audit in audits]  # before the round, or it proves little
+        await self._timeline.advance(self._timeline.now + SECOND_US)
+        agreed = [audit.agrees() for audit in audits]  # all of them: each has its answers to keep
+        return all(quiet) and all(agreed)
 
 
 class Audit:
@@ -354,6 +369,7 @@ class Audit:
         cluster = service.cluster
         self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced and name not in unasked]
         self._alike = 0  # so many rounds running gave the same answers, from everybody
+        self.seconds_most = ROUNDS * service.setting.strategy.round_us(cluster.knobs) // SECOND_US
 
     def begin(self) -> bool:
         """Ask everybody again; whether nothing was under way before."""

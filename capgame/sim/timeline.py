@@ -114,6 +114,7 @@ class Timeline(ABC):
         self.heap: list[tuple[int, int, int, Owner, Action, Any]] = []
         self._ready: deque[Task] = deque()
         self._failure: tuple[Owner, Exception] | None = None
+        self._sealed: tuple[int, int] | None = None  # `recorded`, once nothing more is
         self._halted = False  # it failed or was closed: no entry is run any more
         self.at(SECOND_US, SECOND, self.world, self._second, None)
 
@@ -127,6 +128,16 @@ class Timeline(ABC):
     def record(self, line: str) -> None:
         """One line of the trace, at the present instant."""
         self.trace.lines.append(f"{self.now} {line}")
+
+    def seal(self) -> None:
+        """End the record here, although entries may still be run."""
+        self._sealed = self.recorded
+        self.trace.seal()
+
+    @property
+    def recorded(self) -> tuple[int, int]:
+        """Up to which instant the trace goes, and how many entries had been run by then."""
+        return self._sealed or (self.now, self.events)
 
     def _second(self, _: None) -> None:
         self.trace.second(self.events)
@@ -307,7 +318,8 @@ class Trace:
         """End a virtual second; `events` counts the entries that the whole run has run so far."""
         self.lines.append(f"events {events}")
         self._flush()
-        self.digests.append(self._all.hexdigest()[:_HEX])
+        if not self._sealed:
+            self.digests.append(self._all.hexdigest()[:_HEX])
 
     @property
     def digest(self) -> str:

@@ -131,6 +131,11 @@ class Strategy(Node):
         return {}
 
     @classmethod
+    def round_us(cls, knobs: Mapping[str, Any]) -> int:
+        """The time between two rounds, where replicas hear of updates only in rounds: settling waits for several."""
+        return 0
+
+    @classmethod
     def merges(cls, knobs: Mapping[str, Any], sequential: Sequential) -> tuple[str, ...]:
         """The ways in which an operator can settle copies of such an object (`reconcile`), the usual one first."""
         return ()

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
+from capgame.game import session
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import load_text
+from capgame.records.capreplay import claims_of
 from capgame.workloads.counter import CounterWorkload
 
 LIKES = load_text("""
@@ -41,3 +45,43 @@ def test_every_replica_answers_at_the_end_however_busy_it_was() -> None:
     (service,) = run_level(load_text(busy)).session.services
     assert len(service.finals) > 40
     assert {len(answers) for answers in service.finals.values()} == {2}
+
+
+# ── replicas that gossip rarely
+
+REGIONS = """
+capgame: 1
+id: regions
+title: Regions
+act: 9
+cluster:
+  regions: {us: {nodes: n1, clients: 2/s}, eu: {nodes: n2, clients: 2/s}, ap: {nodes: n3, clients: 2/s}}
+  rtt: {inside: 2ms, us~eu: 60ms, us~ap: 90ms, eu~ap: 100ms}
+strategies: {causal: {replication: 60s}}
+workload: {kind: register, keys: 8, reads: 50%}
+deadline: 400ms
+duration: 30s
+seed: C
+score: {uptime: 50%, truth: 50%}
+"""
+CARTS = Path(__file__).parents[2] / "levels/earlier/the-cart-that-came-back.fbada02a540ce52e.level"  # `gossip: 20s`
+
+
+def test_replicas_whose_next_round_is_yet_to_come_have_not_diverged() -> None:
+    assert "diverged-write" not in run_level(load_text(REGIONS)).result.counts
+
+
+def test_a_wiped_replica_gets_the_second_round_that_it_needs() -> None:
+    run = run_level(load_text(CARTS.read_text("utf-8")), strategy="crdt", seed="S642", moves=["25s repair n2"])
+    assert "diverged-write" not in run.result.counts
+
+
+def test_replicas_that_never_agree_are_recorded_as_without_overtime(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A cause that was only on the wiped disk never comes, however long one waits."""
+    faults = "faults: [{at: 5s, for: 25s, cut: us | ap}, {at: 24s, for: 6s, crash: n3, disk: wipe}]"
+    level = load_text(REGIONS.replace("60s", "20s") + faults)
+    waited = run_level(level).result
+    monkeypatch.setattr(session, "ROUNDS", 0)
+    short = run_level(level).result
+    assert waited.counts["diverged-write"]
+    assert (claims_of(waited), waited.digests) == (claims_of(short), short.digests)

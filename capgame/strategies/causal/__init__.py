@@ -50,6 +50,7 @@ from capgame.strategies.causal.store import (
     KNOBS,
     LOCAL_US,
     NOTHING,
+    REPLICATION,
     Clocks,
     Context,
     DependencyChecks,
@@ -143,6 +144,10 @@ class Causal(GossipStrategy):
     @classmethod
     def operate(cls, cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
         return cls.repair(cluster, *args)
+
+    @classmethod
+    def round_us(cls, knobs: Mapping[str, Any]) -> int:
+        return REPLICATION.of(knobs)
 
     # ── before any run
 

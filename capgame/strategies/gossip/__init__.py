@@ -250,7 +250,7 @@ INTERVAL = Duration(
     name="gossip",
     default="500ms",
     low_us=20_000,
-    high_us=20_000_000,  # settling takes half a minute: who gossips more rarely does not converge in it
+    high_us=20_000_000,  # leaves a shift of a minute three rounds; settling waits for more (`round_us`)
     help=later("strategies.gossip"),
     risks={ANY: Risk(later("strategies.gossip-risk"), Sin.WRONG)},
 )
@@ -488,6 +488,10 @@ class GossipStrategy(Strategy):
 
     def weighs(self, body: Any) -> int:
         return self.gossip.weighs(body) if type(body) in (Gossip, Whole) else super().weighs(body)
+
+    @classmethod
+    def round_us(cls, knobs: Mapping[str, Any]) -> int:
+        return INTERVAL.of(knobs)
 
     @classmethod
     def serving(cls, cluster: Cluster) -> dict[str, Self]:
