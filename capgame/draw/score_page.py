@@ -10,7 +10,8 @@
     WHAT IT COST
     ...
 
-Nothing in it is ever cut: where a hint needs room, what it cost makes way for it.
+Nothing in it is ever cut: where a hint needs room, what it cost makes way for it. After one or two stars what
+the next one takes comes first, and the rest makes way for that.
 """
 
 from __future__ import annotations
@@ -48,6 +49,10 @@ class SummaryLine(NamedTuple):
     text: str
     rank: int
     own: bool = False  # what the player has asked for, or earned
+    busy: str = ""  # a row under its words, while more is being worked out
+
+    def rows(self, width: int) -> int:
+        return 1 + (len(wrap(self.text, width)) if self.text else 0) + bool(self.busy)
 
 
 def draw_summary(
@@ -67,7 +72,8 @@ def draw_summary(
     foot = canvas.height - 2 - (len(report.offers) > 1)
     width = min(COLUMNS_MOST, canvas.width - 2 * x)
     kept = report.outcome == "won" and not hints  # a thought to keep, which the lines leave room for
-    thought = takeaway_rows(report, width, KEEP_MOST) + 1 if kept and report.lines else 0
+    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if report.is_short_of_a_star else KEEP_MOST
+    thought = takeaway_rows(report, width, min(most, KEEP_MOST)) + 1 if kept else 0
     room = Rect(x, top, width, foot - 1 - top - thought)
     below = _blocks(canvas, room, blocks(report, hints, waited, so_far), gap=2 if roomy else 1)
     if kept:
@@ -84,30 +90,19 @@ def draw_summary(
 
 def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summary | None = None) -> list[SummaryLine]:
     """The lines in the order in which they are read, and the hints that were asked for."""
-    first = report.lines
-    if first is None:
-        how, cost = (so_far.happened, so_far.cost) if so_far else ("", "")
-        counted = joined(_how_it_was_played(report), report.lead, report.sentence, how)
-        found = [
-            SummaryLine(say("report.happened"), counted, 0),
-            SummaryLine(say("report.led-to-it"), f"{WAITING} {'·' * (waited % 4)}", 1),
-            SummaryLine(say("report.cost"), cost, 9),
-        ]
-    else:
-        happened = joined(_how_it_was_played(report), first.happened)
-        found = [
-            SummaryLine(say("report.happened"), happened, 1),
-            SummaryLine(say("report.prevented"), first.prevented, 6),
-            SummaryLine(say("report.cost"), first.cost, 9),
-            SummaryLine(
-                say("report.missing") if report.outcome == "won" else say("report.to-try"),
-                _to_try(report, first.next, hints),
-                8 if report.stars > 2 or report.outcome != "won" else 5,
-            ),
-        ]
+    lines, played, short = report.lines, _how_it_was_played(report), report.is_short_of_a_star
+    known = lines or so_far or Summary("", "", "")
+    happened = known.happened if lines else joined(report.lead, report.sentence, known.happened)
+    found = [
+        SummaryLine(say("report.happened"), joined(played, happened), 5 if short and not played else 1),
+        SummaryLine(say("report.prevented"), known.prevented, 6),
+        SummaryLine(say("report.cost"), known.cost, 9),
+    ]
     if report.was:
         was = joined(report.was, say("verdict.other-causes", count=report.other_causes))
         found.insert(0, SummaryLine(say("verdict.really-was"), was, 3))
+    better = _better(report, known.next, hints, f"{WAITING} {'·' * (waited % 4)}")
+    found.insert(0 if short else len(found) - (report.outcome != "won"), better)
     if report.deeds:
         found.append(SummaryLine(DEED, _deeds(report.deeds), 4, own=True))
     asked, many = min(hints, len(report.hints)), len(report.hints)
@@ -115,7 +110,25 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
         SummaryLine(say("screens.hint-of", number=n, most=many), report.hints[n - 1], 2 + asked - n, own=True)
         for n in range(1, asked + 1)
     ]
-    return [block for block in found if block.text]
+    return [block for block in found if block.text or block.busy]
+
+
+def _better(report: PostmortemView, found: str, hints: int, busy: str) -> SummaryLine:
+    """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
+    head = say("report.missing") if report.outcome == "won" else say("report.to-try")
+    if report.outcome == "won" and not report.is_short_of_a_star:
+        return (
+            SummaryLine(head, _to_try(report, found, hints), 8) if report.lines else SummaryLine(head, "", 8, busy=busy)
+        )
+    rank = 8 if hints else 0 if report.is_short_of_a_star else 2
+    if report.lines or found:
+        return SummaryLine(head, _to_try(report, found, hints), rank)
+    return SummaryLine(head, _points_short(report) if report.is_short_of_a_star else "", rank, busy=busy)
+
+
+def _points_short(report: PostmortemView) -> str:
+    wanted = report.stars_at[report.stars - 1]
+    return say("summary.star-points", stars="★" * (report.stars + 1), wanted=wanted, more=wanted - report.score)
 
 
 def _deeds(deeds: Sequence[tuple[str, str]]) -> str:
@@ -128,7 +141,8 @@ def _deeds(deeds: Sequence[tuple[str, str]]) -> str:
 def _to_try(report: PostmortemView, found: str, hints: int) -> str:
     """Where nothing was found, there may still be a hint."""
     if report.went_back and report.outcome == "won":
-        return joined(say("verdict.hollow-stars"), found)
+        hollow = say("verdict.hollow-stars")
+        return joined(found, hollow) if report.is_short_of_a_star else joined(hollow, found)
     if found or report.outcome != "lost" or hints >= len(report.hints):
         return found
     return say("report.another-hint" if hints else "report.a-hint")
@@ -219,12 +233,14 @@ def _blocks(canvas: Canvas, rect: Rect, every: Sequence[SummaryLine], gap: int) 
         canvas.put(rect.x, y, block.head, paint.you if block.own else paint.muted, bold=True)
         for row, line in enumerate(wrap(block.text, rect.width), y + 1):
             canvas.put(rect.x, row, line, paint.text, bold=not place)
-        y += 1 + len(wrap(block.text, rect.width)) + gap
+        y += block.rows(rect.width) + gap
+        if block.busy:
+            canvas.put(rect.x, y - gap - 1, block.busy, paint.you, bold=True)
     return y - gap
 
 
 def _rows(shown: Sequence[SummaryLine], width: int, gap: int) -> int:
-    return sum(1 + len(wrap(block.text, width)) for block in shown) + gap * (len(shown) - 1)
+    return sum(block.rows(width) for block in shown) + gap * (len(shown) - 1)
 
 
 def _keep(canvas: Canvas, rect: Rect, report: PostmortemView) -> int:

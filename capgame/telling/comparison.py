@@ -12,10 +12,11 @@ from capgame.game.headless import Choices, Run
 from capgame.game.result import Compared, MoveMade, Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
+from capgame.moves import VERBS
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.units import SECOND_US, clock
-from capgame.words import clauses, joined, phrase, prose, say
+from capgame.words import clauses, joined, listed, phrase, prose, say
 
 
 class BothView(NamedTuple):
@@ -198,12 +199,20 @@ def _behind(run: Run, best: Run) -> list[str]:
     runs = Compared(run.result, best.result)
     moves, served, wrong = len(run.result.moves_done) - len(best.result.moves_done), runs.served, -runs.wrong
     seconds = (_hesitation_us(run) - _hesitation_us(best)) // SECOND_US
+    verbs = [f"“{verb}”" for verb in _verbs(best) if verb not in _verbs(run)]
     return [
+        *([say("verdict.other-verbs", verbs=listed(verbs, ""))] if verbs and run.result.stars < 3 else ()),
         *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
         *([say("verdict.sooner", count=seconds)] if seconds > 0 else ()),
         *([say("verdict.more-served", count=served)] if served > 0 else ()),
         *([say("verdict.fewer-wrong", count=wrong)] if wrong > 0 else ()),
     ]
+
+
+def _verbs(run: Run) -> list[str]:
+    """Those that changed something: a probe wins no points."""
+    verbs = dict.fromkeys(move.text.split()[0] for move in run.result.moves_done)
+    return [verb for verb in verbs if not VERBS[verb].in_fog]
 
 
 def _hesitation_us(run: Run) -> int:

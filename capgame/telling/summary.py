@@ -249,15 +249,15 @@ NAMED = 3  # impacts in the second line, at most
 LEAST = 20  # what is less than one of so many parts of all that was lost is not worth a word
 
 
-def summary(level: Level, run: Run, events: int = CHEAP) -> Summary:
-    """Of a run of this level; `events` bounds what is simulated to find out."""
+def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Summary:
+    """Of a run of this level; `events` bounds what is simulated to find out. `to_try`: where that is known by now."""
     suffered = impacts(run)
     cause = root_cause(level, run, events)
     worst = suffered[0] if suffered else None
     return Summary(
         happened=_happened(level, run, cause, worst),
         cost=_cost(run, suffered),
-        next=_next(level, run, cause, worst, events),
+        next=to_try or _next(level, run, cause, worst, events),
         charged=worst is not None and worst.charged,
         kind="" if worst is None else worst.kind,
         since=cause.since,
@@ -268,10 +268,11 @@ def summary(level: Level, run: Run, events: int = CHEAP) -> Summary:
 def of_result(level: Level, result: Result) -> Summary:
     """That of a run which is played again for it."""
     key = _key(level, result)
-    return summary(level, _played.pop(key) if key in _played else play_again(level, result))
+    run, to_try = _played.pop(key) if key in _played else (play_again(level, result), "")
+    return summary(level, run, to_try=to_try)
 
 
-_played: dict[tuple[str, ...], Run] = {}  # by `so_far`, for the `of_result` that follows it
+_played: dict[tuple[str, ...], tuple[Run, str]] = {}  # by `so_far`, for the `of_result` that follows it
 
 
 def _key(level: Level, result: Result) -> tuple[str, ...]:
@@ -279,11 +280,15 @@ def _key(level: Level, result: Result) -> tuple[str, ...]:
 
 
 def so_far(level: Level, result: Result) -> Summary:
-    """What the run tells by itself, before the others that find what to blame: how it went wrong, and what it cost."""
+    """What is known before the runs that find what to blame: what it cost, and how a loss went wrong. Of a win, what
+    the next star takes: that needs only the best known run."""
     _played.clear()
-    run = _played[_key(level, result)] = play_again(level, result)
+    run = play_again(level, result)
     suffered = impacts(run)
-    return Summary(_how(run, suffered[0]) if suffered and not result.won else "", _cost(run, suffered), "")
+    worst = suffered[0] if suffered else None
+    to_try = _next_star(level, run, worst) if result.won else ""
+    _played[_key(level, result)] = run, to_try
+    return Summary(_how(run, worst) if worst and not result.won else "", _cost(run, suffered), to_try)
 
 
 def ready() -> None:

@@ -249,7 +249,7 @@ class PostmortemWorker:
         return await self.about(frontier, level, seed)
 
     async def so_far(self, level: Level, result: Result) -> Summary | None:
-        """What is known of them after one run, where all may take seven."""
+        """What is known of them after a run or two, where all may take seven."""
         from capgame.telling.summary import so_far
 
         return await self.about(so_far, level, result)

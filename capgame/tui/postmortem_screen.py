@@ -149,8 +149,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
     @property
     def _hints_left(self) -> bool:
-        """Whether there is one that was not read yet; a win needs none."""
-        return not self._result.won and self._hints < len(self.report.hints)
+        """Whether there is one that was not read yet; three stars need none."""
+        return self._result.stars < 3 and self._hints < len(self.report.hints)
 
     # ── keys
 

@@ -11,7 +11,8 @@ from report_views import LEVEL, lost_by_truth, lost_by_uptime, won
 from capgame.draw.look import Look
 from capgame.draw.score_page import draw_summary
 from capgame.telling.causes import Summary
-from capgame.telling.postmortem_view import postmortem_view
+from capgame.telling.postmortem_view import PostmortemView, postmortem_view
+from capgame.words import say
 
 LONG = Summary(
     "At 0:12 n3 was cut off from n1 and n2. " + "It went on, and nobody knew. " * 6,
@@ -53,3 +54,42 @@ def test_where_nothing_was_found_to_try_there_is_the_next_hint() -> None:
     assert quote("report.a-hint") in Heard(pages[0])
     assert quote("report.another-hint") in Heard(pages[1])
     assert quote("report.to-try") not in Heard(pages[2])
+
+
+# ── what would do better next time
+
+STAR = "Serve 15 more requests on time to get there. " * 6
+DEEDS = (("By a Hair", "won with almost nothing left"),)
+
+
+def two_stars(lines: Summary | None) -> PostmortemView:
+    view = postmortem_view(won(), HINTED, None, None, lines=lines, deeds=DEEDS)
+    return replace(view, stars=2, score=774, stars_at=(700, 800), was="The disk in n3 failed. " * 5, other_causes=3)
+
+
+def read(view: PostmortemView, size: tuple[int, int], **more) -> str:
+    return " ".join(draw_summary(size, view, Look(), choices=CHOICES, **more).text().split())
+
+
+@pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
+def test_what_the_next_star_takes_is_read_first_and_whole(size: tuple[int, int]) -> None:
+    shown = read(two_stars(replace(LONG, next=STAR)), size)
+    first = f"{say('report.missing')} {STAR.strip()}"
+    assert first in shown
+    assert shown.index(first) < shown.index(say("verdict.really-was"))
+
+
+@pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
+def test_it_is_told_as_far_as_it_is_known_before_the_night_was_played_again(size: tuple[int, int]) -> None:
+    points = say("summary.star-points", stars="★★★", wanted=800, more=26)
+    assert f"{say('report.missing')} {points} {say('report.waiting')}" in read(two_stars(None), size)
+    assert f"{say('report.missing')} {STAR.strip()}" in read(two_stars(None), size, so_far=Summary("", "", STAR))
+
+
+def test_after_a_loss_what_to_try_has_its_place_from_the_start_and_keeps_it() -> None:
+    waiting, told = (
+        replace(postmortem_view(lost_by_uptime(), HINTED, None, None, lines=lines, deeds=DEEDS), was=STAR)
+        for lines in (None, LONG)
+    )
+    assert f"{say('report.to-try')} {say('report.waiting')}" in read(waiting, (80, 24))
+    assert f"{say('report.to-try')} {LONG.next.strip()}" in read(told, (80, 24))

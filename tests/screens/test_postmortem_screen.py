@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -10,7 +11,7 @@ from players import left_alone, playing
 from quotes import Heard, quote
 
 from capgame.game.headless import run_level
-from capgame.game.result import Result
+from capgame.game.result import Outcome, Result
 from capgame.levels.catalogue import find
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
@@ -26,7 +27,7 @@ async def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behin
     """`d` there and back; `esc` goes the same way, and then home."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
-        await player.until(lambda: quote("report.to-try") in player.text)
+        await player.until(lambda: player.app.screen.report.lines is not None and quote("report.to-try") in player.text)
         said = Heard(" ".join(player.text.split()))
         assert (
             quote(
@@ -48,6 +49,13 @@ async def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behin
         assert "h hint" not in player.text
         await player.press("escape")
         assert isinstance(player.app.screen, HomeScreen)
+
+
+async def test_a_win_that_lacks_a_star_has_hints_too(tmp_path: Path, lost: Result) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(replace(lost, outcome=Outcome.WON, stars=1))
+        await player.press("h")
+        assert quote("screens.hint-of", number=1, most=3) in player.text
 
 
 async def test_the_same_night_is_the_same_and_again_is_another(tmp_path: Path, lost: Result) -> None:
@@ -109,5 +117,5 @@ async def test_how_it_went_wrong_and_what_it_cost_are_read_while_the_blame_is_st
         assert quote("summary.theirs", group="eu") in player.text
         assert quote("report.waiting") in player.text
         sought.set()
-        await player.until(lambda: quote("report.to-try") in player.text)
+        await player.until(lambda: player.app.screen.report.lines is not None and quote("report.to-try") in player.text)
         assert quote("report.waiting") not in player.text

@@ -18,7 +18,7 @@ from capgame.levels.catalogue import find, load_text
 from capgame.telling.advice import advice
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
-from capgame.telling.summary import RootCause, _prevented, summary
+from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
 from capgame.words import say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -192,6 +192,21 @@ def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "13.8s route a n3", "40.5s route a home", "51s transfer n1")
     assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", fewer=46))
+
+
+def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None:
+    level = find("two-rooms")
+    result = run_level(level, moves=("49s promote n2", "50s route north n2")).result
+    early = so_far(level, result).next
+    assert quote("summary.star-served", stars="★★★") in Heard(early)
+    assert of_result(level, result).next == early
+
+
+def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named() -> None:
+    level = find("two-rooms")
+    best = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
+    lacking = run_level(level, moves=("45.5s promote n2",))
+    assert quote("verdict.other-verbs", verbs="“route”") in Heard(short_of_the_best(lacking, best))
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
