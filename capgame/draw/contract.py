@@ -151,7 +151,9 @@ def _may_fail(said: ContractView) -> str:
 
 def _room(said: ContractView) -> str:
     """`room for about 2 lost writes or 9 stale reads`."""
-    return say("screens.room-for", these=listed(said.spares, "or")) if said.spares else ""
+    limited = [say("screens.room-for", these=listed(said.spares, "or"))] if said.spares else []
+    free = [say("briefing.any-number", kind=listed(said.unlimited))] if said.unlimited else []
+    return say("screens.semicolon").join((*limited, *free))
 
 
 # ── A level's cluster on the page: regions as boxes with their copies and customers, and how far apart they are.

@@ -21,7 +21,7 @@ from capgame.playground.drafts import OwnLevel
 from capgame.telling.home_view import STARS_MOST, DayView, DeedView, HomeView, StationView
 from capgame.values.units import SECOND_US
 from capgame.week import NIGHTS, WON
-from capgame.words import joined, later, listed, say
+from capgame.words import around, joined, later, listed, say
 
 OWN_WIDTH = 44  # of the names of one's own levels
 
@@ -182,13 +182,11 @@ def _in_a_row(canvas: Canvas, y: int, home: HomeView) -> int:
 def _record(canvas: Canvas, home: HomeView) -> list[list[Span]]:
     """What was reached in the chosen level, and what opens by it, or opens it: a row each."""
     paint, best = canvas.palette, home.best
-    opens = [
-        Span(say("screens.opens") + "  ", paint.muted),
-        Span(home.opens, paint.text, True),
-        Span(" " + say("screens.once-won"), paint.muted),
-    ]
+    level = home.locked or home.opens
+    before, after = around("screens.locked" if home.locked else "screens.opens", "level", level=level)
+    opens = [Span(before, paint.muted), Span(level, paint.text, bold=True), Span(after, paint.muted)]
     if home.locked:
-        return [[Span(say("screens.locked") + " ", paint.muted), Span(home.locked, paint.text, bold=True)]]
+        return [opens]
     if best is None:
         return [[Span(say("screens.never-played"), paint.muted)], *([opens] if home.opens else [])]
     moves = say("screens.moves", count=best.moves) if best.moves else say("screens.no-moves")

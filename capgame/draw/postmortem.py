@@ -32,7 +32,7 @@ from capgame.game.refusals import Ceiling, Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, HalfView, PointKind, PostmortemView
 from capgame.values.units import seconds, show_amount, show_share
-from capgame.words import listed, say, term
+from capgame.words import around, listed, say, term
 
 COURSE_ROWS = 9
 GAP = 1
@@ -315,11 +315,12 @@ def draw_count(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
 
 def _half(canvas: Canvas, rect: Rect, y: int, half: HalfView, what: str, sin: str) -> None:
     paint = canvas.palette
+    budget = show_amount(half.budget)
+    between, after = around("report.spare", "budget", what=what, budget=budget)
     canvas.spans(
         rect.x + 2, y, Span(pad(f"{half.name} ".lower(), 8), paint.muted),
         Span(show_amount(half.spent), paint.text if half.kept else sin, bold=True),
-        Span(f" {what} ", paint.muted), Span(show_amount(half.budget), paint.text, bold=True),
-        Span(" " + say("report.spare"), paint.muted),
+        Span(f" {between}", paint.muted), Span(budget, paint.text, bold=True), Span(after, paint.muted),
     )  # fmt: skip
 
 

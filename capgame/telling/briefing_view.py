@@ -325,6 +325,7 @@ class ContractView:
     heavier: tuple[tuple[str, str], ...]  # operations that count as more than one, or as less: ("add", "2")
     truth_ppm: int
     spares: tuple[str, ...]  # "9 stale reads", "2 lost writes": either fits into the budget
+    unlimited: tuple[str, ...]  # "stale reads": so cheap that every answer may be one
     never: tuple[str, ...]  # "lost writes": a single one loses the shift
     stars_at: tuple[int, ...]  # the second star's score, then each that the third may take
 
@@ -346,11 +347,10 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         truth_ppm=rules.truth_ppm,
         spares=tuple(
             say("briefing.so-many", number=about(Decimal(count)), kind=plural(kind, count))
-            if count < requests
-            else say("briefing.any-number", kind=plural(kind, count))
             for kind, count in fits.items()
-            if count
+            if 0 < count < requests
         ),
+        unlimited=tuple(plural(kind, count) for kind, count in fits.items() if count >= max(requests, 1)),
         never=(*hard, *(plural(kind, 2) for kind, count in fits.items() if not count)),
         stars_at=level.stars_on_any_night,
     )

@@ -112,7 +112,7 @@ async def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y", "down")
         assert "TWO ROOMS" in player.text
-        assert quote("screens.locked") + " The First Cut" in player.text
+        assert quote("screens.locked", level="The First Cut") in player.text
         await player.press("enter")
         assert screen_of(player) is HomeScreen
         await player.press("up", "right")

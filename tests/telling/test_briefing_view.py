@@ -57,7 +57,7 @@ def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
         (
             {"leak": "20", "stale-read": "0.01"},
             (),
-            (say("briefing.any-number", kind=say("harm.stale-read.name", count=1800)),),
+            (),
             (say("briefing.never.no-leaks"),),
         ),
         ({"leak": "20"}, (), (), (say("harm.leak.name", count=2),)),
@@ -70,6 +70,7 @@ def test_a_truth_budget_is_told_as_what_fits_into_it(
     level = replace(FIRST, score=replace(FIRST.score, prices=tuple(prices.items()), contracts=contracts))
     said = briefing_view(level).contract
     assert (said.spares, said.never) == (spares, never)
+    assert said.unlimited == (say("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
 
 
 def test_a_weighed_request_counts_as_what_it_weighs() -> None:

@@ -266,8 +266,9 @@ def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
     asked = found(f"{say('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
     assert sum(counts) == uptime["offered"] == number(asked[1])
     for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
-        told = say(f"common.{name}").lower(), amount(half["spent"]), say(spent_on), amount(half["budget"])
-        assert verbatim(" ".join((*told, say("report.spare")))) in Heard(text)
+        told = say(f"common.{name}").lower(), amount(half["spent"])
+        spare = say("report.spare", what=say(spent_on), budget=amount(half["budget"]))
+        assert verbatim(" ".join((*told, spare))) in Heard(text)
 
 
 # ── the same in the game
