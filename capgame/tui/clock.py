@@ -108,6 +108,7 @@ class LiveRun:
         self.over = False  # settled and judged, or broken
         self.holds: set[str] = set()
         self._stood_us = READ_US  # of real time, since it stopped with something to read
+        self._by_surprise = False  # it stopped by itself, and the pause key was not pressed since
         self._owed_us = 0  # virtual: by how much the last frame was cut short
         self._carrier: Carrier | None = None
         self._idle = asyncio.Event()
@@ -149,17 +150,25 @@ class LiveRun:
         """Whether there is something to read, which has just come: a key that comes now is no answer to it."""
         return self.paused and self._stood_us < READ_US
 
+    def absorbs_pause(self) -> bool:
+        """Whether the pause key, pressed now, was meant to stop a clock that has just stopped by itself. Who presses
+        it once more, or has made a move since, knows that it stands."""
+        moved = any(record.at == self.session.now for record in self.session.operator.records[-1:])
+        meant = self.paused and self._by_surprise and self._stood_us < SURPRISE_US and not moved
+        self._by_surprise = False
+        return meant or self.unread
+
     def tell(self) -> None:
         """It stands, and there is something to read."""
         self._stood_us = 0
 
     def go(self, on: bool) -> None:
         self.paused = not on
-        self.stop, self._stood_us = None, READ_US
+        self.stop, self._stood_us, self._by_surprise = None, READ_US, False
 
     def halt(self, stop: Stop) -> None:
         """It stops by itself, before the product that is in trouble."""
-        self.stop, self.paused = stop, True
+        self.stop, self.paused, self._by_surprise = stop, True, True
         self.tell()
         if stop.product is not None:
             self.session.shown = stop.product
@@ -262,6 +271,7 @@ OnFrame = Callable[[int], Awaitable[None]]
 BIT_S = 0.005  # of work between two looks for a key
 APART_S = 0.010  # at least, from a frame to the next: for keys, on a machine that has no time for so many
 READ_US = 400_000  # something has to have been on the screen, for a key to be an answer to it
+SURPRISE_US = 1_000_000  # to see trouble on the map and reach for the pause key may take this long
 MOST_US = 250_000  # a frame is never longer: after a suspended terminal the shift goes on where it stood
 
 

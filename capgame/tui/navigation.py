@@ -238,8 +238,8 @@ class Navigation:
         offer = message.offer or self.campaign.offer
         self.campaign.plan(offer, self.campaign.knobs(offer))
         self.campaign.keep_plan()
-        # Who has just read a briefing starts the clock themselves, but on a night that they have seen.
-        running = self._app.screen is not self._briefing or bool(message.seed)
+        # The player starts the clock, unless they restart from within a shift: that key is for going on at once.
+        running = isinstance(self._app.screen, ShiftScreen)
         await self._go(self._shift(night=message.seed, watch=message.watch, running=running, taught=message.taught))
 
     async def go_on(self, message: GoOn) -> None:

@@ -81,7 +81,7 @@ class Playback:
             self.pause()
 
     def pause(self) -> None:
-        if self._attempt.live.unread:
+        if self._attempt.live.absorbs_pause():
             return
         self._attempt.go(self._attempt.live.paused)
         self._state.told, self._state.stepping = None, False

@@ -62,7 +62,7 @@ async def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Pat
         for words in (quote("screens.new-night"), quote("game.night-again", last="MANGO")):
             assert words in player.text
         await player.press("s")
-        assert (night(player), player.shift.live.running) == ("MANGO", True)  # as after its postmortem
+        assert (night(player), player.shift.live.running) == ("MANGO", False)
         await ask(player, Play())
         assert night(player) != "MANGO"
     run = Progress(tmp_path).best_run("first-cut")

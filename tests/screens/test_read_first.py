@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from players import playing
+from players import left_alone, playing
 from quotes import quote
 
 from capgame.levels.catalogue import find
@@ -41,3 +41,27 @@ async def test_a_key_that_meets_a_clock_which_has_just_stopped_does_not_start_it
         await player.frames(8)
         await player.press("space")
         assert live.running
+
+
+async def test_a_pause_that_comes_a_little_after_the_page_keeps_it_on_the_screen(tmp_path: Path) -> None:
+    """The hand was on its way. The next press is meant, however soon it comes."""
+    async with playing(tmp_path) as player:
+        live = player.shift.live
+        await player.press("space")
+        while live.running:
+            await player.frames(1, 1_000_000)
+        await player.frames(1, 700_000)
+        await player.press("space")
+        assert live.stopped_for("page")
+        await player.press("space")
+        assert live.running
+
+
+async def test_another_try_stands_still_like_the_first_unless_it_is_a_restart(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        for key in ("a", "s", "enter"):
+            await player.end_with(left_alone())
+            await player.press(key)
+            assert not player.shift.live.running
+        await player.press("ctrl+r")
+        assert player.shift.live.running
