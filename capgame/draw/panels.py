@@ -17,7 +17,7 @@ from capgame.draw.regions import STATES, glyph_of, hue_of, spark
 from capgame.game.judge import LogLine
 from capgame.telling.shift_view import BudgetView, KnobView, NodeView, ProductView, ShiftView
 from capgame.values.log import parting
-from capgame.values.units import MILLISECOND_US, clock, seconds, show_seconds, show_share
+from capgame.values.units import MILLISECOND_US, clock, show_seconds, show_share
 from capgame.words import around, later, listed, phrase, say, term
 
 WAITING = later("screens.projecting")
@@ -314,14 +314,14 @@ def _pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[LogLine, ..
     canvas.rule(x, 0, width, say("screens.pager"))
     hues = {"fault": paint.fault, "late": paint.unanswered, "wrong": paint.wrong, "you": paint.you, "info": paint.muted}
     y = 1
-    digits = max([4, *(len(seconds(line.at)) for line in log[:1])])  # the newest has most of them
+    digits = len(clock(log[0].at if log else 0))  # the newest has most of them
     for line in log:
         room = max(1, width - digits - _MARK), max(1, rows - 1)
         text = excerpt(line.text, *room) or wrap(line.text, *room)
         if y + len(text) > rows and y > 1:
             return
         mark = Span(f" {_MARKS.get(line.kind, '·')} ", hues.get(line.kind), True)
-        canvas.spans(x, y, Span(f"{seconds(line.at):>{digits}}", paint.muted), mark)
+        canvas.spans(x, y, Span(f"{clock(line.at):>{digits}}", paint.muted), mark)
         for row in text:
             canvas.put(x + digits + _MARK, y, row, paint.muted if line.kind == "info" else paint.text)
             y += 1

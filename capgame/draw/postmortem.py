@@ -31,7 +31,7 @@ from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.game.refusals import Ceiling, Fate
 from capgame.telling.causes import COULD, CauseView
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, HalfView, PointKind, PostmortemView
-from capgame.values.units import seconds, show_amount, show_share
+from capgame.values.units import clock, show_amount, show_share
 from capgame.words import around, listed, say, term
 
 COURSE_ROWS = 9
@@ -120,10 +120,10 @@ def _frontier(canvas: Canvas, rect: Rect, report: PostmortemView) -> None:
 # ── WRONG ANSWERS and NOT SERVED: every cause with its count, its time, its points and a sentence.
 #
 #     WRONG ANSWERS ─────────────────────── 5 charged, −293 points
-#     ▸   3 ≠ lost writes               23.4–26.0   −220     by n4
+#     ▸   3 ≠ lost writes               0:23–0:26   −220     by n4
 #             The first: east12's write k7=v421, acknowledged …
 #     NOT SERVED ───────────────────── 86 of 3,600, −283 points
-#        29 – refused, west             20.2–23.1   −104
+#        29 – refused, west             0:20–0:23   −104
 #
 # The selected cause shows all it has to say; the others as much as there is room for, in narrow lists nothing. A list
 # that is still too long scrolls so that the selected cause is whole, and says how many are out of sight.
@@ -279,7 +279,7 @@ def cause_hue(canvas: Canvas, cause: CauseView) -> str:
 
 
 def _when(cause: CauseView) -> str:
-    first, last = (seconds(at) for at in (cause.first_us, cause.last_us))
+    first, last = (clock(at, tenths=False) for at in (cause.first_us, cause.last_us))
     return first if first == last else f"{first}–{last}"
 
 

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 from capgame.game.refusals import Fate, fate
 from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
+from capgame.nemesis.sentences import tag as tag_of
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
@@ -263,7 +264,7 @@ class _Scene:
             return None
         if active.began < self.session.now - PAST_US and not self._felt():
             return None
-        tag = term(active.fault.word.replace("-", " ")).upper()
+        tag = tag_of(active.fault).upper()
         return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
 
     def calm(self, tally: Tally, charged: Tally) -> Headline:

@@ -325,7 +325,7 @@ def ending(result: Result) -> Ending:
     at, products = show_seconds(round(result.virtual_s * 1_000_000)), result.products
     if not products:
         return Ending(say(alone, at=at), sentence)
-    return Ending(say(of_product, at=at, product=products[worst_of(products)].name, count=len(products)), sentence)
+    return Ending(say(of_product, at=at, product=products[worst_of(products)].name), sentence)
 
 
 def _ending(result: Result) -> tuple[tuple[str, str], str]:

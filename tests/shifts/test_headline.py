@@ -465,3 +465,9 @@ def test_a_slow_line_is_not_called_a_cut() -> None:
     late = say("refusals.shown-cannot-reach", node="n1")
     run = run_level(find("stand-in"), seed="VINE3", until_us=32 * S)
     assert say("reasons.no-share", node="b1", why=late) in view(run.session).headline.sentence
+
+
+def test_a_fault_that_nobody_feels_is_tagged_as_on_the_timeline() -> None:
+    """`lose-sync` is a word of level files, which a player has never read."""
+    (lying,) = heads(level("raft", faults=("at: 5s, lose-sync: n2",)), "it", 7)
+    assert lying.tag == say("faults.lose-sync-tag").upper()
