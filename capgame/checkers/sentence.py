@@ -187,12 +187,12 @@ def ended(op: Operation) -> str:
 
 
 def from_node(op: Operation) -> str:
-    """When it was answered, and who answered it: "at 14.2 s from n3"."""
+    """When it was answered, and who answered it: "from n3 at 14.2 s"."""
     return _when_and_where(op, "judge.from", "judge.from-undated")
 
 
 def by_node(op: Operation) -> str:
-    """When it was acknowledged, and by whom: "at 14.2 s by n3"."""
+    """When it was acknowledged, and by whom: "by n3 at 14.2 s"."""
     return _when_and_where(op, "judge.by", "judge.by-undated")
 
 

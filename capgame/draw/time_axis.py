@@ -24,7 +24,7 @@ from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView
 from capgame.values.units import SECOND_US, clock, show_rate
-from capgame.words import clauses, each, say
+from capgame.words import say
 
 if TYPE_CHECKING:
     from capgame.telling.causes import CauseView
@@ -122,7 +122,7 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     coming = [column_of(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
     newest = lasting[-1]
-    label = each(list(dict.fromkeys(fault.label for fault in lasting)), clauses)
+    label = say("words.semicolon").join(dict.fromkeys(fault.label for fault in lasting))
     room_before = now - column_of(view, canvas.width, newest.begins) - 2
     if width_of(label) > room_after:
         label = _name_within(max(room_after, room_before), newest.label, newest.tag).strip()

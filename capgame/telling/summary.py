@@ -42,7 +42,7 @@ from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import clauses, joined, listed, phrase, say, spoken
+from capgame.words import capital, clauses, joined, listed, phrase, say, spoken
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -404,7 +404,8 @@ def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
     if _outdated(run, impact):
         return say("summary.last-writer-won")
     if rival := rival_of(service, impact):
-        return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=by, what=what)
+        old = _mostly([op.node for op in impact.operations if op.node and op.node != rival.node])
+        return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=old, what=what)
     last = max(op.ended or op.at for op in impact.operations)
     heir = next((reign.node for reign in service.cluster.reigns if reign.at >= last and reign.node != by), None)
     if heir is not None:
@@ -420,9 +421,8 @@ def _unserved(service: Service, impact: Impact) -> str:
         reasons.setdefault((became, "" if became is Fate.LATE else op.why), []).append(op)
     (became, why), ops = max(reasons.items(), key=lambda reason: len(reason[1]))
     if became is not Fate.LATE:
-        return told(
-            became, why, say("summary.theirs", group=impact.kind, what=called(ops, service.workload.plural)), ops
-        )
+        theirs = say("summary.theirs", group=impact.kind, what=called(ops, service.workload.plural))
+        return told(became, why, capital(theirs), ops)
     took, promised, alike = lateness(ops)
     what = called(alike, service.workload.plural)
     return say("summary.late", group=impact.kind, what=what, took=took, promised=promised)

@@ -6,7 +6,7 @@ import locale
 import os
 import re
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cache, lru_cache, reduce
 from string import Formatter
@@ -208,9 +208,9 @@ def together(names: Sequence[str]) -> str:
     return say("words.together", names=listed(names, "")) if len(names) > 1 else listed(names)
 
 
-def each(names: Sequence[str], pair: Callable[[Sequence[str]], str] = listed) -> str:
-    """Names, or `clauses`, without commas, where those would be taken for their own: "n1 and n2 and n3"."""
-    return reduce(lambda others, last: pair((others, last)), map(str, names)) if names else ""
+def each(names: Sequence[str]) -> str:
+    """The same without commas, where they would be taken for those around it: "n1 and n2 and n3"."""
+    return reduce(lambda others, last: listed((others, last)), map(str, names)) if names else ""
 
 
 # ── Blanks in Chinese: one between its letters and Latin ones or digits, none between two of its own or beside its

@@ -80,9 +80,9 @@ hints:
 
 debrief:
   aha: >
-    The robot was right about the network but wrong about the cost. A brief blip hurt no one. A primary on the far coast
+    The robot was right about the network but wrong about the cost. The blip did no harm. A primary on the far coast
     made every response late, and now someone will be up all night reconciling the writes from that blip.
   ask: Your failover takes seconds. How long would it take to undo an unnecessary one?
   sources:
-    - "GitHub 2018: post-incident analysis of October 21, 43 seconds without a link and a day of repair"
+    - "GitHub 2018: October 21 post-incident analysis, on a 43-second partition and a day of recovery"
     - "orchestrator documentation: settings that keep a failover inside its data centre and space failovers out"

@@ -48,7 +48,7 @@ lesson: {without: [route]}
 hints:
   - The replica in Europe is cut off. But are its customers?
   - Customers use whichever node you route them to. A distant node is slower, but slow beats never.
-  - Type `route eu n1`. Even 110 ms of ocean fits in a 400 ms budget.
+  - Type `route eu n1`. Even a 110 ms ocean hop fits a 400 ms budget.
 
 debrief:
   aha: >

@@ -81,5 +81,5 @@ debrief:
     failover until there's smoke.
   ask: Which of your failover pairs can declare each other dead? Who do they ask first?
   sources:
-    - "GitHub 2012: incident of December 22, pairs of file servers that shot each other after 90 seconds of silence"
+    - "GitHub 2012: the December 22 outage, when paired file servers shot each other after 90 seconds of silence"
     - "Abraham 2019: with two servers and one omission fault nobody can agree (decentralizedthoughts.github.io)"

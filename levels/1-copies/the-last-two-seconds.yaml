@@ -113,7 +113,7 @@ debrief:
     yellow, you could pay it off with a few late responses. Just remember to cancel the insurance afterward.
   ask: How far behind is your backup at noon on your busiest day? Who signed off on losing that much?
   sources:
-    - "Patroni documentation: maximum_lag_on_failover, the bytes one is prepared to lose"
+    - "Patroni documentation: maximum_lag_on_failover, how many bytes you can afford to lose"
     - "GitLab 2019: infrastructure issue 7282, on what a failover may lose"
     - "Kingsbury 2013: Jepsen on Redis Sentinel, and the writes that a failover forgot"
     - "AWS 2025: the DynamoDB outage in us-east-1, where a late enactor carried out an old plan"

@@ -122,17 +122,18 @@ hints:
     Find the zone that's getting no responses and `probe` its machine. Are its customers cut off too, or is a link still
     up? And how long does an election need to take when the zones are 14 ms apart?
   - >
-    Later the backhoe hits a cable, and the zone at one end of it goes dark. You can't tell which end, but you can tell
+    Later the backhoe hits a cable, and the zone at one end goes dark. You can't tell which end, but you can tell
     which zone is safe. Where is your leader? Where did you send people?
   - >
     n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. Before 0:40,
-    `tune election-timeout 150ms` and send everyone `home`. When the cable goes, `transfer` to the node that isn't on it.
+    `tune election-timeout 150ms` and send everyone `home`. When the cable is cut, `transfer` to the node it doesn't
+    touch.
 
 debrief:
   aha: >
     Downtime from bad routing is on you. Requests that no one could have served aren't. When only the machine was cut
-    off, you could rescue its customers. When they were cut off with it, you couldn't. But you could make sure that
-    the zone didn't take your leader, or anyone else's customers, down with it.
+    off, you could rescue its customers. When they were cut off with it, you couldn't. But you could keep the zone from
+    taking your leader, or anyone else's customers, down with it.
   ask: When one of your zones goes dark, who moves its traffic, and how do they know where the majority is?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm"

@@ -8,8 +8,8 @@ teaches: >
   A deposed leader is always the last to know. It can safely respond on its own only while no one can replace it.
 story: >
   A service directory spans three zones, with one leader and 20 ms per lookup. The switches are cheap, and they
-  overheat. Your SLA promises a response to three out of five requests, and most requests are reads. Customers move between
-  zones, so check where they are tonight. The dashboard says 100%. But what's it counting?
+  overheat. Your SLA promises a response to three out of five requests, and most requests are reads. Customers move
+  between zones, so check where they are tonight. The dashboard says 100%. But what's it counting?
 
 cluster:
   regions:
@@ -106,10 +106,10 @@ plays:
 lesson: {without: [tune]}
 
 hints:
-  - Count the crowns. Has n1 been replaced? Could it be? A probe shows which direction messages are still flowing.
+  - Count the crowns. Has n1 been replaced? Could it be? A probe shows which way messages are still flowing.
   - >
     Nobody tells a leader it's been replaced. It could check with a majority before every response, but not in 20 ms.
-    Later, you know which machine will be cut off, and for how long. Where's the crowd? How long does a lease last?
+    Later, you'll know which machine gets cut off, and for how long. Where's the crowd? How long does a lease last?
   - >
     Two crowns: `tune reads lease`. n1 is just deaf: `tune check-quorum on`. All three isolated: wait. If zone a
     slows down: `transfer n1`. Before the swap, `transfer` to the crowd's zone and `tune election-timeout 10s`.
@@ -117,9 +117,9 @@ hints:
 debrief:
   aha: >
     The dashboard was greenest where the responses were worst. Writes were safe all along because they need a majority.
-    Once the leader can be replaced, reads need one too: either every time, which costs a round trip, or in advance,
-    with a lease that expires. A long lease lets a leader that's cut off keep serving reads, and the price is that
-    nobody can replace it until then.
+    Once the leader can be replaced, reads need a majority too: either every time, which costs a round trip, or in
+    advance, with a lease that expires. A long lease lets a leader that's cut off keep serving reads, but nobody can
+    replace it until the lease expires.
   ask: Which of your dashboards would turn red if every response were a day old?
   sources:
     - "Ongaro 2014: Consensus, bridging theory and practice, section 6.4, on reads that bypass the log"

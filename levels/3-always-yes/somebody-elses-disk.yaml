@@ -9,7 +9,7 @@ teaches: >-
   off.
 story: >
   Your three machines are on the left. To serve customers on the right, you borrowed two more in someone else's data
-  center. The road in between is being dug up. "Keep them as long as you like," says the owner, eyeing the clock.
+  center. The road between the two is being dug up. "Keep them as long as you like," says the owner, eyeing the clock.
   Where's your data?
 
 cluster:
@@ -109,7 +109,7 @@ plays:
 lesson: {without: [repair]}
 
 hints:
-  - While the cable is cut, who's acknowledging writes on the right? All three home replicas are out of reach.
+  - While the cable is cut, who's acknowledging writes on the right? All three home replicas are unreachable.
   - >
     Look at the hints n4 and n5 are holding. Which node has all of them, and when can it hand them off? Are there still
     two nodes to ask?
@@ -119,7 +119,7 @@ hints:
 
 debrief:
   aha: >
-    Writes on the right were acknowledged by stand-ins, not their home replicas. That's a sloppy quorum: it's always
+    Writes on the right were acknowledged by stand-ins, not by the home replicas. That's a sloppy quorum: it's always
     available, but R + W guarantees nothing once stand-ins count. The real danger came after the outage, when everything
     was green and the only copies were still sitting in somebody else's data center. So were your customers.
   ask: How long do your hints sit around after an outage? Who gets a heads-up before a machine holding them is replaced?

@@ -10,7 +10,7 @@ teaches: >-
 story: >
   A cat falls off a piano, and three continents hit "like." One of the undersea cables keeps cutting out, and anyone who
   gets no response clicks again. Advertisers pay by the like. Traffic doubles at 0:44, just ahead of a storm. Ops is
-  asleep, but their script reimages any machine that's been out of touch for 15 s. How hard can it be to store a number?
+  asleep, but their script reimages any machine that's been unreachable for 15 s. How hard can it be to store a number?
 
 cluster:
   regions:
@@ -88,12 +88,12 @@ faults:
   - {at: fault 3 + 0s, for: 20s, crash: n3, disk: wipe, if: pacific, say: n3 is down. It's the only machine in ap.}
   - {at: fault 4 + 0s, for: 20s, page: 500ms, cut: n1 | *, if: suez, say: The storm has cut n1 off from the other machines. Its customers haven't noticed a thing.}
   - {at: fault 4 + 0s, for: 20s, page: 500ms, cut: n2 | *, if: pacific, say: The storm has cut n2 off from the other machines. Its customers haven't noticed a thing.}
-  - {at: fault 3 + 20s, for: 7s, slow: n2, factor: 500, unseen: 10s, if: atlantic or suez, page: 500ms, say: "n2 is back, reimaged and fresh from a cold boot."}
-  - {at: fault 3 + 20s, for: 7s, slow: n1, factor: 500, unseen: 10s, if: america, page: 500ms, say: "n1 is back, reimaged and fresh from a cold boot."}
-  - {at: fault 3 + 20s, for: 7s, slow: n3, factor: 500, unseen: 10s, if: pacific, page: 500ms, say: "n3 is back, reimaged and fresh from a cold boot."}
-  - {at: fault 4 + 15s, for: 200ms, crash: n3, disk: wipe, if: atlantic or america, page: 500ms, say: "n3 was out of touch for 15 s, so the script reimaged it."}
-  - {at: fault 4 + 15s, for: 200ms, crash: n1, disk: wipe, if: suez, page: 500ms, say: "n1 was out of touch for 15 s, so the script reimaged it."}
-  - {at: fault 4 + 15s, for: 200ms, crash: n2, disk: wipe, if: pacific, page: 500ms, say: "n2 was out of touch for 15 s, so the script reimaged it."}
+  - {at: fault 3 + 20s, for: 7s, slow: n2, factor: 500, unseen: 10s, if: atlantic or suez, page: 500ms, say: "n2 is back, reimaged and freshly booted."}
+  - {at: fault 3 + 20s, for: 7s, slow: n1, factor: 500, unseen: 10s, if: america, page: 500ms, say: "n1 is back, reimaged and freshly booted."}
+  - {at: fault 3 + 20s, for: 7s, slow: n3, factor: 500, unseen: 10s, if: pacific, page: 500ms, say: "n3 is back, reimaged and freshly booted."}
+  - {at: fault 4 + 15s, for: 200ms, crash: n3, disk: wipe, if: atlantic or america, page: 500ms, say: "n3 was unreachable for 15 s, so the script reimaged it."}
+  - {at: fault 4 + 15s, for: 200ms, crash: n1, disk: wipe, if: suez, page: 500ms, say: "n1 was unreachable for 15 s, so the script reimaged it."}
+  - {at: fault 4 + 15s, for: 200ms, crash: n2, disk: wipe, if: pacific, page: 500ms, say: "n2 was unreachable for 15 s, so the script reimaged it."}
 
 moves: {budget: 3, allow: [probe, route, repair], from: page}
 
@@ -158,12 +158,12 @@ hints:
   - >
     Choose `one-slot-each`. Send stranded customers over the good cable: `route eu n3` or n1, `route us n3`,
     `route ap n2`. When their own machine is back, give it 7 s to warm up, then send them `home`. In the storm,
-    route customers away from the isolated machine right away.
+    route customers off the isolated machine right away.
 
 debrief:
   aha: >
-    Nobody had to agree. Each replica counted in its own slot, and the total is their sum. If two messages disagree
-    about a slot, the higher count wins, no matter how often it arrives. "Add one" is different: it counts every time
+    Nobody had to agree. Each replica kept its count in its own slot, and the total is their sum. If two messages disagree
+    about a slot, the higher count wins, however often either one arrives. "Add one" is different: it counts every time
     it's delivered. And if you read a total and write it back, you lose any concurrent updates. But merging
     isn't a backup: until another replica hears about a like, it lives on one disk.
   ask: Which of your counters would be off if one message in ten arrived twice?

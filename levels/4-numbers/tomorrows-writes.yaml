@@ -55,9 +55,9 @@ faults:
   - {at: 33s, for: 100ms, crash: n2, if: ahead or server, page: 10m}
   - {at: 33s, for: 100ms, crash: n1, if: behind, page: 10m}
   - {at: 33s, for: 100ms, crash: [n1, n3], if: outvoted, page: 10m}
-  - {at: 33s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
-  - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
-  - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: "IT: That was the second reboot, and the last. Any complaints?"}
+  - {at: 33s, clock: n2, jump: 45s, unseen: 20s, if: ahead, page: 8s, say: "IT: That was the second and final reboot. Any complaints?"}
+  - {at: 33s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 8s, say: "IT: That was the second and final reboot. Any complaints?"}
+  - {at: 33s, clock: [n1, n3], jump: 45s, unseen: 20s, if: outvoted, page: 8s, say: "IT: That was the second and final reboot. Any complaints?"}
 
 moves: {budget: 5, refill: 9s, allow: [probe, clock, reconcile, repair, fence, route], from: page, refund: off}
 
@@ -125,18 +125,18 @@ hints:
   - Everyone gets an answer, but many answers are wrong. How does a replica decide which of two versions to keep?
   - >
     See whose customers are losing writes before you spend a `probe`. A slow clock hurts its own customers, and a fast
-    one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then. And what had just
-    happened when the clock went wrong?
+    one hurts everyone else's: if it stamps a 0:16 write as 1:01, nothing can beat that until then. And what happened
+    just before the clock went bad?
   - >
     Fix each bad clock, e.g., `clock n2`. If it was ahead, follow up with `reconcile all lww` to restamp its writes. If
-    the time server is to blame, send that node's customers elsewhere: `route eu n1`. The reboot at 0:33 undoes your fix, so
-    route them away before it, or fix the clock again right after.
+    the time server is to blame, send that node's customers elsewhere: `route eu n1`. The reboot at 0:33 undoes your
+    fix, so route them away first, or fix the clock again right after.
 
 debrief:
   aha: >
     Every request got a response, all night long. Fixing a fast clock stops new writes from the future, but the old ones
-    keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes just
-    lose until you fix it or stop using it. And setting a clock doesn't fix whatever set it wrong.
+    keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes keep
+    losing until you fix it or stop using it. And setting a clock doesn't fix whatever set it wrong.
   ask: Which of your data stores settle conflicts by timestamp? Who would notice a clock that's a minute fast?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"

@@ -108,6 +108,6 @@ debrief:
     it yourself. Half dead is worse than dead.
   ask: Do your elections check who a machine can reach, or just that it's alive?
   sources:
-    - "Cloudflare 2020: A Byzantine failure in the real world, on a switch that half failed and etcd without a leader"
+    - "Cloudflare 2020: A Byzantine failure in the real world, on a partial switch failure and a leaderless etcd"
     - "Howard and Abraham 2020: Raft does not guarantee liveness in the face of network faults (decentralizedthoughts.github.io)"
     - "Ongaro 2014: Consensus, bridging theory and practice, sections 6.2 and 9.6"

@@ -9,7 +9,7 @@ teaches: >
   place while you still can.
 story: >
   Five machines hold a store's shopping carts and a relief fund of 5,400. The fund pays anyone who asks, but never a
-  cent more than it has. At 1:26, one continent comes to collect. You've seen all this before, just not in this order.
+  cent more than it has. At 1:26, one continent comes for its money. You've seen all this before, just not in this order.
 
 cluster:
   regions:
@@ -41,15 +41,15 @@ duration: 112s
 seed: OWL
 
 causes:
-  europe: {was: "n5 lost its disk, and Europe came to collect during the storm."}
+  europe: {was: "n5 lost its disk, and Europe came for its money during the storm."}
   america:
-    was: n5 lost its disk, and America came to collect during the storm.
+    was: n5 lost its disk, and America came for its money during the storm.
     clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.8/s}
   asia:
-    was: n2 lost its disk, and Asia came to collect during the storm.
+    was: n2 lost its disk, and Asia came for its money during the storm.
     clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
   westward:
-    was: n3 lost its disk, and America came to collect during the storm.
+    was: n3 lost its disk, and America came for its money during the storm.
     clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.5/s}
 
 faults:
@@ -60,26 +60,26 @@ faults:
   - at: fault 4 + 14s
     restart: n5
     if: europe
-    say: n5 is back with an empty disk. Europe is about to collect, and a storm could cut it off in 15 s.
+    say: n5 is back with an empty disk. Europe is about to cash out, and a storm could cut it off in 15 s.
   - {at: 88s..90s, for: 20s, cut: eu | us ap, if: europe, say: Europe is on its own.}
   - at: fault 4 + 14s
     restart: n5
     if: america
-    say: n5 is back with an empty disk. America is about to collect, and a storm could cut it off in 15 s.
+    say: n5 is back with an empty disk. America is about to cash out, and a storm could cut it off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: us | eu ap, if: america or westward, say: America is on its own.}
   - {at: 43s, for: 13s, lose-sync: n2, if: asia, say: n2's disk has bad sectors. A new one is on the way.}
   - {at: fault 4 + 0s, crash: n2, disk: wipe, if: asia, say: "n2 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n2
     if: asia
-    say: n2 is back with an empty disk. Asia is about to collect, and a storm could cut it off in 15 s.
+    say: n2 is back with an empty disk. Asia is about to cash out, and a storm could cut it off in 15 s.
   - {at: fault 6 + 0s, for: 20s, cut: ap | us eu, if: asia, say: Asia is on its own.}
   - {at: 43s, for: 13s, lose-sync: n3, if: westward, say: n3's disk has bad sectors. A new one is on the way.}
   - {at: fault 4 + 0s, crash: n3, disk: wipe, if: westward, say: "n3 is gone, and so is its disk."}
   - at: fault 4 + 14s
     restart: n3
     if: westward
-    say: n3 is back with an empty disk. America is about to collect, and a storm could cut it off in 15 s.
+    say: n3 is back with an empty disk. America is about to cash out, and a storm could cut it off in 15 s.
 
 moves: {budget: 3, refill: 14s, allow: [route, tune, rebalance, repair, clock], knobs: [bank.stand-in-limit, cart.gossip], from: page}
 
@@ -127,7 +127,7 @@ hints:
 
 debrief:
   aha: >
-    The carts never needed consensus, while the fund needed it in advance. One page needed no action at all. The theorem
+    The carts never needed consensus; the fund needed it up front. One page needed no action at all. The theorem
     never made the call. You did, product by product and minute by minute.
   ask: Which of your products could keep serving on its own tonight? Which has a limit you can never exceed?
   sources:

@@ -8,8 +8,8 @@ teaches: >
   A red light only tells you about one path, and a green light about one heartbeat. Before you shoot, get a second
   opinion and ask the customers.
 story: >
-  n1 takes the orders, and its replicas run a second and a half behind. Your dashboard watches from the tower across the
-  street, where some of your customers also live. The dashboard and the tenants always agree. But what does that prove?
+  n1 takes the orders, and its replicas run a second and a half behind. Your monitoring runs in the tower across the
+  street, where some of your customers live. The dashboard and the tenants always agree. But what does that prove?
 
 cluster:
   regions:
@@ -120,9 +120,8 @@ hints:
 
 debrief:
   aha: >
-    The same red light can mean a dead machine, a hung machine, or a broken path, and the fix for one makes another
-    worse. A green light only means a heartbeat arrived. When the dashboard and the customers disagree, believe the
-    customers.
+    The same red light can mean a dead machine, a hung machine, or a broken path, and the wrong fix makes things worse.
+    A green light only means a heartbeat arrived. When the dashboard and the customers disagree, believe the customers.
   ask: Does your health check do what a customer does, or does it just check for a pulse?
   sources:
     - "Huang et al. 2017: Gray failure, the Achilles' heel of cloud-scale systems, on differential observability"

@@ -22,7 +22,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    After one second without backups, the primary goes it alone. What has it confirmed by the time it's replaced?
+    After one second without backups, the primary goes it alone. What will it have acknowledged by the time it's replaced?
 
 chair:
   claim: No confirmed write is lost.

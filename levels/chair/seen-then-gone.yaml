@@ -5,7 +5,7 @@ title: Seen, Then Gone
 act: 2
 number: 13
 story: >
-  No leader, no clocks. Writes go to a majority, reads ask a majority, and any two majorities share a machine. The
+  No leader, no clocks. Writes go to a majority, reads ask a majority, and any two majorities overlap. The
   reader takes the newest version it gets back.
 
 cluster:

@@ -5,8 +5,8 @@ title: Sold Twice
 act: 4
 number: 2
 story: >
-  Three box offices share twenty seats. Each sells on its own and updates the others fifty times a second, so everyone
-  knows everything almost instantly. In three years, they've never sold a seat twice.
+  Three box offices share twenty seats. Each one sells independently and syncs with the others fifty times a second, so
+  everyone knows everything almost instantly. In three years, they've never sold a seat twice.
 
 cluster:
   regions:

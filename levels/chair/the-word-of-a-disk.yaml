@@ -5,8 +5,8 @@ title: The Word of a Disk
 act: 2
 number: 6
 story: >
-  This is Raft by the book. No entry is confirmed until a majority has written it to disk, so any machine can lose power
-  at any time. n2's disk was surprisingly cheap.
+  This is Raft by the book. An entry is committed only once a majority has it on disk, so any machine can safely lose
+  power. n2's disk was surprisingly cheap.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}
@@ -20,7 +20,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    Make the lying disk the deciding vote in a majority, then cut its power.
+    Give the lying disk the deciding vote in a majority, then cut its power.
 
 chair:
   claim: No confirmed write is lost.

@@ -5,8 +5,8 @@ title: Written Tomorrow
 act: 4
 number: 11
 story: >
-  Every write goes to two of three replicas, and so does every read, so they always overlap. If versions differ, the
-  later one wins, based on the clock of the replica that accepted it.
+  Every write goes to two of three replicas, and so does every read, so they always overlap. If versions differ, the one
+  with the later timestamp wins. Each replica uses its own clock.
 
 cluster:
   regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}, c: {nodes: n3, clients: 4/s}}

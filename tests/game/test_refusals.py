@@ -6,7 +6,7 @@ import pytest
 
 from capgame.game.refusals import Cause, Ceiling, causes
 from capgame.history.operation import Completion, Operation
-from capgame.words import listed, say, term
+from capgame.words import listed, reason, say, term
 from capgame.workloads import WORKLOADS
 
 MS = 1_000
@@ -52,7 +52,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             20 * S,
             23 * S,
             Ceiling.MAJORITY,
-            say("refusals.had", subject="reads and writes", why="no lock in time"),
+            say("refusals.had", subject="reads and writes", why=reason("no lock in time")),
         ),
         Cause(
             "late",
@@ -70,7 +70,7 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
             60 * S,
             60 * S,
             Ceiling.NOBODY,
-            say("refusals.had", subject="reads", why="no lock in time"),
+            say("refusals.had", subject="reads", why=reason("no lock in time")),
         ),
     )
 
@@ -99,7 +99,7 @@ def test_what_may_have_happened_says_why_nobody_knows() -> None:
     (cause,) = causes([op(1, 0, Completion.INFO, f="write", why="n2 has not answered in time")], [Ceiling.MAJORITY])
     assert (cause.cause, cause.sentence) == (
         "unanswered: n2 has not answered in time",
-        say("refusals.unanswered-why", subject="writes", why="n2 has not answered in time"),
+        say("refusals.unanswered-why", subject="writes", why=reason("n2 has not answered in time")),
     )
 
 

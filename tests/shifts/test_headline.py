@@ -69,13 +69,17 @@ def heads(name: str | Level, offer: str, *instants: float, moves: tuple[str, ...
 
 def said(headline: Headline) -> str:
     """Tag and sentence, without the numbers of the moment."""
-    requests = "|".join(re.sub(r"\d+", r"\\d+", say("headline.requests", count=count, total=2)) for count in (1, 2))
+    requests = "|".join(
+        re.sub(r"\d+", r"\\d+", re.escape(say(id_, count=1, total=2)))
+        for id_ in ("headline.all-requests", "headline.requests")
+    )
     return Heard(f"{headline.tag}: {re.sub(requests, 'N', headline.sentence)}")
 
 
 def troubled(group: str, how: str, why: str, **named: object) -> Quote:
     """A group is `refused` or `unanswered`, for a reason of the room `trouble`."""
-    return quote(f"headline.tag-{how}", group=group) + ": " + quote(f"trouble.{why}", **named) + ": N."
+    because = quote("headline.failing-because", why=quote(f"trouble.{why}", **named), requests="N")
+    return quote(f"headline.tag-{how}", group=group) + ": " + because
 
 
 def misled(group: str, why: Quote, tag: str = "workloads.past") -> Quote:
@@ -131,12 +135,8 @@ def test_whoever_answered_is_named_and_not_all_who_are_asked() -> None:
 def test_customers_of_a_backup_hear_about_the_primary() -> None:
     """Sent to n2, they read there; their writes go on to a primary that is down."""
     (refused,) = heads("two-rooms", "pb-async", 53, moves=("45.5s route north n2",))
-    assert (
-        said(refused)
-        == say("headline.tag-unanswered", group="NORTH")
-        + ": "
-        + say("trouble.is-down", who=say("trouble.with-role", node="n1", role=term("primary")))
-        + ": N."
+    assert said(refused) == troubled(
+        "NORTH", "unanswered", "is-down", who=say("trouble.with-role", node="n1", role=term("primary"))
     )
 
 
@@ -294,13 +294,7 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert (
-        said(refused)
-        == say("headline.tag-refused", group="A")
-        + ": "
-        + say("trouble.may-not-answer", alone=say("trouble.alone", node="n1"))
-        + ": N."
-    )
+    assert said(refused) == troubled("A", "refused", "may-not-answer", alone=say("trouble.alone", node="n1"))
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
@@ -464,7 +458,7 @@ def test_a_slow_line_is_not_called_a_cut() -> None:
     """Whoever asks for a share knows only that no answer came."""
     late = say("refusals.shown-cannot-reach", node="n1")
     run = run_level(find("stand-in"), seed="VINE3", until_us=32 * S)
-    assert say("reasons.no-share", node="b1", why=late) in view(run.session).headline.sentence
+    assert say("refusals.shown-no-share", node="b1", why=late) in view(run.session).headline.sentence
 
 
 def test_a_fault_that_nobody_feels_is_tagged_as_on_the_timeline() -> None:

@@ -55,7 +55,8 @@ def test_a_code_is_the_same_in_every_language() -> None:
 
 def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() -> None:
     why = "n2 has no share left, and cannot reach n1"
-    assert phrase("{}: {}.", "eu", reason(why)) == "eu: n2 has no share left, and n1 didn't answer in time."
+    shown = say("refusals.shown-no-share", node="n2", why=say("refusals.shown-cannot-reach", node="n1"))
+    assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {shown}."
     speak(ZH)
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu：{reason(why)}。"
     assert re.fullmatch(f"n2 {HAN.pattern}+，{HAN.pattern}+ n1 {HAN.pattern}+", reason(why))
