@@ -7,7 +7,8 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from capgame.levels.level import Level, moves_for
+from capgame.levels.expect import Expectation, Failed
+from capgame.levels.level import Level, Play, moves_for
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 from capgame.words import later, say
@@ -152,3 +153,28 @@ def par(level: Level) -> int | None:
 def place_of(level: Level) -> str:
     """Act and number, `1·2`; others than those of the campaign have none."""
     return f"{level.act}·{level.number}" if level.shipped else ""
+
+
+# ── Which offers are known to win: those of the plays that claim so.
+
+LOST = {"outcome": "lost", "stars": 0, "score": 499}  # the best of all losses
+
+
+def winning(level: Level) -> list[str]:
+    """The offers that some play of the level wins with."""
+    winners = winning_plays(level)
+    return [offer.name for offer in level.offers if any(offer_of(level, play) == offer.name for play in winners)]
+
+
+def winning_plays(level: Level) -> list[Play]:
+    return [play for play in level.plays if _claims_a_win(play)]
+
+
+def _claims_a_win(play: Play) -> bool:
+    """Whether what is expected of it is true of no loss."""
+    claims = (Expectation.parse(text) for text in play.expect if text.split()[0] in LOST)
+    return any(isinstance(claim.judge(LOST), Failed) for claim in claims)
+
+
+def offer_of(level: Level, play: Play) -> str:
+    return play.strategy or level.offers[0].name

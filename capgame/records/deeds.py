@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from capgame.game.result import Result
-from capgame.levels.acts import par
+from capgame.levels.acts import par, winning
 from capgame.levels.level import Level, rings
 from capgame.records.progress import ALL_STARS, Try
 from capgame.strategies import STRATEGIES
@@ -136,7 +136,7 @@ DEEDS: tuple[Deed, ...] = (
     Deed("two-ways", lambda run: run.is_won and len(run.won_with) > 1),
     Deed("by-a-hair", lambda run: run.is_won and run.left < HAIR),
     Deed("everybody", lambda run: run.is_won and bool(run.level.faults) and run.served == 1.0),
-    Deed("honest", lambda run: run.all_stars and not run.result.anomalies and _may_lie(run)),
+    Deed("honest", lambda run: run.all_stars and not run.result.anomalies and _chose_a_risk(run)),
     Deed(
         "same-night",
         lambda run: run.is_won and any(not it.stars and it.night == run.result.seed for it in run.tries[:-1]),
@@ -166,9 +166,10 @@ def _in_a_row(run: Evidence) -> bool:
     return len({it.night for it in last}) == IN_A_ROW and all(it.stars > 2 for it in last)
 
 
-def _may_lie(run: Evidence) -> bool:
-    strategy = run.result.strategy
-    return strategy in STRATEGIES and STRATEGIES[strategy].sin is Sin.WRONG
+def _chose_a_risk(run: Evidence) -> bool:
+    """Whether its strategy may lie, in a level that can be won with another."""
+    strategy, choice = run.result.strategy, any(offer != run.result.offer for offer in winning(run.level))
+    return choice and strategy in STRATEGIES and STRATEGIES[strategy].sin is Sin.WRONG
 
 
 def _fenced_first(run: Evidence) -> bool:

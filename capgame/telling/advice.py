@@ -22,8 +22,7 @@ from capgame.game.result import Result
 from capgame.game.service import Service
 from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
-from capgame.levels.acts import REFERENCE
-from capgame.levels.expect import Expectation, Failed
+from capgame.levels.acts import REFERENCE, offer_of, winning, winning_plays
 from capgame.levels.level import Level, Play, cause_on, decided, moves_for, night, play_on
 from capgame.moves import parse_script
 from capgame.nemesis.script import Active
@@ -271,19 +270,17 @@ def _alike(judge: Judge, span: Span, *, read: bool) -> Iterator[Operation]:
 # 3. A claim is about the level's own night. So another strategy is recommended only if it was seen to win the night
 #    that was played: with the player's own moves, or else with the play's. `events` bounds these runs.
 
-LOST = {"outcome": "lost", "stars": 0, "score": 499}  # the best of all losses
-
 
 def other_strategy(level: Level, result: Result, events: int, *, blamed: bool = False) -> str:
     """A sentence or two about the strategy to play instead, or none. `blamed`: the moves are what led to the loss."""
-    winners, offers, yours = _winners(level), winning(level), result.offer
+    winners, offers, yours = winning_plays(level), winning(level), result.offer
     if not cannot_win(level, yours):
         return ""
     budget, moves = Reruns(events, result.events), [] if blamed else result.script
     if moves and budget.take() and _wins(level, result, offers[0], moves):
         return say("advice.same-moves-win")
     winners.sort(key=lambda play: play.name != REFERENCE and bool(level.causes))  # it alone answers every cause
-    play = play_on(level, next(play for play in winners if _offer(level, play) == offers[0]), result.seed)
+    play = play_on(level, next(play for play in winners if offer_of(level, play) == offers[0]), result.seed)
     if budget.take() and _wins(level, result, yours, play.moves):
         return ""
     there = say("advice.cannot-win", offer=yours)
@@ -295,12 +292,6 @@ def cannot_win(level: Level, offer: str) -> bool:
     """Whether plays win with other offers, and none with this one."""
     offers = winning(level)
     return bool(offers) and offer not in offers
-
-
-def winning(level: Level) -> list[str]:
-    """The offers that some play of the level wins with."""
-    winners = _winners(level)
-    return [offer.name for offer in level.offers if any(_offer(level, play) == offer.name for play in winners)]
 
 
 def winning_moves(level: Level, offer: str, calls: Sequence[int]) -> set[tuple[int, str]]:
@@ -316,24 +307,10 @@ def winning_moves(level: Level, offer: str, calls: Sequence[int]) -> set[tuple[i
 
 def _tonight_s_winners(level: Level, offer: str) -> Iterator[Play]:
     """The plays that win with an offer on a night of this one's cause."""
-    for play in _winners(level):
+    for play in winning_plays(level):
         of_tonight = not level.causes or play.name == REFERENCE or cause_on(level, play.seed).name == level.cause
-        if _offer(level, play) == offer and of_tonight:
+        if offer_of(level, play) == offer and of_tonight:
             yield play
-
-
-def _winners(level: Level) -> list[Play]:
-    return [play for play in level.plays if _claims_a_win(play)]
-
-
-def _claims_a_win(play: Play) -> bool:
-    """Whether what is expected of it is true of no loss."""
-    claims = (Expectation.parse(text) for text in play.expect if text.split()[0] in LOST)
-    return any(isinstance(claim.judge(LOST), Failed) for claim in claims)
-
-
-def _offer(level: Level, play: Play) -> str:
-    return play.strategy or level.offers[0].name
 
 
 def _wins(level: Level, result: Result, offer: str, moves: Sequence[str]) -> bool:

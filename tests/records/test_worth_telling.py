@@ -23,6 +23,7 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 ROOMS = find("two-rooms")  # its pager rings at 0:17 and 0:43 on its own night, and its own way takes two moves
 BRAVE = replace(ROOMS, moves=replace(ROOMS.moves, allow=("force", "fence", "promote")))
 HIDDEN = replace(ROOMS, offers=(replace(ROOMS.offers[0], unlock="first-win"), *ROOMS.offers[1:]))
+EITHER = replace(ROOMS, plays=(*ROOMS.plays, Play("in step", strategy="pb-sync", expect=("outcome is won",))))
 CALM = replace(ROOMS, faults=())
 DISK = find("somebody-elses-disk")  # its third page comes at 0:37.5
 S = 1_000_000
@@ -61,7 +62,7 @@ CASES = {  # by deed: a run that did it, and one that did not quite
     "two-ways": (run(won_with=frozenset({"a", "b"})), run(won_with=frozenset({"a"}))),
     "by-a-hair": (run(served=901), run(served=910)),
     "everybody": (run(served=1000), run(CALM, served=1000)),
-    "honest": (run(stars=3, wrong=0), run(stars=3, wrong=0, strategy="raft")),
+    "honest": (run(EITHER, stars=3, wrong=0), run(EITHER, stars=3, wrong=0, strategy="raft")),
     "same-night": (run(tries=nights(0, 2, names=["KIWI", "KIWI"])), run(tries=nights(0, 2, names=["MOSS", "KIWI"]))),
     "stubborn": (run(played=6), run(played=6, won_before=2)),
     "triage": (run(ROOMS, "20s shed north 40"), run(ROOMS, "20s shed north 0")),
@@ -84,6 +85,10 @@ def test_a_deed_is_what_it_says(deed: Any) -> None:
     assert deed in done(did)
     assert deed not in done(missed)
     assert deed not in done(did, [deed.id])  # it is told once
+
+
+def test_the_only_strategy_that_wins_a_level_is_no_risk_that_somebody_took() -> None:
+    assert "honest" not in [deed.id for deed in done(run(ROOMS, stars=3, wrong=0))]
 
 
 def test_a_lost_run_has_won_nothing() -> None:
