@@ -7,6 +7,7 @@ kinds is told of as many as there is room for.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from itertools import starmap
 
@@ -112,9 +113,12 @@ def _refusals(result: Result, most: int) -> list[str]:
     if not causes:
         return []
     lines = [say("pages.not-served", count=sum(cause.count for cause in causes))]
-    for cause in causes[:most]:
-        lines += _item(f"{cause.count:>6,}  ", phrase("{}: {}", cause.group, cause.sentence))
-    return lines + _more(len(causes) - most, "pages.more-causes") + _could(causes)
+    rows: Counter[str] = Counter()  # causes that differ only in who could have served them read the same
+    for cause in causes:
+        rows[phrase("{}: {}", cause.group, cause.sentence)] += cause.count
+    for told, count in rows.most_common(most):
+        lines += _item(f"{count:>6,}  ", told)
+    return lines + _more(len(rows) - most, "pages.more-causes") + _could(causes)
 
 
 def _could(causes: Iterable[Cause]) -> list[str]:

@@ -81,7 +81,7 @@ def test_longest_page_fits(level: Level) -> None:
     page = postmortem(
         result(
             moves=moves,
-            refusals=[cause(240)] * 9,
+            refusals=[cause(240) | {"group": f"g{place}"} for place in range(9)],
             anomalies=[anomaly(kind) for kind in kinds],
             counts=dict.fromkeys(kinds, 100),
         ),
@@ -124,3 +124,10 @@ def test_the_fewest_wrong_answers_are_told_where_they_are_fewer() -> None:
     """The same number again would say nothing."""
     assert Heard(fewest_line(169, 120)).endswith(quote("pages.fewest", count=120))
     assert fewest_line(169, 169) == fewest_line(169, None) == ""
+
+
+def test_causes_that_read_the_same_are_one_row(level: Level) -> None:
+    """Who could have served them is still told apart, below."""
+    refusals = [cause(89) | {"ceiling": "hindsight"}, cause(89) | {"count": 57, "ceiling": "theorem"}]
+    page = postmortem(result(refusals=refusals), level)
+    assert [line.split()[0] for line in page.split("\n") if f" {refusals[0]['group']}: " in line] == ["146"]
