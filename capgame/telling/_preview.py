@@ -9,6 +9,7 @@ Rules:
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from itertools import pairwise
 from typing import Any
 
 from capgame.game.console import has_verb, leaves_no_primary
@@ -138,6 +139,9 @@ def reconfigure(seen: Present, args: Args) -> Fact:
         return Fact(text, good, say("preview.one-copy", node=node.name), harmful=len(members) > 1)
     if seen.strategy.by_majority and not seen.fog and all(map(seen.is_alone, members)):
         return Fact(text, False, say("preview.no-majority"))
+    for one, after in pairwise(seen.nodes[name] for name in args):  # it would be paid for, and fail
+        if after.place and not (one.place or one.seen_us_ago or seen.fog):
+            return Fact(text, False, phrase("{}.", say("strategies.chain-stranger", stranger=one.name)), harmful=True)
     gone = [name for name in members if name not in args]
     if seen.strategy.in_line:
         slow = [name for name in args if seen.nodes[name].state == "slow"]

@@ -113,3 +113,13 @@ def test_a_line_is_shown_in_the_order_that_it_has_now() -> None:
     shown = view(run_level(level("chain"), moves=["2s reconfigure n1 n4 n2 n3"], until_us=6 * S).session)
     assert shown.links == (("n1", "n4"), ("n4", "n2"), ("n2", "n3"))
     assert [node.place for node in shown.nodes] == [1, 3, 4, 2, 0]
+
+
+def test_an_order_that_no_chain_can_have_is_warned_of_before_it_is_paid_for() -> None:
+    """Whoever comes back joins at the tail."""
+    session = at(level("chain"), 3, "reconfigure n1 n2 n3 n4")
+    step(session.advance(8 * S))
+    nodes = view(session).nodes
+    middle, tail = (preview(session, "reconfigure", args, nodes) for args in (("n1", "n5", "n2"), ("n1", "n2", "n5")))
+    assert (middle.harmful, tail.harmful) == (True, False)
+    assert quote("strategies.chain-stranger", stranger="n5") in Heard(middle.says)
