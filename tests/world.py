@@ -15,7 +15,12 @@ from capgame.moves import VERBS
 from capgame.sim.stepped import run
 
 # Editions of shipped levels that stay as they are, whatever becomes of the levels: faults come when tests expect them.
-EDITIONS = {"first-cut": "f25640f5f9c6d2d7", "two-rooms": "97e56a52fa892303", "odd-one-out": "e4fede78c06842b9"}
+EDITIONS = {
+    "first-cut": "f25640f5f9c6d2d7",
+    "two-rooms": "97e56a52fa892303",
+    "odd-one-out": "e4fede78c06842b9",
+    "stampede": "4fedc8f329134604",
+}
 
 WORKLOADS = {
     "register": "{kind: register, keys: 8, reads: 60%}",

@@ -21,6 +21,7 @@ from capgame.checkers.verdict import Anomaly, Kind, Referee
 from capgame.game.refusals import IN_TIME, LATE, REFUSED, Fate, fate
 from capgame.game.result import CONTEXT, ZERO, Tally, amount, lost_write_price
 from capgame.history.operation import OK, Completion, History, Operation
+from capgame.sim.clients import SHED
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
 from capgame.words import known_reason, phrase, reason, say
@@ -245,8 +246,9 @@ class GroupWindow:
 
     @property
     def fallen(self) -> bool:
-        """Below half served, and enough of them to say so."""
-        return self.decided >= FALL_AT_LEAST and 2 * self.served < self.decided
+        """Below half served, and enough of them to say so. Whom the operator sheds is no news, and does not count."""
+        decided = self.decided - self.reasons[SHED]
+        return decided >= FALL_AT_LEAST and 2 * self.served < decided
 
     @property
     def neglected(self) -> bool:

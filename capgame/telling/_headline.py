@@ -307,6 +307,9 @@ class _Scene:
         """What customers were told, where no cause is to be seen; or that they stand in a queue, or heard nothing."""
         count = unserved(group)
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
+        # Nobody asks a leader that is drained, and all writes are still passed on to it.
+        behind = (node for node in self.nodes if node.leads and "drained" in node.flags and node.waiting >= CROWD)
+        crowded = next(behind, crowded)
         if crowded.waiting >= CROWD:
             slow = say(STOPPED["slow"], who=self.present.former(crowded.name) or crowded.name)
             return say("headline.crowded", slow=slow, waiting=crowded.waiting, requests=count)
@@ -319,8 +322,8 @@ class _Scene:
     def _refusing(self, group: GroupView) -> list[str]:
         since, operations = self.session.now - WINDOW_US, reversed(self.session.judge.history.operations)
         lately = [op for op in takewhile(lambda op: op.at > since, operations) if op.group == group.name]
-        asked = group.asks.split()
-        return [name for name in asked if any(op.asked == name and fate(op) is Fate.REFUSED for op in lately)] or asked
+        refused = {op.asked for op in lately if fate(op) is Fate.REFUSED}  # only asked for membership
+        return [node.name for node in self.nodes if node.name in refused] or group.asks.split()
 
     def _is_hurt(self, group: GroupView) -> bool:
         """Whether it is not answered: with a cause one is enough, for more will follow; without one, a few are."""

@@ -14,6 +14,7 @@ from dataclasses import replace
 from capgame.game.judge import LogLine, is_stale_token
 from capgame.game.session import LOOK_US, Session
 from capgame.nemesis.script import Active
+from capgame.sim.clients import SHED
 from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
 from capgame.telling.shift_view import FlightView, GroupView, NodeView
 from capgame.words import say
@@ -65,7 +66,8 @@ class Veil:
             group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
         if not self.hides_reasons:
             return group
-        return replace(group, why=group.why if not self.fog and is_stale_token(group.why) else "", cut_off=False)
+        known = group.why == SHED or (not self.fog and is_stale_token(group.why))  # the first is the operator's own
+        return replace(group, why=group.why if known else "", cut_off=False)
 
     def line(self, line: LogLine, told_at: int) -> LogLine | None:
         """A line of the pager, as far as it is news that a console has. In fog what is wrong is told late, and who

@@ -12,10 +12,11 @@ from world import edition, level, watched
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.catalogue import find, load_text
-from capgame.levels.level import Level
+from capgame.levels.level import Level, as_if, rings
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.telling.trouble import Present
+from capgame.tui.clock import under_half
 from capgame.words import reason, say, term
 
 S = 1_000_000
@@ -465,3 +466,30 @@ def test_a_fault_that_nobody_feels_is_tagged_as_on_the_timeline() -> None:
     """`lose-sync` is a word of level files, which a player has never read."""
     (lying,) = heads(level("raft", faults=("at: 5s, lose-sync: n2",)), "it", 7)
     assert lying.tag == say("faults.lose-sync-tag").upper()
+
+
+def test_customers_whom_the_operator_sheds_are_no_outage() -> None:
+    """Those who are let in, and fail, still are."""
+    assert not under_half(watched(level("raft"), 9 * S, moves=("4s shed eu 100",)))
+    cut = level("raft", faults=("at: 2s, cut: us | eu",))
+    assert list(under_half(watched(cut, 9 * S, moves=("4s shed eu 30",)))) == ["eu"]
+
+
+def test_no_node_is_blamed_for_shedding_while_a_fault_is_unseen() -> None:
+    unseen = level("raft", faults=("at: 2s, unseen: 20s, clock: n1, jump: 1s",))
+    (shed,) = heads(unseen, "it", 8, moves=("4s shed eu 50",))
+    assert shed.tag == say("headline.tag-shed", group="EU")
+
+
+def test_a_primary_that_drowns_is_still_named_once_it_is_drained() -> None:
+    """The others pass their writes on to it."""
+    hot = as_if(edition("stampede"), "hot")
+    page = rings(hot)[0] / S
+    for told in heads(hot, "pb-async", page + 3, page + 4, moves=("page 1 + 1s drain n1",)):
+        assert re.findall(r"n\d", told.sentence) == ["n1"]
+
+
+def test_a_node_that_refused_just_before_it_was_drained_is_named_for_it() -> None:
+    alone = level("raft", faults=("at: 2s, unseen: 20s, cut: n4 | *",), rates=("20/s", "40/s"))
+    (told,) = heads(alone, "it", 8.1, moves=("7s drain n4",))
+    assert re.findall(r"n\d", told.sentence) == ["n4"]
