@@ -350,7 +350,7 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
             for kind, count in fits.items()
             if 0 < count < requests
         ),
-        unlimited=tuple(plural(kind, count) for kind, count in fits.items() if count >= max(requests, 1)),
+        unlimited=tuple(plural(kind, count) for kind, count in fits.items() if count >= requests and count),
         never=(*hard, *(plural(kind, 2) for kind, count in fits.items() if not count)),
         stars_at=level.stars_on_any_night,
     )
