@@ -42,7 +42,7 @@ from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import capital, clauses, joined, listed, phrase, say, spoken
+from capgame.words import capital, joined, listed, phrase, say, spoken
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -447,7 +447,7 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
     return joined(
-        phrase("{}.", clauses(things)) if things else say("summary.no-cost"),
+        joined(*(phrase("{}.", thing) for thing in things)) or say("summary.no-cost"),
         _weighed(run, unserved),
         say("summary.makes", worth=worth(run.result)),
     )

@@ -188,6 +188,12 @@ def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
     assert say("summary.weight", what=term("adds"), weight=2) in cost
 
 
+def test_each_thing_that_it_cost_has_a_sentence_of_its_own() -> None:
+    """A list of groups has an "and" already."""
+    wrong = next(it for it in impacts(run_level(find("two-rooms"), moves=["19s promote n2"])) if it.charged)
+    assert told("two-rooms", "19s promote n2").cost.startswith(f"{wrong.said}. ")
+
+
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "13.8s route a n3", "40.5s route a home", "51s transfer n1")
