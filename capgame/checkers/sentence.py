@@ -265,7 +265,7 @@ def spelt(value: Any, most: int = 8) -> str:
     if not isinstance(value, tuple):
         return shorten(str(value), VALUE_MAX)
     if len(value) > most:
-        shown = ", ".join(_element(element) for element in value[: most - 2])
+        shown = listed([_element(element) for element in value[: most - 2]], "")
         return say("judge.and-more", elements=shown, count=len(value) - most + 2)
     return listed([_element(element) for element in value]) if value else say("judge.nothing")
 
@@ -284,7 +284,8 @@ def shown(finals: Mapping[str, Any], spell: Callable[[Any], str] = spelt) -> str
         else:
             names.append(node)
     return say("words.pause").join(
-        say("judge.had", nodes=listed(names), value=spell(value) or say("judge.nothing")) for value, names in holders
+        say("judge.had", nodes=listed(sorted(names)), value=spell(value) or say("judge.nothing"))
+        for value, names in holders
     )
 
 

@@ -17,6 +17,7 @@ from capgame.draw.postmortem import draw_ceilings
 from capgame.draw.regions import rows_least
 from capgame.draw.shift import draw_keys
 from capgame.draw.time_axis import draw_script, draw_served, script_rows
+from capgame.errors import advised
 from capgame.game.result import Result
 from capgame.levels.guide import Help, Mistake
 from capgame.levels.level import Level
@@ -65,8 +66,7 @@ def _mistakes(canvas: Canvas, y: int, mistakes: tuple[Mistake, ...], most: int) 
     y += 1
     for place, mistake in enumerate(mistakes):
         meta: Meta = ("line", f"{mistake.line}:{mistake.column}")
-        advice = f" — {mistake.advice}" if mistake.advice else ""
-        lines = wrap(f"{mistake.thing} {mistake.says}{advice}", canvas.width - 6, 3)
+        lines = wrap(advised(f"{mistake.thing} {mistake.says}", mistake.advice), canvas.width - 6, 3)
         if place and y + len(lines) > most:
             canvas.put(6, y, say("screens.and-more", count=len(mistakes) - place), paint.muted)
             return y + 2
@@ -177,7 +177,7 @@ def draw_foot(width: int, foot: Foot, look: Look) -> Canvas:
         text, hue = foot.said, paint.text
     elif foot.mistake is not None:
         wrong = foot.mistake
-        text, hue = f"{wrong.thing} {wrong.says}{wrong.advice and f' — {wrong.advice}'}", paint.fault
+        text, hue = advised(f"{wrong.thing} {wrong.says}", wrong.advice), paint.fault
     else:
         text, hue = foot.help.says, paint.data
     words = "" if foot.said else foot.help.words

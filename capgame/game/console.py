@@ -551,7 +551,7 @@ class Operator:
         unseen = any(fault.unseen_us and fault.word == move.verb for fault in self.setting.level.faults)  # a clock
         if move.row.again is not Again.SETS and (in_fog(self.setting) or unseen or self.effects.out_of_reach(move)):
             return ""
-        return self.effects.moot(move) or ""
+        return reason(self.effects.moot(move) or "")
 
     def _too_dear(self, move: Move, now: int) -> str:
         cost, there = move.cost, self.attention.at(now)

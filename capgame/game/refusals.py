@@ -471,7 +471,7 @@ def lateness(ops: Sequence[Operation]) -> tuple[int, int, Sequence[Operation]]:
 
 def _subject(ops: Sequence[Operation], plural: Plural) -> str:
     """What was asked: "writes", "reads and writes", "balances, deposits and withdrawals"."""
-    return say("refusals.of-kinds", kinds=listed([plural(f) for f in sorted({op.f for op in ops})]))
+    return listed([plural(f) for f in sorted({op.f for op in ops})])
 
 
 def _whom(ops: Sequence[Operation]) -> str:

@@ -202,7 +202,8 @@ def _named(side: Side) -> str:
 
 
 def _apart(sides: tuple[Side, ...]) -> str:
-    return listed([together([_endpoint(name.text) for name in side]) for side in sides])
+    *others, last = (together([_endpoint(name.text) for name in side]) for side in sides)
+    return say("faults.sides", others=listed(others, ""), last=last) if others else last
 
 
 def _endpoint(name: str) -> str:

@@ -274,7 +274,7 @@ def _not_answered(parts: Sequence[tuple[int, Cause]], points: int) -> CauseView:
         charged=False,
         mark=MARKS[cause.fate],
         count=_count(parts),
-        what=phrase("{}, {}", term(cause.fate.value), cause.group),
+        what=say("causes.fate-of", fate=term(cause.fate.value), group=cause.group),
         first_us=min(each.first_us for _, each in parts),
         last_us=max(each.last_us for _, each in parts),
         points=points,

@@ -126,7 +126,7 @@ def test_a_move_that_failed_has_done_nothing() -> None:
         ("raft", "tune pre-vote on", say("console.tuned-already", name="pre-vote", text="on")),
         ("raft", "clock n1", say("console.clock-right", node="n1", time_server="")),
         ("raft", "reconfigure n5 n4 n3 n2 n1", say("strategies.raft-voters-already", voters="n1 n2 n3 n4 n5")),
-        ("primary-backup", "promote n1", say("strategies.pb-already", target="n1")),
+        ("primary-backup", "promote n1", say("reasons.already-primary", target="n1")),
         ("primary-backup", "reconcile all replay", say("strategies.pb-nothing-thrown")),
         ("chain", "reconfigure n1 n2 n3 n4 n5", say("strategies.chain-already", args="n1 n2 n3 n4 n5")),
     ],

@@ -148,7 +148,7 @@ def test_who_may_be_promoted() -> None:
     cluster.pause("n2")
     assert cluster.operate("promote", "n2") == "n2 is paused"
     cluster.resume("n2")
-    assert cluster.operate("promote", "n1") == say("strategies.pb-already", target="n1")
+    assert cluster.operate("promote", "n1") == say("reasons.already-primary", target="n1")
     cluster.cut("n1", "n2 n3")
     assert cluster.operate("promote", "n2") is None
     assert cluster.operate("promote", "n1") is None

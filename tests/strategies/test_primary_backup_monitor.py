@@ -301,6 +301,6 @@ def test_a_witness_serves_nothing() -> None:
     lab = Lab("primary-backup", nodes={"n1": "dc", "n2": "dc", "w": "dc"}, witnesses=("w",))
     asked, told = lab.read("w"), lab.write("w", 7)
     lab.advance(1 * S)
-    assert asked.reply == told.reply == Refused(say("strategies.pb-witness", target="w"))
+    assert asked.reply == told.reply == Refused(say("reasons.witness", node="w"))
     assert lab.cluster.machines["w"].disk.log("log").slice(0, 10) == ()
-    assert lab.operate("promote", "w") == say("strategies.pb-witness", target="w")
+    assert lab.operate("promote", "w") == say("reasons.witness", node="w")

@@ -105,7 +105,7 @@ def test_newcomers_catch_up_before_they_vote() -> None:
     assert lab.operate("reconfigure", "n1", "n2", "n3", "n4") is None
     lab.advance(2 * S)
     assert voters(lab)["n1"] == "n1+n2+n3"
-    assert lab.operate("reconfigure", "n1", "n2") == say("strategies.raft-changing")
+    assert lab.operate("reconfigure", "n1", "n2") == say("reasons.changing")
     lab.advance(9 * S)
     assert lab.node("n1").view().notes[-1] == say("strategies.raft-gave-up-change", late="n4")
     lab.heal("n4", "n1 n2 n3 n5")
@@ -262,7 +262,7 @@ def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
     lab = five()
     assert lab.operate("reconfigure", *NAMES) == say("strategies.raft-voters-already", voters="n1 n2 n3 n4 n5")
     lab.operate("reconfigure", "n1", "n2", "n3")
-    assert lab.operate("transfer", "n2") == say("strategies.raft-changing")
+    assert lab.operate("transfer", "n2") == say("reasons.changing")
     lab.advance(1 * S)
     lab.crash("n5")
     assert lab.operate("reconfigure", "n1", "n2", "n5") == say("strategies.raft-cannot-catch-up", name="n5")

@@ -59,7 +59,8 @@ def test_nothing_is_there_that_nobody_asks_for() -> None:
 def test_every_reason_has_the_wording_that_the_simulation_gives_it() -> None:
     """Else it would be shown in English, and nobody would know."""
     code = "\n".join(SOURCES)
-    parts = {part.strip(" :,") for (text,) in catalogue("reasons").values() for part in re.split(r"\{.*?\}", text)}
+    spelt = [text for id_, (text,) in catalogue("reasons").items() if f'"{id_}"' not in code]  # the others are said
+    parts = {part.strip(" :,") for text in spelt for part in re.split(r"\{.*?\}", text)}
     assert sorted(part for part in parts if part not in code) == []
 
 
@@ -79,7 +80,11 @@ def test_an_apostrophe_is_the_one_of_the_keyboard() -> None:
 
 
 def test_sentences_that_go_into_digests_stay_as_they_are() -> None:
-    """Why a script's `transfer` or `stale-plan` was refused is in the history: reworded, old replays would fail."""
+    """Why a node or a script's `transfer` was refused is in the history: reworded, old replays would fail."""
     entries = (entry for room in ROOMS for entry in polib.pofile(str(words.FOLDER / f"{room}.po")))
-    frozen = [entry.msgid + entry.msgid_plural for entry in entries if "goes into digests" in entry.comment]
-    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (12, 2054869172)
+    frozen = [
+        entry.msgid + entry.msgid_plural
+        for entry in entries
+        if "goes into digests" in entry.comment or entry.msgctxt.startswith("reasons.")
+    ]
+    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (62, 1893230595)

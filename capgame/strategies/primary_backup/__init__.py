@@ -114,7 +114,7 @@ def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> s
 def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     match verb, args:
         case "promote", (target,) if _is_primary(cluster, target):
-            return say("strategies.pb-already", target=target)
+            return say("reasons.already-primary", target=target)
         case "reconcile", (_, way) if way != REPLAY:
             return say("strategies.pb-say-replay", replay=REPLAY)
         case "reconcile", (key, _) if (office := serving(cluster)) is not None and not _missed(cluster, office, key):
@@ -131,13 +131,13 @@ def copies_up(cluster: Cluster) -> dict[str, Copy]:
 def promote(cluster: Cluster, target: str, epoch: int) -> str | None:
     machine, copy = cluster.machines[target], copies_up(cluster).get(target)
     if target in cluster.geography.witnesses:
-        return say("strategies.pb-witness", target=target)
+        return say("reasons.witness", node=target)
     if copy is None or not copy.node.ready:
-        return say("strategies.pb-down", target=target)
+        return say("reasons.down", target=target)
     if machine.paused:
-        return say("strategies.pb-paused", target=target)
+        return say("reasons.paused", target=target)
     if machine.fenced:
-        return say("strategies.pb-fenced", target=target)
+        return say("reasons.fenced", node=target)
     if why := moot(cluster, "promote", (target,)):
         return why
     copy.take_office(epoch)

@@ -93,7 +93,7 @@ __all__ = [
 # others had committed is lost; and if a majority of the old voters still lives somewhere, there are two clusters from
 # then on, and each answers. A machine that is replaced is wiped and boots; its leader does the rest.
 
-CHANGING = later("strategies.raft-changing")
+CHANGING = later("reasons.changing")
 
 
 def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
@@ -102,7 +102,7 @@ def operate(cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> s
     leader = leading(cluster)
     if leader is None:
         reached = all(map(cluster.console_reaches, cluster.members))
-        return say("strategies.raft-no-leader") if reached else say("strategies.raft-no-leader-in-reach")
+        return say("reasons.nobody-leads") if reached else say("reasons.no-leader-in-reach")
     if why := moot(cluster, verb, args):
         return why
     return transfer(leader, args[0]) if verb == "transfer" else reconfigure(cluster, leader, args)
@@ -113,7 +113,7 @@ def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     if leader is None:
         return None
     if verb == "transfer" and args == (leader.node.name,):
-        return say("strategies.raft-leads-already", name=leader.node.name)
+        return say("reasons.leads-already", name=leader.node.name)
     if verb == "reconfigure" and {*args} == {*leader.log.membership.voters} and not leader.log.is_changing:
         return say("strategies.raft-voters-already", voters=" ".join(name for name in cluster.members if name in args))
     return None
@@ -127,9 +127,9 @@ def leading(cluster: Cluster) -> Leader | None:
 
 def transfer(leader: Leader, target: str) -> str | None:
     if target not in leader.log.membership.voters:
-        return say("strategies.raft-no-vote", target=target)
+        return say("reasons.non-voter", target=target)
     if target in leader.replication.wiped:
-        return say("strategies.raft-wiped", target=target)
+        return say("reasons.not-caught-up", target=target)
     if leader.reconfiguration.under_way:
         return CHANGING
     leader.transfer(target)
