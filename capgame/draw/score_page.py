@@ -72,7 +72,7 @@ def draw_summary(
     foot = canvas.height - 2 - (len(report.offers) > 1)
     width = min(COLUMNS_MOST, canvas.width - 2 * x)
     kept = report.outcome == "won" and not hints  # a thought to keep, which the lines leave room for
-    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if report.is_short_of_a_star else KEEP_MOST
+    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if _lacks_a_star(report) else KEEP_MOST
     thought = takeaway_rows(report, width, min(most, KEEP_MOST)) + 1 if kept else 0
     room = Rect(x, top, width, foot - 1 - top - thought)
     below = _blocks(canvas, room, blocks(report, hints, waited, so_far), gap=2 if roomy else 1)
@@ -90,7 +90,7 @@ def draw_summary(
 
 def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summary | None = None) -> list[SummaryLine]:
     """The lines in the order in which they are read, and the hints that were asked for."""
-    lines, played, short = report.lines, _how_it_was_played(report), report.is_short_of_a_star
+    lines, played, short = report.lines, _how_it_was_played(report), _lacks_a_star(report)
     known = lines or so_far or Summary("", "", "")
     happened = known.happened if lines else joined(report.lead, report.sentence, known.happened)
     found = [
@@ -116,14 +116,19 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
 def _better(report: PostmortemView, found: str, hints: int, busy: str) -> SummaryLine:
     """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
     head = say("report.missing") if report.outcome == "won" else say("report.to-try")
-    if report.outcome == "won" and not report.is_short_of_a_star:
+    if report.outcome == "won" and not _lacks_a_star(report):
         return (
             SummaryLine(head, _to_try(report, found, hints), 8) if report.lines else SummaryLine(head, "", 8, busy=busy)
         )
-    rank = 8 if hints else 0 if report.is_short_of_a_star else 2
+    rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
         return SummaryLine(head, _to_try(report, found, hints), rank)
-    return SummaryLine(head, _points_short(report) if report.is_short_of_a_star else "", rank, busy=busy)
+    return SummaryLine(head, _points_short(report) if _lacks_a_star(report) else "", rank, busy=busy)
+
+
+def _lacks_a_star(report: PostmortemView) -> bool:
+    """Whether it was won with one or two."""
+    return report.outcome == "won" and report.stars < 3
 
 
 def _points_short(report: PostmortemView) -> str:
@@ -142,7 +147,7 @@ def _to_try(report: PostmortemView, found: str, hints: int) -> str:
     """Where nothing was found, there may still be a hint."""
     if report.went_back and report.outcome == "won":
         hollow = say("verdict.hollow-stars")
-        return joined(found, hollow) if report.is_short_of_a_star else joined(hollow, found)
+        return joined(found, hollow) if _lacks_a_star(report) else joined(hollow, found)
     if found or report.outcome != "lost" or hints >= len(report.hints):
         return found
     return say("report.another-hint" if hints else "report.a-hint")

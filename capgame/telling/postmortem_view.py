@@ -138,11 +138,6 @@ class PostmortemView:
     went_back: bool = False  # its stars are hollow
 
     @property
-    def is_short_of_a_star(self) -> bool:
-        """Whether it was won with one or two."""
-        return self.outcome == "won" and self.stars < 3
-
-    @property
     def causes(self) -> tuple[CauseView, ...]:
         """Both lists, in the order in which a selection goes through them."""
         return self.wrong + self.unanswered

@@ -16,7 +16,7 @@ from capgame.words import say, term
 
 
 def tag(word: str) -> str:
-    return term(word).upper() + " "
+    return say(f"faults.{word}-tag").upper() + " "
 
 
 def beside(word: str) -> Quote:
@@ -36,11 +36,11 @@ SHOWN = {
     ),
     "link: us <-> eu, delay: 5ms": (
         quote("screens.wall-link"),
-        tag("link") + quote("faults.link-say", target=say("faults.between", sides="us and eu")),
+        tag("delay") + quote("faults.link-say", target=say("faults.between", sides="us and eu")),
     ),
     "link: n2 <-> n4, delay: 5ms": (
         "≈≈≈",
-        tag("link") + quote("faults.link-say", target=say("faults.between", sides="n2 and n4")),
+        tag("delay") + quote("faults.link-say", target=say("faults.between", sides="n2 and n4")),
     ),
     "crash: n2": ("✕ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
     "pause: n2": ("‖ n2", quote("headline.tag-unanswered", group="US") + " " + quote("trouble.silent", node="n2")),
@@ -53,7 +53,7 @@ SHOWN = {
         beside("disk"),
         quote("headline.tag-refused", group="US") + " " + quote("trouble.disk-full", node="n2"),
     ),
-    "lose-sync: n2": (beside("disk"), tag("lose sync") + quote("faults.lose-sync-say", target="n2", count=1)),
+    "lose-sync: n2": (beside("disk"), tag("lose-sync") + quote("faults.lose-sync-say", target="n2", count=1)),
     "load: n2, rate: 1/s": ("n2", tag("load") + quote("faults.load-say", target="n2", count=1)),
 }
 

@@ -229,7 +229,7 @@ def merged(refusals: list[dict[str, Any]]) -> list[dict[str, Any]]:
 def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None:
     """Its count, its span, and whose it was; and its points are its part of the loss."""
     lines = re.findall(
-        r"^ [▸ ] +([\d,]+) ([–~?≠]) (.+?) +([\d.]+)–([\d.]+) +([−\d]+)(?: +\S.*)?$",
+        r"^ [▸ ] +([\d,]+) ([–~?≠]) (.+?) +([\d:]+)(?:–([\d:]+))? +([−\d]+)(?: +\S.*)?$",
         "\n".join(line[:69].rstrip() for line in case.screen(120, 40).splitlines()), re.MULTILINE,
     )  # fmt: skip
     document, uptime = case.document, case.document["uptime"]
@@ -251,7 +251,9 @@ def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None
             assert cause["cause"].startswith(MARKS[mark])
             spans = [cause["first_us"], cause["last_us"]]
             share, loss = cause["count"] / missed, 1000 - uptime["points"]
-        assert (first, last) == tuple(f"{at // 100_000 / 10:.1f}" for at in (min(spans), max(spans)))
+        assert (first, last or first) == tuple(
+            f"{at // 60_000_000}:{at // 1_000_000 % 60:02}" for at in (min(spans), max(spans))
+        )
         assert abs(-number(points) - share * loss) < 1
     assert len(lines) == len(document["counts"]) + causes - len(refusals)
     assert lines or not (document["counts"] or document["refusals"])
