@@ -93,15 +93,17 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
     lines, played, short = report.lines, _how_it_was_played(report), _lacks_a_star(report)
     known = lines or so_far or Summary("", "", "")
     happened = known.happened if lines else joined(report.lead, report.sentence, known.happened)
+    busy = f"{WAITING} {'·' * (waited % 4)}"
+    more = busy if not (lines or short) and report.outcome == "won" else ""  # all stars: what saved it is to come
     found = [
-        SummaryLine(say("report.happened"), joined(played, happened), 5 if short and not played else 1),
+        SummaryLine(say("report.happened"), joined(played, happened), 5 if short and not played else 1, busy=more),
         SummaryLine(say("report.prevented"), known.prevented, 6),
         SummaryLine(say("report.cost"), known.cost, 9),
     ]
     if report.was:
         was = joined(report.was, say("verdict.other-causes", count=report.other_causes))
         found.insert(0, SummaryLine(say("verdict.really-was"), was, 3))
-    better = _better(report, known.next, hints, f"{WAITING} {'·' * (waited % 4)}")
+    better = _better(report, known.next, hints, busy)
     found.insert(0 if short else len(found) - (report.outcome != "won"), better)
     if report.deeds:
         found.append(SummaryLine(DEED, _deeds(report.deeds), 4, own=True))
@@ -116,10 +118,8 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
 def _better(report: PostmortemView, found: str, hints: int, busy: str) -> SummaryLine:
     """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
     head = say("report.missing") if report.outcome == "won" else say("report.to-try")
-    if report.outcome == "won" and not _lacks_a_star(report):
-        return (
-            SummaryLine(head, _to_try(report, found, hints), 8) if report.lines else SummaryLine(head, "", 8, busy=busy)
-        )
+    if report.stars > 2 and report.outcome == "won":
+        return SummaryLine(head, _to_try(report, found, hints) if report.lines else "", 8)
     rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
         return SummaryLine(head, _to_try(report, found, hints), rank)

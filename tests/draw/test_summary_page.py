@@ -86,6 +86,12 @@ def test_it_is_told_as_far_as_it_is_known_before_the_night_was_played_again(size
     assert f"{say('report.missing')} {STAR.strip()}" in read(two_stars(None), size, so_far=Summary("", "", STAR))
 
 
+def test_after_three_stars_nothing_is_said_to_be_missing_while_one_waits() -> None:
+    shown = read(postmortem_view(won(), HINTED, None, None), (80, 24))
+    assert say("report.waiting") in shown
+    assert say("report.missing") not in shown
+
+
 def test_after_a_loss_what_to_try_has_its_place_from_the_start_and_keeps_it() -> None:
     waiting, told = (
         replace(postmortem_view(lost_by_uptime(), HINTED, None, None, lines=lines, deeds=DEEDS), was=STAR)
