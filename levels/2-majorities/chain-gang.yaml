@@ -9,17 +9,18 @@ teaches: >
   fine.
 story: >
   Four machines pass every write down a chain, and each serves reads for its own zone, up to 62 requests a second. At 0:28
-  the big game ends. The night tech fixes whatever breaks sooner or later, and never tells anyone. Any weak links?
+  the big game ends. The night tech fixes things, runs backups wherever it's quiet, and never tells anyone.
 
 cluster:
   regions:
-    a: {nodes: n1, clients: {0s: 2/s, 28s: 30/s, 40s: 3/s, 55s: 35/s}}
-    b: {nodes: n2, clients: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
-    c: {nodes: n3, clients: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}}
-    d: {nodes: n4, clients: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
+    a: {nodes: n1, clients: {0s: 1/s, 40s: 3/s, 55s: 30/s}}
+    b: {nodes: n2, clients: {0s: 6/s, 40s: 3/s, 55s: 30/s}}
+    c: {nodes: n3, clients: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}}
+    d: {nodes: n4, clients: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}}
   rtt: {inside: 2ms, a~b: 3ms, a~c: 3ms, a~d: 3ms, b~c: 3ms, b~d: 3ms, c~d: 3ms}
   chain: [n1, n2, n3, n4]
   capacity: 62/s
+  queue: 1s
 
 strategies:
   craq: {is: chain, reads: clean}
@@ -28,65 +29,80 @@ strategies:
 
 workload: {kind: register, keys: 60, reads: 90%}
 deadline: {read: 250ms, write: 600ms}
-duration: 61s
+duration: 60s
 seed: CHAIN
 
 causes:
   tired:
-    was: n3 was running 40 times slower but never missed a heartbeat. n2 was just busy.
+    was: n3 was running 40 times slower but never missed a heartbeat. n1 looked idle, but it was running the backup.
   busy:
-    was: n2 wasn't just busy. It was running 40 times slower.
-    clients: {b: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}, c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}}
+    was: n2 was running 40 times slower but never missed a heartbeat. n3 looked idle, but it was running the backup.
+    clients:
+      a: {0s: 6/s, 40s: 3/s, 55s: 30/s}
+      b: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
+      c: {0s: 1/s, 40s: 3/s, 55s: 30/s}
   full:
-    was: "The tail, n4, had a full disk. n2 was just busy."
-    clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 42/s, 40s: 3/s, 55s: 35/s}}
+    was: "The tail, n4, had a full disk. n2 looked idle, but it was running the backup."
+    clients:
+      a: {0s: 6/s, 40s: 3/s, 55s: 30/s}
+      b: {0s: 1/s, 40s: 3/s, 55s: 30/s}
+      c: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
+      d: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
   cable:
-    was: The cable between n1 and n2 was slow. n2 itself was just busy.
-    clients: {c: {0s: 4/s, 28s: 10/s, 40s: 3/s, 55s: 35/s}, d: {0s: 4/s, 28s: 28/s, 40s: 3/s, 55s: 35/s}}
+    was: The cable between n1 and n2 was slow. n4 looked idle, but it was running the backup.
+    clients:
+      a: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
+      b: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
+      c: {0s: 6/s, 40s: 3/s, 55s: 30/s}
+      d: {0s: 1/s, 40s: 3/s, 55s: 30/s}
 
 faults:
   - {at: 8s..11s, for: 29s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
-  - {at: fault 1 + 0s, for: 12s, load: n2, rate: 15/s, unseen: 14s}
   - {at: fault 1 + 0s, for: 29s, slow: n2, factor: 40, unseen: 14s, if: busy, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 29s, disk-full: n4, unseen: 14s, if: full, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
   - {at: fault 1 + 0s, for: 29s, link: n1 <-> n2, delay: 700ms, unseen: 14s, if: cable, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
+  - {at: fault 1 + 0s, for: 31s, load: n1, rate: 47/s, unseen: 26s, if: tired}  # the backup
+  - {at: fault 1 + 0s, for: 31s, load: n3, rate: 47/s, unseen: 26s, if: busy}
+  - {at: fault 1 + 0s, for: 31s, load: n2, rate: 47/s, unseen: 26s, if: full}
+  - {at: fault 1 + 0s, for: 31s, load: n4, rate: 47/s, unseen: 26s, if: cable}
 pages:
-  - {at: 26s, if: tired, say: "The game is ending. Zone c has the big screen, and the stadium is about to empty into zone a."}
-  - {at: 26s, if: busy, say: "The game is ending. Zone b has the big screen, and the stadium is about to empty into zone a."}
-  - {at: 26s, if: full or cable, say: "The game is ending. Zone d has the big screen, and the stadium is about to empty into zone a."}
-  - {at: 55s, say: "Victory fireworks! The whole town is posting videos, 35 a second in every zone."}
+  - {at: 25s, if: tired or full, say: "The game is ending. In a moment, zones c and d will each get 32 requests a second."}
+  - {at: 25s, if: busy, say: "The game is ending. In a moment, zones b and d will each get 32 requests a second."}
+  - {at: 25s, if: cable, say: "The game is ending. In a moment, zones a and b will each get 32 requests a second."}
+  - {at: 55s, say: "Victory fireworks! The whole town is posting videos, 30 a second in every zone."}
 
 moves: {budget: 4, refill: 6s, allow: [probe, reconfigure, route, restart], from: page}
 
 score:
-  uptime: 71%
+  uptime: 77%
   truth: 99%
   weights: {write: 11}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 940]
+  stars: [700, 910]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
   - {name: one door for all readers, strategy: chain, expect: [outcome is lost]}
   - {name: one leader for everything, strategy: raft, expect: [outcome is lost]}
   - {name: "tempting, turned off and on again", strategy: craq, moves: [page 1 + 4s restart n3], expect: [outcome is lost]}
-  - {name: no customers for the tired one, strategy: craq, moves: [page 1 + 4s route c n1], expect: [outcome is lost]}
-  - {name: the one that looks busy, strategy: craq, moves: [page 1 + 4s reconfigure n1 n3 n4], expect: [outcome is lost]}
+  - {name: no customers for the tired one, strategy: craq, moves: [page 1 + 4s route c n2], expect: [outcome is lost]}
   - {name: last night's culprit, strategy: craq, cause: full, moves: [page 1 + 4s reconfigure n1 n2 n4], expect: [outcome is lost]}
   - {name: out of the chain and still at the counter, strategy: craq, moves: [page 1 + 1s reconfigure n1 n2 n4], expect: [stars < 3]}
-  - name: its customers go next door
+  - name: the crowd goes to the machine with the fewest customers, until it chokes
     strategy: craq
-    moves: [page 1 + 2s reconfigure n1 n2 n4, page 1 + 3s route c n2]
-    expect: [outcome is lost]
-  - name: two crowds at one door
-    strategy: craq
-    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n1]
-    expect: [stars < 3]
+    moves:
+      - page 1 + 1s reconfigure n1 n2 n4
+      - page 1 + 1s route c n1
+      - 30s probe n1
+      - 31s route c n2
+      - 41s reconfigure n1 n2 n4 n3
+      - 45s route c home
+    expect: [stars is 2]
   - name: one machine short for the fireworks
     strategy: craq
-    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n1, page 2 + 0s route a n2]
-    expect: [stars is 2]
+    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n2]
+    expect: [outcome is won, stars < 3]
   - name: reference
     strategy: craq
     moves:
@@ -97,16 +113,15 @@ plays:
       - page 1 + 1s reconfigure n1 n3 n4 if busy
       - page 1 + 1s reconfigure n1 n2 n3 if full
       - page 1 + 1s reconfigure n2 n3 n4 if cable
-      - page 1 + 1s route c n1 if tired
+      - page 1 + 1s route c n2 if tired
       - page 1 + 1s route b n1 if busy
       - page 1 + 1s route d n1 if full
-      - page 2 + 0s route a n2 if tired or full or cable
-      - page 2 + 0s route a n3 if busy
+      - page 1 + 1s route a n3 if cable
       - 41s reconfigure n1 n2 n4 n3 if tired
       - 41s reconfigure n1 n3 n4 n2 if busy
       - 41s reconfigure n1 n2 n3 n4 if full
       - 41s reconfigure n2 n3 n4 n1 if cable
-      - 45s route a home
+      - 45s route a home if cable
       - 45s route c home if tired
       - 45s route b home if busy
       - 45s route d home if full
@@ -116,20 +131,20 @@ lesson: {without: [reconfigure]}
 hints:
   - >
     A write goes through every machine, and the chain only drops the ones that go silent. See which replica falls behind
-    first, and probe it. Busy isn't the same as stuck.
+    first, and probe it.
   - >
-    A machine outside the chain still has customers, and it forwards all their reads to the tail. Who will have room for
-    them when the game ends? And when it's quiet again, are you ready for whatever comes next?
+    A machine outside the chain still has customers, and they need one with room when the game ends. Customers aren't a
+    machine's only work, so probe it first. And when it's quiet again, are you ready for whatever comes next?
   - >
-    Drop the bad one, as in `reconfigure n1 n2 n4`, and send its zone to the quiet machine: `route c n1`. If it's the
-    n1-n2 cable, drop n1. When the game ends, move zone a to a machine with room: `route a n2`. In the lull, add the
-    repaired machine back at the tail, `reconfigure n1 n2 n4 n3`, and send everyone home.
+    Drop the bad one, as in `reconfigure n1 n2 n4`; if it's the n1-n2 cable, drop n1. The quietest machine runs the
+    backup, so send the stranded zone to the next quietest: `route c n2`. In the lull, add the repaired machine back at
+    the tail, `reconfigure n1 n2 n4 n3`, and send everyone home.
 
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
-    Heartbeats are cheap; real work isn't. You had to watch the work, then get the others to drop the weak link, since
-    no machine can make that call alone. Its customers still had to go somewhere, and no machine had room for two crowds.
+    Heartbeats are cheap; real work isn't. You had to drop the weak link yourself and find room for its customers. The
+    backup job had the same idea and got to the quietest machine first. Overload one link, and every zone's writes wait.
     Nobody invites a dropped machine back, either.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
