@@ -471,7 +471,8 @@ def lateness(ops: Sequence[Operation]) -> tuple[int, int, Sequence[Operation]]:
 
 def _subject(ops: Sequence[Operation], plural: Plural) -> str:
     """What was asked: "writes", "reads and writes", "balances, deposits and withdrawals"."""
-    return listed([plural(f) for f in sorted({op.f for op in ops})])
+    kinds = [plural(f) for f in sorted({op.f for op in ops})]
+    return say("refusals.of-kinds", kinds=listed(kinds)) if kinds[1:] else say("refusals.of-a-kind", kind=kinds[0])
 
 
 def _whom(ops: Sequence[Operation]) -> str:

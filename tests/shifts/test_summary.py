@@ -19,7 +19,7 @@ from capgame.telling.advice import advice
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
-from capgame.words import say, term
+from capgame.words import capital, reason, say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -71,8 +71,8 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
         + " "
         + say(
             "refusals.refused",
-            subject=say("summary.theirs", group="eu", what=say("causes.requests")),
-            why="n3 hears no leader",
+            subject=capital(say("summary.theirs", group="eu", what=say("causes.requests"))),
+            why=reason("n3 hears no leader"),
         )
     )
     assert lines.next == say("advice.others-answered", group="eu")
@@ -115,7 +115,9 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
     assert Heard(told("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-befell", target="n1"))
         + " "
-        + quote("refusals.unanswered", subject=say("summary.theirs", group="north", what=say("causes.requests")))
+        + quote(
+            "refusals.unanswered", subject=capital(say("summary.theirs", group="north", what=say("causes.requests")))
+        )
     )
 
 

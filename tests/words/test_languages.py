@@ -144,7 +144,7 @@ def test_a_table_made_at_import_follows_the_language() -> None:
 @pytest.mark.usefixtures("last_translated")
 def test_chinese_has_blanks_beside_latin_only() -> None:
     speak(ZH)
-    assert listed(["n1", "n2", "n3"]) == "n1、n2 和 n3"
+    assert listed(["n1", "n2", "n3"], "or") == "n1、n2 或 n3"
     assert listed(["读", "写"], "or") == "读或写"
     assert joined("断了。", "", "n1 还在。") == "断了。n1 还在。"
 
