@@ -21,9 +21,8 @@ from capgame.cli.arguments import Argument, Command
 from capgame.cli.output import print_json, print_table
 from capgame.draw.cells import clip
 from capgame.errors import BadInput, Problem
-from capgame.levels.catalogue import every, find_edition, puzzles
+from capgame.levels.catalogue import editions, every, puzzles
 from capgame.levels.level import Level
-from capgame.records.calendar import PROGRAMMES
 from capgame.words import ENGLISH, PROSE, language_named, languages, later, names_in, own_name, plural, say, translation
 
 FORMAT = "capgame-words-1"
@@ -95,11 +94,10 @@ def originals() -> dict[str, list[polib.POEntry]]:
 
 
 def _playable() -> Iterator[tuple[str, Level]]:
-    """Today's levels, and the editions that the shifts of the dates are still played in."""
-    yield from ((level.id, level) for level in (*every(), *puzzles()))
-    for name, edition in (one for programme in PROGRAMMES for one in programme.levels):
-        if level := find_edition(name, edition):
-            yield f"{name}.{edition[:4]}", level
+    """Today's levels, then the earlier editions, in which recordings and the shifts of the dates are played."""
+    levels = (*every(), *puzzles())
+    yield from ((level.id, level) for level in levels)
+    yield from ((f"{old.id}.{old.hash[:4]}", old) for level in levels for old in editions(level) if old is not level)
 
 
 def prose_of(level: Level) -> Iterator[tuple[str, str]]:

@@ -476,6 +476,6 @@ def _subject(ops: Sequence[Operation], plural: Plural) -> str:
 
 
 def _whom(ops: Sequence[Operation]) -> str:
-    """Who was asked last: "n3", "n1 and n2", or the replicas when there are many."""
+    """Who was asked last: "n3", "n1 or n2", or the replicas when there are many."""
     asked = sorted({op.asked for op in ops if op.asked is not None})
-    return listed(asked) if 0 < len(asked) < 3 else say("refusals.any-replica")
+    return listed(asked, "or") if 0 < len(asked) < 3 else say("refusals.any-replica")

@@ -126,8 +126,7 @@ hints:
     which zone is safe. Where is your leader? Where did you send people?
   - >
     n1 isolated: `route a n3` (n2 if the link to c is cut). n3 isolated: `route c n1`. Before 0:40,
-    `tune election-timeout 150ms` and send everyone `home`. When the cable is cut, `transfer` to the node it doesn't
-    touch.
+    `tune election-timeout 150ms` and send everyone `home`. When the cable is cut, `transfer` to the unaffected node.
 
 debrief:
   aha: >

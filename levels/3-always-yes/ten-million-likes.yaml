@@ -163,7 +163,7 @@ hints:
 debrief:
   aha: >
     Nobody had to agree. Each replica kept its count in its own slot, and the total is their sum. If two messages disagree
-    about a slot, the higher count wins, however often either one arrives. "Add one" is different: it counts every time
+    about a slot, the higher count wins, even if a message is repeated. "Add one" is different: it counts every time
     it's delivered. And if you read a total and write it back, you lose any concurrent updates. But merging
     isn't a backup: until another replica hears about a like, it lives on one disk.
   ask: Which of your counters would be off if one message in ten arrived twice?

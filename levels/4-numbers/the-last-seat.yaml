@@ -13,9 +13,9 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: n1, clients: {0s: 0.3/s, 30s: 5/s, 50s: 0.3/s, 72s: 6/s}}
-    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 5/s, 50s: 0.3/s, 72s: 6/s}}
-    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 5/s, 50s: 0.3/s, 72s: 6/s}}
+    us: {nodes: n1, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
+    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
+    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:

@@ -9,7 +9,7 @@ teaches: >
   place while you still can.
 story: >
   Five machines hold a store's shopping carts and a relief fund of 5,400. The fund pays anyone who asks, but never a
-  cent more than it has. At 1:26, one continent comes for its money. You've seen all this before, just not in this order.
+  cent more than it has. At 1:26, one continent cashes out. You've seen all this before, just not in this order.
 
 cluster:
   regions:
@@ -41,15 +41,15 @@ duration: 112s
 seed: OWL
 
 causes:
-  europe: {was: "n5 lost its disk, and Europe came for its money during the storm."}
+  europe: {was: "n5 lost its disk, and Europe cashed out during the storm."}
   america:
-    was: n5 lost its disk, and America came for its money during the storm.
+    was: n5 lost its disk, and America cashed out during the storm.
     clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.8/s}
   asia:
-    was: n2 lost its disk, and Asia came for its money during the storm.
+    was: n2 lost its disk, and Asia cashed out during the storm.
     clients: {eu: 3.5/s, ap: {0s: 3/s, 86s: 9/s}}
   westward:
-    was: n3 lost its disk, and America came for its money during the storm.
+    was: n3 lost its disk, and America cashed out during the storm.
     clients: {us: {0s: 5/s, 86s: 18/s}, eu: 2.5/s}
 
 faults:

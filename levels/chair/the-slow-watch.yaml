@@ -21,7 +21,7 @@ seed: OWL
 score: {model: linearizable, uptime: 50%, truth: 50%}
 hints:
   - >
-    The leader times its lease on its own clock. The others time elections by their own clocks.
+    The leader times its lease on its own clock. The others' election timers run on their own clocks.
 
 chair:
   claim: Every response is up to date.

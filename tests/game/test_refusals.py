@@ -88,7 +88,7 @@ def test_silence_names_whom_was_asked() -> None:
     silent = [op(1, 0, Completion.INFO, f="write"), op(2, 1, Completion.FAIL), op(3, 2, None, asked="n2")]
     (cause,) = causes(silent, [Ceiling.MAJORITY] * 3)
     assert (cause.cause, cause.count) == ("unanswered", 3)
-    assert cause.sentence == say("refusals.unanswered", subject="reads and writes", nodes="n1 and n2")
+    assert cause.sentence == say("refusals.unanswered", subject="reads and writes", nodes="n1 or n2")
     many = [op(number, number, None, asked=f"n{number}") for number in range(1, 4)]
     assert causes(many, [Ceiling.MAJORITY] * 3)[0].sentence == say(
         "refusals.unanswered", subject="reads", nodes=say("refusals.any-replica")

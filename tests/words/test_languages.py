@@ -19,6 +19,7 @@ from quotes import refusal
 from capgame import words
 from capgame.cli import translations
 from capgame.cli.app import language_chosen
+from capgame.levels.catalogue import editions, find
 from capgame.pool import Processes
 from capgame.records.calendar import FIRST, PROGRAMMES
 from capgame.records.progress import Progress
@@ -44,7 +45,6 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     monkeypatch.setattr(words, "FOLDER", tmp_path)
     monkeypatch.setattr(_catalogues, "FOLDER", tmp_path)
     monkeypatch.setattr(translations, "every", tuple)
-    monkeypatch.setattr(translations, "PROGRAMMES", ())
     monkeypatch.setattr(translations, "puzzles", tuple)
     forget()
     yield tmp_path
@@ -255,3 +255,11 @@ def test_chinese_counts_nothing_off_where_all_requests_fail() -> None:
     with speaking("zh_CN"):
         assert requests(20, 20).count("个") == 1
         assert requests(10, 20).count("个") == 2
+
+
+def test_every_earlier_edition_of_a_level_is_among_what_is_translated() -> None:
+    """Old replays are shown with their own level's words."""
+    gathered = {entry.msgid for entry in translations.originals()[words.PROSE]}
+    stories = {" ".join(edition.story.split()) for edition in editions(find("stampede"))}
+    assert len(stories) > 1
+    assert stories <= gathered
