@@ -12,7 +12,7 @@ from quotes import Heard, quote
 from results import made
 
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import nights_with
 from capgame.records.progress import Progress, join
 from capgame.records.sharing import told as in_a_chat
@@ -74,7 +74,7 @@ def test_customers_are_not_shown_to_use_a_drained_node_while_they_have_another()
     used = []
     moves = ["30s drain n1", *(f"50s drain n{number}" for number in (2, 3))]
     hooks = [(at * S, lambda session: used.append(view(session).groups[0].asks)) for at in (29, 31, 51)]
-    run_level(find("r-plus-w"), moves=moves, until_us=52 * S, hooks=hooks)
+    run_level(find_edition("r-plus-w", "a304b38461375976"), moves=moves, until_us=52 * S, hooks=hooks)
     assert used == ["n1 n2 n3", "n2 n3", "n1 n2 n3"]
 
 
