@@ -5,114 +5,124 @@ title: Market Day
 act: 4
 number: 2
 teaches: >
-  An offline machine can keep paying out if you give it a limit. That limit is the most a wrong answer can cost, and you
-  get to set it.
+  An offline machine can keep paying out if you give it a limit. That limit is the most one outage can cost, and it
+  starts over every time the line comes back.
 story: >
-  It's market day in the valley. Two co-ops with 1,100 each in the bank pay cash for cattle. The ATM can hand out a
-  quarter of that on its own; for more, it calls the bank. The hill above the line looks unstable. What's a cow worth?
+  It's market day in the valley. The co-op has 2,200 in the bank and pays cash for cattle. The ATM can hand out a
+  quarter of that on its own; for more, it calls the bank and settles up. The hill above the line looks unstable.
+  What's a cow worth?
 
 cluster:
   regions:
-    hub: {nodes: n1 n2 n3, clients: 0.7/s}
-    valley: {nodes: b1, clients: 10/s}
+    hub: {nodes: n1 n2 n3, clients: 1/s}
+    valley: {nodes: b1, clients: {0s: 20/s, 14s: 34/s, 44s: 4/s}}
   rtt: {inside: 2ms, hub~valley: 30ms}
 
 strategies:
   escrow: {shares: even, stand-in-limit: 0}
   raft: {leader: n1}
-  crdt: {}
 
-workload: {kind: bank, withdraw: 60%, deposit: 10%, balance: 30%, accounts: 2, opening: 1100, sums: 3..12}
+workload: {kind: bank, withdraw: 65%, deposit: 5%, balance: 30%, accounts: 1, opening: 2200, sums: 2..4}
 deadline: {read: 150ms, write: 250ms}
-duration: 66s
+duration: 53s
 seed: BARN
 
 causes:
-  landslide: {was: "The line was cut, and the bank still held most of the money."}
+  landslide:
+    was: The line was cut, and the bank still held most of the money.
+    third-star: 865
   early:
     was: The line was cut, and the early birds had already withdrawn a lot of the money.
-    clients: {valley: {0s: 19.5/s, 12s: 8.2/s}}
+    clients: {valley: {0s: 62/s, 13s: 21/s, 44s: 4/s}}
   payday:
-    was: The line was cut on payday, and the town was drawing on the same accounts.
-    clients: {hub: 2.8/s, valley: 7.7/s}
+    was: The line was cut on payday, and the town was drawing on the same account.
+    clients: {hub: {0s: 10/s, 44s: 1/s}, valley: {0s: 20/s, 14s: 28/s, 44s: 4/s}}
   sagging:
-    was: The line was just slow. The money the valley had requested was still on its way.
-    clients: {valley: 9/s}
+    was: The line was just slow. Money still got through, and any limit came on top of it.
+    clients: {valley: {0s: 20/s, 14s: 42/s, 44s: 4/s}}
 
 faults:
   - at: 13s..15s
-    for: 48s..52s
+    for: 26s
     cut: hub | valley
     unseen: 14s
     if: landslide or early or payday
     say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
   - at: fault 1 + 0s
+    for: 26s
     link: hub <-> valley
     delay: 7s
     unseen: 14s
     if: sagging
     say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
+  - {at: fault 1 + 31s, cut: hub | valley, page: 4s, say: "There goes the rest of the hill, and the line with it. The crew has gone to lunch."}
 pages:
-  - {at: fault 1 + 26s, say: The road crew needs another 25 s. The bank wants to know how much is left and who has it.}
+  - {at: fault 1 + 27s, say: "The road crew spliced the line. They'd rather not park under that hill, though."}
 
-moves: {budget: 4, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
+moves: {budget: 5, refill: 6s, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
 score:
-  uptime: 78%
-  truth: 97%
-  prices: {stale-read: 0.01, overdraft: 12}
+  uptime: 79%
+  truth: 90%
+  prices: {stale-read: 0.01, overdraft: 5}
   contracts: [money-conserved]
-  stars: [700, 825]
+  stars: [700, 800]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth >= 99%, counts.overdraft is 0]}
-  - {name: ask the bank, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 30s served(valley, 10s) is 0%"]}
-  - {name: pay and sort it out later, strategy: crdt, expect: [outcome is lost, counts.overdraft >= 10]}
+  - {name: ask the bank, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 20s served(valley, 10s) is 0%"]}
   - {name: a little, strategy: escrow, moves: [page 1 + 4s tune stand-in-limit 100], expect: [outcome is lost]}
-  - {name: money from the bank, strategy: escrow, moves: [page 1 + 4s rebalance n1 b1 200], expect: [outcome is lost]}
+  - {name: money from the bank, strategy: escrow, moves: [page 1 + 4s rebalance n1 b1 500], expect: [outcome is lost]}
   - {name: wait longer for the bank, strategy: escrow, moves: [page 1 + 4s tune ask-for 5s], expect: [outcome is lost]}
   - name: tempting, whatever they ask for
     strategy: escrow
-    moves: [page 1 + 4s tune stand-in-limit 9000]
-    expect: [outcome is lost, uptime >= 97%, counts.overdraft >= 10]
-  - name: whatever they ask for, after a while
+    cause: early
+    moves: [page 1 + 1s tune stand-in-limit 9000]
+    expect: [outcome is lost, uptime >= 95%, counts.overdraft >= 50]
+  - name: the right limit, twice
     strategy: escrow
-    moves: [page 1 + 12s tune stand-in-limit 9000]
-    expect: [outcome is lost]
-  - {name: more than the early buyers left, strategy: escrow, seed: A9, moves: [page 1 + 4s tune stand-in-limit 675], expect: [outcome is lost]}
-  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 4s tune stand-in-limit 675], expect: [outcome is lost]}
+    moves: [page 1 + 1s tune stand-in-limit 1500]
+    expect: [stars < 3, counts.overdraft >= 15]
+  - name: taken back only after the second slide
+    strategy: escrow
+    moves: [page 1 + 1s tune stand-in-limit 1500, page 3 + 0s tune stand-in-limit 0]
+    expect: [stars is 2]
+  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 1s tune stand-in-limit 1500, page 2 + 1s tune stand-in-limit 0], expect: [outcome is lost]}
   - name: stand in for money that is on its way
     strategy: escrow
     cause: sagging
-    moves: [page 1 + 4s tune stand-in-limit 450]
-    expect: [outcome is lost, counts.overdraft >= 5]
+    moves: [page 1 + 1s tune stand-in-limit 1500, page 2 + 1s tune stand-in-limit 0]
+    expect: [outcome is lost, counts.overdraft >= 50]
   - name: reference
     strategy: escrow
     moves:
       - page 1 + 0s probe b1
-      - page 1 + 1s tune stand-in-limit 675 if landslide
-      - page 1 + 1s tune stand-in-limit 475 if early
-      - page 1 + 1s tune stand-in-limit 350 if payday
-      - page 1 + 1s rebalance n1 b1 200 if sagging
-      - page 1 + 1s rebalance n2 b1 200 if sagging
-      - page 1 + 1s rebalance n3 b1 200 if sagging
+      - page 1 + 1s tune stand-in-limit 1500 if landslide
+      - page 1 + 1s tune stand-in-limit 600 if early
+      - page 1 + 1s tune stand-in-limit 850 if payday
+      - page 1 + 1s tune stand-in-limit 800 if sagging
+      - page 1 + 1s rebalance n1 b1 500 if sagging
+      - page 1 + 1s rebalance n2 b1 500 if sagging
+      - page 1 + 1s rebalance n3 b1 500 if sagging
+      - page 1 + 11s tune stand-in-limit 0 if sagging
+      - page 2 + 1s tune stand-in-limit 0 if landslide or early or payday
     expect: [stars is 3, counts.overdraft < 5]
 lesson: {without: [tune]}
 
 hints:
   - The money's there, but the authority to pay it is across the landslide. Is the line cut or just slow? Try `probe b1`.
   - >
-    The limit is per account. Add up the shares on n1 through n3 and halve the total. Then subtract the town's
-    withdrawals: about 100 times the hub's customers per second.
+    Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's customers per
+    second. When the line comes back, the ATM settles up. How much of the limit has it used then, and what's left in the bank?
   - >
-    Line cut: `tune stand-in-limit 675` (475 if the hub's shares are already low, 350 if the town is busy). Just slow:
-    skip the limit, `rebalance n1 b1 200`, and repeat for n2 and n3.
+    Line cut: `tune stand-in-limit 1500` (600 if the hub's shares are already low, 850 if the town is busy). Just slow:
+    800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM, `tune stand-in-limit 0`.
 
 debrief:
   aha: >
-    With no allowance, the ATM won't pay out money that's there. With too much, it pays out money that isn't. Real ATMs
-    have worked this way for decades: say yes, up to an amount you can afford to lose. And if the line works at all,
-    send the money instead of guessing.
+    With no allowance, the ATM won't pay out money that's there. With too much, it pays out money that isn't. So say
+    yes, up to an amount you can afford to lose. But that amount is per outage. When the bank got through, the ATM settled
+    up, which emptied the account and reset its allowance. A limit left in place let it spend the same money twice.
   ask: Where does saying no cost you more than the mistake it prevents? Has anyone ever run the numbers?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"
