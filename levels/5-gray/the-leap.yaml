@@ -5,17 +5,17 @@ title: The Leap
 act: 5
 number: 4
 teaches: >
-  Unsafe recovery is only safe if you know the others are all dead. Data that can't change can't go stale, so serve
-  reads until you're sure.
+  Unsafe recovery is only safe if you know the majority is dead. Data that can't change can't go stale, so serve reads
+  until you're sure, and stop when it can change again.
 story: >
   Every robot asks the directory where to go. The directory has five replicas on three continents, plus a red button in
-  case they lose quorum. Nobody has ever pressed it. Tonight one continent is on fire. How many of the five are dead?
+  case they lose quorum. Nobody has ever pressed it. Tonight one data center is on fire. How many of the five are dead?
 
 cluster:
   regions:
-    us: {nodes: c1 c2, clients: 2.5/s}
-    eu: {nodes: c3 c4, clients: 7.5/s}
-    ap: {nodes: c5, clients: 5/s}
+    us: {nodes: c1 c2, clients: 9/s}
+    eu: {nodes: c3 c4, clients: {0s: 10/s, 17s: 13/s, 56s: 30/s}}
+    ap: {nodes: c5, clients: {0s: 6/s, 17s: 9/s, 56s: 20/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -23,88 +23,85 @@ strategies:
 
 workload: {kind: register, read: 90%, write: 10%, keys: fresh}
 deadline: {read: 400ms, write: 600ms}
-duration: 76s
+duration: 78s
 seed: OWL
 
 causes:
   apart:
-    was: "Only c1 and c2 were dead. The other three were a majority, just waiting on a cable."
-    third-star: 830
+    was: "Only c1 was dead. c3, c4 and c5 were a majority, just waiting on a cable."
+    third-star: 810
+    clients: {eu: {0s: 10/s, 17s: 5/s, 56s: 30/s}, ap: {0s: 6/s, 17s: 16/s, 56s: 20/s}}
   asia:
-    was: c5 was destroyed too. Europe had every write, and nobody else was coming back.
-    third-star: 845
-    clients: {eu: 4/s, ap: 9/s}
+    was: c4 and c5 were destroyed too. c3 had every write, and no majority was coming back.
+    third-star: 820
   europe:
-    was: c3 and c4 were destroyed too. c5 had every write, and nobody else was coming back.
-    third-star: 845
-    clients: {eu: 11/s, ap: 1.5/s}
+    was: c3 and c4 were destroyed too. c5 had every write, and no majority was coming back.
+    third-star: 820
   blackout:
     was: c3 and c4 had only lost power. They had the latest writes, which never reached c5.
-    clients: {eu: 11/s, ap: 1.5/s}
+    clients: {eu: {0s: 16/s, 17s: 3/s, 56s: 30/s}, ap: {0s: 6/s, 56s: 20/s}}
 
 faults:
-  - at: 12s..14s  # what is changed now is agreed on by c1, c2 and c5
-    for: 3s
-    cut: "[c1 c2] | [c3 c4]"
-    if: apart or europe
-    say: An undersea cable is down. America has lost touch with some of the replicas.
-  - at: fault 1 + 3s
-    crash: [c1, c2]
-    disk: lose
-    if: apart or blackout
-    say: c1 and c2 are on fire. There's no leader anywhere.
-  - {at: fault 1 + 3s, for: 40s..43s, cut: eu | ap, if: apart}
-  - {at: fault 1 + 0s, for: 3s, cut: "[c1 c2] | c5", if: asia or blackout, say: An undersea cable is down. America has lost touch with some of the replicas.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c5], disk: wipe, if: asia, say: c1 and c2 are on fire. There's no leader anywhere.}
-  - {at: fault 1 + 3s, crash: [c1, c2, c3, c4], disk: wipe, if: europe, say: c1 and c2 are on fire. There's no leader anywhere.}
-  - {at: fault 1 + 3s, for: 42s, crash: [c3, c4], if: blackout}
+  - {at: 14s..16s, for: 1s, cut: "[c1 c2] | [c3 c4]", unseen: 2s, if: apart or europe}  # so the last writes are on c1, c2 and c5
+  - {at: fault 1 + 0s, for: 1s, cut: "[c1 c2] | c5", unseen: 2s, if: asia or blackout}
+  - {at: fault 1 + 1s, crash: c1, disk: lose, say: "c1 is on fire, and so is America's only uplink. There's no leader anywhere."}
+  - {at: fault 3 + 0s, cut: us | eu ap, page: 10m}
+  - {at: fault 3 + 0s, for: 39s, cut: eu | ap, page: 10m, if: apart}
+  - {at: fault 3 + 0s, crash: [c4, c5], disk: wipe, page: 10m, if: asia}
+  - {at: fault 3 + 0s, crash: [c3, c4], disk: wipe, page: 10m, if: europe}
+  - {at: fault 3 + 0s, for: 39s, crash: [c3, c4], page: 10m, if: blackout}
 
 pages:
-  - {at: fault 1 + 24s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
-  - {at: fault 1 + 47s, if: apart, say: The eu-ap cable is back up. Both sides have a lot of catching up to do.}
-  - {at: fault 1 + 34s, if: asia, say: "Asia finally called. c5 is underwater, disk and all."}
-  - {at: fault 1 + 34s, if: europe, say: "Europe finally called. c3 and c4 are underwater, disks and all."}
-  - {at: fault 1 + 36s, if: blackout, say: "Europe finally called. The power's out, and a generator is on the way."}
+  - {at: fault 3 + 21s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
+  - {at: fault 3 + 40s, if: apart, say: The eu-ap cable is back up. Both sides have a lot of catching up to do.}
+  - {at: fault 3 + 36s, if: asia, say: "The other sites finally called. c4 and c5 are underwater, disks and all."}
+  - {at: fault 3 + 36s, if: europe, say: "Europe finally called. c3 and c4 are underwater, disks and all."}
+  - {at: fault 3 + 36s, if: blackout, say: "Europe finally called. The power's out, and they're looking for the key to the generator."}
+  - {at: fault 3 + 40s, if: blackout, say: The generator is running. Europe has a lot of catching up to do.}
 
-moves: {budget: 6, allow: [force, reconfigure, reads, route], from: page}
+moves: {budget: 6, refill: 10s, allow: [force, reconfigure, reads, route], from: page}
 
 score:
-  uptime: 51%
+  uptime: 53%
   truth: 98.5%
-  prices: {stale-read: 0.01, lost-write: 15, diverged-write: 10}
+  prices: {stale-read: 0.25, lost-write: 15, diverged-write: 10}
   weights: {write: 4}
   contracts: [no-split-brain, no-lost-writes]
-  stars: [700, 815]
+  stars: [700, 800]
 
 plays:
-  - {name: idle, expect: [outcome is lost, truth is 100%, "page 2 + 50s leader is not none"]}
+  - {name: idle, expect: [outcome is lost, truth is 100%, "page 3 + 10s leader is not none"]}
   - name: "tempting, the button for the two in Europe"
-    moves: [page 2 + 5s force c3 c4, page 2 + 9s route us c3]
-    expect: [outcome is lost, contracts.no-split-brain is broken, "page 2 + 30s served(eu, 10s) >= 90%"]
+    moves: [page 1 + 5s force c3 c4]
+    expect: [outcome is lost, contracts.no-lost-writes is broken, "page 1 + 30s served(eu, 10s) >= 90%"]
   - name: the button for the one who knows most
-    moves: [page 2 + 5s force c5, page 2 + 9s route us c5]
+    moves: [page 1 + 5s force c5]
     expect: [outcome is lost, contracts.no-split-brain is broken]
-  - {name: by agreement, moves: [page 2 + 5s reconfigure c3 c4 c5], expect: [outcome is lost, page 2 + 30s leader is none]}
-  - {name: only the homeless, moves: [page 2 + 5s route us c3], expect: [outcome is lost]}
+  - {name: by agreement, moves: [page 1 + 5s reconfigure c3 c4 c5], expect: [outcome is lost, page 1 + 30s leader is none]}
   - name: the button during a power cut
     cause: blackout
-    moves: [page 2 + 5s force c5, page 2 + 9s route eu c5, page 2 + 10s route us c5]
+    moves: [page 1 + 5s force c5, page 1 + 9s route eu c5]
     expect: [outcome is lost, contracts.no-lost-writes is broken]
   - name: wait for the dead
     cause: europe
-    moves: [page 2 + 3s reads c5 stale, page 2 + 3s route eu c5, page 2 + 5s route us c5]
+    moves: [page 1 + 0s reads c2 stale, page 1 + 0s reads c5 stale, page 1 + 0s route eu c5]
     expect: [stars < 3]
+  - name: America keeps reading after the others start writing
+    moves: [page 1 + 0s reads c2 stale, page 1 + 0s reads c3 stale, page 1 + 0s reads c4 stale, page 1 + 0s reads c5 stale]
+    expect: [outcome is won, stars < 3, counts.stale-read >= 50]
   - name: reference
     moves:
-      - page 2 + 0s reads c3 stale if apart or asia
-      - page 2 + 0s reads c4 stale if apart or asia
-      - page 2 + 0s reads c5 stale if apart or europe or blackout
-      - page 2 + 0s route ap c3 if asia
-      - page 2 + 0s route us c3 if apart or asia
-      - page 2 + 0s route eu c5 if europe or blackout
-      - page 2 + 0s route us c5 if europe or blackout
-      - page 4 + 0s force c3 c4 if asia
-      - page 4 + 0s force c5 if europe
+      - page 1 + 0s reads c2 stale
+      - page 1 + 0s reads c3 stale if apart or asia
+      - page 1 + 0s reads c4 stale if apart
+      - page 1 + 0s reads c5 stale if apart or europe or blackout
+      - page 1 + 0s route ap c3 if asia
+      - page 1 + 0s route eu c5 if europe or blackout
+      - page 3 + 0s force c3 if asia
+      - page 3 + 0s force c5 if europe
+      - page 3 + 1s reads c2 strong if apart
+      - page 3 + 4s reads c2 strong if asia or europe
+      - page 4 + 0s reads c2 strong if blackout
     expect: [stars is 3, counts.diverged-write is 0]
 lesson: {without: [reads]}
 
@@ -112,16 +109,19 @@ hints:
   - >-
     How many of the five are gone for good, and how many are just unreachable or powered off? Wait for news before you
     decide.
-  - Nine out of ten customers only read. If nobody can write, how stale can the data get?
+  - >-
+    Nine out of ten customers only read. If nobody can write, how stale can the data get? And once somebody can, who
+    won't hear about it?
   - >
-    Let every survivor serve reads, e.g., `reads c5 stale`, and route stranded customers to one. Then wait. Only force
-    a cluster if three or more are destroyed: `force c3 c4` or `force c5`.
+    Let every survivor serve reads, e.g., `reads c2 stale`, and route stranded customers to one. If three are destroyed,
+    `force c3` or `force c5`; otherwise wait. As soon as there's a leader again, `reads c2 strong`.
 
 debrief:
   aha: >
     A machine that's cut off or powered down will come back, maybe with writes the others never saw. Force a cluster
-    without it and you end up with two directories. Stale reads buy you time to find out. Save the button for when you
-    know the majority isn't coming back.
+    without it and you end up with two directories, so save the button for when the majority is dead. Stale reads buy
+    you time to find out, but they're only harmless while nobody can write. The moment the others had a leader again,
+    c2 was serving a directory that had moved on without it. The end of their outage had to be the start of America's.
   ask: Who on your team gets to press the button? How would they know the others are dead and not just unreachable?
   sources:
     - "etcd documentation: Disaster recovery, with its warning on force-new-cluster"

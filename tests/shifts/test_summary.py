@@ -51,7 +51,7 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
 
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
-    lines = told("the-leap", "page 2 + 5s force c3 c4", "page 2 + 9s route us c3")
+    lines = told("the-leap", "page 1 + 5s force c3 c4")
     assert lines.happened == say(
         "summary.move-led", move=say("summary.move-at", move="force c3 c4", at="0:22")
     ) + " " + say("summary.copies-differ")
