@@ -9,12 +9,12 @@ teaches: >
 story: >
   One machine holds the money, and four are replicas. A coworker would rather give each one a share to spread the load.
   Tonight the upgrade robot is replacing n2 through n5. It just learned to do four things at once, and it's very proud
-  of itself. The primary is rated for 60 requests a second, though in the last load test, timeouts and retries
-  snowballed once it was more than two-thirds busy. What could go wrong?
+  of itself. The primary is rated for 60 requests a second, and nobody's seen it break a sweat. It's the last night of the
+  month, so everyone in accounting has gone to bed and left the rest to cron. What could go wrong?
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 44s: 65/s, 52s: 30/s}}
+    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 36s: 18/s, 44s: 50/s, 56s: 18/s}}
   rtt: {inside: 2ms}
   capacity: 60/s
   queue: 1s
@@ -25,20 +25,17 @@ strategies:
 
 workload: {kind: bank, deposit: 40%, withdraw: 30%, balance: 30%, accounts: 50, retry: 3}
 deadline: {read: 150ms, write: 200ms}
-duration: 62s
+duration: 65s
 seed: OWL
 
 causes:
   copies:
     was: All four new machines came up empty and asked n1 for everything at once.
-    third-star: 865
   hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
   hot:
     was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."
-    third-star: 835
   rack:
     was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."
-    third-star: 855
 
 faults:
   - at: 16s..19s
@@ -55,17 +52,18 @@ faults:
   - {at: fault 1 + 0s, pause: n1, unseen: 10s, if: hung}
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
+  - {at: 37s, load: primary, rate: 22/s, unseen: 1m}  # the month-end interest run
 pages:
-  - {at: 40s, say: "Marketing emailed an apology. Expect 65 requests a second, plus retries, from 0:44 to 0:52. A primary is rated for 60."}
-  - {at: 52s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
+  - {at: 40s, say: "Marketing emailed an apology. Expect 50 requests a second from 0:44 to 0:56. Relax, they say, it's rated for 60."}
+  - {at: 56s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
-moves: {budget: 6, refill: 15s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 6, refill: 8s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 45%
+  uptime: 39%
   prices: {lost-write: 8}
   contracts: [money-conserved]
-  stars: [700, 800]
+  stars: [700, 810]
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
@@ -84,9 +82,9 @@ plays:
   - name: let the rush in
     moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0]
     expect: [stars < 3]
-  - name: shed just enough on paper
-    moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0, page 2 + 3s shed dc 10, page 3 + 2s shed dc 0]
-    expect: [stars < 3]
+  - name: plenty of headroom, if customers were all it had to do
+    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, page 2 + 3s shed dc 25, page 3 + 0s shed dc 0]
+    expect: [outcome is won, stars < 3]
   - name: reference
     moves:
       - page 1 + 0s probe n1
@@ -100,7 +98,10 @@ plays:
       - page 1 + 3s shed dc 0 if copies
       - page 1 + 4s shed dc 0 if hot or rack
       - page 1 + 5s shed dc 0 if hung
-      - page 2 + 3s shed dc 40
+      - page 2 + 0s probe n1 if copies or hung
+      - page 2 + 0s probe n2 if hot
+      - page 2 + 0s probe n3 if rack
+      - page 2 + 3s shed dc 55
       - page 3 + 0s shed dc 0
     expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
@@ -111,17 +112,17 @@ hints:
     something still wrong with n1, or is it just swamped?
   - >-
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
-    Customers retry when they have to wait, so a primary needs headroom. How much did it need in the load test?
+    Before the rush, probe the primary again, even if it looks fine. Are customers all it has to deal with?
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
-    slow: promote a fast replica and drain the slow ones. At 0:43, `shed dc 40`; at 0:52, `shed dc 0`.
+    slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so `shed dc 55` from 0:43 to 0:56.
 
 debrief:
   aha: >
-    The robot finished in no time. The outage didn't. If the cause is still there, fix it; shedding load only hides it.
-    If it's gone, retries and resyncs are what's keeping the system down. To recover, cut back on work and requests,
-    then let the traffic back in. It's cheaper to shed before the queue fills, and down to what the primary can
-    answer on time: 40 requests a second, not its rated 60. Shares wouldn't need a resync, but a share dies with its disk.
+    The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
+    resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
+    From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while it was quiet.
+    Retries snowball at about three-quarters busy, so that left room for 25 customers a second, not 50.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"

@@ -9,7 +9,7 @@ from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
 
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, find_edition
 from capgame.nemesis.sentences import befell
 from capgame.strategies.knob import Sin
 from capgame.strategies.primary_backup.knobs import RESYNC_SLOTS
@@ -21,7 +21,7 @@ from capgame.words import say
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
 S = 1_000_000
-STAMPEDE = find("stampede")
+STAMPEDE = find_edition("stampede", "4fedc8f329134604")
 
 
 def test_customers_who_were_sent_away_are_no_riddle() -> None:
