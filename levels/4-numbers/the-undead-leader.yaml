@@ -10,7 +10,7 @@ teaches: >
 story: >
   Robots pay the bills overnight. Each drawer has a lock so nothing gets paid twice, and the ledger records whatever
   it's told. A job takes 300 ms, and a lock is released 8 s after its holder dies. But some holders are only napping,
-  for up to 13 s. What happens when they wake up? At least the lock service is fast, now that someone's turned off fsync.
+  and nobody has ever timed a nap. At least the lock service is fast, ever since someone turned off fsync.
 
 cluster:
   regions:
@@ -34,15 +34,15 @@ causes:
     was: The ledger hung. Later, the lock service rebooted and lost count of its tokens.
   leader:
     was: n1 was too slow to lead but kept sending heartbeats. Later, the lock service rebooted and lost count of its tokens.
-    third-star: 860
+    third-star: 840
   successor:
     was: n2 took over as leader and slowed down. Later, the lock service rebooted and lost count of its tokens.
     third-star: 845
 
 faults:
   - {at: 4s..6s, for: 12s..13s, pause: holder, say: A robot has gone quiet. It's holding a lock.}
-  - {at: fault 1 + 21s..22s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: ledger, say: "The power flickered, and the whole lock service rebooted. It's handing out tokens again, starting from 1."}
-  - {at: fault 2 + 23s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: hung or leader or successor, say: "The power flickered, and the whole lock service rebooted. It's handing out tokens again, starting from 1."}
+  - {at: fault 1 + 21s..22s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: ledger, say: "The power flickered. The lock service rebooted and was back in no time."}
+  - {at: fault 2 + 23s, for: 200ms, crash: [n1, n2, n3], disk: lose, if: hung or leader or successor, say: "The power flickered. The lock service rebooted and was back in no time."}
   - {at: fault 2 + 0s, pause: r1, unseen: 10s, if: hung, page: 1s, say: Another robot has gone quiet. It should be done by now.}
   - {at: fault 3 + 0s, pause: r1, unseen: 10s, if: ledger, page: 1s, say: Another robot has gone quiet. It should be done by now.}
   - {at: fault 2 + 0s, for: 23s, slow: n1, factor: 100, unseen: 10s, if: leader, page: 1s, say: Another robot has gone quiet. It should be done by now.}
@@ -114,8 +114,8 @@ hints:
     A short lease expires while its robot naps. A long one keeps everyone waiting on a dead robot. Who else could tell
     an old key from a new one?
   - >-
-    When a robot goes quiet, are the others still working? If not, probe the leader or the ledger. After the reboot,
-    compare the tokens. And if you stop checking them, what's left to stop a robot that naps?
+    When a robot goes quiet, are the others still working? If not, probe the leader or the ledger. After the reboot, what
+    does a service without fsync remember? If you stop checking tokens, what stops a robot that naps? Time the first nap.
   - >
     `tune fencing on`, then `tune ttl 300ms`. Hung ledger: `restart r1`. Slow leader: `transfer n3` and drain the old
     one. After the reboot, tokens start over, so undo both: `tune ttl 15s`, `tune fencing off`.
@@ -125,7 +125,7 @@ debrief:
     No lock service can stop a worker that doesn't know its time is up. The ledger can, because it's seen the newer
     token, and that makes short leases safe. But tokens have to keep going up. Without fsync, the reboot reset them, and
     the ledger rejected everyone. Once you turn fencing off, you're betting on time again: the lease has to outlast the
-    longest nap.
+    longest nap, and tonight's lasted up to 13 s.
   ask: >-
     Which of your jobs run under a lock? What would the resource behind it do with a write that shows up a minute late?
   sources:
