@@ -30,7 +30,7 @@ seed: BARN
 causes:
   landslide:
     was: The line was cut, and the bank still held most of the money.
-    third-star: 865
+    third-star: 860
   early:
     was: The line was cut, and the early birds had already withdrawn a lot of the money.
     clients: {valley: {0s: 62/s, 13s: 21/s, 44s: 4/s}}
@@ -39,7 +39,7 @@ causes:
     clients: {hub: {0s: 10/s, 44s: 1/s}, valley: {0s: 20/s, 14s: 28/s, 44s: 4/s}}
   sagging:
     was: The line was just slow. Money still got through, and any limit came on top of it.
-    clients: {valley: {0s: 20/s, 14s: 42/s, 44s: 4/s}}
+    clients: {valley: {0s: 20/s, 14s: 43/s, 44s: 4/s}}
 
 faults:
   - at: 13s..15s
@@ -57,14 +57,14 @@ faults:
     say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
   - {at: fault 1 + 31s, cut: hub | valley, page: 4s, say: "There goes the rest of the hill, and the line with it. The crew has gone to lunch."}
 pages:
-  - {at: fault 1 + 27s, say: "The road crew spliced the line. They'd rather not park under that hill, though."}
+  - {at: fault 1 + 27s, say: "The road crew spliced the line. The co-op loves whatever you did to the ATM and hopes it's permanent."}
 
 moves: {budget: 5, refill: 6s, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
 score:
-  uptime: 79%
+  uptime: 77.5%
   truth: 90%
-  prices: {stale-read: 0.01, overdraft: 5}
+  prices: {stale-read: 0.01, overdraft: 5.5}
   contracts: [money-conserved]
   stars: [700, 800]
 
@@ -81,24 +81,24 @@ plays:
     expect: [outcome is lost, uptime >= 95%, counts.overdraft >= 50]
   - name: the right limit, twice
     strategy: escrow
-    moves: [page 1 + 1s tune stand-in-limit 1500]
+    moves: [page 1 + 1s tune stand-in-limit 1550]
     expect: [stars < 3, counts.overdraft >= 15]
   - name: taken back only after the second slide
     strategy: escrow
-    moves: [page 1 + 1s tune stand-in-limit 1500, page 3 + 0s tune stand-in-limit 0]
+    moves: [page 1 + 1s tune stand-in-limit 1550, page 3 + 0s tune stand-in-limit 0]
     expect: [stars is 2]
-  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 1s tune stand-in-limit 1500, page 2 + 1s tune stand-in-limit 0], expect: [outcome is lost]}
+  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 1s tune stand-in-limit 1550, page 2 + 1s tune stand-in-limit 0], expect: [outcome is lost]}
   - name: stand in for money that is on its way
     strategy: escrow
     cause: sagging
-    moves: [page 1 + 1s tune stand-in-limit 1500, page 2 + 1s tune stand-in-limit 0]
+    moves: [page 1 + 1s tune stand-in-limit 1550, page 2 + 1s tune stand-in-limit 0]
     expect: [outcome is lost, counts.overdraft >= 50]
   - name: reference
     strategy: escrow
     moves:
       - page 1 + 0s probe b1
-      - page 1 + 1s tune stand-in-limit 1500 if landslide
-      - page 1 + 1s tune stand-in-limit 600 if early
+      - page 1 + 1s tune stand-in-limit 1550 if landslide
+      - page 1 + 1s tune stand-in-limit 550 if early
       - page 1 + 1s tune stand-in-limit 850 if payday
       - page 1 + 1s tune stand-in-limit 800 if sagging
       - page 1 + 1s rebalance n1 b1 500 if sagging
@@ -115,7 +115,7 @@ hints:
     Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's customers per
     second. When the line comes back, the ATM settles up. How much of the limit has it used then, and what's left in the bank?
   - >
-    Line cut: `tune stand-in-limit 1500` (600 if the hub's shares are already low, 850 if the town is busy). Just slow:
+    Line cut: `tune stand-in-limit 1550` (about 550 if the hub's shares are already low, 850 if the town is busy). Just slow:
     800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM, `tune stand-in-limit 0`.
 
 debrief:

@@ -11,7 +11,7 @@ from world import edition, level, watched
 
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level, as_if, rings
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
@@ -458,7 +458,7 @@ def test_a_primary_that_was_replaced_is_called_the_former_one() -> None:
 def test_a_slow_line_is_not_called_a_cut() -> None:
     """Whoever asks for a share knows only that no answer came."""
     late = say("refusals.shown-cannot-reach", node="n1")
-    run = run_level(edition("stand-in", "a118f88920538d92"), seed="VINE3", until_us=32 * S)
+    run = run_level(find_edition("stand-in", "a118f88920538d92"), seed="VINE3", until_us=32 * S)
     assert say("refusals.shown-no-share", node="b1", why=late) in view(run.session).headline.sentence
 
 
