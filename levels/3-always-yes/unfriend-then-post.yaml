@@ -50,7 +50,7 @@ faults:
   - {at: fault 1 + 57s, for: 10s, cut: us | eu, page: 500ms, say: So much for the tape. The cable is down again.}
 pages:
   - at: fault 1 + 13s
-    say: The cable is back, held together with tape. The eu front end, eu-door, is about to move away from eu-lists.
+    say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
 
 moves: {budget: 3, refill: 7s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 
@@ -107,14 +107,15 @@ lesson: {without: [tune, route]}
 
 hints:
   - >
-    While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader fetches
-    the post, then fetches the list a fifth of a second later. What could Alice do in between?
+    While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader
+    fetches the post, then fetches the list a fifth of a second later. What could Alice do in between?
   - >
     Customers who switch regions wait until the new one has everything they've already seen. That takes a second while
     the cable is up. How long does it take when it's down? And how much do you trust that tape?
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. At the spinner, probe, then send the stuck region
-    overseas: `route eu us-posts`. Its trouble clears in 20 s. Bring it back right then, while you still can: `route eu home`.
+    Choose `causal` and `tune get-transactions on` before eu-door moves. At the spinner, probe, then send the stuck
+    region overseas: `route eu us-posts`. Its trouble clears in 20 s. Bring it back right then, while you still can:
+    `route eu home`.
 
 debrief:
   aha: >

@@ -57,7 +57,7 @@ faults:
     say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
   - {at: fault 1 + 31s, cut: hub | valley, page: 4s, say: "There goes the rest of the hill, and the line with it. The crew has gone to lunch."}
 pages:
-  - {at: fault 1 + 27s, say: "The road crew spliced the line. The co-op loves whatever you did to the ATM and hopes it's permanent."}
+  - {at: fault 1 + 27s, say: "The road crew spliced the line. They don't like the look of the rest of the hill."}
 
 moves: {budget: 5, refill: 6s, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
 
@@ -113,16 +113,19 @@ hints:
   - The money's there, but the authority to pay it is across the landslide. Is the line cut or just slow? Try `probe b1`.
   - >
     Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's customers per
-    second. When the line comes back, the ATM settles up. How much of the limit has it used then, and what's left in the bank?
+    second. When the line comes back, the ATM settles up. How much of the limit has it used then, and what's left in the
+    bank?
   - >
-    Line cut: `tune stand-in-limit 1550` (about 550 if the hub's shares are already low, 850 if the town is busy). Just slow:
-    800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM, `tune stand-in-limit 0`.
+    Line cut: `tune stand-in-limit 1550` (about 550 if the hub's shares are already low, 850 if the town is busy). Just
+    slow: 800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM,
+    `tune stand-in-limit 0`.
 
 debrief:
   aha: >
     With no allowance, the ATM won't pay out money that's there. With too much, it pays out money that isn't. So say
-    yes, up to an amount you can afford to lose. But that amount is per outage. When the bank got through, the ATM settled
-    up, which emptied the account and reset its allowance. A limit left in place let it spend the same money twice.
+    yes, up to an amount you can afford to lose. But that amount is per outage. When the line comes back, the ATM
+    settles up, which empties the account and resets its allowance. Leave the limit in place, and it spends the same
+    money twice.
   ask: Where does saying no cost you more than the mistake it prevents? Has anyone ever run the numbers?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"

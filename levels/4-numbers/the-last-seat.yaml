@@ -8,8 +8,8 @@ teaches: >
   Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
   own.
 story: >
-  There are 600 seats for a band's latest farewell tour, and each continent has 200 to sell. The rush runs from 0:30 to
-  0:50, wherever it hits. Marketing is praying for rain. What do you say to two people who bought the same seat?
+  There are 600 seats for a band's latest farewell tour, and each continent has 200 to sell. The opening rush runs from
+  0:30 to 0:50, somewhere. Marketing is praying for rain. What do you say to two people who bought the same seat?
 
 cluster:
   regions:

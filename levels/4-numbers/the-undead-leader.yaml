@@ -57,7 +57,7 @@ faults:
   - {at: fault 1 + 15s, crash: holder, unseen: 1m}
   - {at: fault 2 + 14s, crash: holder, unseen: 1m, if: hung or leader or successor}
 pages:
-  - {at: fault 1 + 10s, say: "The quiet robot is waking up. It checks the bill but not the clock."}
+  - {at: fault 1 + 10s, say: "The quiet robot is about to wake up. It won't think to check the time."}
 
 moves: {budget: 4, refill: 8s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 

@@ -58,7 +58,7 @@ faults:
   - {at: fault 1 + 45100ms, cut: n3 -/- n4, unseen: 12s, if: restless}
   - {at: fault 1 + 50s, for: 10s, crash: [n2, n5], page: 10m}  # the last page has told of it
 
-moves: {budget: 3, refill: 10s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum, election-timeout], from: page}
+moves: {budget: 3, refill: 10s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum], from: page}
 
 score:
   uptime: 80.5%
@@ -71,7 +71,6 @@ plays:
     moves: [page 1 + 4s tune pre-vote on]
     expect: [stars < 3, "page 1 + 25s served(dc, 15s) >= 99%"]
   - {name: only check-quorum, moves: [page 1 + 4s tune check-quorum on], expect: [stars < 3]}
-  - {name: more patience, moves: [page 1 + 4s tune election-timeout 5s], expect: [outcome is lost]}
   - {name: "tempting, somebody else", moves: [page 1 + 4s transfer n2], expect: [outcome is lost]}
   - {name: only move the customers, moves: [page 1 + 4s drain n4], expect: [outcome is lost]}
   - name: a leader that has never been any trouble
@@ -112,7 +111,8 @@ hints:
     the leader needs both of the others. Can the one you picked reach them?
   - >
     Terms climbing: `tune pre-vote on`. No answers: `tune check-quorum on`. Late answers: `transfer n1`. Then drain any
-    node that can't hear the leader. Before the unplugging, `probe n1` and `transfer` to the machine that still reaches the other two.
+    node that can't hear the leader. Before the unplugging, `probe n1` and `transfer` to the machine that still reaches
+    the other two.
 
 debrief:
   aha: >

@@ -31,11 +31,11 @@ seed: OWL
 causes:
   copies:
     was: All four new machines came up empty and asked n1 for everything at once.
-  hung: {was: "The robot kept the disks this time. n1 hung when all four came back."}
+  hung: {was: "The replicas came back with their data, but n1 hung when all four reconnected."}
   hot:
-    was: "The robot kept the disks but unplugged a fan, so n1 ran at one-third speed."
+    was: "The replicas came back with their data, but the robot unplugged a fan, so n1 ran at one-third speed."
   rack:
-    was: "The robot kept the disks but unplugged two fans, so n1 and n2 ran at one-third speed."
+    was: "The replicas came back with their data, but the robot unplugged two fans, so n1 and n2 ran at one-third speed."
 
 faults:
   - at: 16s..19s
@@ -114,8 +114,9 @@ hints:
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
     Before the rush, probe the primary again, even if it looks fine. Are customers all it has to deal with?
   - >
-    `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung: `restart n1`. n1
-    slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so `shed dc 55` from 0:43 to 0:56.
+    `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
+    `restart n1`. n1 slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so
+    `shed dc 55` from 0:43 to 0:56.
 
 debrief:
   aha: >

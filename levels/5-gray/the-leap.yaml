@@ -120,8 +120,8 @@ debrief:
   aha: >
     A machine that's cut off or powered down will come back, maybe with writes the others never saw. Force a cluster
     without it and you end up with two directories, so save the button for when the majority is dead. Stale reads buy
-    you time to find out, but they're only harmless while nobody can write. The moment the others had a leader again,
-    c2 was serving a directory that had moved on without it. The end of their outage had to be the start of America's.
+    you time to find out, but they're only harmless while nobody can write. The moment the others have a leader again,
+    the directory moves on without c2. The end of their outage has to be the start of America's.
   ask: Who on your team gets to press the button? How would they know the others are dead and not just unreachable?
   sources:
     - "etcd documentation: Disaster recovery, with its warning on force-new-cluster"
