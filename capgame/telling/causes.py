@@ -86,6 +86,29 @@ def impacts(run: Run) -> tuple[Impact, ...]:
     return tuple(sorted(found, key=order))
 
 
+def spared(run: Run, other: Run) -> tuple[Impact, int] | None:
+    """What the other run suffered most beyond this one, and how many of it this one had. Its costliest impact will not
+    do: both may have had that alike."""
+    own = {_same(impact): impact for impact in impacts(run)}
+    pairs = [(impact, own.get(_same(impact))) for impact in impacts(other)]
+    worse = [(impact, mine) for impact, mine in pairs if mine is None or impact.count > mine.count]
+    if not worse:
+        return None
+    unforgivable = {kind for name in broken_contracts(other) for kind in CONTRACTS[name]}  # only asked for membership
+
+    def excess(pair: tuple[Impact, Impact | None]) -> tuple[bool, Decimal]:
+        impact, mine = pair
+        return any(it.kind in unforgivable for it in impact.anomalies), impact.share - (mine.share if mine else 0)
+
+    impact, mine = max(worse, key=excess)
+    return impact, mine.count if mine else 0
+
+
+def _same(impact: Impact) -> tuple[bool, str]:
+    """What it is known by in another run, where another kind of its family may have been the most common."""
+    return impact.charged, _family(impact.anomalies[0]) if impact.charged else impact.kind
+
+
 def broken_contracts(run: Run) -> tuple[str, ...]:
     return tuple(name for name, kept in run.service.judge.meters.tally.contracts.items() if not kept)
 

@@ -37,7 +37,7 @@ from capgame.telling.advice import (
     taken_along,
     winning_moves,
 )
-from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, worth
+from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, spared, worth
 from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
@@ -261,7 +261,7 @@ def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Su
         charged=worst is not None and worst.charged,
         kind="" if worst is None else worst.kind,
         since=cause.since,
-        prevented=_prevented(cause) if run.result.won else "",
+        prevented=_prevented(run, cause) if run.result.won else "",
     )
 
 
@@ -333,14 +333,16 @@ def _saved(cause: RootCause) -> str:
     return say("summary.saved", count=len(cause.needed), moves=moves)
 
 
-def _prevented(cause: RootCause) -> str:
+def _prevented(run: Run, cause: RootCause) -> str:
     """The same night without the move that saved it: who plays well would never see it."""
     if cause.without is None:
         return ""
-    other, suffered = cause.without, impacts(cause.without)
-    if suffered:
-        story = joined(_how(other, suffered[0]) if suffered[0].charged else "", phrase("{}.", suffered[0].said))
-    else:  # nobody felt anything, and a contract was broken all the same
+    other = cause.without
+    if found := spared(run, other):
+        harm, own = found
+        said = say("summary.against-yours", harm=harm.said, count=own) if own else phrase("{}.", harm.said)
+        story = joined(_how(other, harm) if harm.charged else "", said)
+    else:  # nobody felt anything more, and a contract was broken all the same
         story = ending(other.result).sentence
     without = (
         say("summary.without-moves", story=story)

@@ -143,11 +143,28 @@ def test_a_win_says_which_moves_it_needed() -> None:
     assert quote("causes.unanswered", group="north", what=say("causes.requests")) in Heard(lines.prevented)
 
 
+def test_what_was_prevented_is_not_what_happened_anyway() -> None:
+    """America runs dry with the move and without it, and that is the most of either night. The move saved Europe."""
+    level, moves = find("the-last-seat"), ("33s rebalance n3 n2 115", "34s rebalance n1 n2 70")
+    run, without = (run_level(level, seed="NETA8", moves=made) for made in (moves, moves[1:]))
+    (ours, *_), (anyway, prevented) = impacts(run), impacts(without)
+    assert (ours.said, prevented.kind) == (anyway.said, "eu")
+    said = summary(level, run).prevented
+    assert prevented.said in said
+    assert anyway.said not in said
+
+
+def test_a_harm_that_was_only_lessened_is_told_with_both_counts() -> None:
+    moves = ("45.5s promote n2", "46s route north n2")
+    own = next(it.count for it in impacts(run_level(find("two-rooms"), moves=moves)) if it.kind == "north")
+    assert quote("summary.against-yours", count=own) in Heard(told("two-rooms", *moves).prevented)
+
+
 def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
     """Nobody felt anything in it."""
     calm = run_level(replace(find("two-rooms"), faults=(), duration_us=5_000_000))
     lost = replace(calm, result=replace(calm.result, outcome=Outcome.LOST, contracts={"no-split-brain": "broken"}))
-    told = Heard(_prevented(RootCause(move=MoveMade(0, "fence n1", "done", ""), without=lost)))
+    told = Heard(_prevented(calm, RootCause(move=MoveMade(0, "fence n1", "done", ""), without=lost)))
     assert told.startswith(quote("summary.without-move", move="fence n1", story=quote("causes.broke.no-split-brain")))
 
 
