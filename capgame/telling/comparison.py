@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -13,6 +13,7 @@ from capgame.game.result import Compared, MoveMade, Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
 from capgame.moves import VERBS
+from capgame.telling.advice import play_again
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.units import SECOND_US, clock
@@ -171,14 +172,20 @@ def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
 
 
 # ── the best run that is known
+#
+# That it is sooner, or has another number, need not be why it is better. So either is told only where the player's own
+# moves, changed in that alone, were seen to gain: a run for each.
+
+GAIN_LEAST = 10  # points; less is what the messages' luck makes
+PART = 3  # one of so many parts of the distance is worth telling
 
 
-def short_of_the_best(run: Run, best: Run) -> str:
+def short_of_the_best(level: Level, run: Run, best: Run) -> str:
     """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead."""
-    behind, points = _behind(run, best), Compared(run.result, best.result).points
+    points = Compared(run.result, best.result).points
     if points <= 0:  # what the other run does better has won it nothing
         return say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
-    said = say("verdict.behind-the-best", count=points)
+    said, behind = say("verdict.behind-the-best", count=points), _behind(level, run, best)
     return joined(said, say("verdict.the-best-has", what=clauses(behind))) if behind else said
 
 
@@ -194,16 +201,17 @@ def best_known(level: Level, seed: str) -> Run | None:
     return best if best.result.won else None
 
 
-def _behind(run: Run, best: Run) -> list[str]:
+def _behind(level: Level, run: Run, best: Run) -> list[str]:
     """All in which the other run is better."""
     runs = Compared(run.result, best.result)
     moves, served, wrong = len(run.result.moves_done) - len(best.result.moves_done), runs.served, -runs.wrong
-    seconds = (_hesitation_us(run) - _hesitation_us(best)) // SECOND_US
+    far = runs.points >= GAIN_LEAST
     verbs = [f"“{verb}”" for verb in _verbs(best) if verb not in _verbs(run)]
     return [
         *([say("verdict.other-verbs", verbs=listed(verbs, ""))] if verbs and run.result.stars < 3 else ()),
         *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
-        *([say("verdict.sooner", count=seconds)] if seconds > 0 else ()),
+        *(_other_values(level, run, best) if far else ()),
+        *(_soon_enough(level, run, best) if far else ()),
         *([say("verdict.more-served", count=served)] if served > 0 else ()),
         *([say("verdict.fewer-wrong", count=wrong)] if wrong > 0 else ()),
     ]
@@ -215,8 +223,48 @@ def _verbs(run: Run) -> list[str]:
     return [verb for verb in verbs if not VERBS[verb].in_fog]
 
 
-def _hesitation_us(run: Run) -> int:
-    """The longest that a page waited for its first move."""
-    calls = [0, *rings(run.setting.level)]
-    first = {calls[bisect_right(calls, move.at_us) - 1]: move.at_us for move in reversed(run.result.moves_done)}
-    return max((at - call for call, at in first.items() if call), default=0)
+def _soon_enough(level: Level, run: Run, best: Run) -> list[str]:
+    """The page that the other run answered furthest ahead of this one, if that is worth points."""
+    own, theirs = _by_page(run), _by_page(best)
+    lags = {page: own[page][0].at_us - theirs[page][0].at_us for page in own if page and page in theirs}
+    page = max(lags, key=lambda page: lags[page], default=0)
+    seconds = lags.get(page, 0) // SECOND_US
+    if seconds < 1:
+        return []
+    sooner = {move: replace(move, at_us=move.at_us - seconds * SECOND_US) for move in own[page]}
+    said = say("verdict.sooner", at=clock(page, tenths=False), count=seconds)
+    return [said] if _gains(level, run, best, sooner) else []
+
+
+def _other_values(level: Level, run: Run, best: Run) -> list[str]:
+    """Moves that the other run makes after the same page with another number at the end, if that is worth points."""
+    theirs, changed = _by_page(best), {}
+    for page, moves in _by_page(run).items():
+        for move in moves:
+            alike = [(abs(it.at_us - move.at_us), it.text) for it in theirs.get(page, ()) if _stem(it) == _stem(move)]
+            if _stem(move) and alike and min(alike)[1] != move.text:
+                changed[move] = replace(move, text=min(alike)[1])
+    stems = listed([f"“{stem}”" for stem in dict.fromkeys(map(_stem, changed))], "")
+    return [say("verdict.other-values", moves=stems)] if changed and _gains(level, run, best, changed) else []
+
+
+def _stem(move: MoveMade) -> str:
+    """`shed dc` of `shed dc 55`; nothing of a move that ends in no number."""
+    *words, last = move.text.split()
+    return " ".join(words) if last[0].isdigit() else ""
+
+
+def _by_page(run: Run) -> dict[int, list[MoveMade]]:
+    """The moves that changed something, by the instant of the last page before them; 0 before the first."""
+    calls, found = [0, *rings(run.setting.level)], dict[int, list[MoveMade]]()
+    for move in run.result.moves_done:
+        if not VERBS[move.text.split()[0]].in_fog:
+            found.setdefault(calls[bisect_right(calls, move.at_us) - 1], []).append(move)
+    return found
+
+
+def _gains(level: Level, run: Run, best: Run, instead: Mapping[MoveMade, MoveMade]) -> bool:
+    """Whether the run with these moves instead makes up a good part of what it is behind."""
+    moves = sorted((instead.get(move, move) for move in run.result.moves_done), key=lambda move: move.at_us)
+    gain = play_again(level, run.result, moves=[move.line for move in moves]).result.score - run.result.score
+    return gain >= GAIN_LEAST and PART * gain >= best.result.score - run.result.score

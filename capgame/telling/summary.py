@@ -521,7 +521,7 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
 def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     """How much less of the costliest impact the next star asks for."""
     result, known = run.result, best_known(level, run.result.seed)
-    best = short_of_the_best(run, known) if known else ""
+    best = short_of_the_best(level, run, known) if known else ""
     if result.stars >= 3:
         return best or say("verdict.all-stars")
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)

@@ -231,7 +231,24 @@ def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named(
     level = find("two-rooms")
     best = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     lacking = run_level(level, moves=("45.5s promote n2",))
-    assert quote("verdict.other-verbs", verbs="“route”") in Heard(short_of_the_best(lacking, best))
+    assert quote("verdict.other-verbs", verbs="“route”") in Heard(short_of_the_best(level, lacking, best))
+
+
+def test_sooner_is_told_with_its_page_where_it_gains() -> None:
+    lines = told("two-rooms", "49s promote n2", "50s route north n2")
+    assert quote("verdict.sooner", at="0:43", count=3) in Heard(lines.next)
+
+
+def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
+    """Both are in time for the rush, and one moves too few seats."""
+    level = find("the-last-seat")
+    best, run = (
+        run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",))
+        for at, seats in (("32s", 140), ("35s", 100))
+    )
+    said = Heard(short_of_the_best(level, run, best))
+    assert quote("verdict.other-values", moves="“rebalance n3 n2”") in said
+    assert quote("verdict.sooner") not in said
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
@@ -265,7 +282,7 @@ def test_who_has_beaten_the_reference_is_not_told_what_it_does_better() -> None:
     best = run_level(find("first-cut"), moves=("14s route eu n1",))
     fewer = replace(best.result.uptime, in_time=best.result.uptime.in_time - 7)
     ahead = replace(best, result=replace(best.result, score=best.result.score + 7, uptime=fewer))
-    assert short_of_the_best(ahead, best) == say("verdict.ahead-of-the-best", count=7)
+    assert short_of_the_best(find("first-cut"), ahead, best) == say("verdict.ahead-of-the-best", count=7)
 
 
 def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() -> None:
