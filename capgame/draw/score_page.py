@@ -119,7 +119,7 @@ def _better(report: PostmortemView, found: str, hints: int, busy: str) -> Summar
     """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
     head = say("report.missing") if report.outcome == "won" else say("report.to-try")
     if report.stars > 2 and report.outcome == "won":
-        return SummaryLine(head, _to_try(report, found, hints) if report.lines else "", 8)
+        return SummaryLine(say("report.compared"), _to_try(report, found, hints) if report.lines else "", 8)
     rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
         return SummaryLine(head, _to_try(report, found, hints), rank)

@@ -94,7 +94,7 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
         yield say("advice.some-served", badly=badly, well=well)
     yield from risks
     if could := _could(run, impact):
-        yield say(COULD[could])
+        yield say(COULD[could], group=impact.kind)
 
 
 def _ran_out(service: Service, impact: Impact) -> str:

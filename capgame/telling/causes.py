@@ -21,7 +21,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import CONTRACTS, Charge, Judge
 from capgame.game.refusals import Cause, Ceiling, Fate, fate
-from capgame.game.result import Budget, Outcome, Result, WrongAnswer, amount, amounts, worst_of
+from capgame.game.result import Budget, Outcome, Result, Uptime, WrongAnswer, amount, amounts, worst_of
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
@@ -372,6 +372,8 @@ def _weaker(result: Result) -> str:
     uptime, truth = result.uptime.points, result.truth.points
     if min(uptime, truth) >= FULL:
         return say("causes.nothing-lost")
+    if result.stars >= 3:  # which half to work on is of use only to whoever lacks a star
+        return ""
     if abs(uptime - truth) <= ALIKE:
         return say("causes.halves-alike")
     return say("causes.uptime-weaker") if uptime < truth else say("causes.truth-weaker")
@@ -379,12 +381,17 @@ def _weaker(result: Result) -> str:
 
 def _unserved(result: Result) -> str:
     uptime = result.uptime
-    missing, offered, budget = uptime.offered - uptime.in_time, uptime.offered, show_amount(uptime.budget)
+    missing, offered, budget = uptime.offered - uptime.in_time, uptime.offered, show_amount(affordable(uptime))
     if uptime.spent == missing:
         return say("causes.missed", missing=missing, offered=offered, budget=budget)
     return say(
         "causes.missed-weighed", missing=missing, offered=offered, spent=show_amount(uptime.spent), budget=budget
     )
+
+
+def affordable(uptime: Uptime) -> float:
+    """Its budget as it is told: no part of a request can be missed, unless some count as parts."""
+    return uptime.budget if uptime.spent % 1 else int(uptime.budget)
 
 
 def _whose(result: Result) -> str:
@@ -452,4 +459,5 @@ class Summary:
 
 def told_alone(result: Result) -> Summary:
     """What a result says by itself, where no run can be played again."""
-    return Summary(ending(result).sentence, phrase("{}.", worth(result)), "")
+    end = ending(result)
+    return Summary(end.sentence or end.lead, phrase("{}.", worth(result)), "")

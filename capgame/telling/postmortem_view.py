@@ -21,7 +21,7 @@ from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
 from capgame.nemesis.sentences import labels, tag
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.telling.causes import COULD, CauseView, Summary, ending, unanswered, wrong_answers
+from capgame.telling.causes import COULD, CauseView, Summary, affordable, ending, unanswered, wrong_answers
 from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView
 from capgame.values.units import WHOLE_PPM
 from capgame.words import prose, say, term
@@ -229,7 +229,7 @@ def postmortem_view(
 def _half(name: str, half: Half) -> HalfView:
     return HalfView(
         name, _ppm(half.value), _ppm(half.slo), _left_ppm(half), half.points, not half.overspent,
-        half.spent, half.budget,
+        half.spent, affordable(half) if isinstance(half, Uptime) else half.budget,
     )  # fmt: skip
 
 

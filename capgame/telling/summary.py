@@ -317,7 +317,7 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
         )
     if not run.judged.nemesis.begun:
         return joined(say("summary.no-fault"), how)
-    right = listed([_move(move) for move in right_moves(level, run)])
+    right = _moves(right_moves(level, run))
     return say("summary.after-moves", moves=right, how=how) if right else how
 
 
@@ -327,7 +327,7 @@ def _saved(cause: RootCause) -> str:
         return say("summary.saved-together")
     if not cause.needed:
         return ""
-    moves = listed([_move(move) for move in cause.needed])
+    moves = _moves(cause.needed)
     if len(cause.needed) == 2:
         return say("summary.saved-by-two", moves=moves)
     return say("summary.saved", count=len(cause.needed), moves=moves)
@@ -354,6 +354,21 @@ def _prevented(run: Run, cause: RootCause) -> str:
 
 def _move(move: MoveMade) -> str:
     return say("summary.move-at", move=move.text, at=_at(move.at_us))
+
+
+def _moves(moves: Sequence[MoveMade]) -> str:
+    """Those of one second share their time."""
+    seconds: dict[str, list[MoveMade]] = {}
+    for move in moves:
+        seconds.setdefault(_at(move.at_us), []).append(move)
+    return listed(
+        [
+            say("summary.moves-at", moves=listed([f"“{it.text}”" for it in same]), at=at)
+            if same[1:]
+            else _move(same[0])
+            for at, same in seconds.items()
+        ]
+    )
 
 
 def _at(instant: int) -> str:
@@ -464,10 +479,12 @@ def _weighed(run: Run, unserved: Sequence[Impact]) -> str:
 
 
 def _together(unserved: Sequence[Impact]) -> str:
-    """Several groups in one clause: "626 of a’s and 129 of b’s requests were not served in time"."""
-    if len(unserved) == 1:
-        return unserved[0].said
-    whose = listed([say("summary.of-group", count=impact.count, group=impact.kind) for impact in unserved])
+    """Several groups in one clause: "626 requests from a and 129 from b weren't served on time"."""
+    first, *rest = unserved
+    if not rest:
+        return first.said
+    others = [say("summary.of-next-group", count=impact.count, group=impact.kind) for impact in rest]
+    whose = listed([say("summary.of-group", count=first.count, group=first.kind), *others])
     return say("summary.groups-unserved", whose=whose)
 
 
@@ -533,7 +550,7 @@ def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     if fewer is None:
         return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
     id_ = "summary.star-right" if worst.charged else "summary.star-served"
-    return joined(say(id_, stars=stars, wanted=wanted, fewer=fewer), best)
+    return joined(say(id_, stars=stars, wanted=wanted, count=fewer), best)
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

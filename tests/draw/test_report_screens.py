@@ -59,7 +59,7 @@ def test_a_loss_says_why_at_any_size(name: str, size: tuple[int, int]) -> None:
     view = REPORTS[name]()
     shown = " ".join(draw_postmortem(size, view, Look()).text().split())
     assert view.lead in shown
-    assert view.sentence.split()[-1] in shown
+    assert (view.sentence or view.lead).split()[-1] in shown
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])

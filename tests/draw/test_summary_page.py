@@ -33,7 +33,7 @@ def test_long_lines_are_whole(result, size: tuple[int, int]) -> None:
     for head, line in (
         (quote("report.cost"), LONG.cost),
         (quote("report.to-try"), LONG.next),
-        (quote("report.missing"), LONG.next),
+        (quote("report.compared"), LONG.next),
     ):
         assert head not in shown or " ".join(line.split()) in shown
     assert quote("report.cost") in shown or (result is won and size[1] < 40)
@@ -89,6 +89,12 @@ def test_it_is_told_as_far_as_it_is_known_before_the_night_was_played_again(size
 def test_after_three_stars_nothing_is_said_to_be_missing_while_one_waits() -> None:
     shown = read(postmortem_view(won(), HINTED, None, None), (80, 24))
     assert say("report.waiting") in shown
+    assert say("report.missing") not in shown
+
+
+def test_after_three_stars_nothing_is_said_to_be_missing() -> None:
+    shown = read(postmortem_view(won(), HINTED, None, None, lines=Summary("Won.", "", "You beat it.")), (120, 40))
+    assert f"{say('report.compared')} You beat it." in shown
     assert say("report.missing") not in shown
 
 

@@ -15,7 +15,7 @@ from world import level as small_level
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, load_text
-from capgame.telling.advice import advice
+from capgame.telling.advice import COULD, advice
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
@@ -143,6 +143,27 @@ def test_a_win_says_which_moves_it_needed() -> None:
     assert quote("causes.unanswered", group="north", what=say("causes.requests")) in Heard(lines.prevented)
 
 
+def test_moves_of_one_second_share_their_time() -> None:
+    assert told("two-rooms", "46.1s promote n2", "46.6s route north n2").happened.count("0:46") == 1
+
+
+def test_several_groups_share_the_word_for_their_requests() -> None:
+    cost = Heard(told("two-rooms", "49s promote n2", "50s route north n2").cost)
+    assert quote("summary.of-group", group="south") + " and " + quote("summary.of-next-group", group="north") in cost
+
+
+def test_one_request_short_of_a_star_is_one_request() -> None:
+    level, moves = find("two-rooms"), ("47s promote n2", "48s route north n2")
+    wanted = run_level(level, moves=moves).result.score + 1
+    level = load_text(re.sub(r"stars: \[(\d+), \d+\]", rf"stars: [\1, {wanted}]", level.source))
+    said = summary(level, run_level(level, moves=moves)).next
+    assert said.startswith(say("summary.star-served", wanted=wanted, stars="★★★", count=1))
+
+
+def test_advice_names_the_customers_that_it_is_about() -> None:
+    assert all("eu" in say(id_, group="eu") for id_ in COULD.values())
+
+
 def test_what_was_prevented_is_not_what_happened_anyway() -> None:
     """America runs dry with the move and without it, and that is the most of either night. The move saved Europe."""
     level, moves = find("the-last-seat"), ("33s rebalance n3 n2 115", "34s rebalance n1 n2 70")
@@ -216,7 +237,7 @@ def test_each_thing_that_it_cost_has_a_sentence_of_its_own() -> None:
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
     lines = told("odd-one-out", "13.8s route a n3", "40.5s route a home", "51s transfer n1")
-    assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", fewer=46))
+    assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", count=46))
 
 
 def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None:

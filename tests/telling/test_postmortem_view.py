@@ -105,14 +105,14 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             result("lost", half(241, 258, 98.5), half(1000, 0, 17.9), refusals=[refused(258)]),
             say("causes.lost-uptime"),
             (
-                say("causes.missed", missing=258, offered=1793, budget="98.5") + " "
+                say("causes.missed", missing=258, offered=1793, budget=98) + " "
                 + say("causes.all-theirs", group="eu") + " " + say("causes.none-wrong")
             ),
         ),
         (
             result("lost", half(241, 258, 125.5), half(900, 2, 18), refusals=[refused(200), refused(58, "us")]),
             say("causes.lost-uptime"),
-            say("causes.missed", missing=258, offered=1793, budget="125.5") + " "
+            say("causes.missed", missing=258, offered=1793, budget=125) + " "
             + say("causes.some-theirs", count=200, group="eu"),
         ),
         (

@@ -142,7 +142,7 @@ def test_the_sentence_counts_what_decided(case: Case) -> None:
     text = Heard(case.screen(120, 40))
     uptime, truth = document["uptime"], document["truth"]
     missing, offered = uptime["offered"] - uptime["in_time"], uptime["offered"]
-    served = quote("causes.missed", missing=missing, offered=offered, budget=amount(uptime["budget"])) in text
+    served = quote("causes.missed", missing=missing, offered=offered, budget=int(uptime["budget"])) in text
     spent, budget = amount(truth["spent"]), amount(truth["budget"])
     wrong = quote("causes.cost", count=len(document["anomalies"]), spent=spent, budget=budget) in text
     lost = {"uptime": uptime["spent"] > uptime["budget"], "truth": truth["spent"] > truth["budget"]}
@@ -269,7 +269,8 @@ def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
     assert sum(counts) == uptime["offered"] == number(asked[1])
     for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
         told = say(f"common.{name}").lower(), amount(half["spent"])
-        spare = say("report.spare", what=say(spent_on), budget=amount(half["budget"]))
+        budget = int(half["budget"]) if half is uptime else half["budget"]  # requests are missed whole
+        spare = say("report.spare", what=say(spent_on), budget=amount(budget))
         assert verbatim(" ".join((*told, spare))) in Heard(text)
 
 
