@@ -128,7 +128,7 @@ DEEDS: tuple[Deed, ...] = (
     ),
     Deed("one-move", lambda run: run.all_stars and run.count == 1 and len(run.level.moves.allow) >= MANY),
     Deed("under-par", lambda run: run.all_stars and run.count < (par(run.level) or 0)),
-    Deed("minority", lambda run: run.is_won and run.served > (run.result.uptime.ceilings.majority or 1.0)),
+    Deed("minority", lambda run: run.is_won and _served_the_cut_off(run)),
     Deed("three-nights", lambda run: _in_a_row(run)),
     Deed(
         "hidden-offer", lambda run: run.is_won and any(o.unlock for o in run.level.offers if o.name == run.result.offer)
@@ -159,6 +159,12 @@ def done(run: Evidence, known: Iterable[str] = ()) -> tuple[Deed, ...]:
     """The deeds of a run that are not known yet."""
     before = set(known)
     return tuple(deed for deed in DEEDS if deed.id not in before and deed.done(run))
+
+
+def _served_the_cut_off(run: Evidence) -> bool:
+    """Without a cut a majority may fall short too, by being slow or far."""
+    cut = any(fault.word == "cut" for fault in run.level.faults)
+    return cut and run.served > (run.result.uptime.ceilings.majority or 1.0)
 
 
 def _in_a_row(run: Evidence) -> bool:

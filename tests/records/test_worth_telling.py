@@ -116,3 +116,8 @@ def test_what_was_not_done_is_half_told_or_hidden() -> None:
     assert [view.name for view in views[-len(hidden) :]] == [""] * len(hidden)
     told = repr(views)
     assert not any(deed.name in told or deed.told in told for deed in hidden)
+
+
+def test_there_is_no_minority_without_a_cut() -> None:
+    minority = next(deed for deed in DEEDS if deed.id == "minority")
+    assert not minority.done(run(CALM, served=980))
