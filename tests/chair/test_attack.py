@@ -25,7 +25,7 @@ def test_a_lease_is_as_good_as_the_leaders_clock() -> None:
     wrong = attack(puzzle(LEASE), both).violation
     assert wrong is not None
     assert wrong.kind == "stale-read"
-    assert quote("judge.although", answer="…n1") in Heard(wrong.sentence)
+    assert quote("judge.although", answer="…n1…") in Heard(wrong.sentence)
 
 
 def test_it_stops_at_the_answer_that_a_whole_run_charges_first() -> None:

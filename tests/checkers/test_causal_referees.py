@@ -212,7 +212,9 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
     assert story.verdicts() == [False, True, True, True]
     ((kind, said),) = story.said("sequential")
     assert kind is Kind.STALE_READ
-    assert said == quote("judge.although", answer=f"eu2…x=v0 {dated('0.4 s')}…n2", proof=quote("judge.unordered"))
+    assert said == quote(
+        "judge.although", answer=f"eu2…x=v0 {dated('0.4 s', from_='n2')}", proof=quote("judge.unordered")
+    )
 
 
 def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_end():
@@ -264,7 +266,9 @@ def test_a_write_that_follows_a_read_is_the_newer_one():
 def test_nobody_wrote_it():
     story = Story()(1, "w x 1")(2, "r x 9")
     said = quote(
-        "judge.although", answer=f"eu2…x=v9…{dated('0.2 s')}…n2", proof=quote("judge.unwritten", value="v9", key="x")
+        "judge.although",
+        answer=f"eu2…x=v9…{dated('0.2 s', from_='n2')}",
+        proof=quote("judge.unwritten", value="v9", key="x"),
     )
     for model in ("causal", "sessions", "sequential"):
         assert story.said(model) == [(Kind.PHANTOM_READ, said)]

@@ -17,7 +17,7 @@ def a_cas_that_found_what_another_had_left(shift):
     shift.fail(other, no="differs")
     return quote(
         "judge.although",
-        answer=quote("judge.was-told-not", who="eu0", key="x", old="v0") + f" {dated('0.3 s')}…n1",
+        answer=quote("judge.was-told-not", who="eu0", key="x", old="v0") + f" {dated('0.3 s', from_='n1')}",
         proof=quote("judge.no-order"),
     )
 
@@ -26,7 +26,7 @@ def a_read_of_what_a_cas_can_never_have_left(shift):
     other = shift.begin("cas", (1, 2))
     shift.did("read", 2)
     shift.fail(other)
-    return quote("judge.although", answer=f"eu1…x=v2 {dated('0.2 s')}…n1", proof=quote("judge.no-order"))
+    return quote("judge.although", answer=f"eu1…x=v2 {dated('0.2 s', from_='n1')}", proof=quote("judge.no-order"))
 
 
 def a_value_that_differed_by_a_write_under_way(shift):
@@ -35,7 +35,7 @@ def a_value_that_differed_by_a_write_under_way(shift):
     shift.fail(write)
     return quote(
         "judge.although",
-        answer=quote("judge.was-told-not", who="eu1", key="x", old="v0") + f" {dated('0.2 s')}…n1",
+        answer=quote("judge.was-told-not", who="eu1", key="x", old="v0") + f" {dated('0.2 s', from_='n1')}",
         proof=quote("judge.write-then-refused", value="v1", when=dated("0.3 s", by="n1")),
     )
 

@@ -29,7 +29,7 @@ from capgame.words import say
             quote(
                 "judge.although",
                 answer=quote("judge.with", element=1),
-                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.remove"), when=f"{dated('0.3 s')}…"),
+                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.remove"), when=dated("0.3 s", by="n1")),
             ),
         ),
         (
@@ -40,7 +40,7 @@ from capgame.words import say
             quote(
                 "judge.although",
                 answer=quote("judge.without", element=1),
-                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.add"), when=f"{dated('0.5 s')}…"),
+                proof=quote("judge.its-was-acknowledged", noun=say("judge.noun.add"), when=dated("0.5 s", by="n1")),
             ),
         ),
     ],

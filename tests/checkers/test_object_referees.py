@@ -23,7 +23,7 @@ def test_a_read_below_what_had_been_acknowledged_is_stale():
     shift.did("read", 3, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == quote("judge.read", who="eu1", value="k2=3", when=f"{dated('0.3 s')}…n3") + ", " + quote(
+    assert shift.said == quote("judge.read", who="eu1", value="k2=3", when=dated("0.3 s", from_="n3")) + ", " + quote(
         "judge.sum-at-least", sum=7
     )
 
@@ -33,7 +33,7 @@ def test_a_read_above_all_that_was_added_counts_something_twice():
     shift.did("add", 7)
     shift.did("read", 14)
     assert shift.kinds == ["double-add"]
-    assert shift.said == quote("judge.read", who="eu1", value="k2=14", when=f"{dated('0.3 s')}…n1") + ", " + quote(
+    assert shift.said == quote("judge.read", who="eu1", value="k2=14", when=dated("0.3 s", from_="n1")) + ", " + quote(
         "judge.sum-at-most", sum=7
     )
 
@@ -54,7 +54,7 @@ def test_a_read_is_a_phantom_once_the_add_that_it_counted_has_failed():
     assert shift.kinds == ["phantom-read"]
     assert anomaly.operations == (read.id, add.id)
     assert anomaly.at == add.ended
-    assert shift.said == quote("judge.read", who="eu1", value="k2=7", when=f"{dated('0.2 s')}…n1") + ", " + quote(
+    assert shift.said == quote("judge.read", who="eu1", value="k2=7", when=dated("0.2 s", from_="n1")) + ", " + quote(
         "judge.add-then-refused", who="eu0", value=7, when=dated("0.3 s", by="n2")
     )
 
@@ -94,7 +94,7 @@ def test_the_referee_says_what_the_world_knows_about_the_node():
 
 def viewed(who, at, node, shown, proof):
     """That a view came `with` or `without` the element 7, although that cannot be."""
-    view = quote("judge.viewed", who=who, key="k2", when=f"{dated(at)}…{node}")
+    view = quote("judge.viewed", who=who, key="k2", when=dated(at, from_=node))
     return quote("judge.although", answer=quote(f"judge.{shown}", answer=view, element=7), proof=proof)
 
 
@@ -117,7 +117,7 @@ def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
     assert shift.said == viewed(
-        "eu2", "0.5 s", "n1", "without", quote("judge.seen-there", who="eu1", when=f"{dated('0.3 s')}…n2")
+        "eu2", "0.5 s", "n1", "without", quote("judge.seen-there", who="eu1", when=dated("0.3 s", from_="n2"))
     )
 
 
@@ -139,7 +139,7 @@ def test_an_element_that_was_seen_gone_does_not_come_back():
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.said == viewed(
-        "eu4", "0.8 s", "n3", "with", quote("judge.seen-gone", who="eu3", when=f"{dated('0.6 s')}…n1")
+        "eu4", "0.8 s", "n3", "with", quote("judge.seen-gone", who="eu3", when=dated("0.6 s", from_="n1"))
     )
 
 
@@ -175,7 +175,7 @@ def test_an_element_that_is_there_twice_was_added_twice():
     shift.did("view", (7, 7))
     assert shift.kinds == ["double-add"]
     assert shift.said == quote(
-        "judge.twice", answer=quote("judge.viewed", who="eu1", key="k2", when=f"{dated('0.3 s')}…n1"), element=7
+        "judge.twice", answer=quote("judge.viewed", who="eu1", key="k2", when=dated("0.3 s", from_="n1")), element=7
     )
 
 
@@ -246,7 +246,7 @@ def test_a_balance_without_an_acknowledged_deposit_is_stale():
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
     assert shift.said == quote(
-        "judge.found", who="eu1", value=100, account="a4", when=f"{dated('0.3 s')}…n3"
+        "judge.found", who="eu1", value=100, account="a4", when=dated("0.3 s", from_="n3")
     ) + ", " + quote("judge.balance-at-least", sum=130)
 
 
@@ -256,7 +256,7 @@ def test_a_balance_above_all_that_was_paid_in_is_money_made():
     shift.did("balance", 160)
     assert shift.kinds == ["money-made"]
     assert shift.said == quote(
-        "judge.found", who="eu1", value=160, account="a4", when=f"{dated('0.3 s')}…n1"
+        "judge.found", who="eu1", value=160, account="a4", when=dated("0.3 s", from_="n1")
     ) + ", " + quote("judge.balance-at-most", sum=130)
 
 
@@ -273,7 +273,7 @@ def test_it_is_a_double_charge_if_a_withdrawal_was_sent_more_than_once():
     shift.did("balance", 40)
     assert shift.kinds == ["double-charge"]
     assert shift.said == quote(
-        "judge.found", who="eu1", value=40, account="a4", when=f"{dated('0.3 s')}…n1"
+        "judge.found", who="eu1", value=40, account="a4", when=dated("0.3 s", from_="n1")
     ) + ", " + quote("judge.balance-at-least", sum=70)
 
 
@@ -295,7 +295,7 @@ def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_neve
     shift.did("withdraw", 61, no="insufficient")
     assert shift.kinds == ["stale-read", "phantom-read"]
     assert shift.charges[0].sentence == (
-        quote("judge.was-called", who="eu1", act="…20…a4", no="insufficient", when=f"{dated('0.3 s')}…n1")
+        quote("judge.was-called", who="eu1", act="…20…a4", no="insufficient", when=dated("0.3 s", from_="n1"))
         + ", "
         + quote("judge.balance-at-least", sum=60)
     )
@@ -349,13 +349,13 @@ def test_snapshots_sum_to_one_total():
     assert shift.charges[0].sentence == quote(
         "judge.read-balances",
         who="eu2",
-        when=f"{dated('0.5 s')}…n1",
+        when=dated("0.5 s", from_="n1"),
         why=quote("judge.total-changed", total=13, who="eu0", expected=10),
     )
     assert shift.said == quote(
         "judge.read-balances",
         who="eu4",
-        when=f"{dated('0.9 s')}…n1",
+        when=dated("0.9 s", from_="n1"),
         why=quote("judge.holds-less", account="b", balance=-2),
     )
 
@@ -368,7 +368,7 @@ def test_a_total_that_is_given_binds_the_first_snapshot_too():
     assert shift.said == quote(
         "judge.read-balances",
         who="eu0",
-        when=f"{dated('0.1 s')}…n1",
+        when=dated("0.1 s", from_="n1"),
         why=quote("judge.total-wrong", total=10, expected=20),
     )
 
@@ -454,7 +454,9 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
     assert shift.said == quote(
         "judge.although",
         answer=quote(
-            "judge.without", answer=quote("judge.listed", who="eu1", key="e1", when=f"{dated('0.3 s')}…n2"), element=1
+            "judge.without",
+            answer=quote("judge.listed", who="eu1", key="e1", when=dated("0.3 s", from_="n2")),
+            element=1,
         ),
         proof=its("reserve", "was-acknowledged", "0.1 s", "n1"),
     )
@@ -467,7 +469,7 @@ def test_so_is_a_cancellation_that_finds_nothing():
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
         "judge.although",
-        answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when=f"{dated('0.3 s')}…n2"),
+        answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when=dated("0.3 s", from_="n2")),
         proof=its("reserve", "was-acknowledged", "0.1 s", "n1"),
     )
 
@@ -480,7 +482,7 @@ def test_a_list_is_no_longer_than_there_are_seats():
     assert shift.kinds == ["oversold"]
     assert shift.said == quote(
         "judge.too-many-listed",
-        answer=quote("judge.listed", who="eu2", key="e1", when=f"{dated('0.3 s')}…n1"),
+        answer=quote("judge.listed", who="eu2", key="e1", when=dated("0.3 s", from_="n1")),
         count=2,
         seats=quote("judge.seats", count=1),
     )
@@ -499,7 +501,7 @@ def test_a_sold_out_that_was_never_true_is_a_phantom_and_one_that_is_true_no_lon
         who="eu0",
         no="sold-out",
         key="e1",
-        when=f"{dated('0.1 s')}…n1",
+        when=dated("0.1 s", from_="n1"),
         why=quote("judge.seats-free", taken=0, seats=quote("judge.seats", count=1)),
     )
 
@@ -591,7 +593,7 @@ def test_nobody_is_told_that_a_free_lock_is_held():
     shift.did("acquire", process=2, no="held")
     assert shift.kinds == ["stale-read"]
     assert shift.said == quote(
-        "judge.was-told", who="eu2", no="held", key="l1", when=f"{dated('0.7 s')}…n1", why=quote("judge.lock-free")
+        "judge.was-told", who="eu2", no="held", key="l1", when=dated("0.7 s", from_="n1"), why=quote("judge.lock-free")
     )
 
 

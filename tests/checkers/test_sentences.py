@@ -21,7 +21,7 @@ def test_a_stale_read_names_the_acknowledged_write():
     shift.wrote(57, node="n1")
     assert shift.saw(41, node="n3").sentence == quote(
         "judge.although",
-        answer=f"eu2…k3=v41…{dated('0.5 s')}…n3",
+        answer=f"eu2…k3=v41…{dated('0.5 s', from_='n3')}",
         proof=quote("judge.was-acknowledged", value="v57", when=dated("0.3 s", by="n1")),
     )
 
@@ -41,7 +41,7 @@ def test_what_the_world_knows_comes_as_a_last_clause():
     assert shift.saw(0, node="n3").sentence == (
         quote(
             "judge.although",
-            answer=f"eu1…k3=v0…{dated('0.3 s')}…n3",
+            answer=f"eu1…k3=v0…{dated('0.3 s', from_='n3')}",
             proof=quote("judge.was-acknowledged", value="v57", when=dated("0.1 s", by="n1")),
         )
         + "; "
@@ -56,8 +56,8 @@ def test_an_inversion_names_who_had_read_the_newer_value():
     shift.saw(57, node="n2", group="us")
     assert shift.saw(41, node="n3").sentence == quote(
         "judge.although",
-        answer=f"eu3…k3=v41…{dated('0.6 s')}…n3",
-        proof=quote("judge.had-read", who="us2", value="v57", when=f"{dated('0.4 s')}…n2"),
+        answer=f"eu3…k3=v41…{dated('0.6 s', from_='n3')}",
+        proof=quote("judge.had-read", who="us2", value="v57", when=dated("0.4 s", from_="n2")),
     )
 
 
@@ -71,13 +71,13 @@ def test_an_inversion_that_takes_two_proofs_names_both():
     shift.ok(seen, 57, node="n2")
     assert shift.ok(slow, 41, node="n3").sentence == quote(
         "judge.although",
-        answer=f"eu3…k3=v41…{dated('0.8 s')}…n3",
+        answer=f"eu3…k3=v41…{dated('0.8 s', from_='n3')}",
         proof=quote(
             "judge.shown-newer",
             acknowledged=quote("judge.was-acknowledged", value="v57", when=dated("0.4 s", by="n1")),
             who="us4",
             value="v57",
-            when=f"{dated('0.7 s')}…n2",
+            when=dated("0.7 s", from_="n2"),
         ),
     )
     assert older.completion is None
@@ -87,7 +87,7 @@ def test_a_phantom_says_that_nobody_wrote_it():
     shift = Scripted()
     assert shift.saw(99, node="n3").sentence == quote(
         "judge.although",
-        answer=f"eu0…k3=v99…{dated('0.1 s')}…n3",
+        answer=f"eu0…k3=v99…{dated('0.1 s', from_='n3')}",
         proof=quote("judge.unwritten", value="v99", key="k3"),
     )
 
@@ -97,7 +97,7 @@ def test_a_phantom_of_a_failed_write_names_the_refusal():
     shift.fail(shift.write(99), node="n1")
     assert shift.saw(99, node="n3").sentence == quote(
         "judge.although",
-        answer=f"eu1…k3=v99…{dated('0.3 s')}…n3",
+        answer=f"eu1…k3=v99…{dated('0.3 s', from_='n3')}",
         proof=quote("judge.its-write-was-refused", when=dated("0.1 s", by="n1")),
     )
 
@@ -108,7 +108,7 @@ def test_a_read_of_a_write_that_is_refused_afterwards_says_so():
     shift.saw(99, node="n3")
     assert shift.fail(write, node="n1").sentence == quote(
         "judge.although",
-        answer=f"eu1…k3=v99…{dated('0.2 s')}…n3",
+        answer=f"eu1…k3=v99…{dated('0.2 s', from_='n3')}",
         proof=quote("judge.its-write-then-refused", when=dated("0.3 s", by="n1")),
     )
 

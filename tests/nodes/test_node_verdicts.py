@@ -101,7 +101,7 @@ def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
     story.fault("restart", "n1")
     story.op(1, "read", None, None, key=0)
     said = Heard(text(story.end()))
-    assert quote("judge.read", value="k0=nil", when=f"{dated('0.6 s')}…n1") in said
+    assert quote("judge.read", value="k0=nil", when=dated("0.6 s", from_="n1")) in said
     assert quote("nodes.because-restarted", node="n1", at="0.4") in Heard(said)
     assert quote("nodes.maelstrom-nil") in said
 

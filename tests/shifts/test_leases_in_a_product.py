@@ -9,6 +9,7 @@ import pytest
 
 from capgame.game.headless import Run, run_level
 from capgame.levels.catalogue import load_file, load_text
+from capgame.words import reason
 
 LEVELS = Path(__file__).parent.parent / "levels"
 LEVEL = load_file(LEVELS / "leased-bank.yaml")
@@ -35,7 +36,7 @@ def test_a_directory_without_a_quorum_takes_the_primary_along() -> None:
     assert offered > 100
     assert in_time == 0
     why = [refusal.sentence for refusal in played().result.products[1].refusals]
-    assert any("the lease of c3 is over" in sentence for sentence in why)
+    assert any(reason("the lease of c3 is over") in sentence for sentence in why)
 
 
 def test_when_three_of_five_meet_again_both_serve() -> None:

@@ -16,7 +16,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.catalogue import load_file, load_text
 from capgame.sim.stepped import step
-from capgame.words import say, term
+from capgame.words import reason, say, term
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
 LEVEL = replace(WHOLE, faults=WHOLE.faults[:2], duration_us=45_000_000)  # one sleeps, and one dies
@@ -176,7 +176,7 @@ def test_without_the_resource_nobody_could_have_served_and_no_replica_was_silent
     late = say("refusals.late-once", took=808, promised=500)  # asked for just before r1 was back
     assert said == {
         say("refusals.unanswered", subject=term("jobs"), nodes="r1"),
-        say("refusals.had", subject=term("jobs"), why="no lock in time"),
+        say("refusals.had", subject=term("jobs"), why=reason("no lock in time")),
         late,
     }
 

@@ -8,7 +8,7 @@ from world import fate, level, played, watched
 
 from capgame.game.headless import Run
 from capgame.game.session import Session
-from capgame.words import listed, say, term
+from capgame.words import listed, reason, say, term
 
 S = 1_000_000
 
@@ -158,7 +158,9 @@ def test_a_region_whose_nodes_are_all_drained_is_refused() -> None:
     assert {op.why for op in eu} == {"no node in reach: n4 and n5 are drained"}
     sentence = next(cause.sentence for cause in run.result.refusals if cause.group == "eu")
     assert sentence == say(
-        "refusals.had", subject=listed([term("reads"), term("writes")]), why="no node in reach: n4 and n5 are drained"
+        "refusals.had",
+        subject=listed([term("reads"), term("writes")]),
+        why=reason("no node in reach: n4 and n5 are drained"),
     )
 
 

@@ -61,7 +61,7 @@ def test_a_refused_region_is_the_headline_with_numbers() -> None:
     (refused,) = seen(16 * S)
     assert refused.headline.tag == say("headline.tag-refused", group="EU")
     assert Heard(refused.headline.sentence).startswith(
-        quote("trouble.may-not-answer", alone=quote("trouble.alone", node="n3")) + ": "
+        quote("headline.failing-because", why=quote("trouble.may-not-answer", alone=quote("trouble.alone", node="n3")))
     )
     assert refused.headline.suggestions == ()
 
@@ -251,6 +251,6 @@ def test_a_ledger_that_turns_every_token_away_says_so_while_a_fault_is_unseen() 
     rebooted = next(fault.at for fault in level.faults if fault.option("disk", "") == "lose")
     now = view(watched(level, rebooted + 9 * S, moves=("page 1 + 0s tune fencing on", "page 1 + 0s tune ttl 300ms")))
     assert now.unseen
-    assert quote("reasons.token", node="r1") in Heard(now.headline.sentence)
-    lines = [line for line in now.log if line.at > rebooted and quote("reasons.token") in Heard(line.text)]
+    assert quote("refusals.shown-token", node="r1") in Heard(now.headline.sentence)
+    lines = [line for line in now.log if line.at > rebooted and quote("refusals.shown-token") in Heard(line.text)]
     assert 1 <= len(lines) <= 3

@@ -96,7 +96,7 @@ def test_who_answers_with_the_past_is_never_said_to_have_the_present() -> None:
     story = sequences(level, run.result).wrong["stale-read"]
     write, read = story.steps
     assert "n3" not in write.sentence
-    assert quote("judge.from", node="n3") in Heard(read.sentence)
+    assert quote("judge.from-undated", node="n3") in Heard(read.sentence)
     assert not any(any(line.has) for line in story.lines if line.name == "n3")
     assert all(hop.target != "n3" for hop in story.hops)
     assert len(set(instants(story.steps))) == 2
