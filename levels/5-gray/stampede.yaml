@@ -123,7 +123,7 @@ debrief:
     The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
     resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
     From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while it was quiet.
-    Retries snowball at about three-quarters busy, so that left room for 25 customers a second, not 50.
+    That left 38 for customers, not 50, and retries snowball before a machine is completely full.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"
