@@ -5,8 +5,8 @@ It stands in place of the shift's own headline, in blue: blue is you.
 
 from __future__ import annotations
 
-from collections.abc import Container
-from dataclasses import replace
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
 
 from capgame.draw.cells import width_of
 from capgame.draw.panels import HOLD_NOTHING
@@ -19,7 +19,7 @@ from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Sugge
 from capgame.tui.background import Projector
 from capgame.tui.clock import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
-from capgame.words import as_sentence, joined, later, say
+from capgame.words import as_sentence, joined, later, prose, say
 
 BACK, AGAIN, HINT = (
     Suggestion("←", later("keys.go-back")),
@@ -248,3 +248,30 @@ class LiveView:
             verbs=(),
             attention=AttentionView(0, 0, None),
         )
+
+
+# ── The hints of a level, one after the other, in the headline's place; only once a budget is gone.
+
+NONE = later("game.no-hints")
+
+
+@dataclass(slots=True)
+class Hints:
+    """How many of them the player has seen in this shift."""
+
+    texts: Sequence[str]
+    seen: int = 0
+
+    def refusal(self, view: ShiftView) -> str:
+        """Why there is none just now; nothing, if there is one."""
+        if not self.texts:
+            return NONE
+        return "" if gone(view) else say("game.hints-later")
+
+    def next(self) -> Headline:
+        """After the last comes the first again."""
+        place = self.seen % len(self.texts)
+        self.seen += 1
+        more = (Suggestion("h", say("game.next-hint")),) if len(self.texts) > 1 else ()
+        tag = say("screens.hint-of", number=place + 1, most=len(self.texts))
+        return Headline(tag, "you", prose(self.texts[place]), (*more, Suggestion("space", say("keys.resume"))))

@@ -191,7 +191,7 @@ class PlaygroundScreen(ShiftScreen):
         elif self.live.over:
             self.action_again()
         elif key == "pause" and self.live.unread:
-            return
+            await super().action_clock(key)  # which says that it stands already
         elif key != "pause" or not await self.workshop.catch_up():
             await super().action_clock(key)
 

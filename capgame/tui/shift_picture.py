@@ -79,7 +79,6 @@ TYPING = (
 )
 TYPED_LEAST = 24  # cells that the input takes
 LEAVING = (("y", later("keys.leave")), ("esc", later("keys.stay")))
-QUIET = Headline(later("game.quiet"), "calm", later("game.quiet-told"))
 BUILDING = (
     ("space", later("keys.pause")),
     ("F", later("keys.break-it")),
@@ -261,7 +260,7 @@ def _headline(view: ShiftView, live: LiveRun, console: Console, state: ScreenSta
             said, broken = lost(view), view.broken or (view.headline.sentence if view.headline.urgent else "")
             return said._replace(sentence=joined(first_sentences(broken) if brief else broken, said.sentence))
         if state.quiet and live.running:
-            return QUIET
+            return Headline(say("game.quiet", times=live.speed), "you", say("game.quiet-told"))
         if state.last_night and view.headline.mood == "calm" and live.stop is None and view.now < LAST_NIGHT_US:
             return Headline(say("evidence.last-night"), "you", state.last_night, () if live.running else (START,))
     return headline(view, live, console, coach=state.coach, settling=state.settling, brief=brief)

@@ -10,8 +10,7 @@ Rules:
 from __future__ import annotations
 
 import time
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Mapping
 from enum import Enum
 
 from textual import events
@@ -29,12 +28,12 @@ from capgame.moments.past import Moment, Race
 from capgame.moves import VERBS
 from capgame.records.progress import Progress
 from capgame.telling.evidence import is_probed
-from capgame.telling.shift_view import Headline, ShiftView, Suggestion
+from capgame.telling.shift_view import ShiftView
 from capgame.tui.attempt import Attempt, Start, standing
 from capgame.tui.clock import LiveRun, spend_rest, told
 from capgame.tui.events import Brief, GoHome, Play, ShiftOver
 from capgame.tui.game_screen import GameScreen
-from capgame.tui.headlines import LiveView, gone
+from capgame.tui.headlines import Hints, LiveView
 from capgame.tui.orders import Orders
 from capgame.tui.painting import Appearance, hit_of
 from capgame.tui.past_screen import Played
@@ -42,7 +41,7 @@ from capgame.tui.picking import Doing
 from capgame.tui.settings import Options
 from capgame.tui.shift_picture import INSPECT, TYPED_LEAST, ScreenState, ShiftPicture
 from capgame.values.units import SECOND_US
-from capgame.words import later, prose, say
+from capgame.words import later
 
 # ── How the player goes through a shift: on and off, fast and slow, step by step, and back.
 #
@@ -56,7 +55,9 @@ KEPT = "speed"  # under this name in the save
 QUICK = 12.0  # times
 BRISK = 4.0  # times, where a page is still to come
 MISSED_US = 2_000_000  # for so long every request was served
-REST_US = 4_000_000  # for so long nothing has begun or ended, and nobody came
+REST_US = 4_000_000  # for so long nothing has happened, not even a move
+DECIDE_US = 12_000_000  # after a page, a fault's beginning or end, or a change of traffic there may be a move to make
+ALREADY_PAUSED = later("game.already-paused")
 
 
 class Playback:
@@ -80,11 +81,12 @@ class Playback:
         if not self._attempt.live.session.now and self._attempt.live.paused:
             self.pause()
 
-    def pause(self) -> None:
+    def pause(self) -> str:
         if self._attempt.live.absorbs_pause():
-            return
+            return ALREADY_PAUSED
         self._attempt.go(self._attempt.live.paused)
         self._state.told, self._state.stepping = None, False
+        return ""
 
     async def step(self) -> str:
         """Stop, go on to the next thing that one can see, and say what it is."""
@@ -148,7 +150,7 @@ class Playback:
         session, (name, times) = self._attempt.live.session, SPEEDS[self._place]
         if self._state.quiet:
             times = BRISK if session.pages_between(session.now, session.duration) else QUICK
-            name = f"{times:g}×"
+            name = f"▸▸ {times:g}×"
         if times > 1 and is_probed(session):
             name, times = SPEEDS[NORMAL]
         self._attempt.live.speed, self._state.speed_name = times, name
@@ -160,15 +162,16 @@ class Playback:
             self._progress.choose(**{KEPT: name})
 
 
-def is_quiet(session: Session, *, bears_trouble: bool = False) -> bool:
+def is_quiet(session: Session, *, bears_trouble: bool = False, decide_us: int = DECIDE_US) -> bool:
     """Whether there is nothing to watch: nothing has happened lately, no move is under way, nobody is in trouble."""
     now = session.now
     turns = [fault.at + lasts for fault in session.level.faults for lasts in (0, fault.for_us or 0)]
-    turns += [step.at for region in session.level.cluster.regions for step in region.clients]
-    turns += [page.at for page in session.pages] + [one.at for one in session.operator.records if one.accepted]
+    turns += [step.at for region in session.level.cluster.regions for step in region.clients if step.at]
+    turns += [page.at for page in session.pages]
+    moves = [one.at for one in session.operator.records if one.accepted]
     if session.pages and now < session.pages[0].at:  # that is how the cluster looks when it is well
         return False
-    if any(turn <= now < turn + REST_US for turn in (0, *turns)):
+    if any(0 <= now - at < decide_us for at in turns) or any(0 <= now - at < REST_US for at in (0, *moves)):
         return False
     if any(record.pending for record in session.operator.records) or session.diagnosis.unseen(now):
         return False
@@ -184,7 +187,7 @@ RUNNING_S, STANDING_S = 0.030, 0.045
 _LEAVES = "y"  # no key that a player presses by habit
 _NOT_WATCHING = frozenset({"take_back", "past", "again", "hint", "move"})
 # What the clock's keys do, and, of some, what there is to say afterwards.
-_CLOCK: dict[str, Callable[[Playback], Awaitable[str] | None]] = {
+_CLOCK: dict[str, Callable[[Playback], Awaitable[str] | str | None]] = {
     "pause": Playback.pause,
     "start": Playback.start,
     "slower": lambda playback: playback.speed(-1),
@@ -384,9 +387,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     async def action_clock(self, key: str) -> None:
         begun = _CLOCK[key](self.playback)
-        said = "" if begun is None else await begun
-        if said:
-            self.orders.say(said)
+        said = begun if begun is None or isinstance(begun, str) else await begun
+        if said or self.orders.console.note is ALREADY_PAUSED:
+            self.orders.say(said or "")
         self.look_anew()
 
     async def action_look(self, at: str, begin: int | Moment | None = None) -> None:
@@ -569,30 +572,3 @@ class ShiftRenderer:
         if row is not None:
             line.styles.offset = (3, row.y)
             line.styles.width = min(row.width - 4, max(TYPED_LEAST, width_of(line.value)) + 1)
-
-
-# ── The hints of a level, one after the other, in the headline's place; only once a budget is gone.
-
-NONE = later("game.no-hints")
-
-
-@dataclass(slots=True)
-class Hints:
-    """How many of them the player has seen in this shift."""
-
-    texts: Sequence[str]
-    seen: int = 0
-
-    def refusal(self, view: ShiftView) -> str:
-        """Why there is none just now; nothing, if there is one."""
-        if not self.texts:
-            return NONE
-        return "" if gone(view) else say("game.hints-later")
-
-    def next(self) -> Headline:
-        """After the last comes the first again."""
-        place = self.seen % len(self.texts)
-        self.seen += 1
-        more = (Suggestion("h", say("game.next-hint")),) if len(self.texts) > 1 else ()
-        tag = say("screens.hint-of", number=place + 1, most=len(self.texts))
-        return Headline(tag, "you", prose(self.texts[place]), (*more, Suggestion("space", say("keys.resume"))))

@@ -20,7 +20,7 @@ from capgame.tui.headlines import LiveView
 from capgame.tui.picking import Console, Doing
 from capgame.tui.settings import HELP_KEY, Keys, Options
 from capgame.tui.shift_picture import ScreenState, ShiftPicture
-from capgame.tui.shift_screen import Playback, is_quiet
+from capgame.tui.shift_screen import REST_US, Playback, is_quiet
 from capgame.values.units import SECOND_US
 from capgame.week import Cost, Week, day_name
 from capgame.words import later, say
@@ -125,7 +125,7 @@ class NightPlayback(Playback):
     """The best play leaves some customers unserved all night, so that is no reason to go slowly."""
 
     def _is_calm(self, session: Session) -> bool:
-        return is_quiet(session, bears_trouble=True)
+        return is_quiet(session, bears_trouble=True, decide_us=REST_US)
 
     def start(self) -> None:
         if not self._seen.view.now and self._attempt.live.paused:

@@ -210,3 +210,24 @@ async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
             marked = player.shift.orders.console.picking.guess
             assert f"{marked}: {knobs[marked]}" in player.text
             await player.press("tab")
+
+
+async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp_path):
+    async with playing(tmp_path, level=find("first-cut"), won=True, at_once=True, size=(80, 24)) as player:
+        await player.press("enter", "space")
+        while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+            await player.frames(1, S)
+        await player.press("space")
+        assert player.shift.live.paused
+        assert say("game.already-paused") in player.text
+        assert player.shift.live.session.submit("route eu n1").accepted
+        await player.frames(1, READ_US)
+        await player.press("space")
+        assert say("game.already-paused") not in player.text
+        for _ in range(60):
+            if player.shift.live.speed == 1:
+                await player.frames(1, S)
+        await player.frames(3)
+        speed = player.shift.live.speed
+        assert say("game.quiet", times=speed) in player.text
+        assert f"▸▸ {speed:g}×" in player.text

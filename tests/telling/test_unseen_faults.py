@@ -224,7 +224,7 @@ def test_a_step_does_not_stop_where_it_begins():
 
 def test_the_clock_does_not_hurry_while_there_is_something_to_find():
     text = (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s", "unseen: 8s")
-    assert [is_quiet(watched(text, seconds)) for seconds in (9, 11)] == [False, True]
+    assert [is_quiet(watched(text, seconds), decide_us=4 * S) for seconds in (9, 11)] == [False, True]
 
 
 @pytest.mark.parametrize(("how", "mended"), [("jump: 30s", True), ("drift: -80%", False)])

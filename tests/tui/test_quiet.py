@@ -18,9 +18,9 @@ def test_a_night_is_quiet_while_nothing_has_happened_lately_and_nobody_is_in_tro
     text = level.source.replace("clients: 10/s", "clients: {0s: 10/s, 45s: 12/s}")
     session = Session(choose(load_text(text)))
     quiet = {}
-    for second in (10, 16, 19, 30, 43, 47, 50):
+    for second in (10, 16, 19, 25, 30, 43, 47, 56, 57):
         step(session.advance(second * S))
         if second == 16:
             assert session.submit("route eu n1").accepted
         quiet[second] = is_quiet(session)
-    assert quiet == {10: False, 16: False, 19: False, 30: True, 43: False, 47: False, 50: True}
+    assert quiet == {10: False, 16: False, 19: False, 25: False, 30: True, 43: False, 47: False, 56: False, 57: True}
