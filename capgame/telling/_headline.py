@@ -128,7 +128,9 @@ class _Scene:
         worst = next(group for group in self.groups if ALIKE * harms[group.name] >= most)
         found = zip(costs[worst.name], (self._wrong, self._not_answered, self._late), strict=True)
         most = max(costs[worst.name])
-        return next(tell(worst) for cost, tell in found if RARE * cost >= most)
+        told = next(tell(worst) for cost, tell in found if RARE * cost >= most)
+        several, product = len(self.session.services) > 1, self.session.service.name
+        return told._replace(about=say("game.group-of", group=worst.name, product=product) if several else worst.name)
 
     def _costs(self, group: GroupView) -> tuple[float, float, float]:
         """What was wrong, not given, and late has taken of its budget, as far as that is worth a headline."""

@@ -157,6 +157,7 @@ class Headline(NamedTuple):
     suggestions: tuple[Suggestion, ...] = ()
     urgent: bool = False  # every second makes it worse: worth a stop of the clock
     hopeless: bool = False  # nothing wins this shift any more
+    about: str = ""  # the group whose trouble it tells, `eu (prices)` where there are several products
 
 
 class SecondView(NamedTuple):

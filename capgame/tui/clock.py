@@ -408,6 +408,7 @@ def _sent(flights: list[FlightView]) -> str:
 # 1. A page always stops it, and so does what a probe has found. What the monitoring finds does while somebody is hurt.
 # 2. A fall within 5 s after a stop, or after the end of a fault, waits until they are over, and stops it then if it
 #    still holds. Right before a page it leaves the word to that. Who falls within 3 s after a stop is the same news.
+#    So it waits for a move that is under way, and 3 s more: a group's window still counts what that has cured.
 # 3. The same fall does not stop it again while nothing new can be done about it. Where few ask, a group may fall every
 #    few seconds: that is one fall until a page, a fault or a move has changed something, or a verb can be paid again.
 #    Whoever is still down when something has changed and 8 s have passed is news: what was done did not help.
@@ -497,7 +498,7 @@ class Stops:
         self._down = down
         if min(since, _healing_us(session)) < HOLD_OFF_US or session.operator.too_soon(session.now):
             return None
-        if self.next_page(session, session.now + SOON_US) is not None:
+        if self.next_page(session, session.now + SOON_US) is not None or _may_be_cured(session):
             return None
         news = [
             group
@@ -578,6 +579,11 @@ def _healing_us(session: Session) -> int:
     """For how long the last fault has been over: what it did to customers may not be over yet."""
     ended = [active.ended for active in session.nemesis.begun if active.ended is not None]
     return session.now - max(ended, default=-HOLD_OFF_US)
+
+
+def _may_be_cured(session: Session) -> bool:
+    moves = (one for one in session.operator.records if one.accepted and not one.move.row.in_fog)  # a probe cures none
+    return any(session.now < one.due + TOGETHER_US for one in moves)
 
 
 def _turn(session: Session) -> int:

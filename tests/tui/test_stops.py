@@ -5,10 +5,15 @@ from __future__ import annotations
 from types import SimpleNamespace
 from typing import Any
 
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find
 from capgame.levels.level import PageCall
-from capgame.moves import Attention
-from capgame.tui.clock import Stops
+from capgame.moves import Attention, parse_now
+from capgame.telling.scene import view
+from capgame.tui.clock import Stop, Stops
+from capgame.tui.headlines import _stopped
 from capgame.tui.settings import Options
+from capgame.words import say
 
 S = 1_000_000
 
@@ -95,6 +100,12 @@ def breaks(shift: Shift) -> None:
     shift.nemesis.begun.append(SimpleNamespace(ended=None))
 
 
+def moves(shift: Shift, text: str = "route eu n1") -> None:
+    shift.operator.records.append(
+        SimpleNamespace(accepted=True, pending=False, due=shift.now + S // 10, move=parse_now(text))
+    )
+
+
 def pays_for_all(shift: Shift) -> None:
     shift.operator.attention = shift.operator.attention.spend(3, shift.now)
 
@@ -109,10 +120,23 @@ def test_a_fall_stops_it_again_when_something_has_changed() -> None:
 def test_who_is_still_down_after_a_move_is_news() -> None:
     """Eight seconds after the last stop, once for each thing that was tried."""
 
-    def moves(shift: Shift) -> None:
-        shift.operator.records.append(SimpleNamespace(accepted=True, pending=False))
-
     assert stops(Shift({"eu": [(9, 50)]}, pages=(10,)), s12=moves) == [("page", 10), ("eu", 18)]
+
+
+def test_a_fall_that_a_move_has_just_cured_does_not_stop_it() -> None:
+    """One that outlasts the move does, and a probe cures nothing."""
+    assert stops(Shift({"eu": [(20.4, 22)]}), s20=moves) == []
+    assert stops(Shift({"eu": [(20.4, 30)]}), s20=moves) == [("eu", 23)]
+    assert stops(Shift({"eu": [(20.4, 22)]}), s20=lambda shift: moves(shift, "probe n1")) == [("eu", 20.4)]
+
+
+def test_an_outage_is_not_told_under_the_name_of_another_group() -> None:
+    session = run_level(find("first-cut"), until_us=20 * S).session
+    seen, tags = view(session), []
+    for fallen in ("eu", "us"):
+        run: Any = SimpleNamespace(stop=Stop("fall", session.now, fallen))
+        tags.append(_stopped(seen, run, brief=False).tag)
+    assert tags == [seen.headline.tag, say("game.under-half")]
 
 
 def test_two_in_charge_right_before_a_page_leave_the_word_to_it() -> None:
