@@ -273,7 +273,11 @@ class Session:
             self.log.say(self.now, "info", told)
 
     def _cleared(self, active: Active) -> str:
-        return cleared(active)
+        """A link that is good again is not back to normal while the player sees it cut."""
+        cuts = (
+            one for one in self.nemesis.active if one.fault.word == "cut" and self.diagnosis.was_found(one, self.now)
+        )
+        return cleared(active, still_cut=any({*one.pairs} & {*active.pairs} for one in cuts))
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:

@@ -48,13 +48,13 @@ def state(fault: Fault, target: str = "") -> str:
     return say(f"faults.{fault.word}-say", target=listed(names), count=len(names))
 
 
-def cleared(active: Active) -> str:
+def cleared(active: Active, *, still_cut: bool = False) -> str:
     """What the pager reads when it is over."""
     word = active.fault.word
     if FAULTS[word].target is Target.MACHINES:
         return say(f"faults.{word}-over", target=listed(active.machines), count=len(active.machines))
     if word == "link":
-        return say("faults.link-over", target=_road(active.target))
+        return say("faults.link-over-still-cut" if still_cut else "faults.link-over", target=_road(active.target))
     cut = parse_cut(active.target)
     return say("faults.cut-over", target=_way(cut)) if isinstance(cut, OneWay | Sides) else say("faults.any-cut-over")
 

@@ -104,7 +104,7 @@ class _Scene:
         if self.present.strategy.by_majority:  # only by force: each has a majority of its own
             fate = say("headline.stay-apart", count=apart)
         else:
-            fate = say("headline.thrown-away", count=apart)
+            fate = say("headline.thrown-away" if self.cuts else "headline.thrown-away-uncut", count=apart)
         tag = (
             say("headline.tag-two-primaries")
             if leading[0].role == "primary"
@@ -188,8 +188,11 @@ class _Scene:
             late = say("headline.few-late")
         elif group.late == decided(group):
             late = say("headline.all-late", total=a_second(group.late))
+        elif a_second(group.late) == a_second(decided(group)):  # "8 of 8", by rounding
+            late = say("headline.nearly-all-late", total=a_second(decided(group)))
         slow, fast = self._by_kind(group)
-        if slow and fast:
+        # The kinds are of a longer window: none of them is fine where all, or all but one, are late now.
+        if slow and fast and a_second(group.late) < a_second(decided(group)):
             late = say("headline.late-by-kind", late=late, slow=listed(slow), fast=listed(fast))
         why = self._far(group)
         sentence = (
@@ -239,7 +242,7 @@ class _Scene:
     def fault(self) -> Headline | None:
         stopped = [node.name for node in self.nodes if node.state in ("down", "paused")]
         if stopped:
-            out = say("headline.out", count=len(stopped), nodes=listed(stopped))
+            out = self._stopped(stopped, down="headline.out", paused="headline.paused")
             return Headline(
                 say("headline.tag-out", node=stopped[0].upper()),
                 "trouble",
@@ -293,6 +296,11 @@ class _Scene:
 
     # ── words
 
+    def _stopped(self, names: list[str], **ids: str) -> str:
+        """A sentence for those in each state."""
+        alike = {id_: [name for name in names if self.present.nodes[name].state == state] for state, id_ in ids.items()}
+        return joined(*(say(id_, count=len(nodes), nodes=listed(nodes)) for id_, nodes in alike.items() if nodes))
+
     def _felt(self) -> str:
         """How many are not served, though it is no headline of its own; nothing, if there are none."""
         felt = sum(group.late + group.not_answered for group in self.groups)
@@ -303,7 +311,20 @@ class _Scene:
         judge = self.session.judge
         wrong_at = judge.charges[-1].anomaly.at if judge.charges and not self.present.fog else -1
         harmed_at = max(wrong_at, *judge.meters.missed_at.values(), -1)
-        return self._felt() or (say("headline.unfelt") if harmed_at < began else say("headline.all-answered"))
+        return (
+            self._felt() or self._stranded() or say("headline.unfelt" if harmed_at < began else "headline.all-answered")
+        )
+
+    def _stranded(self) -> str:
+        """Whom a cut on the map keeps from every node that they ask, before the first of them has waited in vain."""
+        shown = filter(self.present.veil.shows, self.session.nemesis.active)
+        cuts = [active for active in shown if active.fault.word == "cut" and active.closed]
+        apart = {frozenset(pair) for active in cuts for pair in active.pairs}  # only asked for membership
+        for group in self.groups:
+            asked = group.asks.split()
+            if all(frozenset((CLIENTS + group.name, name)) in apart for name in asked):
+                return say("headline.stranded", group=group.name, nodes=listed(asked))
+        return ""
 
     def _told(self, group: GroupView) -> str:
         """What customers were told, where no cause is to be seen; or that they stand in a queue, or heard nothing."""
@@ -352,7 +373,7 @@ class _Scene:
         """What is wrong with a group's own nodes: "n3 is still alone.", or nothing."""
         home, nodes = self.session.clients[group.name].home, self.present.nodes
         if down := [name for name in home if nodes[name].state in ("down", "paused")]:
-            return say("headline.still-down", count=len(down), nodes=listed(down))
+            return self._stopped(down, down="headline.still-down", paused="headline.still-paused")
         alone = [name for name in home if self.present.is_alone(name)]
         if alone and self.present.is_last(alone[0]):
             return phrase("{}.", self.present.alone(alone[0]))
@@ -407,6 +428,8 @@ def unserved(group: GroupView) -> str:
 def requests(count: int, total: int) -> str:
     if count == total:
         return say("headline.all-requests", total=a_second(total))
+    if a_second(count) == a_second(total):  # "8 of 8", by rounding
+        return say("headline.share-of-requests", percent=100 * count // total, total=a_second(total))
     return say("headline.requests", count=a_second(count), total=a_second(total))
 
 

@@ -62,6 +62,7 @@ from capgame.words import joined, listed, phrase, prose, say, spoken, term
 
 Projected = Callable[[int], Projection | None]  # how the run stood at an instant, as far as that is known
 
+HANDOVER_US = 250_000  # before and after a promotion
 MANY = 3  # names of nodes in a sentence
 
 
@@ -84,12 +85,24 @@ def standing(session: Session, projected: Projected) -> Standing:
     fog = session.level.cluster.fog
     live = tuple(service.judge.meters.tally for service in session.services)
     at, live = session.ledger.known(session.now) if fog else (session.now, live)
-    projection = projected(at)
+    projection = _steady(session, projected, at)
     # A projection ends all faults, and may find a loss that comes of just that. Told late, it is known to be none.
     if projection is None or (fog and _finds_harm(projection) and not _finds_harm(projected(session.now))):
         return Standing(at, live, live, tuple(() for _ in live))
     tallies = tuple(ahead.on(tally) for ahead, tally in zip(projection.products, live, strict=True))
     return Standing(at, tallies, live, tuple(ahead.losses for ahead in projection.products))
+
+
+def _steady(session: Session, projected: Projected, at: int) -> Projection | None:
+    """A projection wakes a paused primary. Just as another is promoted, that one would acknowledge what waited for it
+    before it hears of its heir: a loss that is gone a moment later. For that moment it stands as it did before."""
+    projection = projected(at)
+    if projection is None or not _finds_harm(projection):
+        return projection
+    promotions = (one.due for one in session.operator.records if one.accepted and one.move.verb == "promote")
+    due = next((due for due in promotions if abs(projection.at - due) < HANDOVER_US), None)
+    asleep = any(machine.paused for machine in session.cluster.machines.values())
+    return projected(due - HANDOVER_US) if due is not None and asleep else projection
 
 
 def _finds_harm(projection: Projection | None) -> bool:

@@ -6,13 +6,18 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
 from quotes import Heard, Quote, quote
 from world import edition, level, watched
 
+from capgame.game.conclusion import project
 from capgame.game.headless import run_level
 from capgame.game.session import Session
+from capgame.game.setting import choose
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level, as_if, rings
+from capgame.sim.stepped import step
+from capgame.telling._headline import _Scene, requests
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.telling.trouble import Present
@@ -71,8 +76,8 @@ def heads(name: str | Level, offer: str, *instants: float, moves: tuple[str, ...
 def said(headline: Headline) -> str:
     """Tag and sentence, without the numbers of the moment."""
     requests = "|".join(
-        re.sub(r"\d+", r"\\d+", re.escape(say(id_, count=1, total=2)))
-        for id_ in ("headline.all-requests", "headline.requests")
+        re.sub(r"\d+", r"\\d+", re.escape(say(id_, count=1, total=2, percent=3)))
+        for id_ in ("headline.all-requests", "headline.share-of-requests", "headline.requests")
     )
     return Heard(f"{headline.tag}: {re.sub(requests, 'N', headline.sentence)}")
 
@@ -493,3 +498,78 @@ def test_a_node_that_refused_just_before_it_was_drained_is_named_for_it() -> Non
     alone = level("raft", faults=("at: 2s, unseen: 20s, cut: n4 | *",), rates=("20/s", "40/s"))
     (told,) = heads(alone, "it", 8.1, moves=("7s drain n4",))
     assert re.findall(r"n\d", told.sentence) == ["n4"]
+
+
+# ── nothing that is false, or contradicts itself
+
+PLAIN = """
+capgame: 1
+id: plain
+title: Plain
+act: 2
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 20/s}
+    eu: {nodes: n3, clients: 20/s}
+  rtt: {inside: 2ms, us~eu: 80ms}
+strategies:
+  pb: {is: primary-backup, primary: n1, replication: async}
+workload: {kind: register, keys: 4, reads: 50%%}
+deadline: 500ms
+duration: 20s
+seed: OWL
+faults: [%s]
+moves: {budget: 4, allow: [route, promote]}
+score: {uptime: 10%%, contracts: [no-lost-writes]}
+"""
+
+
+def plain(faults: str, seconds: float, *moves: str) -> Session:
+    return run_level(load_text(PLAIN % faults), moves=moves, until_us=round(seconds * S)).session
+
+
+def test_no_kind_is_fine_where_all_are_late_and_rounding_makes_no_8_of_8(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_Scene, "_by_kind", lambda *_: (["reads"], ["writes"]))
+    session = plain("", 3)
+    seen = view(session)
+    scene = _Scene(session, seen.nodes, seen.groups, seen.cuts)
+    for ok, id_ in ((0, "headline.all-late"), (1, "headline.nearly-all-late")):
+        sentence = scene._late(replace(seen.groups[0], ok=ok, late=16 - ok)).sentence
+        assert sentence.startswith(say(id_, total=8))
+        assert "writes" not in sentence
+    assert requests(15, 16) == say("headline.share-of-requests", percent=93, total=8)
+
+
+def test_customers_who_are_routed_across_a_fresh_cut_are_not_said_to_notice_nothing() -> None:
+    told = view(plain("{at: 5s, cut: us | eu}", 5.05, "1s route eu n1")).headline
+    assert told.sentence.endswith(say("headline.stranded", group="eu", nodes="n1"))
+
+
+def test_a_paused_node_is_not_called_offline() -> None:
+    told = view(plain("{at: 5s, pause: n2}, {at: 5s, crash: n3}", 5.01)).headline
+    assert say("headline.paused", count=1, nodes="n2") in told.sentence
+    assert say("headline.out", count=1, nodes="n3") in told.sentence
+
+
+def test_two_primaries_without_a_partition_wait_for_none_to_heal() -> None:
+    told = view(plain("{at: 2s, link: n3 <-> *, delay: 8s}", 7, "3s promote n3")).headline
+    assert quote("headline.thrown-away-uncut") in Heard(told.sentence)
+
+
+def test_a_link_that_is_cut_is_not_back_to_normal() -> None:
+    for cut, id_ in ((", {at: 3s, cut: us | eu}", "faults.link-over-still-cut"), ("", "faults.link-over")):
+        session = plain("{at: 2s, for: 3s, link: n1 <-> *, loss: 20%}" + cut, 6)
+        assert any(quote(id_) in Heard(line.text) for line in session.log.lines)
+
+
+def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced() -> None:
+    bank = "workload: {kind: bank, deposit: 50%, withdraw: 50%, accounts: 50}"
+    text = re.sub(r"workload: .*", bank, PLAIN % "{at: 2s, pause: n1}").replace("no-lost-writes", "money-conserved")
+    live, copy = (Session(choose(load_text(text))) for _ in range(2))
+    for session in (live, copy):
+        step(session.advance(3 * S))
+        assert session.submit("promote n2").accepted
+        step(session.advance(5 * S - 1000))
+    ahead = step(project(copy))
+    assert ahead.products[0].broken
+    assert not view(live, lambda at: ahead if at >= ahead.at else None).savable
