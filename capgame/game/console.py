@@ -391,16 +391,24 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     off_us = machine.clock.wall - service.timeline.now
     if off_us and any(active.fault.word == "clock" and name in active.machines for active in faults):
         said.append(say("console.is-ahead" if off_us > 0 else "console.is-behind", by=show_seconds(abs(off_us))))
-    if any(active.fault.word == "load" and name in active.machines for active in faults):
+    # Without a limit there is no rate; nor has any machine one while the cluster settles.
+    service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
+    rate = SECOND_US / service_us if service_us else 0
+    loads = (active.fault for active in faults if active.fault.word == "load" and name in active.machines)
+    taken = sum(int(load.option("rate", 0)) for load in loads) / 1000
+    if shared := 0 < taken < rate:
+        said.append(say("console.load-takes", taken=_rate(taken), rate=_rate(rate)))
+    elif taken:
         said.append(say("console.is-loaded"))
     worst, *more = said + spoilt or [""]
     found = say("console.seen-up" if worst else "console.seen-well", node=name, role=term(seen.role), trouble=worst)
     for trouble in more:  # each has names of its own: in one sentence the lists would run together
         found = say("console.seen-also", found=found, trouble=trouble)
-    if not (service.cluster.geography.capacity.service_us and machine.queue and machine.queue.service_us):
-        return found  # it has no limit; nor has any while the cluster settles
-    rate = SECOND_US / machine.queue.service_us
-    return say("console.can-do", found=found, rate=f"{rate:,.0f}" if rate >= 10 else f"{rate:.2g}")
+    return say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
+
+
+def _rate(per_second: float) -> str:
+    return f"{per_second:,.0f}" if per_second >= 10 else f"{per_second:.2g}"
 
 
 def _first(whys: Sequence[str | None]) -> str | None:

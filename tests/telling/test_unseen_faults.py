@@ -255,6 +255,15 @@ def test_a_probe_says_how_much_a_machine_can_do_now(node, rate):
     assert any(quote("console.can-do", rate=rate) in Heard(line.text) for line in view(session).log)
 
 
+@pytest.mark.parametrize(
+    ("rate", "finding"), [(22, quote("console.load-takes", taken="22", rate="60")), (70, quote("console.is-loaded"))]
+)
+def test_a_probe_says_how_much_a_background_job_takes(rate, finding):
+    text = (LEVEL % f"load: n1, rate: {rate}/s").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
+    session = run_level(load_bytes(text.encode(), "load.yaml"), moves=["4s probe n1"], until_us=5 * S).session
+    assert any(finding in Heard(line.text) for line in view(session).log)
+
+
 def test_setting_a_clock_does_not_tell_a_right_one_from_one_with_a_wrong_time_server():
     right, wrong = (at(5, f"clock: {node}, skew: 30s", "4s clock n1").operator.records[0] for node in ("n2", "n1"))
     assert right.why == wrong.why == say("console.clock-in-step", node="n1")
