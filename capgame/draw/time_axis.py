@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 LABEL = 8  # cells at least from one time to the next
 APART = " · "  # between moves that share a label
 _HEIGHTS = "▁▂▃▄▅▆▇█"
+BLIP = 4  # times shorter than a fault that began with it
 # What stands at the beginning of a fault, by what it is drawn as; a cut's wall speaks for itself.
 MARKS = {
     "cut": "", "crash": "✕", "pause": "‖", "slow": "≈", "load": "≈", "link": "╳", "clock": "▏", "disk": "▏",
@@ -63,6 +64,21 @@ def jagged(length: int) -> str:
 def _name_within(room: int, *names: str) -> str:
     """The first of a fault's names that fits, between blanks; or nothing."""
     return next((f" {said} " for said in names if said and width_of(said) <= room), "")
+
+
+def _sharing(fault: FaultSpan, faults: Sequence[FaultSpan], duration: int) -> list[FaultSpan]:
+    """Those whose piece this one's lies over, itself too, in the script's order. A blip does not name a long one."""
+
+    def length(one: FaultSpan) -> int:
+        return (one.ends or duration) - one.begins
+
+    return [one for one in faults if one.begins == fault.begins and BLIP * length(one) >= length(fault)]
+
+
+def _names(faults: Sequence[FaultSpan]) -> tuple[str, ...]:
+    """Of faults that began together: all their names, or that of the first, which a script tells as the main one."""
+    together = say("words.semicolon").join(dict.fromkeys(fault.label for fault in faults))
+    return (together, faults[0].label, faults[0].tag) if faults else ()
 
 
 def column_of(view: ShiftView, width: int, at: int) -> int:
@@ -104,7 +120,7 @@ def _faults(canvas: Canvas, view: ShiftView, head: int) -> None:
     paint, now = canvas.palette, column_of(view, canvas.width, view.now)
     canvas.put(1, 0, "·" * (canvas.width - 2), paint.faint)
     begun = [f for f in view.faults if f.kind != "warning" and f.begins <= view.now]
-    begun.sort(key=lambda f: (f.begins, f.ends or view.duration))  # of two that begin together the longer is named
+    begun.sort(key=lambda f: (f.begins, f.ends or view.duration))  # of two that begin together the longer is on top
     for place, fault in enumerate(begun):
         following = begun[place + 1].begins if place + 1 < len(begun) else None
         _fault(canvas, view, fault, following, now, head)
@@ -121,11 +137,12 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     newest is named in its own piece, or not at all: over an older one it would be read as that one's name."""
     coming = [column_of(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
-    newest = lasting[-1]
+    together = [fault for fault in view.faults if fault in lasting and fault.begins == lasting[-1].begins]
+    newest = together[0]
     label = say("words.semicolon").join(dict.fromkeys(fault.label for fault in lasting))
     room_before = now - column_of(view, canvas.width, newest.begins) - 2
     if width_of(label) > room_after:
-        label = _name_within(max(room_after, room_before), newest.label, newest.tag).strip()
+        label = _name_within(max(room_after, room_before), *_names(together)).strip()
     if width_of(label) <= room_after:
         canvas.put(now + 2, 0, label, canvas.palette.fault, bold=True)
     elif width_of(label) <= room_before:
@@ -147,7 +164,11 @@ def _fault(
     length = max(1, end - begin)
     canvas.put(begin, 0, jagged(length), paint.fault, paint.fault_band)
     room = (end if following is None else min(end, column_of(view, canvas.width, following))) - begin
-    if over and (name := _name_within(room - 3, fault.label, fault.tag)):
+    ended = [one for one in view.faults if one.kind != "warning" and not _lasts(one, view.now)]
+    beneath = [one for one in ended if one.begins == fault.begins]
+    named = max(beneath, key=lambda one: one.ends or 0) if beneath and not over else fault  # in what was its piece
+    room = min(room, column_of(view, canvas.width, named.ends or view.duration) - begin)
+    if name := _name_within(room - 3, *_names(_sharing(named, ended, view.duration))):
         canvas.put(_clear_of(head, begin + 1, width_of(name), begin + room), 0, name, paint.text, paint.fault_band)
     else:
         canvas.put(begin, 0, "▏", paint.fault)
@@ -359,7 +380,7 @@ def _seconds_of(report: PostmortemView, width: int, x: int) -> tuple[SecondView,
 
 def _course_faults(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) -> None:
     canvas.put(rect.x, y, "·" * rect.width, canvas.palette.faint)
-    faults = sorted(report.faults, key=lambda f: (f.begins, f.ends or report.duration))  # the longer one is named
+    faults = sorted(report.faults, key=lambda f: (f.begins, f.ends or report.duration))  # the longer one is on top
     for place, fault in enumerate(faults):
         following = faults[place + 1].begins if place + 1 < len(faults) else report.duration
         _course_fault(canvas, rect, y, report, fault, following)
@@ -375,7 +396,8 @@ def _course_fault(
     length = max(1, end - begin)
     canvas.put(rect.x + begin, y, jagged(length), paint.fault, paint.fault_band)
     room = min(end, course_column(report, rect.width, max(following, fault.begins))) - begin - 4
-    canvas.put(rect.x + begin + 2, y, _name_within(room, fault.label, fault.tag), paint.text, paint.fault_band)
+    name = _name_within(room, *_names(_sharing(fault, report.faults, report.duration)))
+    canvas.put(rect.x + begin + 2, y, name, paint.text, paint.fault_band)
 
 
 def _course_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, selected: CauseView | None) -> None:

@@ -37,3 +37,14 @@ def test_a_slow_machine_says_so_on_its_chip() -> None:
         text = draw_shift((120, 40), slow, look(ink)).text()
         assert f"{glyph} n1" in text
         assert term("slow") in text
+
+
+@pytest.mark.parametrize(("slow_ends", "busy_ends"), [(None, None), (20 * S, None), (20 * S, 21 * S)])
+def test_a_fault_keeps_its_name_under_one_that_began_with_it(slow_ends: int | None, busy_ends: int | None) -> None:
+    faults = (FaultSpan("n3 slow", "slow", 4 * S, slow_ends), FaultSpan("n1 busy", "slow", 4 * S, busy_ends))
+    view = first_cut()
+    canvas = Canvas(120, 5, NIGHT, Ink.LINE)
+    draw_timeline(canvas, replace(view, faults=faults, now=view.duration - S), look(Ink.LINE))
+    lane = canvas.text().splitlines()[0]
+    assert "n3 slow" in lane
+    assert "n1 busy" in lane

@@ -79,3 +79,11 @@ def test_of_a_cause_that_is_not_selected_whole_sentences_are_told() -> None:
     shown = words(draw_postmortem((120, 40), replace(view_of(won()), unanswered=causes), LOOK))
     assert "Reads were refused by n8." in shown
     assert "…" not in shown
+
+
+def test_faults_that_began_together_are_named_together_but_for_a_blip() -> None:
+    lengths = {"n2 down": S // 5, "n3 slow": 29 * S, "n1 busy": 31 * S}
+    faults = tuple(FaultSpan(label, "slow", 8 * S, 8 * S + length) for label, length in lengths.items())
+    canvas = LOOK.canvas(80, 8)
+    draw_course(canvas, Rect(0, 0, 80, 8), replace(view_of(won()), faults=faults), None)
+    assert "╲ n3 slow; n1 busy " in words(canvas).splitlines()[1]
