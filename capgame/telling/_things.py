@@ -28,12 +28,14 @@ def held(service: Service, name: str) -> tuple[str, str]:
     node, words = service.cluster.machines[name].node, service.workload.words
     if not words.held or name not in service.cluster.copies or not isinstance(node, Strategy):
         return "", ""
+    free = 0
     if _divides(node) and words.free:
         free = sum(node.holdings.of_all())
         id_, amount = words.free if free >= 0 else "things.over-share", abs(free)
     else:
         id_, amount = words.held, sum(map(_size, _copies(service, node)))
-    return say(id_, amount=amount), say(words.held, amount=amount) if words.money else f"{amount:,}"
+    figure = say(words.held, amount=amount) if words.money else f"{amount:,}"
+    return say(id_, amount=amount), f"-{figure}" if free < 0 else figure
 
 
 def things(service: Service) -> Things | None:
@@ -137,14 +139,29 @@ def _locks(service: Service) -> Iterable[Thing]:
         late = [worker for worker in believe if worker.token < lock.token]  # somebody has been given it since
         left_us = lock.since + lock.ttl + lock.delay - node.now
         holder = next((worker for worker in believe if worker not in late), None)
+        holder = holder or _unaware(workers, lock, key)
         said = _holder(holder, left_us) if lock.worker else say("things.free")
         others = (say("things.holds-too", holder=_holder(worker, 0)) for worker in late)
         yield Thing(key, say("words.semicolon").join((said, *others)), wrong=bool(late), free=not lock.worker)
 
 
+def _unaware(workers: list[Worker], lock: Held, key: str) -> Worker | None:
+    """Who has a lock without believing so: it has died, or the grant or its release is on the way. One that has timed
+    out asks under a new number, and has nothing to do with the lock any more."""
+    worker = next((worker for worker in workers if worker.process == lock.worker), None)
+    if worker is None or not worker.owner.alive:
+        return worker
+    return worker if worker.step is not None and worker.step.key == key else None
+
+
 def _holder(worker: Worker | None, left_us: int) -> str:
     """Its name and, if it does nothing, for how long the lock waits for it."""
-    if worker is not None and not worker.owner.paused:
+    if worker is None:
+        who = say("things.abandoned")
+    elif not worker.owner.alive:
+        who = say("things.dead")
+    elif worker.owner.paused:
+        who = say("things.asleep", worker=worker.name)
+    else:
         return worker.name
-    who = say("things.dead") if worker is None else say("things.asleep", worker=worker.name)
     return say("things.held-for", who=who, time=show_seconds(left_us)) if left_us > 0 else who

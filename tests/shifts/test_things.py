@@ -12,7 +12,7 @@ from world import level
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import load_file, load_text
+from capgame.levels.catalogue import find, load_file, load_text
 from capgame.levels.level import Level
 from capgame.sim.stepped import step
 from capgame.telling._preview import preview
@@ -123,3 +123,22 @@ def test_an_order_that_no_chain_can_have_is_warned_of_before_it_is_paid_for() ->
     middle, tail = (preview(session, "reconfigure", args, nodes) for args in (("n1", "n5", "n2"), ("n1", "n2", "n5")))
     assert (middle.harmful, tail.harmful) == (True, False)
     assert quote("strategies.chain-stranger", stranger="n5") in Heard(middle.says)
+
+
+def test_an_overdrawn_share_has_a_minus_where_only_its_figure_fits() -> None:
+    moves = ["page 1 + 1s tune stand-in-limit 800"]
+    shown = view(run_level(find("stand-in"), moves=moves, until_us=32 * S).session)
+    over = [node for node in shown.nodes if quote("things.over-share") in Heard(node.holds)]
+    assert over
+    assert [node for node in shown.nodes if node.holds_figure.startswith("-$")] == over
+
+
+@pytest.mark.parametrize(("fault", "who"), [("crash: holder", "things.dead"), ("cut: 'c:us | *'", "things.abandoned")])
+def test_only_a_worker_that_has_crashed_is_called_dead(fault: str, who: str) -> None:
+    session, told = at(level("raft", "lock", faults=(f"at: 3s, {fault}",)), 2), set()
+    for tenth in range(20, 60):
+        step(session.advance(tenth * S // 10))
+        shown = view(session).things
+        assert shown is not None
+        told |= {id_ for id_ in ("things.dead", "things.abandoned") for row in shown.rows if say(id_) in row.text}
+    assert told == {who}
