@@ -257,6 +257,10 @@ class Session:
         set_at = [at for at in done if at is not None]
         return max(set_at, default=None) if len(set_at) == len(nodes) else None
 
+    def group_name(self, group: str, service: Service) -> str:
+        """As it is told: `eu (prices)` where there are several products."""
+        return say("game.group-of", group=group, product=service.name) if len(self.services) > 1 else group
+
     def round_trip_us(self, group: str, node: str) -> int:
         """From a group's customers to a node and back, as the level has it."""
         geography = self.cluster.geography
@@ -275,7 +279,11 @@ class Session:
     def _cleared(self, active: Active) -> str:
         """A link that is good again is not back to normal while the player sees it cut."""
         cuts = (
-            one for one in self.nemesis.active if one.fault.word == "cut" and self.diagnosis.was_found(one, self.now)
+            one
+            for one in self.nemesis.active
+            if one.fault.word == "cut"
+            and self.diagnosis.was_found(one, self.now)
+            and self.now < min(self.duration, one.began + (one.fault.for_us or self.duration))  # else it ends as well
         )
         return cleared(active, still_cut=any({*one.pairs} & {*active.pairs} for one in cuts))
 
@@ -316,7 +324,7 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # ── Settle: after the shift everything heals, the cluster comes to rest, and every key is read from every replica.
 #
 # No load; faults end; crashed machines boot with what their disks kept; the operator's settings stay. It takes until
-# nothing is under way and all replicas answer the same, looked at once a second, and at most 30 s. Sums must do so
+# nothing is under way and all replicas answer the same, looked at once a second, for up to 30 s. Sums must do so
 # three times running (`Workload.final_rounds`). A cluster that is left without a primary will never do so: it is at
 # rest when its answers stay the same.
 #
@@ -349,10 +357,14 @@ class Settling:
             if await self._ask(audits):
                 return
         timeline.seal()
+        before = [service.finals for service in self._services]
         for second in count(MOST_SECONDS):
             audits = [audit for audit in audits if second < audit.seconds_most]
             if not audits or await self._ask(audits):
-                return
+                break
+        # Which writes are charged goes by the order of the answers: where nothing has changed, that stays as recorded.
+        for service, was in zip(self._services, before, strict=True):
+            service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
 
     async def _ask(self, audits: Sequence[Audit]) -> bool:
         """One round of questions, which takes a second; whether all has come to rest."""

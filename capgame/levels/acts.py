@@ -1,4 +1,4 @@
-"""The acts of the campaign: what each is called, and what kind of trouble it is. Told here, and nowhere else."""
+"""The acts of the campaign: what each is called, what kind of trouble it is, and what is known to win its levels."""
 
 from __future__ import annotations
 

@@ -129,8 +129,7 @@ class _Scene:
         found = zip(costs[worst.name], (self._wrong, self._not_answered, self._late), strict=True)
         most = max(costs[worst.name])
         told = next(tell(worst) for cost, tell in found if RARE * cost >= most)
-        several, product = len(self.session.services) > 1, self.session.service.name
-        return told._replace(about=say("game.group-of", group=worst.name, product=product) if several else worst.name)
+        return told._replace(about=self.session.group_name(worst.name, self.session.service))
 
     def _costs(self, group: GroupView) -> tuple[float, float, float]:
         """What was wrong, not given, and late has taken of its budget, as far as that is worth a headline."""

@@ -89,7 +89,8 @@ def impacts(run: Run) -> tuple[Impact, ...]:
 def spared(run: Run, other: Run) -> tuple[Impact, int] | None:
     """What the other run suffered most beyond this one, and how many of it this one had. Its costliest impact will not
     do: both may have had that alike."""
-    own = {_same(impact): impact for impact in impacts(run)}
+    alike = run.service.name == other.service.name  # else another product fared worst there
+    own = {_same(impact): impact for impact in impacts(run) if alike}
     pairs = [(impact, own.get(_same(impact))) for impact in impacts(other)]
     worse = [(impact, mine) for impact, mine in pairs if mine is None or impact.count > mine.count]
     if not worse:

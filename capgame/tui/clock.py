@@ -540,12 +540,11 @@ class Stops:
 
 
 def under_half(session: Session) -> dict[str, int]:
-    """The groups of which less than half are served now, `eu of prices` where there are several products, and the place
-    of each one's product. So few that they hardly count are none."""
-    several = len(session.services) > 1
+    """The groups of which less than half are served now, by their names, and the place of each one's product. So few
+    that they hardly count are none."""
     lately = [
         (
-            say("game.group-of", group=group, product=service.name) if several else group,
+            session.group_name(group, service),
             place,
             service.judge.meters.group_window(group, session.now),
         )

@@ -190,9 +190,7 @@ class PlaygroundScreen(ShiftScreen):
             await self.workshop.build("change")
         elif self.live.over:
             self.action_again()
-        elif key == "pause" and self.live.unread:
-            await super().action_clock(key)  # which says that it stands already
-        elif key != "pause" or not await self.workshop.catch_up():
+        elif key != "pause" or self.live.unread or not await self.workshop.catch_up():
             await super().action_clock(key)
 
     def on_hit(self, hit: Meta, clicks: int) -> None:

@@ -127,13 +127,18 @@ def reason(text: str) -> str:
     return say(shown if shown in catalogue("refusals") else id_, **told)
 
 
+_NAMED = dict.fromkeys(("target", "name"), r"\S+")  # "my backend is down" is not about one of our nodes
+
+
 @lru_cache(maxsize=1024)
 def known_reason(text: str) -> tuple[str, Mapping[str, str]]:
     """Its id in the room `reasons` and what it names; no id, where it is none of ours. Histories and digests hold a
     reason as a frozen text, so that is all there is to know it by."""
     for id_, parts in _reasons():
         if all(own in text for own, _ in parts):  # patterns take long to make, and a run needs few of them
-            pattern = "".join(re.escape(own) + (f"(?P<{name}>.+?)" if name else "") for own, name in parts)
+            pattern = "".join(
+                re.escape(own) + (f"(?P<{name}>{_NAMED.get(name, '.+?')})" if name else "") for own, name in parts
+            )
             if found := re.fullmatch(pattern, text):
                 return id_, found.groupdict()
     return "", {}

@@ -76,12 +76,14 @@ def test_a_wiped_replica_gets_the_second_round_that_it_needs() -> None:
     assert "diverged-write" not in run.result.counts
 
 
-def test_replicas_that_never_agree_are_recorded_as_without_overtime(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("seed", ["C", "E"])
+def test_replicas_that_never_agree_are_recorded_as_without_overtime(seed: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """A cause that was only on the wiped disk never comes, however long one waits."""
     faults = "faults: [{at: 5s, for: 25s, cut: us | ap}, {at: 24s, for: 6s, crash: n3, disk: wipe}]"
     level = load_text(REGIONS.replace("60s", "20s") + faults)
-    waited = run_level(level).result
+    waited = run_level(level, seed=seed).result
     monkeypatch.setattr(session, "ROUNDS", 0)
-    short = run_level(level).result
+    short = run_level(level, seed=seed).result
+    assert waited.anomalies == short.anomalies
     assert waited.counts["diverged-write"]
     assert (claims_of(waited), waited.digests) == (claims_of(short), short.digests)

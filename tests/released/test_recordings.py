@@ -38,9 +38,10 @@ CODES = dict(
 RESULTS = [path for folder in FOLDERS for path in folder.glob("*.json")]
 pytestmark = pytest.mark.usefixtures("replayed_once")
 STOPPED = "first-cut-stopped"  # what a run that was stopped comes to is judged otherwise since rules 5
+SLOW = "unfriend-slow-replication"
 
 
-@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED}))
+@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW}))
 def test_what_was_played_to_its_end_verifies(name: str) -> None:
     """On the edition of the level that it was played on, as a file and as a code."""
     for samples in (REPLAYS, CODES):
@@ -85,6 +86,13 @@ def test_what_older_rules_judged_otherwise_is_told(
     assert (document["outcome"], document["stars"], document["score"]) == ("pending", 0, 861)
     assert document["today"] == {"outcome": "pending", "stars": 3, "score": 861}
     assert document["command"] == "capgame play first-cut --seed KIWI"
+
+
+def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_path: Path) -> None:
+    """Rules 6 charged replicas as diverged whose next round of replication was yet to come."""
+    path = tmp_path / "old.capreplay"
+    path.write_text(REPLAYS[SLOW], encoding="ascii")
+    assert run(["replay", str(path)]) == 3
 
 
 def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

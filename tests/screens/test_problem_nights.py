@@ -212,6 +212,16 @@ async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
             await player.press("tab")
 
 
+async def test_who_has_had_time_to_see_that_it_stands_resumes_with_one_key(tmp_path):
+    async with playing(tmp_path, level=find("first-cut"), won=True, at_once=True, size=(80, 24)) as player:
+        await player.press("enter", "space")
+        while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+            await player.frames(1, S)
+        await player.frames(2, S)
+        await player.press("space")
+        assert not player.shift.live.paused
+
+
 async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp_path):
     async with playing(tmp_path, level=find("first-cut"), won=True, at_once=True, size=(80, 24)) as player:
         await player.press("enter", "space")

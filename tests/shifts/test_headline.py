@@ -557,7 +557,11 @@ def test_two_primaries_without_a_partition_wait_for_none_to_heal() -> None:
 
 
 def test_a_link_that_is_cut_is_not_back_to_normal() -> None:
-    for cut, id_ in ((", {at: 3s, cut: us | eu}", "faults.link-over-still-cut"), ("", "faults.link-over")):
+    for cut, id_ in (
+        (", {at: 3s, cut: us | eu}", "faults.link-over-still-cut"),
+        (", {at: 3s, for: 2s, cut: us | eu}", "faults.link-over"),  # both end at once
+        ("", "faults.link-over"),
+    ):
         session = plain("{at: 2s, for: 3s, link: n1 <-> *, loss: 20%}" + cut, 6)
         assert any(quote(id_) in Heard(line.text) for line in session.log.lines)
 
