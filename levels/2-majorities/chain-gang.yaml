@@ -133,8 +133,8 @@ hints:
     A write goes through every machine, and the chain only drops the ones that go silent. See which replica falls behind
     first, and probe it.
   - >
-    A machine outside the chain still has customers, and they need one with room when the game ends. Customers aren't a
-    machine's only work, so probe it first. And when it's quiet again, are you ready for whatever comes next?
+    A machine outside the chain still has customers, and they need a node with capacity when the game ends. Machines
+    don't just serve customers, so probe first. And when it's quiet again, are you ready for whatever comes next?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`; if it's the n1-n2 cable, drop n1. The quietest machine runs the
     backup, so send the stranded zone to the next quietest: `route c n2`. In the lull, add the repaired machine back at

@@ -124,8 +124,8 @@ hints:
 
 debrief:
   aha: >
-    Nothing was ever cut, and you still had to choose. The nearest replica is fast but often wrong. A majority is right
-    but late. A leader can be both, if it's close to its customers for reads and close to a majority for writes. Nobody
+    Nothing was ever cut, and you still had to choose. The nearest replica is fast but often wrong. A quorum is correct
+    but slow. A leader can be both, if it's close to its customers for reads and close to a majority for writes. Nobody
     waits for a follower on a slow line, so you don't notice it until you make it the leader.
   ask: Where is your leader at 3 p.m. Tokyo time, and who put it there?
   sources:

@@ -113,15 +113,15 @@ hints:
     Customers who switch regions wait until the new one has everything they've already seen. That takes a second while
     the cable is up. How long does it take when it's down? And how much do you trust that tape?
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. At the spinner, probe, then send the stuck
+    Choose `causal` and `tune get-transactions on` before eu-door moves. When pages hang, probe, then send the stuck
     region overseas: `route eu us-posts`. Its trouble clears in 20 s. Bring it back right then, while you still can:
     `route eu home`.
 
 debrief:
   aha: >
     Causal ordering can still leak: Alice can re-add her boss between two reads, so take both from one snapshot. And it
-    only rides out a partition for customers who stay put. Anyone still overseas has seen things that home hasn't, so
-    home must turn them away or show them the past. Bring them back while the cable is up.
+    only rides out a partition for customers who stay put. Anyone still overseas has seen data their home region lacks,
+    so it must refuse them or serve stale data. Bring them back while the cable is up.
   ask: Where does your code read a permission and the data it protects in two steps? What could happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"

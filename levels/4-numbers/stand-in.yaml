@@ -112,9 +112,8 @@ lesson: {without: [tune]}
 hints:
   - The money's there, but the authority to pay it is across the landslide. Is the line cut or just slow? Try `probe b1`.
   - >
-    Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's customers per
-    second. When the line comes back, the ATM settles up. How much of the limit has it used then, and what's left in the
-    bank?
+    Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's request rate.
+    When the line comes back, the ATM settles up. How much of the limit is used up by then, and what's left in the bank?
   - >
     Line cut: `tune stand-in-limit 1550` (about 550 if the hub's shares are already low, 850 if the town is busy). Just
     slow: 800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM,

@@ -8,8 +8,8 @@ teaches: >
   Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
   own.
 story: >
-  There are 600 seats for a band's latest farewell tour, and each continent has 200 to sell. The opening rush runs from
-  0:30 to 0:50, somewhere. Marketing is praying for rain. What do you say to two people who bought the same seat?
+  There are 600 seats for a band's latest farewell tour, and each continent has 200 to sell. The opening rush hits one
+  of them from 0:30 to 0:50. Marketing is praying for rain. What do you say to two people who bought the same seat?
 
 cluster:
   regions:
@@ -107,11 +107,11 @@ lesson: {without: [rebalance]}
 hints:
   - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
   - >
-    The rush isn't the only crowd. What do people do when it pours? The storm's edge is already shaking one continent's
-    cables, and a `probe` shows whose. You can't move seats after the cables go down.
+    There's more than one crowd. What do people do when it pours? The storm is already hitting one continent's cables;
+    `probe` to see which. You can't move seats after the cables go down.
   - >
-    Give the rush its rate times the seconds left, plus 25. Leave the dry, quiet continent about 15, and send the rest
-    into the storm. Rush in eu, storm over us: `rebalance n3 n2 122` and `rebalance n3 n1 56`.
+    For the rush, multiply its rate by the seconds left and add 25. Keep about 15 on the dry, quiet continent, and send
+    the rest into the storm. Rush in eu, storm over us: `rebalance n3 n2 122` and `rebalance n3 n1 56`.
 
 debrief:
   aha: >

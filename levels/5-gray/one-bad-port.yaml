@@ -111,13 +111,13 @@ hints:
     the leader needs both of the others. Can the one you picked reach them?
   - >
     Terms climbing: `tune pre-vote on`. No answers: `tune check-quorum on`. Late answers: `transfer n1`. Then drain any
-    node that can't hear the leader. Before the unplugging, `probe n1` and `transfer` to the machine that still reaches
-    the other two.
+    node that can't hear the leader. Before they unplug anything, `probe n1` and `transfer` to the machine that still
+    reaches the other two.
 
 debrief:
   aha: >
     A majority was up all night, and it wasn't enough. A half-deaf node keeps deposing leaders, and a half-deaf leader
-    blocks elections. There's a knob for each, but a slow leader you have to replace yourself. And a dead link between
+    blocks elections. There's a knob for each, but you have to replace a slow leader yourself. And a dead link between
     two followers stays hidden until one of them has to lead. By then, the only machine that could reach a majority was
     the one you'd stopped trusting.
   ask: Do your elections check who a machine can reach, or just that it's alive?

@@ -112,7 +112,7 @@ hints:
     something still wrong with n1, or is it just swamped?
   - >-
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
-    Before the rush, probe the primary again, even if it looks fine. Are customers all it has to deal with?
+    Before the rush, probe the primary again, even if it looks fine. Is it only serving customers?
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
     `restart n1`. n1 slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so
@@ -122,8 +122,8 @@ debrief:
   aha: >
     The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
     resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
-    From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while it was quiet.
-    That left 38 for customers, not 50, and retries snowball before a machine is completely full.
+    From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while traffic was
+    light. That left 38 for customers, not 50, and retries snowball before a machine is completely full.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"

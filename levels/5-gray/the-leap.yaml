@@ -118,10 +118,10 @@ hints:
 
 debrief:
   aha: >
-    A machine that's cut off or powered down will come back, maybe with writes the others never saw. Force a cluster
+    A machine that's cut off or powered down will come back, maybe with writes the others never saw. Force a new cluster
     without it and you end up with two directories, so save the button for when the majority is dead. Stale reads buy
     you time to find out, but they're only harmless while nobody can write. The moment the others have a leader again,
-    the directory moves on without c2. The end of their outage has to be the start of America's.
+    the directory moves on without c2. So when their outage ends, America's has to begin.
   ask: Who on your team gets to press the button? How would they know the others are dead and not just unreachable?
   sources:
     - "etcd documentation: Disaster recovery, with its warning on force-new-cluster"
