@@ -47,9 +47,9 @@ faults:
   - {at: fault 1 + 1s, crash: c1, disk: lose, say: "c1 is on fire, and so is America's only uplink. There's no leader anywhere."}
   - {at: fault 3 + 0s, cut: us | eu ap, page: 10m}
   - {at: fault 3 + 0s, for: 39s, cut: eu | ap, page: 10m, if: apart}
-  - {at: fault 3 + 0s, crash: [c4, c5], disk: wipe, page: 10m, if: asia}
-  - {at: fault 3 + 0s, crash: [c3, c4], disk: wipe, page: 10m, if: europe}
-  - {at: fault 3 + 0s, for: 39s, crash: [c3, c4], page: 10m, if: blackout}
+  - {at: fault 3 + 0s, crash: [c4, c5], disk: wipe, unseen: 36s, if: asia}
+  - {at: fault 3 + 0s, crash: [c3, c4], disk: wipe, unseen: 36s, if: europe}
+  - {at: fault 3 + 0s, for: 39s, crash: [c3, c4], unseen: 36s, if: blackout}
 
 pages:
   - {at: fault 3 + 21s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
