@@ -383,8 +383,9 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
         facts.append((say("terms.clock"), [_clock(canvas, node)]))
     if node.disk:
         facts.append((say("terms.disk"), [Span(DISKS[node.disk], paint.fault)]))
-    if node.state != "ok":
-        facts.append((say("screens.state"), [Span(term(node.state), hue_of(canvas, node), bold=True)]))
+    if node.state != "ok" or node.catching_up:
+        state = "catching-up" if node.catching_up else node.state
+        facts.append((say("screens.state"), [Span(term(state), hue_of(canvas, node), bold=True)]))
     if node.flags:
         flags = listed([_flag(flag) for flag in node.flags], "")
         facts.append((say("screens.you-set"), [Span(flags, paint.unanswered)]))

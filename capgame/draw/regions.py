@@ -298,6 +298,8 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
     word = _word(node, small=inside.height < 3)
     if inside.height == 1 and node.newest is not None:
         word = node.meter or node.holds or f"#{node.newest}"
+    if word == "catching-up" and not _fits(term(word), node, inside):
+        word = "syncing"
     if word in USUAL or not _fits(term(word), node, inside):
         return
     plain_word = paint.text if node.leads else paint.muted
@@ -314,6 +316,8 @@ def _word(node: NodeView, *, small: bool) -> str:
     what it owes the others, its role."""
     if node.seen_us_ago:
         return say("screens.ago", since=f"{node.seen_us_ago // 1_000_000}s")
+    if node.catching_up:
+        return "catching-up"
     if node.state != "ok":
         return node.state
     was_set = next((flag for flag in SET if flag in node.flags), "")

@@ -385,7 +385,8 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         **dict.fromkeys(severed, True),
         say("console.is-full"): machine.disk.full,
         say("console.is-slow"): machine.slowness > 1,
-        say("console.is-busy"): machine.queue is not None and machine.queue.overloaded,
+        say("console.is-catching-up"): seen.catching_up,
+        say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
     }
     said = [what for what, is_so in wrong.items() if is_so]
     off_us = machine.clock.wall - service.timeline.now
@@ -400,10 +401,10 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         said.append(say("console.load-takes", taken=_rate(taken), rate=_rate(rate)))
     elif taken:
         said.append(say("console.is-loaded"))
-    worst, *more = said + spoilt or [""]
-    found = say("console.seen-up" if worst else "console.seen-well", node=name, role=term(seen.role), trouble=worst)
-    for trouble in more:  # each has names of its own: in one sentence the lists would run together
-        found = say("console.seen-also", found=found, trouble=trouble)
+    said += spoilt
+    id_ = "console.seen-several" if said[1:] else "console.seen-up" if said else "console.seen-well"
+    trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
+    found = say(id_, node=name, role=term(seen.role), trouble=trouble)
     return say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
 
 

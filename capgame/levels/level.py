@@ -182,15 +182,22 @@ class PageCall:
 
 def pages(level: Level) -> tuple[PageCall, ...]:
     told: dict[int, list[str]] = {}  # in the author's words
+    own: dict[int, list[str]] = {}  # the same, of faults
     known: dict[int, list[str]] = {}  # in ours
     for page in level.pages:
         told.setdefault(page.at, []).append(page.say)
+    # What is said stands where the file says it first: a cause may have its own variant of a fault further down.
+    written = [fault.say for fault in _whole(level).faults]
     for fault in level.faults:
         if fault.warn_us is not None:
             known.setdefault(fault.at - fault.warn_us, []).append(FAULTS[fault.word].symptom)
         elif fault.say or not fault.unseen_us:  # our own sentence would name it
             at = fault.at + (fault.page_us or NOTICE_US)
-            (told if fault.say else known).setdefault(at, []).append(sentence(fault))
+            (own if fault.say else known).setdefault(at, []).append(sentence(fault))
+    for at, says in own.items():
+        told.setdefault(at, []).extend(
+            sorted(says, key=lambda one: written.index(one) if one in written else len(written))
+        )
     calls = sorted({**known, **told}.items())
     return tuple(PageCall(at, tuple(says)) for at, says in calls if at < level.duration_us)
 

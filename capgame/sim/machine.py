@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar
 
 from capgame.sim.hardware import Clock, Disk
-from capgame.sim.network import Envelope, Take
+from capgame.sim.network import Envelope, Segment, Take
 from capgame.sim.requests import Read, Refused, Reply, Write
 from capgame.sim.timeline import TIMER, Draw, Owner, Timeline, exponential_us
 
@@ -150,6 +150,11 @@ class Queue:
             return False
         now = 0 if self._machine.paused else self._machine.timeline.now
         return self._ends - now + self._weight * self._service_us > self._capacity.queue_us
+
+    def holds(self, kind: type) -> bool:
+        """Whether such a message waits or is being served, by itself or as a part of a stream."""
+        bodies = (item[2][2] for item in (self._served, *self._waiting) if item is not None and item[2] is not None)
+        return any(type(body.body if type(body) is Segment else body) is kind for body in bodies)
 
     def take(self, home: Home, envelope: Envelope) -> None:
         """A message is at the door for who lives here: let it in, let it wait, or turn it away."""

@@ -41,6 +41,7 @@ class Snapshot:
     meter: str = ""
     notes: tuple[str, ...] = ()
     line: tuple[str, ...] = ()  # where nodes stand in a line: who does, from the head on, as far as it knows
+    catching_up: bool = False  # it is taking the others' data, to come in among them
 
 
 class Scenario(NamedTuple):

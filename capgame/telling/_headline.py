@@ -13,6 +13,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from capgame.checkers.verdict import Kind
 from capgame.game.refusals import Fate, fate
 from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
 from capgame.nemesis.sentences import plainly
@@ -23,7 +24,6 @@ from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,
     RUNS,
-    STOPPED,
     Present,
     charged_lately,
     detour,
@@ -32,6 +32,7 @@ from capgame.telling.trouble import (
     why_wrong,
     wrongly,
 )
+from capgame.telling.trouble import charged as charged_to
 from capgame.values.units import show_ms
 from capgame.words import joined, listed, phrase, reason, say, term, together
 
@@ -252,6 +253,10 @@ class _Scene:
                 "{}. {}", cut_in_words(self.cuts[0]), self._felt_since(self.session.now - self.cuts[0].age_us)
             )
             return Headline(say("headline.tag-cut"), "trouble", sentence)
+        if late := next((node for node in self.nodes if node.catching_up), None):
+            said = say("headline.catching-up" if late.place else "headline.not-joined", node=late.name)
+            tag = say("headline.tag-catching-up", node=late.name.upper())
+            return Headline(tag, "trouble", joined(said, self._felt() or say("headline.all-served")))
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
         if slow:
@@ -289,7 +294,12 @@ class _Scene:
             return Headline(say("headline.tag-answered"), "calm", joined(leads, say("headline.answered", rate=rate)))
         served = joined(leads, say("headline.served", rate=rate))
         if old := sum(group.old for group in self.groups):
-            told = say("headline.old", count=a_second(old), total=a_second(sum(map(decided, self.groups))))
+            kinds = [one.anomaly.kind for group in self.groups for one in charged_to(self.session, group.name)]
+            early = kinds.count(
+                Kind.NEW_OLD_INVERSION
+            )  # they miss nothing that was acknowledged: nobody calls them stale
+            id_, count = ("headline.old", old - early) if old > early else ("headline.unconfirmed", old)
+            told = say(id_, count=a_second(count), total=a_second(sum(map(decided, self.groups))))
             return Headline(say("headline.tag-most-well"), "calm", joined(served, told))
         return Headline(say("headline.tag-well"), "calm", served)
 
@@ -333,7 +343,7 @@ class _Scene:
         behind = (node for node in self.nodes if node.leads and "drained" in node.flags and node.waiting >= CROWD)
         crowded = next(behind, crowded)
         if crowded.waiting >= CROWD:
-            slow = say(STOPPED["slow"], who=self.present.former(crowded.name) or crowded.name)
+            slow = self.present.ails(crowded.name, "slow")
             return say("headline.crowded", slow=slow, waiting=crowded.waiting, requests=count)
         if group.why:
             return say("headline.were-told", requests=count, why=reason(group.why))

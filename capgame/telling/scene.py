@@ -530,6 +530,8 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
         return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
     holds, figure = held(session.service, name)
     view = replace(view, holds=holds, holds_figure=figure, untold=untold(session.service, name))
+    if seen.catching_up and view.state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full:
+        view = replace(view, catching_up=True)
     return _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
 
 

@@ -25,6 +25,7 @@ class NodeView:
     newest: int | None  # how far it holds the history that counts, in entries; None when it is down
     lag: int  # entries that it lacks of that history (negative), or that it holds beside it (positive)
     state: str = "ok"  # "ok", "down", "paused", "fenced", "frozen", "slow" (or it drowns)
+    catching_up: bool = False  # it runs and takes the others' data: if it is slow, that is why
     forked: bool = False  # holds entries that another leading history does not
     own_count: bool = False  # how much it holds cannot be compared with the others
     place: int = 0  # in a line: its place from the head on

@@ -221,6 +221,12 @@ class Present:
     def _is(self, name: str, role: str, state: str) -> str:
         return say(STOPPED[state], who=self.former(name) or say("trouble.with-role", node=name, role=term(role)))
 
+    def ails(self, name: str, state: str) -> str:
+        """`n2 can't keep up`; one that drowns in the data that it lacked is catching up."""
+        if self.nodes[name].catching_up:
+            return say("trouble.is-catching-up", node=name)
+        return say(STOPPED[state], who=self.former(name) or name)
+
     def former(self, name: str) -> str:
         """`n1, the former primary,` as a subject; nothing, unless it has led and is seen to have been replaced."""
         if self.fog or self.nodes[name].leads or not any(node.leads for node in self.nodes.values()):
@@ -237,10 +243,12 @@ class Present:
         if node.state in ("down", "paused"):
             return say("trouble.silent", node=name)
         if node.state != "ok":
-            return say(STOPPED[node.state], who=self.former(name) or name)
+            return self.ails(name, node.state)
         if self.strategy.by_majority and self.is_alone(name):
-            return say("trouble.may-not-answer", alone=self.alone(name))
+            return self.alone(name)
         missing = self._waits_for(name)
+        if len(missing) == 1 and self.nodes[missing[0]].catching_up:
+            return say("trouble.wait-for-catch-up", updates=self.updates, node=missing[0])
         if missing:
             return say("trouble.wait-for", updates=self.updates, node=name, nodes=each(missing))
         return say("trouble.disk-full", node=name) if node.disk == "full" else ""

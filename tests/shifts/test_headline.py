@@ -300,12 +300,12 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert said(refused) == troubled("A", "refused", "may-not-answer", alone=say("trouble.alone", node="n1"))
+    assert said(refused) == troubled("A", "refused", "alone", node="n1")
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
     (refused,) = heads("odd-one-out", "raft", 65)
-    assert said(refused) == troubled("B", "refused", "may-not-answer", alone=say("trouble.alone", node="n2"))
+    assert said(refused) == troubled("B", "refused", "alone", node="n2")
 
 
 def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None:
@@ -317,9 +317,7 @@ def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None
 def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
     """A second after the cut nobody has been told no, and half of a waits: the clock stops there, and must say why."""
     (felt,) = heads("odd-one-out", "raft", 60.9, moves=("22.3s route a n2",))  # a was refused at 21 s, too
-    assert said(felt) == troubled(
-        "A", "unanswered", "may-not-answer", alone=say("trouble.alone", node="n2")
-    )  # and nobody else leads yet
+    assert said(felt) == troubled("A", "unanswered", "alone", node="n2")  # and nobody else leads yet
 
 
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:

@@ -61,7 +61,7 @@ def test_a_refused_region_is_the_headline_with_numbers() -> None:
     (refused,) = seen(16 * S)
     assert refused.headline.tag == say("headline.tag-refused", group="EU")
     assert Heard(refused.headline.sentence).startswith(
-        quote("headline.failing-because", why=quote("trouble.may-not-answer", alone=quote("trouble.alone", node="n3")))
+        quote("headline.failing-because", why=quote("trouble.alone", node="n3"))
     )
     assert refused.headline.suggestions == ()
 

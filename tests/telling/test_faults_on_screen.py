@@ -26,9 +26,7 @@ def beside(word: str) -> Quote:
 SHOWN = {
     "cut: us | eu": (
         quote("screens.wall-cut"),
-        quote("headline.tag-unanswered", group="EU")
-        + " "
-        + quote("trouble.may-not-answer", alone=quote("trouble.in-a-minority", node="n4")),
+        quote("headline.tag-unanswered", group="EU") + " " + quote("trouble.in-a-minority", node="n4"),
     ),
     "cut: 'c:eu | n4 n5'": (
         quote("screens.cut-off-mark"),

@@ -94,11 +94,9 @@ def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
     faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
     ((_, said),) = at(5, faults, "4s probe n1").cluster.news
     cut_off = say("faults.found-cut-off", peers="n2 and n3", count=2)
-    assert said == say(
-        "console.seen-also",
-        found=say("console.seen-up", node="n1", role=term(view(at(5, faults)).nodes[0].role), trouble=cut_off),
-        trouble=say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1),
-    )
+    bad = say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1)
+    role = term(view(at(5, faults)).nodes[0].role)
+    assert said == say("console.seen-several", node="n1", role=role, trouble=f"{cut_off}; {bad}")
 
 
 def test_a_probe_names_machines_before_customers():

@@ -427,6 +427,7 @@ class Chain(Strategy):
             meter=say("strategies.chain-open", waiting=waiting) if waiting >= MANY_OPEN else "",
             notes=tuple(filter(None, self.remarks())),
             line=self.register.configuration.chain,
+            catching_up=self.extension.is_under_way,
         )
 
     def remarks(self) -> Sequence[str]:

@@ -310,3 +310,12 @@ class Extension(Part):
         """A member that has everything; outside, one that could be the tail now, and would keep nobody waiting."""
         ready = self.state_epoch == self.register.epoch and self.node.now >= self.propagation.hold_until
         return self.propagation.is_caught_up or ready
+
+    @property
+    def is_under_way(self) -> bool:
+        """For humans: it asks a tail that it can talk with, or has come in and still works off copies of the state."""
+        now, name, queue = self.register.configuration, self.node.name, self.node.machine.queue
+        if self.propagation.is_member:
+            return queue is not None and queue.holds(State)
+        detector = self.propagation.detector
+        return name in now.wanted and now.tail not in detector.silent() + detector.deaf(detector.present())

@@ -1,0 +1,90 @@
+"""The pager, the headline and the postmortem claim no more than is so, and say it once."""
+
+from __future__ import annotations
+
+import pytest
+from quotes import Heard, quote
+from world import level, watched
+
+from capgame.checkers.verdict import Kind
+from capgame.game.session import Session
+from capgame.levels.catalogue import find
+from capgame.levels.level import as_if, pages
+from capgame.telling.scene import view
+from capgame.telling.summary import HOW
+from capgame.telling.trouble import TOLD, charged
+from capgame.words import say
+
+S = 1_000_000
+BACK = "reconfigure n1 n3 n4 n2"
+
+
+def rejoining(until_s: float, *more: str) -> Session:
+    """n2 was dropped from the chain, and is wanted again from 43 s on."""
+    moves = ["13s reconfigure n1 n3 n4", "13s route b n1", f"41s {BACK}", *more]
+    return watched(as_if(find("chain-gang"), "busy"), round(until_s * S), offer="craq", moves=moves)
+
+
+def said(session: Session) -> list[str]:
+    return [line.text for line in session.log.lines]
+
+
+def test_a_node_that_takes_the_chain_s_data_is_catching_up_and_has_not_joined():
+    session = rejoining(43.8, "42.5s probe n2")
+    seen = view(session)
+    assert [node.name for node in seen.nodes if node.catching_up] == ["n2"]
+    assert seen.headline.tag == say("headline.tag-catching-up", node="N2")
+    assert say("headline.not-joined", node="n2") in seen.headline.sentence
+    assert say("console.move-begun", text=BACK, nodes="n2", count=1) in said(session)
+    assert say("console.move-done", text="reconfigure n1 n3 n4") in said(session)
+    assert say("console.is-catching-up") in session.cluster.news[-1][1]
+
+
+@pytest.mark.parametrize("second", [40, 50])
+def test_a_node_that_is_left_out_or_has_joined_is_not_catching_up(second):
+    assert not any(node.catching_up for node in view(rejoining(second)).nodes)
+
+
+@pytest.mark.parametrize(("crash_s", "is_told"), [(4, False), (5, False), (6, True)])
+def test_the_end_of_a_fault_is_not_told_of_a_machine_that_is_down(crash_s, is_told):
+    faults = ("at: 2s, for: 3s, slow: n2, factor: 5", f"at: {crash_s}s, for: 9s, crash: n2")
+    told = said(watched(level("raft", faults=faults), 7 * S))
+    assert (say("faults.slow-over", target="n2", count=1) in told) is is_told
+
+
+def test_the_end_of_a_fault_is_still_told_of_the_machines_that_run():
+    faults = ("at: 2s, for: 3s, slow: n2 n3, factor: 5", "at: 5s, for: 9s, crash: n2")
+    session = watched(level("raft", faults=faults), 7 * S)
+    assert [line.text for line in session.log.lines if line.at == 5 * S] == [
+        say("faults.slow-over", target="n3", count=1)
+    ]
+
+
+def test_a_majority_s_ceiling_promises_one_node_in_reach_and_no_more():
+    assert "a node" in say("advice.majority", group="us")
+    assert "A node" in say("causes.majority-in-reach")
+
+
+@pytest.mark.parametrize("kind", [Kind.NEW_OLD_INVERSION, Kind.WENT_BACK, Kind.LEAK])
+def test_how_it_went_wrong_does_not_repeat_what_it_cost(kind):
+    how, cost = say(HOW[kind], by="n3").split(), say(TOLD[kind].became, count=45, what="reads")
+    assert not any(" ".join(how[first : first + 3]) in cost for first in range(len(how) - 2))
+
+
+def test_the_level_s_first_fault_is_read_first_whatever_the_cause():
+    likes = find("ten-million-likes")
+    assert {pages(as_if(likes, cause.name))[0].says[0] for cause in likes.causes} == {likes.faults[0].say}
+
+
+def test_reads_that_miss_only_what_is_not_acknowledged_are_not_called_stale():
+    found = []
+
+    def look(session: Session) -> None:
+        if {one.anomaly.kind for one in charged(session, "hall")} == {Kind.NEW_OLD_INVERSION}:
+            found.append(Heard(view(session).headline.sentence))
+
+    moves = ["page 1 + 1s tune w 3", "page 1 + 1s tune r 1"]
+    hooks = [(second * S, look) for second in range(15, 27)]
+    watched(as_if(find("r-plus-w"), "ends"), 27 * S, offer="two-and-two", moves=moves, hooks=hooks)
+    assert any(quote("headline.unconfirmed") in told for told in found)
+    assert not any(quote("headline.old") in told for told in found)
