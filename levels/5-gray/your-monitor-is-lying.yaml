@@ -8,15 +8,16 @@ teaches: >
   A red light only tells you about one path, and a green light about one heartbeat. Before you shoot, get a second
   opinion and ask the customers.
 story: >
-  n1 takes the orders, and its replicas run a second and a half behind. Your monitoring runs in the tower across the
-  street, where some of your customers live. The dashboard and the tenants always agree. But what does that prove?
+  n1 takes the orders. Its standbys, n2 and n3, run 1.5 s behind and have never seen a lunch rush. The tower has a laggy
+  reporting copy, your monitoring, and tenants who always agree with the dashboard. What does that prove?
 
 cluster:
   regions:
-    hall: {nodes: n1 n2, clients: {0s: 5/s, 36s: 14/s}}
-    tower: {nodes: n3, clients: 4/s}
-  rtt: {inside: 2ms, hall~tower: 4ms}
-  lag: {n2: 1500ms, n3: 1500ms}
+    hall: {nodes: n1, clients: {0s: 5/s, 24s: 15/s}}
+    annex: {nodes: n2 n3}
+    tower: {nodes: n4, clients: 5/s}
+  rtt: {inside: 2ms, hall~annex: 2ms, hall~tower: 4ms, annex~tower: 4ms}
+  lag: {n2: 1500ms, n3: 1500ms, n4: 8s}
   monitor: {sites: [tower], at: tower}
   fog: on
 
@@ -26,103 +27,118 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 77s
+duration: 66s
 seed: OWL
 
 causes:
   blind:
-    was: "n1 was fine; the tower just couldn't see it. Later, n1's disk filled up."
-    third-star: 885
-  hung: {was: "n1 was hung, with orders no replica had received. Later, n3's disk filled up."}
+    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up. n2 had been slow all along."
+    third-star: 875
+  hung:
+    was: "n1 was hung, with orders no replica had received. Later, its disk filled up. n2 had been slow all along."
   dead:
-    was: "n1 ran out of disk space and died. Its replicas had every order. Later, n3 slowed to a crawl."
-    third-star: 905
+    was: "n1 died, then came back healthy. Later, the new primary's disk filled up. n2 had been slow all along."
+    third-star: 840
+    clients: {hall: {0s: 5/s, 19s: 15/s}}
   twins:
-    was: "The tower just couldn't see n1. Later, both disks in the data center filled up."
-    third-star: 890
+    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up, and so did n3's."
+    third-star: 875
 
 faults:
-  - at: 11s..14s
-    for: 27s
+  - at: 8s..11s
+    for: 21s
     cut: tower -/- n1
     if: blind or twins
     say: "Dashboard: n1 is dead. The tenants say so too."
-  - at: 44s..46s
-    disk-full: primary
-    if: blind
-    say: "Dashboard: all green. The phones keep ringing."
+  - {at: 34s..38s, disk-full: primary, say: "Dashboard: every heartbeat is fine. The phones keep ringing."}
   - {at: fault 1 + 0s, pause: n1, if: hung, say: "Dashboard: n1 is dead. The tenants say so too."}
-  - {at: fault 2 + 0s, disk-full: n3, if: hung, say: "Dashboard: all green. The phones keep ringing."}
-  - {at: fault 1 + 0s, disk-full: n1, if: dead, say: "Dashboard: n1 is dead. The tenants say so too."}
-  - {at: fault 1 + 1700ms, crash: n1, if: dead, page: 300ms}
-  - {at: fault 2 + 0s, slow: n3, factor: 200, if: dead, say: "Dashboard: all green. The phones keep ringing."}
-  - {at: fault 2 + 0s, disk-full: [n1, n2], if: twins, say: "Dashboard: all green. The phones keep ringing."}
+  - {at: fault 1 + 0s, for: 20s, disk-full: n1, if: dead, say: "Dashboard: n1 is dead. The tenants say so too."}
+  - {at: fault 1 + 1700ms, for: 19s, crash: n1, if: dead, page: 300ms}
+  # Nothing pages for a standby: it has no customers. n2 is fast enough to copy orders, but not to take them at lunch.
+  - {at: 1s, slow: n2, factor: 33, if: blind or hung, page: 10m}
+  - {at: 1s, slow: n2, factor: 37, if: dead, page: 10m}
+  - {at: fault 2 + 1700ms, disk-full: n3, if: twins, page: 10m}
 
-moves: {budget: 6, allow: [probe, promote, fence, route, restart], from: page}
+moves: {budget: 7, refill: 4s, allow: [probe, promote, fence, freeze, route, restart], from: page}
 
 score:
-  uptime: 77%
+  uptime: 71%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
-  stars: [700, 880]
+  stars: [700, 820]
 
 plays:
   - name: idle
     strategy: by-hand
-    expect: [outcome is lost, truth is 100%, "page 1 + 20s served(hall, 15s) >= 99%", "page 2 + 28s served(hall, 15s) < 50%"]
+    expect: [outcome is lost, truth is 100%, "page 1 + 15s served(hall, 10s) >= 99%", "page 2 + 20s served(hall, 15s) < 50%"]
   - name: the robot believes the tower
     strategy: robot
-    expect: [outcome is lost, page 1 + 15s primary is not n1, counts.lost-write >= 3]
+    expect: [outcome is lost, page 1 + 15s primary is not n1, counts.lost-write >= 1]
   - name: tempting, believe the red light
     strategy: by-hand
     moves: [page 1 + 4s promote n2]
     expect: [outcome is lost, counts.lost-write >= 3]
   - {name: shoot first, strategy: by-hand, moves: [page 1 + 4s fence n1, page 1 + 6s promote n2], expect: [outcome is lost]}
-  - {name: the tenants only, strategy: by-hand, moves: [page 1 + 4s route tower n2], expect: [outcome is lost]}
-  - {name: and tell nobody, strategy: by-hand, moves: [page 2 + 4s promote n2], expect: [stars < 3]}
+  - {name: the tenants only, strategy: by-hand, moves: [page 1 + 4s route tower n3], expect: [outcome is lost]}
+  - {name: and tell nobody, strategy: by-hand, moves: [page 2 + 4s promote n3], expect: [stars < 3]}
+  - name: a standby with a green light
+    strategy: by-hand
+    moves: [page 1 + 1s route tower n2, page 2 + 1s promote n2, page 2 + 1s route hall n2]
+    expect: [outcome is won, stars < 3]
+  - name: the tenants stay on the slow standby
+    strategy: by-hand
+    moves: [page 1 + 1s route tower n2, page 2 + 1s promote n3, page 2 + 1s route hall n3]
+    expect: [outcome is won, stars < 3]
   - name: bury the sleeper
     strategy: by-hand
     cause: hung
-    moves: [page 1 + 4s promote n2]
+    moves: [page 1 + 4s promote n3]
     expect: [outcome is lost, contracts.no-lost-writes is broken]
   - {name: wake the dead, strategy: by-hand, cause: dead, moves: [page 1 + 4s restart n1], expect: [outcome is lost]}
   - name: from one full disk to the next
     strategy: by-hand
     cause: twins
-    moves: [page 1 + 4s route tower n2, page 2 + 4s promote n2, page 2 + 5s route hall n2]
+    moves: [page 1 + 4s route tower n3, page 2 + 4s promote n3, page 2 + 5s route hall n3]
     expect: [outcome is lost]
   - name: reference
     strategy: by-hand
     moves:
       - page 1 + 0s probe n1
-      - page 1 + 1s route tower n2 if blind or twins
+      - page 1 + 0s probe n2
+      - page 1 + 1s route tower n3 if blind
+      - page 1 + 1s route tower n2 if twins
       - page 1 + 1s restart n1 if hung
-      - page 1 + 1s promote n2 if dead
-      - page 1 + 1s route hall n2 if dead
-      - page 2 + 0s probe n2 if blind or twins
-      - page 2 + 1s promote n2 if blind
-      - page 2 + 1s route hall n2 if blind
-      - page 2 + 1s route tower n2 if hung or dead
-      - page 2 + 1s promote n3 if twins
-      - page 2 + 1s route hall n3 if twins
-      - page 2 + 1s route tower n3 if twins
+      - page 1 + 1s promote n3 if dead
+      - page 1 + 1s route hall n3 if dead
+      - page 2 + 0s probe n1
+      - page 2 + 0s probe n3
+      - page 2 + 1s promote n3 if blind or hung
+      - page 2 + 1s route hall n3 if blind or hung
+      - page 2 + 1s promote n1 if dead
+      - page 2 + 1s route hall n1 if dead
+      - page 2 + 1s promote n2 if twins
+      - page 2 + 1s route hall n2 if twins
     expect: [stars is 3, truth is 100%]
 lesson: {without: [promote]}
 
 hints:
-  - "First page: who says n1 is dead? If it really were, what would customers at the data center see?"
   - >
-    `probe n1` gets you a second opinion: is it fine, paused, or down? A promoted replica will be missing the last 1.5 s
-    of orders. When everything's green, see whose customers are hurting and probe again.
+    Who says n1 is dead? If it really were, what would customers in the hall see? And who would complain if something
+    were wrong with a standby?
   - >
-    n1 is fine: `route tower n2`. Paused: `restart n1`. Down: `promote n2`. Later, route customers around a slow or full
-    machine, and if the primary is full, promote a replica that has room.
+    `probe n1` gets you a second opinion: is it fine, paused, or down? A standby has no customers, so all its green light
+    proves is a heartbeat. Probe it before you promote it or send anyone there.
+  - >
+    n1 is fine: route the tower to a healthy standby. Paused: `restart n1`. Down: promote a healthy standby and route the
+    hall there. When the primary's disk fills up, probe again, then promote a machine that isn't slow, full, or far
+    behind, and send the customers to it. That could be n1, if it's back.
 
 debrief:
   aha: >
     The same red light can mean a dead machine, a hung machine, or a broken path, and the wrong fix makes things worse.
-    A green light only means a heartbeat arrived. When the dashboard and the customers disagree, believe the customers.
-  ask: Does your health check do what a customer does, or does it just check for a pulse?
+    A green light only means a heartbeat arrived. Customers will tell you when it's wrong, but a standby doesn't have
+    any. Check the machine you're failing over to as carefully as the one you're leaving.
+  ask: When did your standby last handle a full day's traffic?
   sources:
     - "Huang et al. 2017: Gray failure, the Achilles' heel of cloud-scale systems, on differential observability"
     - "orchestrator's documentation: failure detection, where an unreachable primary is not yet a dead one"
