@@ -14,7 +14,7 @@ from world import level as small_level
 
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.telling.advice import COULD, advice
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
@@ -236,7 +236,10 @@ def test_each_thing_that_it_cost_has_a_sentence_of_its_own() -> None:
 
 def test_the_next_star_says_how_little_is_missing() -> None:
     """The number is exact: the score with so many fewer reaches the star."""
-    lines = told("odd-one-out", "13.8s route a n3", "40.5s route a home", "51s transfer n1")
+    level = find_edition("odd-one-out", "1b269db4d5f60b4a")
+    assert level is not None
+    moves = ("13.8s route a n3", "40.5s route a home", "51s transfer n1")
+    lines = summary(level, run_level(level, moves=moves))
     assert Heard(lines.next).startswith(quote("summary.star-served", wanted=840, stars="★★★", count=46))
 
 

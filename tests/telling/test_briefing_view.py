@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 from many import level_names
 from quotes import Heard, quote, refusal
+from world import edition
 
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
@@ -117,7 +118,7 @@ def test_an_offer_promises_no_more_than_its_knobs_leave() -> None:
 
 def test_the_contract_is_the_levels() -> None:
     """One deadline where all are equal, hard contracts in words."""
-    first, odd = briefing_view(FIRST).contract, briefing_view(ODD).contract
+    first, odd = briefing_view(FIRST).contract, briefing_view(edition("odd-one-out")).contract
     assert first.deadlines == (("answer", 400 * MS),)
     assert odd.deadlines == (("read", 80 * MS), ("write", 120 * MS))
     assert (first.requests, first.unanswered, first.spares) == (
