@@ -471,7 +471,7 @@ def lateness(ops: Sequence[Operation]) -> tuple[int, int, Sequence[Operation]]:
 
 def _subject(ops: Sequence[Operation], plural: Plural) -> str:
     """What was asked: "writes", "reads and writes", "balances, deposits and withdrawals"."""
-    kinds = [plural(f) for f in sorted({op.f for op in ops})]
+    kinds = [plural(f) for f in sorted({op.f for op in ops}, key=lambda f: (f == "cas", f))]  # last: it is a write
     return say("refusals.of-kinds", kinds=listed(kinds)) if kinds[1:] else say("refusals.of-a-kind", kind=kinds[0])
 
 
