@@ -140,7 +140,8 @@ def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], no
     together = [fault for fault in view.faults if fault in lasting and fault.begins == lasting[-1].begins]
     newest = together[0]
     label = say("words.semicolon").join(dict.fromkeys(fault.label for fault in lasting))
-    room_before = now - column_of(view, canvas.width, newest.begins) - 2
+    over = [fault.ends for fault in view.faults if fault.ends is not None and fault.ends <= view.now]  # they have names
+    room_before = now - column_of(view, canvas.width, max([newest.begins, *over])) - 2
     if width_of(label) > room_after:
         label = _name_within(max(room_after, room_before), *_names(together)).strip()
     if width_of(label) <= room_after:

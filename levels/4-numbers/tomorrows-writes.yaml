@@ -134,9 +134,9 @@ hints:
 
 debrief:
   aha: >
-    Every request got a response, all night long. Fixing a fast clock stops new writes from the future, but the old ones
-    keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes keep
-    losing until you fix it or stop using it. And setting a clock doesn't fix whatever set it wrong.
+    A bad clock causes no errors, so uptime looks fine. Fixing a fast clock stops new writes from the future, but the
+    old ones keep winning until time catches up or you restamp them. A slow clock leaves nothing to clean up. Its writes
+    keep losing until you fix it or stop using it. And setting a clock doesn't fix whatever set it wrong.
   ask: Which of your data stores resolve conflicts by timestamp? Who would notice a clock that's a minute fast?
   sources:
     - "Kingsbury 2013: The trouble with timestamps"

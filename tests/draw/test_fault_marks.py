@@ -48,3 +48,15 @@ def test_a_fault_keeps_its_name_under_one_that_began_with_it(slow_ends: int | No
     lane = canvas.text().splitlines()[0]
     assert "n3 slow" in lane
     assert "n1 busy" in lane
+
+
+def test_what_lasts_is_not_written_over_the_name_of_what_is_over() -> None:
+    view = first_cut()
+    end = view.duration
+    faults = (
+        FaultSpan("bad clock on n4 and on n5", "slow", 4 * S, None),
+        FaultSpan("n2 wiped", "crash", end - 24 * S, end - 4 * S),
+    )
+    canvas = Canvas(80, 5, NIGHT, Ink.LINE)
+    draw_timeline(canvas, replace(view, faults=faults, now=end - S), look(Ink.LINE))
+    assert "n2 wiped" in canvas.text().splitlines()[0]

@@ -150,6 +150,8 @@ async def shift(player: Player) -> None:
             await player.press(key)
             await player.frames(1)
         await player.press("escape")
+        if say("keys.stay") in player.text.splitlines()[-1]:  # nothing was open, and it asks whether to leave
+            await player.press("escape")
     await look_at(player, "?")
     await player.until_it_is_over()
 
