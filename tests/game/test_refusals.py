@@ -128,7 +128,7 @@ def test_the_largest_comes_first_and_ties_go_by_name() -> None:
 @pytest.mark.parametrize(
     ("workload", "asked", "subject"),
     [
-        ("register", ("read", "write", "cas"), plurals("conditional writes", "reads", "writes")),
+        ("register", ("read", "write", "cas"), plurals("reads", "writes", "conditional writes")),
         ("bank", ("withdraw", "deposit"), plurals("deposits", "withdrawals")),
         ("bank", ("balance", "transfer"), plurals("balances", "transfers")),
         ("tickets", ("reserve", "cancel", "list"), plurals("cancellations", "listings", "reservations")),

@@ -35,6 +35,9 @@ class Shift:
         self.diagnosis = SimpleNamespace(reports=lambda *_: [], unseen=lambda _: [])
         self.board = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
 
+    def group_name(self, group: str, _: object) -> str:
+        return group
+
     def pages_between(self, since: int, until: int) -> tuple[PageCall, ...]:
         return tuple(page for page in self.pages if since < page.at <= until)
 
