@@ -26,11 +26,11 @@ TOP = Path(__file__).parents[1]
 VOWELS = "aeiou"
 OTHERS = ["".join(others) for others in permutations(VOWELS) if all(map(str.__ne__, others, VOWELS))]
 TYPED = re.compile(r"(\{[^{}]*\}|`[^`]*`|--[\w-]+|capgame(?: [a-z-]+)?|ctrl\+\w+|<[^<> ]*>|\b(?:us|eu|ap)\b)")
-GRAMMAR = ("words.and", "words.or", "words.and-also")  # how names are listed is no sentence
+GRAMMAR = ("words.and", "words.or", "words.and-also", "faults.sides")  # how names are listed is no sentence
 
 
 def is_frozen(entry: polib.POEntry) -> bool:
-    return entry.msgctxt.startswith("reasons.") or "goes into digests" in entry.comment
+    return entry.msgctxt.startswith("reasons.") or "never reword it" in entry.comment
 
 
 def reworded(text: str, id_: str) -> str:

@@ -226,7 +226,7 @@ def test_whoever_leads_behind_a_cut_hears_no_order(strategy: str, move: str) -> 
     assert fate(played(shift, f"12s {move}", until_s=16)) in (
         quote("console.reaches-none"),
         quote("console.cannot-reach"),
-        "nobody whom the console reaches leads",
+        reason("nobody whom the console reaches leads"),
     )
 
 

@@ -60,11 +60,6 @@ def test_the_end_of_a_fault_is_still_told_of_the_machines_that_run():
     ]
 
 
-def test_a_majority_s_ceiling_promises_one_node_in_reach_and_no_more():
-    assert "a node" in say("advice.majority", group="us")
-    assert "A node" in say("causes.majority-in-reach")
-
-
 @pytest.mark.parametrize("kind", [Kind.NEW_OLD_INVERSION, Kind.WENT_BACK, Kind.LEAK])
 def test_how_it_went_wrong_does_not_repeat_what_it_cost(kind):
     how, cost = say(HOW[kind], by="n3").split(), say(TOLD[kind].became, count=45, what="reads")

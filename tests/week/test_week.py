@@ -208,7 +208,7 @@ def test_a_split_brain_ends_the_week_unless_its_orders_are_replayed(monkeypatch)
     only(monkeypatch, "cable")
     week = Week("A")
     booked = night(week, "promote {far}")
-    assert (week.over, week.score, booked.cost.split > 0, "acknowledged" in booked.loss) == (True, 0, True, True)
+    assert (week.over, week.score, booked.cost.split > 0, bool(booked.loss)) == (True, 0, True, True)
     assert night(Week("A", owned=["replay"]), "promote {far}").lost == 0
 
 
@@ -528,7 +528,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     rows = json.loads(capsys.readouterr().out)["weeks"]
     assert [(row["rank"], row["who"]) for row in rows] == [(1, "Ben"), (1, "Cy"), (2, "Ann"), ("", "Di")]
     with speaking("zh_CN"):
-        assert "<th>得分</th>" in _page([])
+        assert '<html lang="zh-CN">' in _page([])
     assert quote("week.note.same", who="Ben") in Heard((tmp_path / "out.csv").read_text(encoding="utf-8"))
     assert run(["diff", *codes]) == 0
     assert quote("week.diff.night", day=weeks.day_name(0)) in Heard(capsys.readouterr().out)

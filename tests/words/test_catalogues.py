@@ -85,6 +85,6 @@ def test_sentences_that_go_into_digests_stay_as_they_are() -> None:
     frozen = [
         entry.msgid + entry.msgid_plural
         for entry in entries
-        if "goes into digests" in entry.comment or entry.msgctxt.startswith("reasons.")
+        if "never reword it" in entry.comment or entry.msgctxt.startswith("reasons.")
     ]
-    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (62, 1893230595)
+    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (78, 1697586030)
