@@ -6,6 +6,7 @@ Rules:
    nothing at all.
 2. Of two groups, or troubles, that are about as bad the first is told, so the headline does not swing between them.
 3. It is derived from the present alone, so it stays until it ends or worse comes. `trouble.py` knows why.
+4. To name a node is to blame it: none is named that is out of service, or that was merely asked like all the others.
 """
 
 from __future__ import annotations
@@ -171,7 +172,7 @@ class _Scene:
         """Those whom the operator turns away, and beside them those who wait in vain."""
         shed = say("headline.shed", percent=group.shed, requests=requests(group.refused, decided(group)))
         waiting = requests(group.unanswered, decided(group))
-        silent = say("headline.silent", nodes=listed(group.asks.split()), requests=waiting) if group.unanswered else ""
+        silent = self._crowded(group, waiting) or self._silent(group, waiting) if group.unanswered else ""
         return Headline(say("headline.tag-shed", group=group.name.upper()), "trouble", joined(shed, silent))
 
     def _late(self, group: GroupView) -> Headline:
@@ -258,7 +259,8 @@ class _Scene:
             tag = say("headline.tag-catching-up", node=late.name.upper())
             return Headline(tag, "trouble", joined(said, self._felt() or say("headline.all-served")))
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
-        slow = [node.name for node in self.nodes if node.state == "slow" and (node.name,) not in loads]
+        serving = [node for node in self.nodes if not self.present.is_aside(node.name)]
+        slow = [node.name for node in serving if node.state == "slow" and (node.name,) not in loads]
         if slow:
             behind = say("headline.slow", count=len(slow), nodes=listed(slow))
             return Headline(
@@ -266,7 +268,8 @@ class _Scene:
                 "trouble",
                 joined(behind, self._felt() or say("headline.all-served")),
             )
-        faults = reversed(self.session.nemesis.active)
+        aside = self.present.nodes.keys() - {node.name for node in serving}
+        faults = (one for one in reversed(self.session.nemesis.active) if not one.machines or {*one.machines} - aside)
         lasting = (one for one in faults if self.session.set_right_at(one, one.machines) is None)
         active = next(filter(self.present.veil.shows, lasting), None)
         if active is None or not FAULTS[active.fault.word].lasts:
@@ -338,24 +341,38 @@ class _Scene:
     def _told(self, group: GroupView) -> str:
         """What customers were told, where no cause is to be seen; or that they stand in a queue, or heard nothing."""
         count = unserved(group)
+        if crowded := self._crowded(group, count):
+            return crowded
+        if group.why and not (group.silence and self.present.strategy.in_line):  # its head only waits for the others
+            return say("headline.were-told", requests=count, why=reason(group.why))
+        if group.silence:
+            return self._silent(group, count)
+        return say("headline.said-no", nodes=listed(self._met(group, Fate.REFUSED)), requests=count)
+
+    def _crowded(self, group: GroupView, count: str) -> str:
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
         # Nobody asks a leader that is drained, and all writes are still passed on to it.
         behind = (node for node in self.nodes if node.leads and "drained" in node.flags and node.waiting >= CROWD)
         crowded = next(behind, crowded)
-        if crowded.waiting >= CROWD:
-            slow = self.present.ails(crowded.name, "slow")
-            return say("headline.crowded", slow=slow, waiting=crowded.waiting, requests=count)
-        if group.why:
-            return say("headline.were-told", requests=count, why=reason(group.why))
-        if group.silence:
-            return say("headline.silent", nodes=listed(group.asks.split()), requests=count)
-        return say("headline.said-no", nodes=listed(self._refusing(group)), requests=count)
+        if crowded.waiting < CROWD:
+            return ""
+        slow = self.present.ails(crowded.name, "slow")
+        return say("headline.crowded", slow=slow, waiting=crowded.waiting, requests=count)
 
-    def _refusing(self, group: GroupView) -> list[str]:
-        since, operations = self.session.now - WINDOW_US, reversed(self.session.judge.history.operations)
-        lately = [op for op in takewhile(lambda op: op.at > since, operations) if op.group == group.name]
-        refused = {op.asked for op in lately if fate(op) is Fate.REFUSED}  # only asked for membership
-        return [node.name for node in self.nodes if node.name in refused] or group.asks.split()
+    def _silent(self, group: GroupView, count: str) -> str:
+        """Where they wait, if that is at one node. A job also waits for its lock's holder, and for the resource."""
+        node, *others = self._met(group, Fate.UNANSWERED)
+        if group.workers or others:
+            return say("headline.timing-out", requests=count)
+        return say("headline.silent", node=node, requests=count)
+
+    def _met(self, group: GroupView, became: Fate) -> list[str]:
+        """Who was asked by those that have lately met this fate."""
+        now, operations = self.session.now, reversed(self.session.judge.history.operations)
+        lately = (op for op in takewhile(lambda op: op.at > now - WINDOW_US, operations) if op.group == group.name)
+        over = (op for op in lately if op.completion is not None or op.at + op.deadline_us < now)
+        asked = {op.asked for op in over if fate(op) is became}  # only asked for membership
+        return [node.name for node in self.nodes if node.name in asked] or group.asks.split()
 
     def _is_hurt(self, group: GroupView) -> bool:
         """Whether it is not answered: with a cause one is enough, for more will follow; without one, a few are."""

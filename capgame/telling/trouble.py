@@ -135,7 +135,9 @@ def harmed(service: Service, anomaly: Anomaly) -> str:
     }
     did, own = TOLD[anomaly.kind].did, service.workload.words.old.get(operation.f)
     said = say(did or own or _old(service), **named)
-    if anomaly.because:
+    if (
+        anomaly.because and anomaly.kind is not Kind.LEAK
+    ):  # a fault makes data late; to show it out of order is a choice
         return phrase("{}: {}.", said, anomaly.because)
     return say("trouble.did-at", did=said, node=operation.node) if operation.node else phrase("{}.", said)
 
@@ -198,8 +200,9 @@ class Present:
     def why_refused(self, group: GroupView) -> str:
         """The first cause that holds now; "" if what was refused has no cause any more, or nobody can see it."""
         if self.veil.hides_reasons:
-            return ""
-        asked = group.asks.split()
+            return "" if self.fog else self._lock_at_fault(group)
+        # Whoever is told no has it from a node that runs.
+        asked = (not group.silence and self.answering(group)) or group.asks.split()
         causes = [self._cause(group, name) for name in asked]
         leads = self.strategy.leaderless or any(node.leads for node in self.nodes.values())
         since = self.session.now - AGAIN_US
@@ -242,7 +245,7 @@ class Present:
         node = self.nodes[name]
         if node.state in ("down", "paused"):
             return say("trouble.silent", node=name)
-        if node.state != "ok":
+        if node.state != "ok" or node.catching_up:
             return self.ails(name, node.state)
         if self.strategy.by_majority and self.is_alone(name):
             return self.alone(name)
@@ -254,7 +257,7 @@ class Present:
         return say("trouble.disk-full", node=name) if node.disk == "full" else ""
 
     def _lock_at_fault(self, group: GroupView) -> str:
-        """Workers wait for what their lock guards, and for whoever has it."""
+        """Workers wait for what their lock guards, and for whoever has it. That holds whatever else is unseen."""
         if not group.workers:
             return ""
         stopped = [node for node in self.nodes.values() if node.role == "resource" and node.state != "ok"]
@@ -266,9 +269,8 @@ class Present:
             return ""
         knobs, now = self.session.cluster.knobs, self.session.now
         held_us = knobs.get("ttl", 0) + knobs.get("lock-delay", 0)  # after that the lock is somebody else's
-        lately = (
-            active for active in reversed(self.session.nemesis.begun) if now < active.began + held_us + PATIENCE_US
-        )
+        known = filter(self.veil.shows, reversed(self.session.nemesis.begun))
+        lately = (active for active in known if now < active.began + held_us + PATIENCE_US)
         name = next((name for active in lately for name in active.machines if name in absent), None)
         if name is None:
             return ""
@@ -343,6 +345,15 @@ class Present:
         heard, members = len(self.nodes[name].hears), len(self.session.cluster.members)
         return 2 * (heard + 1) <= members if self.strategy.by_majority else not heard
 
+    def is_aside(self, name: str) -> bool:
+        """Whether a node is out of service, so that nobody feels what ails it: drained, or out of the chain."""
+        node = self.nodes[name]
+        if node.leads or any(name in seen.waits_for for seen in self._seen.values()):
+            return False
+        if self.strategy.in_line:
+            return not node.place and name in self.session.cluster.members and not self.asked_by(name)
+        return "drained" in node.flags and not self.strategy.leaderless
+
     def is_last(self, name: str) -> bool:
         """Whether it hears nobody because nobody else runs."""
         others = [self.nodes[other] for other in self.session.cluster.members if other != name]
@@ -372,7 +383,8 @@ class Present:
         while name in self._seen and name not in asked:
             asked.add(name)
             waits, enough = self._seen[name].waits_for, self._seen[name].enough
-            missing = [peer for peer in waits if self.misses(name, [peer]) or self.nodes[peer].state == "slow"]
+            slow = [peer for peer in waits if self.nodes[peer].state == "slow" or self.nodes[peer].catching_up]
+            missing = [peer for peer in waits if self.misses(name, [peer]) or peer in slow]
             if enough and len(waits) - len(missing) >= enough:
                 return []
             if missing or not waits or not self.strategy.in_line:

@@ -290,7 +290,7 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
     """n1 has just booted: the last requests to it are counted, but nothing is the matter any more."""
     (over,) = heads("two-rooms", "pb-async", 74)
     assert said(over) == say("headline.tag-unanswered", group="NORTH") + ": " + say(
-        "headline.silent", nodes="n1", requests="N"
+        "headline.silent", node="n1", requests="N"
     )
 
 
@@ -435,7 +435,7 @@ def test_one_backup_of_two_is_enough_for_semi_sync() -> None:
 def test_timeouts_are_told_apart_from_what_is_shed() -> None:
     (both,) = heads(level("raft", faults=("at: 2s, pause: [n1, n2, n3, n4, n5]",)), "it", 7, moves=("1s shed us 70",))
     assert both.tag == say("headline.tag-shed", group="US")
-    assert quote("headline.silent") in Heard(both.sentence)
+    assert quote("headline.timing-out") in Heard(both.sentence)
 
 
 def test_a_node_whose_peers_are_dead_is_not_called_isolated() -> None:

@@ -1,0 +1,110 @@
+"""A headline, or a line of the pager, names a node or a fault only where that is what customers suffer from."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from quotes import Heard, quote
+from world import level, watched
+
+from capgame.checkers.verdict import Anomaly, Kind
+from capgame.levels.catalogue import load_text
+from capgame.levels.level import Level
+from capgame.telling.scene import view
+from capgame.telling.shift_view import Headline
+from capgame.telling.trouble import Present, harmed
+from capgame.words import say, term
+
+S = 1_000_000
+NEVER_SEEN = "at: 0s, lose-sync: n3, unseen: 1m"
+BUSY = """
+capgame: 1
+id: busy
+title: Busy
+act: 2
+cluster:
+  regions:
+    a: {nodes: n1, clients: 10/s}
+    b: {nodes: n2 n3, clients: %s}
+  rtt: {inside: 2ms, a~b: 3ms}
+  capacity: 60/s
+  queue: 1s
+strategies: {it: {is: %s}}
+workload: {kind: register, keys: 40, reads: 50%%}
+deadline: 200ms
+duration: 30s
+seed: OWL
+faults: [{%s}]
+moves: {budget: 6, allow: [probe, drain, shed, route, reconfigure]}
+score: {uptime: 1%%}
+"""
+
+
+def busy(strategy: str, fault: str, rate: str = "5/s") -> Level:
+    return load_text(BUSY % (rate, strategy, fault), "busy.yaml")
+
+
+def head(shift: Level, second: float, *moves: str) -> Headline:
+    return view(watched(shift, round(second * S), moves=moves)).headline
+
+
+def locks(*faults: str) -> Level:
+    return level("raft", "lock", faults=(NEVER_SEEN, *faults), rates=("8/s", "2/s"))
+
+
+def test_jobs_that_time_out_blame_no_lock_server():
+    told = head(locks("at: 3s, pause: r1, unseen: 20s"), 8)
+    assert told.sentence == quote("headline.timing-out")
+
+
+def test_a_resource_that_was_found_paused_is_named_while_another_fault_is_unseen():
+    told = head(locks("at: 3s, pause: r1, unseen: 20s"), 8, "6s probe r1")
+    who = say("trouble.with-role", node="r1", role=term("resource"))
+    assert quote("trouble.is-paused", who=who) in Heard(told.sentence)
+
+
+@pytest.mark.parametrize(("unseen", "is_named"), [("", True), (", unseen: 20s", False)])
+def test_a_dead_holder_is_named_only_once_it_is_known(unseen, is_named):
+    seen = view(session := watched(locks(f"at: 3s, crash: holder{unseen}"), 4 * S))
+    why = Present(session, seen.nodes).why_refused(seen.groups[0])
+    assert why == (quote("trouble.is-down", who=quote("trouble.with-lock")) if is_named else "")
+
+
+def test_a_slow_node_is_no_headline_once_it_is_drained():
+    shift = busy("raft", "at: 1s, slow: n3, factor: 2")
+    assert head(shift, 6).tag == say("headline.tag-slow", node="N3")
+    assert head(shift, 6, "2s drain n3").mood == "calm"
+
+
+def test_a_full_disk_is_no_headline_once_it_has_left_the_chain():
+    assert head(busy("chain", "at: 1s, disk-full: n3"), 9, "2s reconfigure n1 n2", "2s route b n2").mood == "calm"
+
+
+def test_shedding_does_not_hide_the_queue_that_it_is_too_little_for():
+    shift = busy("primary-backup", "at: 1s, load: n1, rate: 50/s, unseen: 1m", "60/s")
+    told = head(shift, 5, "1s shed a 60", "1s shed b 60", "1s route b n1")
+    assert told.tag == say("headline.tag-shed", group="B")
+    assert quote("headline.crowded", slow=say("trouble.is-slow", who="n1")) in Heard(told.sentence)
+
+
+def test_whoever_asks_a_node_that_is_catching_up_is_told_so():
+    session = watched(level("chain"), 2 * S)
+    seen = view(session)
+    nodes = tuple(replace(node, catching_up=node.name == "n4") for node in seen.nodes)
+    why = Present(session, nodes).why_refused(replace(seen.groups[1], asks="n4"))
+    assert why == say("trouble.is-catching-up", node="n4")
+
+
+def test_a_refusal_is_not_explained_by_a_node_that_said_nothing():
+    session = watched(level("raft", faults=("at: 1s, crash: n4", "at: 1s, cut: us | eu")), 6 * S)
+    seen = view(session)
+    why = Present(session, seen.nodes).why_refused(replace(seen.groups[1], silence=False))
+    assert why == say("trouble.alone", node="n5")
+
+
+@pytest.mark.parametrize(("kind", "is_blamed"), [(Kind.STALE_READ, True), (Kind.LEAK, False)])
+def test_a_bad_link_explains_an_old_answer_but_no_leak(kind, is_blamed):
+    link = say("faults.link-bears", node="n1", at="1.0 s")
+    wrong = Anomaly(kind, S, "k1", (1,), ("n1",), "", because=link)
+    assert (link in harmed(watched(level("causal"), 2 * S).service, wrong)) is is_blamed
