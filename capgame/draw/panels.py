@@ -378,7 +378,7 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     if not node.load:  # it is seen through a monitor, or silent
         del facts[2]
     if view.unseen or (view.fog and not node.load):  # its links and its clock may be what is wrong
-        facts[1] = (say("screens.hears"), [Span(say("screens.probe-to-see"), paint.muted)])
+        facts[1] = (say("screens.hears"), [Span(view.unknown, paint.muted)])
     elif not view.fog and node.state != "down":
         facts.append((say("terms.clock"), [_clock(canvas, node)]))
     if node.disk:

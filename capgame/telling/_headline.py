@@ -400,6 +400,8 @@ class _Scene:
         home, nodes = self.session.clients[group.name].home, self.present.nodes
         if down := [name for name in home if nodes[name].state in ("down", "paused")]:
             return self._stopped(down, down="headline.still-down", paused="headline.still-paused")
+        if silent := [name for name in home if nodes[name].seen_us_ago]:  # cut off or dead: nobody here knows
+            return say("headline.still-silent", nodes=listed(silent))
         alone = [name for name in home if self.present.is_alone(name)]
         if alone and self.present.is_last(alone[0]):
             return phrase("{}.", self.present.alone(alone[0]))

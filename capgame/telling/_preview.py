@@ -161,15 +161,15 @@ def force(seen: Present, args: Args) -> Fact:
     node, alone = seen.nodes[args[-1]], say("preview.whole-cluster", count=len(args), nodes=listed(args))
     if seen.fog:
         return Fact(_holds(node), node.lag >= 0, say("preview.others-unseen", alone=alone))
-    members = seen.session.cluster.members
-    others = [name for name in members if name not in args and _answers(seen, name)]
-    leads = any(seen.nodes[name].leads and seen.takes_updates(name) for name in others)
-    if 2 * len(others) > len(members) if seen.strategy.by_majority else leads:
-        says = say("preview.two-clusters", count=len(others), others=listed(others), updates=seen.updates)
-        return Fact(_holds(node), False, says, harmful=True)
+    others = [name for name in seen.session.cluster.members if name not in args and _answers(seen, name)]
+    silent = [name for name in others if seen.nodes[name].seen_us_ago]
+    heard = [name for name in others if name not in silent]
+    for side, named, id_ in ((heard, heard, "preview.two-clusters"), (others, silent, "preview.perhaps-two-clusters")):
+        if seen.can_go_on(side):
+            says = say(id_, count=len(named), others=listed(named), updates=seen.updates)
+            return Fact(_holds(node), False, says, harmful=True)
     left_out = say("preview.left-out", count=len(others), alone=alone, others=listed(others))
-    says = left_out if others else phrase("{}.", alone)
-    lag = max(seen.nodes[name].lag for name in args)
+    says, lag = left_out if others else phrase("{}.", alone), max(seen.nodes[name].lag for name in args)
     return Fact(_holds(node), node.lag >= 0, joined(says, say("preview.newest-lost", lag=-lag) if lag < 0 else ""))
 
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from capgame.game.judge import LogLine
+from capgame.words import say
 
 
 @dataclass(frozen=True, slots=True)
@@ -295,6 +296,11 @@ class ShiftView:
     fog: bool = False  # the nodes are shown as the monitor last saw them
     unseen: bool = False  # something is wrong that is not on the map yet
     things: Things | None = None
+
+    @property
+    def unknown(self) -> str:
+        """What stands in the place of something that the console does not see."""
+        return say("screens.probe-to-see" if any(verb.verb == "probe" for verb in self.verbs) else "screens.not-known")
 
     @property
     def product(self) -> str:

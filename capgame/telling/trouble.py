@@ -336,6 +336,12 @@ class Present:
     def takes_updates(self, name: str) -> bool:
         return self.fate(name, "write", self.session.cluster.knobs) is Sin.NONE
 
+    def can_go_on(self, side: Sequence[str]) -> bool:
+        """Whether these would be a cluster that takes updates, without the others."""
+        if self.strategy.by_majority:
+            return 2 * len(side) > len(self.session.cluster.members)
+        return any(self.nodes[name].leads and self.takes_updates(name) for name in side)
+
     @property
     def word(self) -> str:
         return self.strategy.leader_word()

@@ -1,4 +1,4 @@
-"""A headline, or a line of the pager, names a node or a fault only where that is what customers suffer from."""
+"""A screen names a node or a fault only where customers suffer from that, and states no more than a console knows."""
 
 from __future__ import annotations
 
@@ -11,8 +11,9 @@ from world import level, watched
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
+from capgame.telling._preview import preview
 from capgame.telling.scene import view
-from capgame.telling.shift_view import Headline
+from capgame.telling.shift_view import Fact, Headline
 from capgame.telling.trouble import Present, harmed
 from capgame.words import say, term
 
@@ -108,3 +109,36 @@ def test_a_bad_link_explains_an_old_answer_but_no_leak(kind, is_blamed):
     link = say("faults.link-bears", node="n1", at="1.0 s")
     wrong = Anomaly(kind, S, "k1", (1,), ("n1",), "", because=link)
     assert (link in harmed(watched(level("causal"), 2 * S).service, wrong)) is is_blamed
+
+
+# ── what is not known is not stated
+
+GONE = "at: 1s, crash: [n4, n5], unseen: 20s"
+
+
+def forced(*faults: str) -> Fact:
+    session = watched(level("raft", faults=("at: 1s, cut: n1 | *", *faults)), 4 * S)
+    fact = preview(session, "force", ("n1",), view(session).nodes)
+    assert fact is not None
+    return fact
+
+
+def test_a_force_is_warned_of_silent_nodes_without_calling_them_alive():
+    fact = forced(GONE)
+    assert fact.harmful
+    assert fact.says == quote("preview.perhaps-two-clusters", count=2, others="n4 and n5")
+
+
+def test_a_force_is_warned_of_a_majority_that_is_seen_to_run_whoever_else_is_silent():
+    assert forced("at: 1s, crash: n5, unseen: 20s").says == quote("preview.two-clusters", others="n2, n3 and n4")
+
+
+def test_nodes_that_may_be_dead_are_not_called_isolated():
+    told = head(level("raft", faults=(GONE,)), 8, "2s route eu n1")
+    assert told.sentence.endswith(say("headline.still-silent", nodes="n4 and n5"))
+
+
+def test_a_probe_is_proposed_only_where_there_is_one():
+    seen = view(watched(level("raft", faults=(GONE,)), 2 * S))
+    without = replace(seen, verbs=tuple(verb for verb in seen.verbs if verb.verb != "probe"))
+    assert (seen.unknown, without.unknown) == (say("screens.probe-to-see"), say("screens.not-known"))
