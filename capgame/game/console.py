@@ -379,12 +379,12 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     if seen is None or machine.paused:
         stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
         return say("console.and-full", found=stopped) if machine.disk.full else stopped
-    severed, spoilt = at_node(faults, name)
+    severed, spoilt = at_node(faults, name, service.cluster.network.links)
     wrong = {  # the worst first
         say("console.is-fenced"): machine.fenced,
         **dict.fromkeys(severed, True),
         say("console.is-full"): machine.disk.full,
-        say("console.is-slow"): machine.slowness > 1,
+        say("console.is-slow", factor=machine.slowness): machine.slowness > 1,
         say("console.is-catching-up"): seen.catching_up,
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
     }

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import permutations
+from math import ceil
 from typing import TYPE_CHECKING
 
 from capgame.nemesis.cuts import (
     ALL,
     Name,
     OneWay,
+    Pair,
     Side,
     Sides,
     Topology,
@@ -21,8 +23,9 @@ from capgame.nemesis.cuts import (
     tell_cut,
 )
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
+from capgame.sim.network import Link, Trouble
 from capgame.sim.requests import CLIENT, MONITOR
-from capgame.values.units import show_duration, show_rate, show_share
+from capgame.values.units import PERCENT_PPM, milliseconds, show_duration, show_ms, show_rate, show_share
 from capgame.words import listed, phrase, say, together
 
 if TYPE_CHECKING:
@@ -113,32 +116,61 @@ def labels(faults: Sequence[tuple[Fault, str]], topology: Topology) -> list[str]
 
 
 SEVERED = ("cut-off", "unheard", "deaf", "flapping")  # the worst first
-SPOILT = ("bad-link", "slow-link")
 
 
-def at_node(faults: Sequence[Active], node: str) -> tuple[list[str], list[str]]:
+def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> tuple[list[str], list[str]]:
     """What faults of links are to one machine, in clauses: "nothing from n1 and n2 reaches it". Those of links that are
     cut, and those of links that are only bad; of one that is cut off there is no more to say."""
-    found: dict[str, dict[str, None]] = {kind: {} for kind in (*SEVERED, *SPOILT)}
+    found: dict[str, dict[str, None]] = {kind: {} for kind in (*SEVERED, "link")}
     for active in faults:
         unheard = [source for source, target in active.pairs if target == node]
         deaf = [target for source, target in active.pairs if source == node]
         for peer in filter(_is_told, unheard + deaf):
             if active.fault.word == "link":
-                kind = "slow-link" if active.fault.option("delay", 0) else "bad-link"
+                kind = "link"
             elif peer in unheard and peer in deaf:
                 kind = "flapping" if active.fault.flap else "cut-off"
             else:
                 kind = "unheard" if peer in unheard else "deaf"
             found[kind][peer] = None
+    peers = {
+        kind: [one for target, one in links if target == node and one in some]  # in the cluster's order
+        for kind, some in found.items()
+    }
+    peers |= {kind: [one for one in peers[kind] if one not in found["cut-off"]] for kind in peers if kind != "cut-off"}
+    spoilt = _spoilt({peer: (links[node, peer], links[peer, node]) for peer in peers.pop("link")})
+    return [
+        say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some
+    ], spoilt
 
-    def told(kinds: Sequence[str]) -> list[str]:
-        peers = {
-            kind: [one for one in found[kind] if kind == "cut-off" or one not in found["cut-off"]] for kind in kinds
-        }
-        return [say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some]
 
-    return told(SEVERED), told(SPOILT)
+def _spoilt(ways: Mapping[str, tuple[Link, Link]]) -> list[str]:
+    """A clause for the peers whose links suffer alike, with what a probe measures on its way there and back."""
+    alike: dict[Trouble, dict[str, int]] = {}
+    for peer, (there, back) in ways.items():
+        both = there.trouble.join(back.trouble)
+        alike.setdefault(both, {})[peer] = there.one_way_us + back.one_way_us + both.delay_us
+    return [
+        say(
+            "faults.found-slow-link" if trouble.delay_us else "faults.found-bad-link",
+            peers=_ends([*trips]),
+            count=len(trips),
+            figures=_figures(trouble, min(trips.values()), max(trips.values())),
+        )
+        for trouble, trips in alike.items()
+    ]
+
+
+def _figures(trouble: Trouble, least_us: int, most_us: int) -> str:
+    least, most = milliseconds(least_us), show_ms(most_us)
+    figures = {
+        say("faults.figure-trip", time=most if least_us == most_us else f"{least}–{most}"): trouble.delay_us,
+        say("faults.figure-loss", percent=ceil(trouble.loss_ppm / PERCENT_PPM)): trouble.loss_ppm,
+        say("faults.figure-bandwidth", rate=show_rate(trouble.bandwidth_milli)): trouble.bandwidth_milli,
+        say("faults.figure-duplicate"): trouble.duplicate_ppm,
+        say("faults.figure-reorder"): trouble.reorder_ppm,
+    }
+    return listed([figure for figure, is_so in figures.items() if is_so], "")
 
 
 def _ends(names: Sequence[str]) -> str:

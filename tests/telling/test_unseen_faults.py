@@ -17,7 +17,7 @@ from capgame.telling.scene import view
 from capgame.tui.clock import Stops, _news
 from capgame.tui.settings import options_of
 from capgame.tui.shift_screen import is_quiet
-from capgame.words import say, term
+from capgame.words import listed, say, term
 
 S = 1_000_000
 LEVEL = """
@@ -44,10 +44,12 @@ score: {uptime: 50%%}
 FAULTS = {
     "cut: n1 | *": say("faults.found-cut-off", peers="n2 and n3", count=2),
     'cut: "* -/> n1"': say("faults.found-unheard", peers="n2 and n3", count=2),
-    "link: n1 <-> n2, delay: 300ms": say("faults.found-slow-link", peers="n2", count=1),
+    "link: n1 <-> n2, delay: 300ms": say(
+        "faults.found-slow-link", peers="n2", count=1, figures=say("faults.figure-trip", time="610 ms")
+    ),
     "clock: n1, jump: 30s": say("console.is-ahead", by="30.0 s"),
     "disk-full: n1": say("console.is-full"),
-    "slow: n1, factor: 3": say("console.is-slow"),
+    "slow: n1, factor: 3": say("console.is-slow", factor=3),
     "pause: n1": say("console.seen-paused", node="n1"),
     "crash: n1": say("console.seen-down", node="n1"),
 }
@@ -94,9 +96,26 @@ def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
     faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
     ((_, said),) = at(5, faults, "4s probe n1").cluster.news
     cut_off = say("faults.found-cut-off", peers="n2 and n3", count=2)
-    bad = say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1)
+    loss = say("faults.figure-loss", percent=15)
+    bad = say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1, figures=loss)
     role = term(view(at(5, faults)).nodes[0].role)
     assert said == say("console.seen-several", node="n1", role=role, trouble=f"{cut_off}; {bad}")
+
+
+def test_a_probe_tells_links_apart_by_what_it_measures_on_them():
+    faults = with_more("link: n2 -> n1, delay: 7s", "link: n2 <-> n3, delay: 150ms, loss: 10%")
+    ((_, said),) = at(5, faults, "4s probe n2").cluster.news
+    far, near = (say("faults.figure-trip", time=time) for time in ("7,010 ms", "302 ms"))
+    lossy = listed([near, say("faults.figure-loss", percent=19)], "")
+    assert say("faults.found-slow-link", peers="n1", count=1, figures=far) in said
+    assert say("faults.found-slow-link", peers="n3", count=1, figures=lossy) in said
+
+
+def test_links_that_suffer_alike_are_one_clause_in_the_cluster_s_order():
+    faults = with_more("link: n2 <-> n3, delay: 100ms", "link: n2 <-> n1, delay: 100ms")
+    ((_, said),) = at(5, faults, "4s probe n2").cluster.news
+    trips = say("faults.figure-trip", time="202–210 ms")
+    assert say("faults.found-slow-link", peers="n1 and n3", count=2, figures=trips) in said
 
 
 def test_a_probe_names_machines_before_customers():
