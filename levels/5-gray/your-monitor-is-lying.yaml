@@ -8,8 +8,8 @@ teaches: >
   A red light only tells you about one path, and a green light about one heartbeat. Before you shoot, get a second
   opinion and ask the customers.
 story: >
-  n1 takes the orders. Its standbys, n2 and n3, run 1.5 s behind and have never seen a lunch rush. The tower has a laggy
-  reporting copy, your monitoring, and tenants who always agree with the dashboard. What does that prove?
+  n1 takes the orders. Of its three standbys, only n2 keeps up, and none has ever seen a lunch rush. The tower houses one
+  of them, your monitoring, and tenants who always agree with the dashboard. What does that prove?
 
 cluster:
   regions:
@@ -17,7 +17,7 @@ cluster:
     annex: {nodes: n2 n3}
     tower: {nodes: n4, clients: 5/s}
   rtt: {inside: 2ms, hall~annex: 2ms, hall~tower: 4ms, annex~tower: 4ms}
-  lag: {n2: 1500ms, n3: 1500ms, n4: 8s}
+  lag: {n2: 1500ms, n3: 12s, n4: 12s}
   monitor: {sites: [tower], at: tower}
   fog: on
 
@@ -27,22 +27,21 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 66s
+duration: 62s
 seed: OWL
 
 causes:
   blind:
-    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up. n2 had been slow all along."
-    third-star: 875
+    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up. Only n3 could handle lunch."
+    third-star: 890
   hung:
-    was: "n1 was hung, with orders no replica had received. Later, its disk filled up. n2 had been slow all along."
+    was: "n1 was hung, with orders no replica had received. Later, its disk filled up. Only n4 could handle lunch."
   dead:
-    was: "n1 died, then came back healthy. Later, the new primary's disk filled up. n2 had been slow all along."
-    third-star: 840
-    clients: {hall: {0s: 5/s, 19s: 15/s}}
+    was: "n1 died, and came back slow. Later, the new primary's disk filled up. Only n3 and n4 could handle lunch."
+    third-star: 862
   twins:
-    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up, and so did n3's."
-    third-star: 875
+    was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up, and so did n2's. Only n4 could handle lunch."
+    third-star: 877
 
 faults:
   - at: 8s..11s
@@ -54,18 +53,20 @@ faults:
   - {at: fault 1 + 0s, pause: n1, if: hung, say: "Dashboard: n1 is dead. The tenants say so too."}
   - {at: fault 1 + 0s, for: 20s, disk-full: n1, if: dead, say: "Dashboard: n1 is dead. The tenants say so too."}
   - {at: fault 1 + 1700ms, for: 19s, crash: n1, if: dead, page: 300ms}
-  # Nothing pages for a standby: it has no customers. n2 is fast enough to copy orders, but not to take them at lunch.
-  - {at: 1s, slow: n2, factor: 33, if: blind or hung, page: 10m}
-  - {at: 1s, slow: n2, factor: 37, if: dead, page: 10m}
-  - {at: fault 2 + 1700ms, disk-full: n3, if: twins, page: 10m}
+  # Nothing pages for a standby: it has no customers. The slow ones can copy orders, but not take them at lunch.
+  - {at: 1s, slow: [n2, n4], factor: 37, if: blind, page: 10m}
+  - {at: 1s, slow: [n2, n3], factor: 37, if: hung, page: 10m}
+  - {at: fault 1 + 20s, slow: n1, factor: 37, if: dead, page: 10m}
+  - {at: 1s, slow: n3, factor: 37, if: twins, page: 10m}
+  - {at: fault 2 + 0s, disk-full: n2, if: twins, page: 10m}
 
-moves: {budget: 7, refill: 4s, allow: [probe, promote, fence, freeze, route, restart], from: page}
+moves: {budget: 4, refill: 5s, allow: [probe, promote, fence, freeze, route, restart, repair], from: page}
 
 score:
-  uptime: 71%
+  uptime: 68%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
-  stars: [700, 820]
+  stars: [700, 838]
 
 plays:
   - name: idle
@@ -80,44 +81,53 @@ plays:
     expect: [outcome is lost, counts.lost-write >= 3]
   - {name: shoot first, strategy: by-hand, moves: [page 1 + 4s fence n1, page 1 + 6s promote n2], expect: [outcome is lost]}
   - {name: the tenants only, strategy: by-hand, moves: [page 1 + 4s route tower n3], expect: [outcome is lost]}
-  - {name: and tell nobody, strategy: by-hand, moves: [page 2 + 4s promote n3], expect: [stars < 3]}
-  - name: a standby with a green light
+  - {name: and tell nobody, strategy: by-hand, moves: [page 2 + 0s repair n3, page 2 + 1s promote n3], expect: [stars < 3]}
+  - name: the standby that keeps up
     strategy: by-hand
-    moves: [page 1 + 1s route tower n2, page 2 + 1s promote n2, page 2 + 1s route hall n2]
-    expect: [outcome is won, stars < 3]
-  - name: the tenants stay on the slow standby
+    moves: [page 1 + 1s route tower n3, page 2 + 0s promote n2, page 2 + 0s route hall n2]
+    expect: [stars is 2]
+  - name: the healthy standby, as it is
     strategy: by-hand
-    moves: [page 1 + 1s route tower n2, page 2 + 1s promote n3, page 2 + 1s route hall n3]
-    expect: [outcome is won, stars < 3]
+    moves: [page 1 + 1s route tower n3, page 2 + 0s promote n3, page 2 + 0s route hall n3]
+    expect: [outcome is lost, contracts.no-lost-writes is broken]
+  - name: meet the standbys during the outage
+    strategy: by-hand
+    moves:
+      - page 1 + 1s route tower n3
+      - page 2 + 0s probe n2
+      - page 2 + 1s probe n3
+      - page 2 + 2s repair n3
+      - page 2 + 5s promote n3
+      - page 2 + 10s route hall n3
+    expect: [stars is 2]
   - name: bury the sleeper
     strategy: by-hand
     cause: hung
-    moves: [page 1 + 4s promote n3]
+    moves: [page 1 + 4s promote n2]
     expect: [outcome is lost, contracts.no-lost-writes is broken]
   - {name: wake the dead, strategy: by-hand, cause: dead, moves: [page 1 + 4s restart n1], expect: [outcome is lost]}
   - name: from one full disk to the next
     strategy: by-hand
     cause: twins
-    moves: [page 1 + 4s route tower n3, page 2 + 4s promote n3, page 2 + 5s route hall n3]
+    moves: [page 1 + 4s route tower n3, page 2 + 4s promote n2, page 2 + 5s route hall n2]
     expect: [outcome is lost]
   - name: reference
     strategy: by-hand
     moves:
       - page 1 + 0s probe n1
-      - page 1 + 0s probe n2
       - page 1 + 1s route tower n3 if blind
       - page 1 + 1s route tower n2 if twins
       - page 1 + 1s restart n1 if hung
-      - page 1 + 1s promote n3 if dead
-      - page 1 + 1s route hall n3 if dead
-      - page 2 + 0s probe n1
-      - page 2 + 0s probe n3
-      - page 2 + 1s promote n3 if blind or hung
-      - page 2 + 1s route hall n3 if blind or hung
-      - page 2 + 1s promote n1 if dead
-      - page 2 + 1s route hall n1 if dead
-      - page 2 + 1s promote n2 if twins
-      - page 2 + 1s route hall n2 if twins
+      - page 1 + 1s promote n2 if dead
+      - page 1 + 1s route hall n2 if dead
+      - page 1 + 10s probe n3
+      - page 2 + 0s repair n3 if blind or dead
+      - page 2 + 0s repair n4 if hung or twins
+      - page 2 + 1s promote n3 if blind or dead
+      - page 2 + 1s promote n4 if hung or twins
+      - page 2 + 1s route hall n3 if blind or dead
+      - page 2 + 1s route hall n4 if hung or twins
+      - page 2 + 6s route tower home if twins
     expect: [stars is 3, truth is 100%]
 lesson: {without: [promote]}
 
@@ -127,17 +137,17 @@ hints:
     were wrong with a standby?
   - >
     `probe n1` gets you a second opinion: is it fine, paused, or down? A standby has no customers, so all its green light
-    proves is a heartbeat. Probe it before you promote it or send anyone there.
+    proves is a heartbeat. Probe the standbys while it's quiet. One that's behind can catch up; one that's slow stays slow.
   - >
-    n1 is fine: route the tower to a healthy standby. Paused: `restart n1`. Down: promote a healthy standby and route the
-    hall there. When the primary's disk fills up, probe again, then promote a machine that isn't slow, full, or far
-    behind, and send the customers to it. That could be n1, if it's back.
+    n1 is fine: route the tower to a standby in the annex. Paused: `restart n1`. Down: `promote n2` and route the hall
+    there. When the primary's disk fills up, pick n3 or n4, whichever is healthy: `repair n3`, then `promote n3`, then
+    `route hall n3`. That takes all your attention, so save it up.
 
 debrief:
   aha: >
     The same red light can mean a dead machine, a hung machine, or a broken path, and the wrong fix makes things worse.
     A green light only means a heartbeat arrived. Customers will tell you when it's wrong, but a standby doesn't have
-    any. Check the machine you're failing over to as carefully as the one you're leaving.
+    any. Test your standbys before the outage: the one that's most up to date isn't always one that can take the load.
   ask: When did your standby last handle a full day's traffic?
   sources:
     - "Huang et al. 2017: Gray failure, the Achilles' heel of cloud-scale systems, on differential observability"
