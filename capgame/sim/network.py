@@ -339,6 +339,10 @@ class Stream:
         self._unacknowledged.append(message)
         self._push()
 
+    def under_way(self, kind: type) -> int:
+        """How many such messages the peer has not acknowledged yet."""
+        return sum(type(message) is kind for message in self._unacknowledged)
+
     def _push(self) -> None:
         """Send what the window has room for."""
         last = self._first + min(len(self._unacknowledged), WINDOW) - 1

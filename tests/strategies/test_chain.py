@@ -257,6 +257,31 @@ def test_who_has_just_come_is_never_the_head() -> None:
     assert now.settled(("n3",)).with_chain(("n3",)).chain == ("n3",)
 
 
+@pytest.mark.parametrize("trouble", ["restart", "full disk"])
+def test_who_is_slow_to_take_the_state_is_not_buried_under_copies_of_it(trouble: str) -> None:
+    """The first state is meant for a former incarnation, or is dropped; each takes longer than the wait for it."""
+    lab = Lab("chain", nodes=FOUR)
+    for key in range(40):
+        lab.write("n1", key + 1, f"k{key}")
+    lab.advance(S)
+    assert lab.operate("reconfigure", "n1", "n3", "n4") is None
+    lab.advance(2 * S)
+    machine = lab.cluster.machines["n2"]
+    machine.slow(20)
+    if trouble == "restart":
+        lab.crash("n2")
+        lab.boot("n2")
+    machine.fill(trouble == "full disk")
+    assert lab.operate("reconfigure", "n1", "n3", "n4", "n2") is None
+    lab.advance(10 * S)
+    machine.fill(False)
+    lab.advance(5 * S)
+    assert chain(lab) == ("n1", "n3", "n4", "n2")
+    asked = lab.write("n1", 99)
+    lab.advance(S)
+    assert asked.reply == Ok(99, "n1")
+
+
 # ── the configuration manager
 
 

@@ -266,6 +266,12 @@ class CommittedLog:
 # ── Extending a chain: who lacks something is told it, and who wants to come in is told everything.
 #
 # van Renesse & Schneider 2004, section 3.3.
+#
+# Taking a state in may last longer than the time between two asks. A stream sends again all that is not acknowledged,
+# and a busy machine lets in whichever comes first: with a state for every ask, the one whose turn it is gets through
+# ever more rarely. So only a few are under way at once.
+
+STATES_MOST = 2
 
 
 class Extension(Part):
@@ -283,17 +289,20 @@ class Extension(Part):
         if propagation.is_old(source, ask.epoch) or not propagation.is_caught_up:
             return
         if source == propagation.successor:
-            if ask.commit < log.entries.start:
-                self.node.stream(source).send(self.state())
+            if ask.commit < log.entries.start and not self.send_state(source):
+                return
             known = log.entries.start <= ask.commit <= log.entries.last
             self.node.stream(source).send(propagation.all_behind(ask.commit if known else log.commit))
         elif self.node.name == now.tail and source not in now.chain and propagation.is_sure:
-            self.node.stream(source).send(self.state())
+            self.send_state(source)
 
-    def state(self) -> State:
-        """All that it knows to be committed."""
-        log = self.log
-        return State(self.register.epoch, log.commit, log.entries.term(log.commit), log.state_machine.image())
+    def send_state(self, to: str) -> bool:
+        """Tell all that it knows to be committed; False, if enough of that is on its way. Who still lacks it asks."""
+        log, stream = self.log, self.node.stream(to)
+        if stream.under_way(State) >= STATES_MOST:
+            return False
+        stream.send(State(self.register.epoch, log.commit, log.entries.term(log.commit), log.state_machine.image()))
+        return True
 
     @on(State)
     def take_state(self, source: str, told: State) -> None:
