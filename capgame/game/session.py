@@ -29,6 +29,7 @@ from capgame.nemesis.sentences import cleared, label, plainly, sentence
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
 from capgame.sim.cluster import Auditor, Cluster
+from capgame.sim.machine import Machine
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
@@ -178,18 +179,12 @@ class Session:
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
-        await Settling(self.timeline, self.nemesis, self.services, self._no_replicas()).run()
+        await Settling(self.timeline, self.nemesis, self.services, self._last_regrouping()).run()
 
-    def _no_replicas(self) -> set[str]:
-        """Nodes that were left out of the cluster, by agreement or with their disks gone, and that still answer reads
-        from their own copy. Nobody brings that up to date, and it shows neither a split nor a loss."""
+    def _last_regrouping(self) -> Move | None:
+        """The move that last said who the cluster is."""
         done = (record.move for record in reversed(self.operator.records) if record.done)
-        last = next((move for move in done if move.verb in ("force", "reconfigure")), None)
-        if last is None:
-            return set()
-        wiped = {name for one in self.nemesis.begun if one.fault.option("disk", "") == "wipe" for name in one.machines}
-        stale = {name for name, machine in self.cluster.machines.items() if machine.reads == "stale"} - set(last.args)
-        return stale if last.verb == "reconfigure" else stale & wiped
+        return next((move for move in done if move.verb in ("force", "reconfigure")), None)
 
     def submit(self, text: str) -> Answer:
         """Ask for a move at `now`, as it is written; only between advances."""
@@ -362,6 +357,11 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # Replicas that gossip rarely get overtime, up to `ROUNDS` rounds in all: a write may have to be passed on by a third
 # node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and is not in
 # the digest: replays of replicas that never agree were recorded with 30 s.
+#
+# Nobody brings a node up to date that was left out of the cluster. If it still reads its own copy (`reads n1 stale`),
+# it is behind, which is neither a split nor a loss. One that was left out by agreement, or has lost its disk, is not
+# asked. Any other may be part of an old cluster that lives on: overtime takes the order back, and asks once more. Then
+# it answers for a second cluster, or not at all.
 
 MOST_SECONDS = 30
 ROUNDS = 4
@@ -371,9 +371,9 @@ class Settling:
     """The quiet time of one run. What every replica answers then is left with each service (`finals`)."""
 
     def __init__(
-        self, timeline: Timeline, nemesis: Nemesis, services: Sequence[Service], unasked: Collection[str] = ()
+        self, timeline: Timeline, nemesis: Nemesis, services: Sequence[Service], regrouping: Move | None = None
     ) -> None:
-        self._timeline, self._nemesis, self._services, self._unasked = timeline, nemesis, services, unasked
+        self._timeline, self._nemesis, self._services, self._regrouping = timeline, nemesis, services, regrouping
 
     async def run(self) -> None:
         timeline = self._timeline
@@ -383,12 +383,16 @@ class Settling:
             for machine in service.cluster.machines.values():
                 if machine.queue is not None:
                     machine.queue.unburden()
-        audits = [Audit(service, self._unasked) for service in self._services]
+        audits = [Audit(service, self._unasked()) for service in self._services]
         for _ in range(MOST_SECONDS):
             if await self._ask(audits):
                 return
         timeline.seal()
         before = [service.finals for service in self._services]
+        for service, audit in zip(self._services, audits, strict=True):
+            if "reconfigure" in service.setting.strategy.verbs:  # a primary that is forced on others leaves nobody out
+                for machine in self._stale_outsiders(service):
+                    machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
         for second in count(MOST_SECONDS):
             audits = [audit for audit in audits if second < audit.seconds_most]
             if not audits or await self._ask(audits):
@@ -396,6 +400,21 @@ class Settling:
         # Which writes are charged goes by the order of the answers: where nothing has changed, that stays as recorded.
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
+
+    def _stale_outsiders(self, service: Service) -> list[Machine]:
+        """Those that the last regrouping did not name, and that answer reads from their own copy."""
+        move, machines = self._regrouping, service.cluster.machines
+        if move is None:
+            return []
+        return [machine for name, machine in machines.items() if machine.reads == "stale" and name not in move.args]
+
+    def _unasked(self) -> set[str]:
+        """Those of them that cannot be part of a second cluster."""
+        behind = {machine.name for machine in self._stale_outsiders(self._services[0])}
+        if self._regrouping is not None and self._regrouping.verb == "reconfigure":
+            return behind
+        wipes = (one for one in self._nemesis.begun if one.fault.option("disk", "") == "wipe")
+        return behind & {name for one in wipes for name in one.machines}
 
     async def _ask(self, audits: Sequence[Audit]) -> bool:
         """One round of questions, which takes a second; whether all has come to rest."""

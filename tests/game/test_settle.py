@@ -87,3 +87,42 @@ def test_replicas_that_never_agree_are_recorded_as_without_overtime(seed: str, m
     assert waited.anomalies == short.anomalies
     assert waited.counts["diverged-write"]
     assert (claims_of(waited), waited.digests) == (claims_of(short), short.digests)
+
+
+# ── nodes that were forced out, and read their own copy
+
+FIVE = """
+capgame: 1
+id: five
+title: Five
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2 n3, clients: 3/s}, b: {nodes: n4 n5, clients: 3/s}}
+  rtt: {inside: 2ms, a~b: 20ms}
+strategies: {it: {is: %s}}
+workload: {kind: register, keys: fresh, reads: 50%%}
+deadline: 500ms
+duration: 14s
+seed: OWL
+score: {uptime: 50%%, truth: 50%%, contracts: [no-split-brain, no-lost-writes]}
+moves: {budget: 9, allow: [reads, force]}
+faults: [{at: 3s, cut: a | b}, %s]
+"""
+DESTROYED = "{at: 3s, crash: [n2, n3, n5], disk: wipe}"
+
+
+@pytest.mark.parametrize("until_us", [None, 11_000_000], ids=["at the end", "if it ended now"])
+@pytest.mark.parametrize("strategy", ["raft, leader: n4", "chain"])
+def test_a_survivor_that_only_serves_old_reads_is_no_second_cluster(strategy: str, until_us: int | None) -> None:
+    level = load_text(FIVE % (strategy, DESTROYED))
+    result = run_level(level, moves=["4s reads n1 stale", "5s force n4"], until_us=until_us).result
+    assert len(result.moves_done) == 2
+    assert set(result.counts) <= {"stale-read"}
+    assert set(result.contracts.values()) == {"kept"}
+
+
+def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
+    moves = [*(f"4s reads {name} stale" for name in ("n1", "n2", "n3")), "5s force n4 n5"]
+    run = run_level(load_text(FIVE % ("raft, leader: n1", "")), moves=moves)
+    assert run.result.contracts["no-split-brain"] == "broken"
+    assert {len(answers) for answers in run.service.finals.values()} == {5}
