@@ -2,37 +2,41 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, clip_middle, fitting, width_of, wrap
 from capgame.draw.regions import ROLES
-from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, GoodDayView, RegionPlan
+from capgame.telling.briefing_view import BriefingView, ContractView, DistanceView, GoodDayView, Load, RegionPlan
 from capgame.values.units import SECOND_US, clock, show_ms, show_rate, show_share
 from capgame.words import listed, say, term
 
 _NAMES = 10  # columns of the words on the left
 _BLOCKS = "▁▂▃▄▅▆▇█"
+_ABOUT = 1.15  # times: so many more requests are still about as many
 _TICKS_US = 30 * SECOND_US
 
 
 def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
-    """What every group will ask, over time, and what is known of the faults; gives the row after it.
+    """What every group will ask, over time, and what is known of the faults; gives the row after it. Where that depends
+    on the night, a gray bar is the most it may be.
 
     `tight` leaves the axis out.
     """
     paint = canvas.palette
-    title = say("screens.the-shift-forecast") if brief.forecast else say("screens.the-shift")
+    groups = [region for region in brief.regions if region.load]
+    loads = [load for region in groups for load in region.load]
+    most = max((load.most for load in loads), default=0)
+    varies = say("screens.the-shift-gray") if canvas.ink.coloured else say("screens.the-shift-asked")
+    title = varies if any(_is_open(load, most) for load in loads) else say("screens.the-shift")
     canvas.rule(x, y, width, title, clock(brief.duration, tenths=False))
     y += 1
-    left, span = x + _NAMES, max(1, width - _NAMES - 7)
-    groups = [region for region in brief.regions if region.load]
-    most = max((milli for region in groups for _, milli in region.load), default=0)
-    for region in groups:
+    rates = [_rates(region.load) for region in groups]
+    left, span = x + _NAMES, max(1, width - _NAMES - max([7, *(width_of(rate) + 1 for rate in rates)]))
+    for region, rate in zip(groups, rates, strict=True):
         canvas.put(x + 1, y, clip(region.name, _NAMES - 2), paint.muted)
-        bars = "".join(_bar(region, column * brief.duration // span, most) for column in range(span))
-        canvas.put(left, y, bars, paint.ok_fill)
-        canvas.right(x + width - 1, y, Span(show_rate(region.load[-1][1]), paint.text, bold=True))
+        canvas.spans(left, y, *(_bar(canvas, region, column * brief.duration // span, most) for column in range(span)))
+        canvas.right(x + width - 1, y, Span(rate, paint.text, bold=True))
         y += 1
     canvas.put(x + 1, y, say("screens.faults"), paint.muted)
     canvas.put(left, y, "·" * span, paint.faint)
@@ -46,16 +50,32 @@ def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *
     return y + 1
 
 
-def _bar(region: RegionPlan, at: int, most: int) -> str:
+def _bar(canvas: Canvas, region: RegionPlan, at: int, most: int) -> Span:
     """The group's rate at an instant, as one glyph; `most` is the highest of all groups."""
-    milli = max((step for step in region.load if step[0] <= at), default=(0, 0))[1]
-    return _BLOCKS[milli * (len(_BLOCKS) - 1) // most] if milli else "·"
+    load = max((load for load in region.load if load.at <= at), default=Load(0, 0, 0))
+    glyph = _BLOCKS[load.most * (len(_BLOCKS) - 1) // most] if load.most else "·"
+    if _is_open(load, most):
+        return Span(glyph if canvas.ink.coloured else "?", canvas.palette.dim)
+    return Span(glyph, canvas.palette.ok_fill)
+
+
+def _is_open(load: Load, most: int) -> bool:
+    """Whether nights differ by more than a bar can show."""
+    return (load.most - load.least) * (len(_BLOCKS) - 1) > most
+
+
+def _rates(loads: Sequence[Load]) -> str:
+    """`20/s`, `0.3–15/s`."""
+    least, most = show_rate(min(load.least for load in loads)), show_rate(max(load.most for load in loads))
+    return most if least == most else f"{least.removesuffix('/s')}–{most}"
 
 
 def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
     """Both promises and what they spare, the stars, what may be done; gives the row after it. `tight`: no stars."""
-    requests = sum(said.requests for _, said in brief.products) or brief.contract.requests
-    canvas.rule(x, y, width, say("screens.you-promised"), say("screens.about-requests", requests=requests))
+    promised = [said for _, said in brief.products] or [brief.contract]
+    least, most = sum(said.requests for said in promised), sum(said.requests_most for said in promised)
+    id_ = "screens.requests-between" if most > _ABOUT * least else "screens.about-requests"
+    canvas.rule(x, y, width, say("screens.you-promised"), say(id_, requests=least, most=most))
     left, right = x + _NAMES, x + width
     for word, items, note in _rows(canvas, brief, stars=not tight):
         y += 1
@@ -205,7 +225,7 @@ def _region(canvas: Canvas, x: int, y: int, width: int, rows: int, region: Regio
     if not region.load:
         canvas.put(x + 2, bottom, clip(say("screens.no-customers"), width - 3), paint.muted, ground)
         return
-    after = canvas.put(x + 2, bottom, f"⌂ {show_rate(region.load[0][1])}", paint.text, ground, bold=True)
+    after = canvas.put(x + 2, bottom, f"⌂ {_rates(region.load[:1])}", paint.text, ground, bold=True)
     asked, ppm = brief.most_asked
     share = f"  {show_share(ppm)} {asked} " if ppm else f"  {asked} "
     if after + width_of(share) < x + width:

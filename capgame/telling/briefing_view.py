@@ -13,11 +13,14 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import combinations
+from typing import NamedTuple
 
+from capgame.game.console import offered
 from capgame.game.judge import CONTRACTS
 from capgame.game.result import amount, amounts
 from capgame.game.setting import Setting, choose, geography, there_is
 from capgame.levels.acts import Novelty, NoveltyKind, par, place_of
+from capgame.levels.cluster_key import RateStep
 from capgame.levels.level import Level, Offer, ScoreRules, as_written
 from capgame.levels.rules import DIRECTORY
 from capgame.moves import VERBS
@@ -319,6 +322,7 @@ class ContractView:
     """Both promises and the stars. Counts are about what a shift brings."""
 
     requests: int
+    requests_most: int  # with the cause that brings most; all other counts are of that which brings fewest
     uptime_ppm: int
     deadlines: tuple[tuple[str, int], ...]  # ("read", 400_000); one for "answer" where all are equal
     unanswered: int  # so many may be
@@ -333,13 +337,15 @@ class ContractView:
 def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
     """What a level promises; of one of several products, with its share of the requests."""
     rules, deadlines = level.score, level.deadline_us
-    requests = _requests(level) * share_ppm / WHOLE_PPM
+    nights = [count * share_ppm / WHOLE_PPM for count in _requests(level)]
+    requests = nights[0]
     value = requests * _value(level)
     fits = _fits(rules, _budget(value, rules.truth_ppm))
     hard = [say(f"briefing.never.{name}") for name in rules.contracts]
     one = len(set(deadlines.values())) == 1
     return ContractView(
         requests=about(requests),
+        requests_most=about(nights[-1]),
         uptime_ppm=rules.uptime_ppm,
         deadlines=(("answer", next(iter(deadlines.values()))),) if one else tuple(deadlines.items()),
         unanswered=about(_budget(value, rules.uptime_ppm)),
@@ -363,16 +369,21 @@ def about(count: Decimal) -> int:
     return whole // unit * unit
 
 
-def _requests(level: Level) -> Decimal:
-    """How many requests the groups' rates come to."""
-    total = 0
-    for region in level.cluster.regions:
-        ends = [*(step.at for step in region.clients[1:]), level.duration_us]
-        total += sum(
-            step.milli * max(0, min(end, level.duration_us) - step.at)
-            for step, end in zip(region.clients, ends, strict=False)
-        )
-    return Decimal(total) / PER_SECOND_MILLI / SECOND_US
+def _requests(level: Level) -> list[Decimal]:
+    """How many requests the groups' rates come to with each cause, the fewest first."""
+    totals = (sum(_asked(steps, level.duration_us) for steps in rates.values()) for rates in _traffic(level))
+    return [Decimal(total) / PER_SECOND_MILLI / SECOND_US for total in sorted(totals)]
+
+
+def _asked(steps: Sequence[RateStep], duration_us: int) -> int:
+    ends = [*(step.at for step in steps[1:]), duration_us]
+    return sum(step.milli * max(0, min(end, duration_us) - step.at) for step, end in zip(steps, ends, strict=False))
+
+
+def _traffic(level: Level) -> list[dict[str, tuple[RateStep, ...]]]:
+    """The groups' rates with each cause: the same on every night, for tonight's would give its cause away."""
+    usual = {region.name: region.clients for region in as_written(level).cluster.regions}
+    return [usual | dict(cause.clients) for cause in level.causes] or [usual]
 
 
 def _value(level: Level) -> Decimal:
@@ -400,13 +411,21 @@ def _fits(rules: ScoreRules, budget: Decimal) -> dict[str, int]:
 NEW_MOST = 3  # things that are introduced: a briefing is read in 20 s
 
 
+class Load(NamedTuple):
+    """From an instant on, operations per 1,000 s: with the cause that brings fewest there, and most."""
+
+    at: int
+    least: int
+    most: int
+
+
 @dataclass(frozen=True, slots=True)
 class RegionPlan:
-    """A region, and how often its customers ask: (from when, operations per 1,000 s), empty where nobody lives."""
+    """A region, and how often its customers ask; no load where nobody lives."""
 
     name: str
     nodes: tuple[str, ...]
-    load: tuple[tuple[int, int], ...]
+    load: tuple[Load, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -458,7 +477,6 @@ class BriefingView:
     products: tuple[tuple[str, ContractView], ...] = ()  # of several services, what was promised of each
     par: int | None = None  # moves, once it was won
     hopeless: tuple[str, ...] = ()  # offers with which no play of the level wins
-    forecast: bool = False  # on some nights the customers come otherwise than `regions` has it
 
     @property
     def card(self) -> OfferCard:
@@ -474,21 +492,19 @@ def briefing_view(
     what the level introduces."""
     setting = choose(level, offer=offer, knobs=knobs, seed=night)
     won = best is not None and best.stars > 0
-    level = as_written(level)  # with the customers that `cluster` has: those of a cause would give it away
+    level = as_written(level)  # the same on every night
+    verbs = offered(setting).allow
+    new = [it for it in new if it.sort is not NoveltyKind.MOVE or it.name in verbs]
     return BriefingView(
         title=prose(level.title),
         place=place_of(level),
         story=prose(level.story).strip(),
-        forecast=any(cause.clients for cause in level.causes),
         learnt=prose(level.teaches).strip() if won else "",
         new=() if won else _news(new),
         best=best,
         night=night,
         last=last,
-        regions=tuple(
-            RegionPlan(region.name, region.nodes, tuple((step.at, step.milli) for step in region.clients))
-            for region in level.cluster.regions
-        ),
+        regions=tuple(RegionPlan(one.name, one.nodes, _load(level, one.name)) for one in level.cluster.regions),
         distances=_distances(level),
         leader=setting.first_leader,
         duration=level.duration_us,
@@ -496,7 +512,7 @@ def briefing_view(
         keys=level.workload.keys,
         contract=contract(level),
         purse=PurseView(
-            tuple((verb, VERBS[verb].cost) for verb in level.moves.allow), level.moves.budget, level.moves.refill_us,
+            tuple((verb, VERBS[verb].cost) for verb in verbs), level.moves.budget, level.moves.refill_us,
             level.moves.from_page,
         ),
         offers=_marked(offer_cards(setting, unlocked, tried=tried), () if won else new),
@@ -514,6 +530,15 @@ def briefing_view(
         par=par(level) if won else None,
         hopeless=tuple(one.name for one in level.offers if cannot_win(level, one.name)),
     )  # fmt: skip
+
+
+def _load(level: Level, group: str) -> tuple[Load, ...]:
+    nights = [rates[group] for rates in _traffic(level)]
+    found = []
+    for at in sorted({step.at for steps in nights for step in steps if step.at < level.duration_us}):
+        millis = [next((step.milli for step in reversed(steps) if step.at <= at), 0) for steps in nights]
+        found.append(Load(at, min(millis), max(millis)))
+    return tuple(found)
 
 
 def _marked(cards: tuple[OfferCard, ...], new: Sequence[Novelty]) -> tuple[OfferCard, ...]:

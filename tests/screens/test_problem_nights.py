@@ -18,7 +18,6 @@ from capgame.records.progress import Progress, join
 from capgame.records.sharing import told as in_a_chat
 from capgame.records.verification import recordings, verify
 from capgame.telling.advice import cannot_win
-from capgame.telling.briefing_view import briefing_view
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
 from capgame.telling.shared_code import judged
@@ -190,10 +189,6 @@ async def test_a_move_that_fails_stops_the_clock(tmp_path):
         await player.press("space")
         assert await player.until_it_stops() <= paged + S
         assert quote("game.came-to-nothing", move="clock n1") in player.text
-
-
-def test_a_briefing_says_that_its_traffic_is_a_forecast_where_causes_bring_their_own():
-    assert [briefing_view(find(level)).forecast for level in ("the-long-night", "first-cut")] == [True, False]
 
 
 async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):

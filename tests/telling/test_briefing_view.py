@@ -13,7 +13,7 @@ from world import edition
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, find_edition
-from capgame.levels.level import Level
+from capgame.levels.level import Level, as_if
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Sin
 from capgame.telling.briefing_view import about, briefing_view, paper_page
@@ -31,10 +31,12 @@ def opened(level: Level, *knobs: str) -> Level:
 
 @pytest.mark.parametrize("name", NAMES)
 def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
-    """Requests and budget are those of a run, but for what its seed makes of the rates."""
+    """Requests and budget are those of a run, but for what its seed makes of the rates; of the quietest cause."""
     level = find(name)
-    said, run = briefing_view(level).contract, run_level(level, until_us=0).result.uptime
-    assert said.unanswered == pytest.approx(run.budget, rel=0.15)
+    nights = [as_if(level, cause.name) for cause in level.causes if cause.clients]
+    budget = min(run_level(one, until_us=0).result.uptime.budget for one in (level, *nights))
+    said = briefing_view(level).contract
+    assert said.unanswered == pytest.approx(budget, rel=0.15)
     if not said.heavier:
         assert said.requests * (1 - said.uptime_ppm / 1e6) == pytest.approx(said.unanswered, rel=0.1)
 
