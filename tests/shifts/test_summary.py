@@ -51,9 +51,9 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
 
 def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
     """Whatever else was lost, and whatever other moves there were: no score buys it back."""
-    lines = told("the-leap", "page 1 + 5s force c3 c4")
+    lines = told("the-leap", "page 1 + 5s force c5")
     assert lines.happened == say(
-        "summary.move-led", move=say("summary.move-at", move="force c3 c4", at="0:22")
+        "summary.move-led", move=say("summary.move-at", move="force c5", at="0:16")
     ) + " " + say("summary.copies-differ")
 
 
