@@ -27,7 +27,7 @@ strategies:
 
 workload: {kind: register, reads: 40%, keys: fresh}
 deadline: {read: 80ms, write: 120ms}
-duration: 62s
+duration: 66s
 seed: OWL
 
 causes:
@@ -63,7 +63,7 @@ faults:
 moves: {budget: 4, refill: 5s, allow: [probe, promote, fence, freeze, route, restart, repair], from: page}
 
 score:
-  uptime: 68%
+  uptime: 70.5%
   prices: {lost-write: 8, diverged-write: 6}
   contracts: [no-lost-writes]
   stars: [700, 838]
