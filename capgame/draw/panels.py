@@ -59,10 +59,10 @@ def percent(ppm: int) -> str:
 
 
 def left_text(budget: BudgetView) -> str:
-    """What is left of a budget: 62%, or SPENT 140% of what it was; AT RISK, while that may be undone."""
+    """What is left of a budget: 62%, or SPENT 140% of what it was; AT RISK 1.4× budget, while that may be undone."""
     if budget.left_ppm < 0:
         id_ = "screens.budget-spent" if budget.spent else "screens.budget-at-risk"
-        return say(id_, percent=(1_000_000 - budget.left_ppm) // 10_000)
+        return say(id_, percent=(1_000_000 - budget.left_ppm) // 10_000, times=budget.times)
     # A rest that rounds to nothing is still a rest.
     return f"{max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0)}%"
 

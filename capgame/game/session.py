@@ -245,9 +245,8 @@ class Session:
         return ""
 
     def set_right_at(self, active: Active, nodes: Sequence[str]) -> int | None:
-        """When the last of these clocks was set, if a fault made them jump. A skew is the time server's, and stays; so
-        does a drift."""
-        if active.fault.word != "clock" or active.fault.option("skew", 0) or active.fault.option("drift", 0):
+        """When the last of these clocks was set, if a fault made them jump."""
+        if not active.fault.is_a_jump:
             return None
         done = (self.operator.done_at("clock", (node,), active.began) for node in nodes)
         set_at = [at for at in done if at is not None]

@@ -169,6 +169,11 @@ class Fault:
     def option(self, name: str, default: int | str) -> int | str:
         return dict(self.options).get(name, default)
 
+    @property
+    def is_a_jump(self) -> bool:
+        """Whether it is over once its clocks are set. A skew is the time server's, and stays; so does a drift."""
+        return self.word == "clock" and not self.option("skew", 0) and not self.option("drift", 0)
+
 
 # ── words
 

@@ -19,6 +19,8 @@ from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.game.setting import topology
 from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
+from capgame.moves import parse_now
+from capgame.nemesis.cuts import parse_machines
 from capgame.nemesis.sentences import labels, tag
 from capgame.nemesis.words import FAULTS, Fault
 from capgame.telling.causes import COULD, CauseView, Summary, affordable, ending, unanswered, wrong_answers
@@ -214,7 +216,7 @@ def postmortem_view(
         ),
         duration=level.duration_us,
         seconds=tuple(_second(row) for row in result.timeline),
-        faults=_faults(level),
+        faults=_faults(level, result),
         moves=tuple(MoveMark(m.at_us, m.text, True) for m in result.moves_done),
         offers=() if level.products else offers,  # pairs are chosen in the plan
         hints=tuple(map(prose, level.hints)),
@@ -289,16 +291,32 @@ def _second(row: OneSecond) -> SecondView:
     return SecondView(row.offered, ok, row.late, max(0, row.offered - row.in_time - row.late), wrong)
 
 
-def _faults(level: Level) -> tuple[FaultSpan, ...]:
+def _faults(level: Level, result: Result) -> tuple[FaultSpan, ...]:
     named = zip(level.faults, labels([(f, "") for f in level.faults], topology(level)), strict=True)
-    spans = [FaultSpan(name, FAULTS[f.word].drawn_as, f.at, _ends(f), tag(f)) for f, name in named]
+    spans = [FaultSpan(name, FAULTS[f.word].drawn_as, f.at, _ends(f, level, result), tag(f)) for f, name in named]
     return tuple(sorted(spans, key=lambda span: span.begins))
 
 
-def _ends(fault: Fault) -> int | None:
+def _ends(fault: Fault, level: Level, result: Result) -> int | None:
     if not FAULTS[fault.word].lasts:
         return fault.at
-    return None if fault.for_us is None else fault.at + fault.for_us
+    ends = (None if fault.for_us is None else fault.at + fault.for_us, _set_right_at(fault, level, result))
+    return min((at for at in ends if at is not None), default=None)
+
+
+def _set_right_at(fault: Fault, level: Level, result: Result) -> int | None:
+    """When the last of the clocks that it made jump was set."""
+    if not fault.is_a_jump:
+        return None
+    set_at: dict[str, int] = {}
+    for made in result.moves_done:
+        move = parse_now(made.text)
+        if move.verb == "clock" and (due := made.at_us + move.row.takes_us) >= fault.at:
+            set_at.setdefault(move.args[0], due)
+    # A script's `leader` stays that, and so is never set: a result does not say who it was.
+    regions, named = topology(level).regions, parse_machines(fault.target, fault.word)
+    nodes = [node for name in named for node in regions.get(name.text, (name.text,))]
+    return max(set_at[node] for node in nodes) if nodes and set_at.keys() >= {*nodes} else None
 
 
 def _ppm(share: float) -> int:

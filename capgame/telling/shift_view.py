@@ -142,6 +142,12 @@ class BudgetView:
         """Whether it is overspent for good, by what has been charged alone."""
         return self.left_ppm + self.at_risk_ppm < 0
 
+    @property
+    def times(self) -> str:
+        """How many budgets are spent or at risk: `1.4`, `31`. A little over one is not rounded down to one."""
+        tenths = -((self.left_ppm - 1_000_000) // 100_000)
+        return f"{tenths / 10:g}" if tenths < 100 else f"{tenths // 10:,}"
+
 
 class Suggestion(NamedTuple):
     """A key, and what it does now."""

@@ -7,10 +7,14 @@ from quotes import Heard, quote
 from world import level, watched
 
 from capgame.checkers.verdict import Kind
+from capgame.draw.panels import left_text
+from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.catalogue import find
 from capgame.levels.level import as_if, pages
-from capgame.telling.scene import view
+from capgame.telling.postmortem_view import postmortem_view
+from capgame.telling.scene import faults_of, view
+from capgame.telling.shift_view import BudgetView
 from capgame.telling.summary import HOW
 from capgame.telling.trouble import TOLD, charged
 from capgame.words import say
@@ -83,3 +87,27 @@ def test_reads_that_miss_only_what_is_not_acknowledged_are_not_called_stale():
     watched(as_if(find("r-plus-w"), "ends"), 27 * S, offer="two-and-two", moves=moves, hooks=hooks)
     assert any(quote("headline.unconfirmed") in told for told in found)
     assert not any(quote("headline.old") in told for told in found)
+
+
+@pytest.mark.parametrize(
+    ("fault", "moves", "is_over"),
+    [
+        ("clock: n4, jump: 20s", ["3s clock n4"], True),
+        ("clock: eu, jump: 20s", ["2s clock n5", "3s clock n4"], True),
+        ("clock: eu, jump: 20s", ["3s clock n4"], False),
+        ("clock: n4, jump: 20s, drift: 10%", ["3s clock n4"], False),
+        ("clock: leader, jump: 20s", [], False),
+    ],
+)
+def test_a_postmortem_ends_a_bad_clock_where_the_shift_did(fault, moves, is_over):
+    shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
+    run = run_level(shift, moves=moves)
+    (span,) = postmortem_view(run.result, shift, None, None).faults
+    assert span.ends == (faults_of(run.judged)[0].ends if is_over else None)
+    assert (span.ends is not None and span.ends < 6 * S) is is_over
+
+
+@pytest.mark.parametrize(("share_ppm", "times"), [(1_010_000, "1.1"), (2_000_000, "2"), (31_280_000, "31")])
+def test_more_at_risk_than_the_budget_is_told_in_budgets(share_ppm, times):
+    budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, "", at_risk_ppm=share_ppm)
+    assert left_text(budget) == say("screens.budget-at-risk", times=times)
