@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections import ChainMap, deque
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import count
 
 from capgame.checkers import sentence as judged
 from capgame.errors import BadInput
@@ -353,9 +352,9 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # three times running (`Workload.final_rounds`). A cluster that is left without a primary will never do so: it is at
 # rest when its answers stay the same.
 #
-# Replicas that gossip rarely get overtime, up to `ROUNDS` rounds in all: a write may have to be passed on by a third
-# node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and is not in
-# the digest: replays of replicas that never agree were recorded with 30 s.
+# Replicas that gossip or compare rarely get overtime, up to `ROUNDS` rounds in all: a write may have to be passed on by
+# a third node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and
+# is not in the digest: replays of replicas that never agree were recorded with 30 s.
 #
 # Nobody brings a node up to date that was left out of the cluster. If it still reads its own copy (`reads n1 stale`),
 # it is behind, which is neither a split nor a loss. One that was left out by agreement, or has lost its disk, is not
@@ -364,6 +363,7 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 
 MOST_SECONDS = 30
 ROUNDS = 4
+ASKS_MOST = 240  # in overtime: where rounds take minutes, replicas are not asked every second
 
 
 class Settling:
@@ -387,15 +387,21 @@ class Settling:
             if await self._ask(audits):
                 return
         timeline.seal()
+        await self._overtime(audits)
+
+    async def _overtime(self, audits: Sequence[Audit]) -> None:
+        timeline = self._timeline
         before = [service.finals for service in self._services]
         for service, audit in zip(self._services, audits, strict=True):
             if "reconfigure" in service.setting.strategy.verbs:  # a primary that is forced on others leaves nobody out
                 for machine in self._stale_outsiders(service):
                     machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
-        for second in count(MOST_SECONDS):
-            audits = [audit for audit in audits if second < audit.seconds_most]
-            if not audits or await self._ask(audits):
-                break
+        second = MOST_SECONDS
+        while (audits := [audit for audit in audits if second < audit.seconds_most]) and not await self._ask(audits):
+            idle = (min(audit.seconds_most for audit in audits) - 1) // ASKS_MOST
+            if idle:
+                await timeline.advance(timeline.now + idle * SECOND_US)
+            second += 1 + idle
         # Which writes are charged goes by the order of the answers: where nothing has changed, that stays as recorded.
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}

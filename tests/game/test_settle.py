@@ -9,6 +9,7 @@ import pytest
 from capgame.game import session
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import load_text
+from capgame.levels.level import Level
 from capgame.records.capreplay import claims_of
 from capgame.workloads.counter import CounterWorkload
 
@@ -87,6 +88,30 @@ def test_replicas_that_never_agree_are_recorded_as_without_overtime(seed: str, m
     assert waited.anomalies == short.anomalies
     assert waited.counts["diverged-write"]
     assert (claims_of(waited), waited.digests) == (claims_of(short), short.digests)
+
+
+def quorum(every: str, more: str = "") -> Level:
+    """n3 misses writes, and nothing but anti-entropy tells it of them."""
+    knobs = f"quorum: {{r: 1, w: 1, sloppy: off, read-repair: off, anti-entropy-every: {every}{more}}}"
+    faults = "faults: [{at: 20s, cut: n3 | n1 n2}]\nmoves: {budget: 3, allow: [reads]}\n"
+    return load_text(REGIONS.replace("causal: {replication: 60s}", knobs) + faults)
+
+
+@pytest.mark.parametrize("every", ["70s", "10m"])
+def test_a_quorum_whose_next_comparison_is_yet_to_come_has_not_diverged(every: str) -> None:
+    result = run_level(quorum(every)).result
+    assert "diverged-write" not in result.counts
+    assert result.virtual_s == 30 + session.MOST_SECONDS
+
+
+def test_a_quorum_that_never_compares_has_diverged() -> None:
+    assert run_level(quorum("off")).result.counts["diverged-write"]
+
+
+def test_a_quorum_that_has_compared_often_enough_gets_no_overtime() -> None:
+    """A node that is no home of a key never has it."""
+    run = run_level(quorum("10s", ", n: 2"), moves=["25s reads n1 stale"])
+    assert run.session.now == (30 + session.MOST_SECONDS) * 1_000_000
 
 
 # ── nodes that were forced out, and read their own copy
