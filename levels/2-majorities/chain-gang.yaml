@@ -8,15 +8,15 @@ teaches: >
   A majority waits for its fastest members; a chain waits for its slowest. Nobody votes out a machine that says it's
   fine.
 story: >
-  Four machines pass every write down a chain, and each serves reads for its own zone, up to 62 requests a second. At 0:28
+  Four machines pass every write down a chain and serve their own zone's reads, up to 62 operations a second each. At 0:28
   the big game ends. The night tech fixes things, runs backups wherever it's quiet, and never tells anyone.
 
 cluster:
   regions:
-    a: {nodes: n1, clients: {0s: 1/s, 40s: 3/s, 55s: 30/s}}
-    b: {nodes: n2, clients: {0s: 6/s, 40s: 3/s, 55s: 30/s}}
-    c: {nodes: n3, clients: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}}
-    d: {nodes: n4, clients: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}}
+    a: {nodes: n1, clients: {0s: 1/s, 40s: 3/s, 55s: 60/s}}
+    b: {nodes: n2, clients: {0s: 6/s, 40s: 3/s, 55s: 36/s}}
+    c: {nodes: n3, clients: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}}
+    d: {nodes: n4, clients: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}}
   rtt: {inside: 2ms, a~b: 3ms, a~c: 3ms, a~d: 3ms, b~c: 3ms, b~d: 3ms, c~d: 3ms}
   chain: [n1, n2, n3, n4]
   capacity: 62/s
@@ -29,7 +29,7 @@ strategies:
 
 workload: {kind: register, keys: 60, reads: 90%}
 deadline: {read: 250ms, write: 600ms}
-duration: 60s
+duration: 61s
 seed: CHAIN
 
 causes:
@@ -38,23 +38,23 @@ causes:
   busy:
     was: n2 was running 40 times slower but never missed a heartbeat. n3 looked idle, but it was running the backup.
     clients:
-      a: {0s: 6/s, 40s: 3/s, 55s: 30/s}
-      b: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
-      c: {0s: 1/s, 40s: 3/s, 55s: 30/s}
+      a: {0s: 6/s, 40s: 3/s, 55s: 36/s}
+      b: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
+      c: {0s: 1/s, 40s: 3/s, 55s: 60/s}
   full:
     was: "The tail, n4, had a full disk. n2 looked idle, but it was running the backup."
     clients:
-      a: {0s: 6/s, 40s: 3/s, 55s: 30/s}
-      b: {0s: 1/s, 40s: 3/s, 55s: 30/s}
-      c: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
-      d: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
+      a: {0s: 6/s, 40s: 3/s, 55s: 36/s}
+      b: {0s: 1/s, 40s: 3/s, 55s: 60/s}
+      c: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
+      d: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
   cable:
     was: The cable between n1 and n2 was slow. n4 looked idle, but it was running the backup.
     clients:
-      a: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
-      b: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 30/s}
-      c: {0s: 6/s, 40s: 3/s, 55s: 30/s}
-      d: {0s: 1/s, 40s: 3/s, 55s: 30/s}
+      a: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
+      b: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
+      c: {0s: 6/s, 40s: 3/s, 55s: 36/s}
+      d: {0s: 1/s, 40s: 3/s, 55s: 60/s}
 
 faults:
   - {at: 8s..11s, for: 29s, slow: n3, factor: 40, unseen: 14s, if: tired, say: A customer has been trying to save a form for a while now. They say it loads just fine.}
@@ -69,9 +69,12 @@ pages:
   - {at: 25s, if: tired or full, say: "The game is ending. In a moment, zones c and d will each get 32 requests a second."}
   - {at: 25s, if: busy, say: "The game is ending. In a moment, zones b and d will each get 32 requests a second."}
   - {at: 25s, if: cable, say: "The game is ending. In a moment, zones a and b will each get 32 requests a second."}
-  - {at: 55s, say: "Victory fireworks! The whole town is posting videos, 30 a second in every zone."}
+  - {at: 46s, if: tired, say: "Victory fireworks at 0:55! Expect 60 requests a second in zone a, and 36 in each of the others."}
+  - {at: 46s, if: busy, say: "Victory fireworks at 0:55! Expect 60 requests a second in zone c, and 36 in each of the others."}
+  - {at: 46s, if: full, say: "Victory fireworks at 0:55! Expect 60 requests a second in zone b, and 36 in each of the others."}
+  - {at: 46s, if: cable, say: "Victory fireworks at 0:55! Expect 60 requests a second in zone d, and 36 in each of the others."}
 
-moves: {budget: 4, refill: 6s, allow: [probe, reconfigure, route, restart], from: page}
+moves: {budget: 4, refill: 6s, allow: [probe, reconfigure, route, restart, shed], from: page}
 
 score:
   uptime: 77%
@@ -79,7 +82,7 @@ score:
   weights: {write: 11}
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
-  stars: [700, 910]
+  stars: [700, 835]
 
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
@@ -98,11 +101,16 @@ plays:
       - 31s route c n2
       - 41s reconfigure n1 n2 n4 n3
       - 45s route c home
+      - 54s shed a 33
     expect: [stars is 2]
+  - name: sixty is less than sixty-two
+    strategy: craq
+    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n2, 41s reconfigure n1 n2 n4 n3, 45s route c home]
+    expect: [outcome is won, stars < 3]
   - name: one machine short for the fireworks
     strategy: craq
-    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n2]
-    expect: [outcome is won, stars < 3]
+    moves: [page 1 + 1s reconfigure n1 n2 n4, page 1 + 1s route c n2, 54s shed a 33]
+    expect: [stars < 3]
   - name: reference
     strategy: craq
     moves:
@@ -125,6 +133,10 @@ plays:
       - 45s route c home if tired
       - 45s route b home if busy
       - 45s route d home if full
+      - page 3 + 0s shed a 33 if tired
+      - page 3 + 0s shed c 33 if busy
+      - page 3 + 0s shed b 33 if full
+      - page 3 + 0s shed d 33 if cable
     expect: [stars is 3]
 lesson: {without: [reconfigure]}
 
@@ -134,18 +146,18 @@ hints:
     first, and probe it.
   - >
     A machine outside the chain still has customers, and they need a node with capacity when the game ends. Machines
-    don't just serve customers, so probe first. And when it's quiet again, are you ready for whatever comes next?
+    don't just serve customers, so probe first. For the fireworks, count what the busiest machine does: its reads, and whose writes?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`; if it's the n1-n2 cable, drop n1. The quietest machine runs the
     backup, so send the stranded zone to the next quietest: `route c n2`. In the lull, add the repaired machine back at
-    the tail, `reconfigure n1 n2 n4 n3`, and send everyone home.
+    the tail, `reconfigure n1 n2 n4 n3`, and send everyone home. Before the fireworks, trim the busiest zone: `shed a 33`.
 
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
     Heartbeats are cheap; real work isn't. You had to drop the weak link yourself and find room for its customers. The
-    backup job had the same idea and got to the quietest machine first. Overload one link, and every zone's writes wait.
-    Nobody invites a dropped machine back, either.
+    backup job had the same idea and got to the quietest machine first. Every machine carries every zone's writes, so
+    overload one and they all wait. It's cheaper to turn a few customers away.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"
