@@ -203,8 +203,7 @@ class Orders:
             return
         answer = await self._attempt.submit(move)
         if answer.accepted and self._attempt.live.paused and not answer.why:
-            self.say(say("evidence.accepted-standing", move=move.text))
-            self._stands = True
+            self.say(say("evidence.accepted-standing", move=move.text), stands=True)
         elif answer.accepted:
             caution = say("screens.semicolon") + answer.why if answer.why else ""
             self.say(say("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
@@ -219,9 +218,10 @@ class Orders:
         self._attempt.live.hold("player", waits)
         self._changed()
 
-    def say(self, note: str, *, refused: bool = False, advice: str = "") -> None:
+    def say(self, note: str, *, refused: bool = False, advice: str = "", stands: bool = False) -> None:
+        """`stands`: it is said of a clock that stands, and goes when that runs."""
         self.console.say(note, refused=refused, advice=advice)
-        self._note_us, self._stands = 0, False
+        self._note_us, self._stands = 0, stands
 
     def listen(self, real_us: int) -> None:
         """Time goes by: a move that came to nothing is news, and an answer has been read by now."""

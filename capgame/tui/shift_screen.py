@@ -41,7 +41,7 @@ from capgame.tui.picking import Doing
 from capgame.tui.settings import Options
 from capgame.tui.shift_picture import INSPECT, TYPED_LEAST, ScreenState, ShiftPicture
 from capgame.values.units import SECOND_US
-from capgame.words import later
+from capgame.words import later, say
 
 # ── How the player goes through a shift: on and off, fast and slow, step by step, and back.
 #
@@ -57,7 +57,6 @@ BRISK = 4.0  # times, where a page is still to come
 MISSED_US = 2_000_000  # for so long every request was served
 REST_US = 4_000_000  # for so long nothing has happened, not even a move
 DECIDE_US = 12_000_000  # after a page, a fault's beginning or end, or a change of traffic there may be a move to make
-ALREADY_PAUSED = later("game.already-paused")
 
 
 class Playback:
@@ -76,14 +75,15 @@ class Playback:
         self._awake = False  # a key was pressed in the quiet rest: the player wants to see it
         self._set_speed()
 
-    def start(self) -> None:
+    async def start(self) -> str:
         """Only from 0:00: later the same key ends a move, and is easily pressed once too often."""
         if not self._attempt.live.session.now and self._attempt.live.paused:
-            self.pause()
+            await self.pause()
+        return ""
 
-    def pause(self) -> str:
+    async def pause(self) -> str:
         if self._attempt.live.absorbs_pause():
-            return ALREADY_PAUSED
+            return say("game.already-paused")
         self._attempt.go(self._attempt.live.paused)
         self._state.told, self._state.stepping = None, False
         return ""
@@ -127,9 +127,10 @@ class Playback:
 
     # ── how fast
 
-    def speed(self, by: int) -> None:
+    async def speed(self, by: int) -> str:
         self._place = max(0, min(len(SPEEDS) - 1, self._place + by))
         self._set_speed()
+        return ""
 
     def hurry(self) -> None:
         """Let a quiet stretch of the night go by quickly."""
@@ -187,7 +188,7 @@ RUNNING_S, STANDING_S = 0.030, 0.045
 _LEAVES = "y"  # no key that a player presses by habit
 _NOT_WATCHING = frozenset({"take_back", "past", "again", "hint", "move"})
 # What the clock's keys do, and, of some, what there is to say afterwards.
-_CLOCK: dict[str, Callable[[Playback], Awaitable[str] | str | None]] = {
+_CLOCK: dict[str, Callable[[Playback], Awaitable[str]]] = {
     "pause": Playback.pause,
     "start": Playback.start,
     "slower": lambda playback: playback.speed(-1),
@@ -386,10 +387,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         return action != "move" or not parameters or self.orders.offers(str(parameters[0]))
 
     async def action_clock(self, key: str) -> None:
-        begun = _CLOCK[key](self.playback)
-        said = begun if begun is None or isinstance(begun, str) else await begun
-        if said or self.orders.console.note is ALREADY_PAUSED:
-            self.orders.say(said or "")
+        if said := await _CLOCK[key](self.playback):
+            self.orders.say(said, stands=self.live.paused)
         self.look_anew()
 
     async def action_look(self, at: str, begin: int | Moment | None = None) -> None:

@@ -127,9 +127,10 @@ class NightPlayback(Playback):
     def _is_calm(self, session: Session) -> bool:
         return is_quiet(session, bears_trouble=True, decide_us=REST_US)
 
-    def start(self) -> None:
+    async def start(self) -> str:
         if not self._seen.view.now and self._attempt.live.paused:
-            self.pause()
+            await self.pause()
+        return ""
 
 
 class NightPicture(ShiftPicture):

@@ -228,6 +228,7 @@ async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp
         assert player.shift.live.session.submit("route eu n1").accepted
         await player.frames(1, READ_US)
         await player.press("space")
+        await player.frames(1)
         assert say("game.already-paused") not in player.text
         for _ in range(60):
             if player.shift.live.speed == 1:
