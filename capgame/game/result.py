@@ -18,7 +18,7 @@ from typing import Any, NamedTuple, TypeAlias, TypeVar, cast, get_args, get_orig
 from capgame.checkers.verdict import Kind
 from capgame.game.refusals import Cause
 from capgame.levels.level import ScoreRules
-from capgame.moves import MoveFate
+from capgame.moves import Move, MoveFate, parse_now
 from capgame.values.units import SECOND_US, WHOLE_PPM, canonical, show_duration, show_tenths
 
 # ── The score: the harmonic mean of truth and uptime, both in budgets one can count.
@@ -259,6 +259,10 @@ class MoveMade:
     @property
     def refused(self) -> bool:
         return self.result == MoveFate.REFUSED
+
+    @property
+    def move(self) -> Move:
+        return parse_now(self.text)
 
     @property
     def line(self) -> str:

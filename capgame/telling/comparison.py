@@ -12,7 +12,6 @@ from capgame.game.headless import Choices, Run
 from capgame.game.result import Compared, MoveMade, Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
-from capgame.moves import VERBS
 from capgame.telling.advice import play_again
 from capgame.telling.causes import impacts
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
@@ -206,7 +205,7 @@ def _behind(level: Level, run: Run, best: Run) -> list[str]:
     runs = Compared(run.result, best.result)
     moves, served, wrong = len(run.result.moves_done) - len(best.result.moves_done), runs.served, -runs.wrong
     far = runs.points >= GAIN_LEAST
-    verbs = [f"“{verb}”" for verb in _verbs(best) if verb not in _verbs(run)]
+    verbs = [say("common.quoted", move=verb) for verb in _verbs(best) if verb not in _verbs(run)]
     return [
         *([say("verdict.other-verbs", verbs=listed(verbs, ""))] if verbs and run.result.stars < 3 else ()),
         *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
@@ -218,9 +217,12 @@ def _behind(level: Level, run: Run, best: Run) -> list[str]:
 
 
 def _verbs(run: Run) -> list[str]:
-    """Those that changed something: a probe wins no points."""
-    verbs = dict.fromkeys(move.text.split()[0] for move in run.result.moves_done)
-    return [verb for verb in verbs if not VERBS[verb].in_fog]
+    return list(dict.fromkeys(made.move.verb for made in _deeds(run)))
+
+
+def _deeds(run: Run) -> list[MoveMade]:
+    """The moves that changed something: a probe wins no points."""
+    return [made for made in run.result.moves_done if not made.move.row.in_fog]
 
 
 def _soon_enough(level: Level, run: Run, best: Run) -> list[str]:
@@ -244,22 +246,21 @@ def _other_values(level: Level, run: Run, best: Run) -> list[str]:
             alike = [(abs(it.at_us - move.at_us), it.text) for it in theirs.get(page, ()) if _stem(it) == _stem(move)]
             if _stem(move) and alike and min(alike)[1] != move.text:
                 changed[move] = replace(move, text=min(alike)[1])
-    stems = listed([f"“{stem}”" for stem in dict.fromkeys(map(_stem, changed))], "")
+    stems = listed([say("common.quoted", move=stem) for stem in dict.fromkeys(map(_stem, changed))], "")
     return [say("verdict.other-values", moves=stems)] if changed and _gains(level, run, best, changed) else []
 
 
-def _stem(move: MoveMade) -> str:
+def _stem(made: MoveMade) -> str:
     """`shed dc` of `shed dc 55`; nothing of a move that ends in no number."""
-    *words, last = move.text.split()
-    return " ".join(words) if last[0].isdigit() else ""
+    move = made.move
+    return replace(move, args=move.args[:-1]).text if move.args and move.args[-1][0].isdigit() else ""
 
 
 def _by_page(run: Run) -> dict[int, list[MoveMade]]:
     """The moves that changed something, by the instant of the last page before them; 0 before the first."""
     calls, found = [0, *rings(run.setting.level)], dict[int, list[MoveMade]]()
-    for move in run.result.moves_done:
-        if not VERBS[move.text.split()[0]].in_fog:
-            found.setdefault(calls[bisect_right(calls, move.at_us) - 1], []).append(move)
+    for move in _deeds(run):
+        found.setdefault(calls[bisect_right(calls, move.at_us) - 1], []).append(move)
     return found
 
 

@@ -19,7 +19,6 @@ from capgame.game.result import Half, OneSecond, Result, Uptime
 from capgame.game.setting import topology
 from capgame.levels.acts import place_of
 from capgame.levels.level import Level, cause_on, is_open, night
-from capgame.moves import parse_now
 from capgame.nemesis.cuts import parse_machines
 from capgame.nemesis.sentences import labels, tag
 from capgame.nemesis.words import FAULTS, Fault
@@ -310,7 +309,7 @@ def _set_right_at(fault: Fault, level: Level, result: Result) -> int | None:
         return None
     set_at: dict[str, int] = {}
     for made in result.moves_done:
-        move = parse_now(made.text)
+        move = made.move
         if move.verb == "clock" and (due := made.at_us + move.row.takes_us) >= fault.at:
             set_at.setdefault(move.args[0], due)
     # A script's `leader` stays that, and so is never set: a result does not say who it was.

@@ -338,8 +338,8 @@ class Context:
         return found if len(found) < 3 else [found[0], found[-1]]
 
     def _takeover(self, node: str, at: int) -> Step:
-        orders = [move.text for move in self._moves if 0 <= at - move.at_us <= A_TAKEOVER_US]
-        yours = next((text for text in reversed(orders) if node in text.split()), "")
+        orders = [made.move for made in self._moves if 0 <= at - made.at_us <= A_TAKEOVER_US]
+        yours = next((move.text for move in reversed(orders) if node in move.args), "")
         if yours:
             return Step(at, "move", say("story.ordered-takeover", move=yours, node=node), (node,), move=yours)
         return Step(at, "takes over", say("story.takeover", node=node), (node,))
@@ -348,9 +348,9 @@ class Context:
         """The last move about any of these names that no takeover tells of."""
         said = {step.move for step in told}  # only asked for membership
         found = [
-            move
-            for move in self._moves
-            if since <= move.at_us <= last and any(word in names for word in move.text.split())
+            made
+            for made in self._moves
+            if since <= made.at_us <= last and any(word in names for word in made.move.args)
         ]
         for move in [move for move in found if move.text not in said][-1:]:
             yield Step(move.at_us, "move", say("story.move", move=move.text))

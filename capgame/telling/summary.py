@@ -13,8 +13,10 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import lru_cache
+from typing import Self
 
 from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run
@@ -24,7 +26,6 @@ from capgame.game.result import MoveMade, Outcome, Result, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.levels.level import Level, night, rings
-from capgame.moves import VERBS
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.telling.advice import (
@@ -164,8 +165,8 @@ def _by_suspicion(result: Result, suffered: Sequence[Impact]) -> list[int]:
     wrong = bool(suffered) and suffered[0].charged
 
     def order(place: int) -> tuple[bool, bool, int]:
-        move = moves[place]
-        return wrong and not VERBS[move.text.split()[0]].protocol, move.at_us > began, abs(move.at_us - began)
+        made = moves[place]
+        return wrong and not made.move.row.protocol, made.at_us > began, abs(made.at_us - began)
 
     return sorted((place for place, move in enumerate(moves) if move.done), key=order)
 
@@ -267,28 +268,36 @@ def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Su
 
 def of_result(level: Level, result: Result) -> Summary:
     """That of a run which is played again for it."""
-    key = _key(level, result)
-    run, to_try = _played.pop(key) if key in _played else (play_again(level, result), "")
+    run, to_try = _first_look(_Night.of(level, result))
     return summary(level, run, to_try=to_try)
-
-
-_played: dict[tuple[str, ...], tuple[Run, str]] = {}  # by `so_far`, for the `of_result` that follows it
-
-
-def _key(level: Level, result: Result) -> tuple[str, ...]:
-    return spoken(), level.hash, result.digest, *result.script
 
 
 def so_far(level: Level, result: Result) -> Summary:
     """What is known before the runs that find what to blame: what it cost, and how a loss went wrong. Of a win, what
     the next star takes: that needs only the best known run."""
-    _played.clear()
-    run = play_again(level, result)
+    run, to_try = _first_look(_Night.of(level, result))
     suffered = impacts(run)
-    worst = suffered[0] if suffered else None
-    to_try = _next_star(level, run, worst) if result.won else ""
-    _played[_key(level, result)] = run, to_try
-    return Summary(_how(run, worst) if worst and not result.won else "", _cost(run, suffered), to_try)
+    return Summary(_how(run, suffered[0]) if suffered and not result.won else "", _cost(run, suffered), to_try)
+
+
+@dataclass(frozen=True, slots=True)
+class _Night:
+    """A level and a result come to a worker process as new copies each time: `key` says which are the same."""
+
+    level: Level = field(compare=False)
+    result: Result = field(compare=False)
+    key: tuple[str, ...]
+
+    @classmethod
+    def of(cls, level: Level, result: Result) -> Self:
+        return cls(level, result, (spoken(), level.hash, result.digest, *result.script))
+
+
+@lru_cache(maxsize=1)  # `of_result` follows `so_far`, and somebody waits for both
+def _first_look(played: _Night) -> tuple[Run, str]:
+    """The run again, and of a win what the next star takes."""
+    run = play_again(played.level, played.result)
+    return run, _next_star(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
 
 
 def ready() -> None:
@@ -363,7 +372,7 @@ def _moves(moves: Sequence[MoveMade]) -> str:
         seconds.setdefault(_at(move.at_us), []).append(move)
     return listed(
         [
-            say("summary.moves-at", moves=listed([f"“{it.text}”" for it in same]), at=at)
+            say("summary.moves-at", moves=listed([say("common.quoted", move=it.text) for it in same]), at=at)
             if same[1:]
             else _move(same[0])
             for at, same in seconds.items()
@@ -507,7 +516,7 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
 
 def _missing(right: Sequence[str]) -> str:
     """Where there is nothing else to say: what need not be looked for any more."""
-    moves = listed([f"“{text}”" for text in right])
+    moves = listed([say("common.quoted", move=text) for text in right])
     return say("summary.right-so-far", count=len(right), moves=moves) if right else ""
 
 

@@ -15,7 +15,7 @@ from world import level as small_level
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, find_edition, load_text
-from capgame.telling.advice import COULD, advice
+from capgame.telling.advice import COULD, advice, play_again
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
@@ -251,11 +251,22 @@ def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None
     assert of_result(level, result).next == early
 
 
+def test_a_night_is_played_again_once_for_its_first_lines_and_for_all(monkeypatch) -> None:
+    level, plays = small_level("raft", duration="3s"), []
+    result = run_level(level).result
+    monkeypatch.setattr("capgame.telling.summary.play_again", lambda *given: plays.append(given) or play_again(*given))
+    so_far(level, result)
+    of_result(replace(level), replace(result))  # as a worker process has them
+    assert len(plays) == 1
+
+
 def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named() -> None:
     level = find("two-rooms")
     best = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     lacking = run_level(level, moves=("45.5s promote n2",))
-    assert quote("verdict.other-verbs", verbs="“route”") in Heard(short_of_the_best(level, lacking, best))
+    assert quote("verdict.other-verbs", verbs=say("common.quoted", move="route")) in Heard(
+        short_of_the_best(level, lacking, best)
+    )
 
 
 def test_sooner_is_told_with_its_page_where_it_gains() -> None:
@@ -271,7 +282,7 @@ def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
         for at, seats in (("32s", 140), ("35s", 100))
     )
     said = Heard(short_of_the_best(level, run, best))
-    assert quote("verdict.other-values", moves="“rebalance n3 n2”") in said
+    assert quote("verdict.other-values", moves=say("common.quoted", move="rebalance n3 n2")) in said
     assert quote("verdict.sooner") not in said
 
 
