@@ -192,6 +192,12 @@ class Effects:
         deed = self._deeds.get(move.verb)
         return deed(*move.args) if deed is not None else self._operate(move.verb, move.args)
 
+    def report(self, move: Move) -> str:
+        """What the pager says of a move that was just carried out."""
+        able = (each for each in self.services if move.verb in each.setting.strategy.verbs)
+        told = (each.setting.strategy.report(each.cluster, move.verb, move.args) for each in able)
+        return next(filter(None, told), say("console.move-done", text=move.text))
+
     @property
     def _deeds(self) -> dict[str, Callable[..., str | None]]:
         """What an operator can do whatever the strategy."""

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field, replace
 from capgame.checkers import sentence as judged
 from capgame.errors import BadInput
 from capgame.game.console import Answer, Operator, has_verb, offered
-from capgame.game.judge import Judge, Log, LogLine
+from capgame.game.judge import Judge, Log
 from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.game.setting import Setting
@@ -33,7 +33,7 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.values.units import canonical
-from capgame.words import joined, listed, phrase, prose, reason, say, term
+from capgame.words import joined, phrase, prose, reason, say, term
 
 
 class Session:
@@ -74,7 +74,7 @@ class Session:
         self.pages: tuple[PageCall, ...] = pages(self.level)
         self.ledger = Ledger(self.services)  # what had been lost, and when
         self.diagnosis = Diagnosis(self.nemesis, self.operator)
-        self._ends: list[tuple[Active, LogLine]] = []  # the faults that ended last, and what the log says of it
+        self._ends: deque[Active] = deque()  # faults that have ended in this instant, and are not in the log yet
         self._read_until = -1  # pages up to here are in the log
         self._turned_out: dict[str, str] = {}  # what the pager reads of a fault, with the names of whom it befell
         self._turned_out_of = 0  # so many of the faults that have begun
@@ -263,32 +263,21 @@ class Session:
     def _hear_nemesis(self, turn: Turn, active: Active, text: str) -> None:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {text}")
-        if turn == "begins":
-            if active.fault.word == "crash":
-                self._retell_ends()
-        elif turn == "ends" and self.diagnosis.was_found(active, self.now):
-            self._ends = [(one, line) for one, line in self._ends if line.at == self.now]
-            self._tell_end(active)
-        elif self.diagnosis.was_found(active, self.now):
+        if turn == "ends" and self.diagnosis.was_found(active, self.now):
+            self._ends.append(active)
+        elif turn == "refused" and self.diagnosis.was_found(active, self.now):
             fault, why = label(active.fault, active.target), text.partition(": ")[2]
             self.log.say(self.now, "info", say("console.fault-failed", fault=fault, why=reason(why)))
+        if not self.nemesis.has_more_to_begin:  # what begins in the same instant may make the news of an end untrue
+            while self._ends:
+                self._tell_end(self._ends.popleft())
 
     def _tell_end(self, active: Active) -> None:
         """That a fault is over; not of a machine that is down."""
         machines = self.services[0].cluster.machines
         running = tuple(name for name in active.machines if name not in machines or machines[name].node is not None)
         if running or not active.machines:
-            line = LogLine(self.now, "info", self._cleared(replace(active, machines=running)))
-            self.log.add(line)
-            self._ends.append((active, line))
-
-    def _retell_ends(self) -> None:
-        """Faults end before those of the same instant begin: what was said of them may be untrue by now."""
-        ends, self._ends = self._ends, []
-        for active, line in ends:
-            if line.at == self.now and active.machines and line in self.log.lines:
-                self.log.lines.remove(line)
-                self._tell_end(active)
+            self.log.say(self.now, "info", self._cleared(replace(active, machines=running)))
 
     def _cleared(self, active: Active) -> str:
         """A link that is good again is not back to normal while the player sees it cut."""
@@ -307,17 +296,8 @@ class Session:
             return
         for service in self.services:
             service.judge.history.note("move", self.now, text)
-        late = self._yet_to_join(next(one.move for one in reversed(self.operator.records) if one.move.text == text))
-        done = say("console.move-begun", text=text, nodes=listed(late), count=len(late)) if late else ""
-        self.log.say(self.now, "you", done or say("console.move-done", text=text))
-
-    def _yet_to_join(self, move: Move) -> list[str]:
-        """Whom a move wants in a chain that they are not in: they come in later, if they can catch up."""
-        if move.verb not in ("reconfigure", "force"):
-            return []
-        seen = [one for service in self.services for one in service.snapshots().values() if one.line]
-        line = max(seen, key=lambda one: one.epoch).line if seen else move.args
-        return [name for name in move.args if name not in line]
+        move = next(one.move for one in reversed(self.operator.records) if one.move.text == text)
+        self.log.say(self.now, "you", self.operator.effects.report(move))
 
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:

@@ -12,6 +12,7 @@ Rules:
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal, Protocol
@@ -269,6 +270,7 @@ class Nemesis:
     changes: list[Change] = field(default_factory=lambda: [Change(0, frozenset(), ())])
     _machines: Afflictions = field(init=False)
     _over: bool = False
+    _due: Counter[int] = field(default_factory=Counter)  # by instant: how many faults are yet to begin
     _over_by: list[int] = field(default_factory=list)  # when the first 1, 2, ... faults were all over
 
     def __post_init__(self) -> None:
@@ -276,13 +278,22 @@ class Nemesis:
 
     def start(self) -> None:
         for fault in self.faults:
-            self._at(fault.at, FAULT, self._begin, fault)
+            self._plan(fault)
 
     def add(self, fault: Fault) -> None:
         """One more, which is still to come."""
         assert fault.at > self.cluster.timeline.now, "what has begun cannot be put in afterwards"
         self.faults = (*self.faults, fault)
+        self._plan(fault)
+
+    def _plan(self, fault: Fault) -> None:
+        self._due[fault.at] += 1
         self._at(fault.at, FAULT, self._begin, fault)
+
+    @property
+    def has_more_to_begin(self) -> bool:
+        """Whether a fault is yet to begin in this instant."""
+        return not self._over and self._due[self.cluster.timeline.now] > 0
 
     @property
     def active(self) -> list[Active]:
@@ -314,6 +325,7 @@ class Nemesis:
     def _begin(self, fault: Fault) -> None:
         if self._over:
             return
+        self._due[fault.at] -= 1
         active = Active(fault, self.cluster.timeline.now)
         self.begun.append(active)
         match FAULTS[fault.word].target:

@@ -158,6 +158,14 @@ class Strategy(Node):
         return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
     @classmethod
+    def report(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+        """What the operator is told of a move that `operate` has just taken; nothing, where "done" is the whole truth.
+
+        It changes nothing itself.
+        """
+        return ""
+
+    @classmethod
     def stale_plan(cls, cluster: Cluster, since: int) -> str | None:
         """A robot that stood still since an instant carries out what it had decided then; why that changes nothing.
 

@@ -64,6 +64,15 @@ def test_the_end_of_a_fault_is_still_told_of_the_machines_that_run():
     ]
 
 
+def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
+    link = "at: 2s, for: 3s, link: n1 <-> n2, delay: 50ms"
+    lines = [
+        [line.text for line in watched(level("raft", faults=(link, cut)), 7 * S).log.lines if line.at == 5 * S]
+        for cut in ("at: 4s, for: 9s, cut: n1 | n2 n3", "at: 5s, for: 9s, cut: n1 | n2 n3")
+    ]
+    assert lines[0][0] in lines[1]
+
+
 @pytest.mark.parametrize("kind", [Kind.NEW_OLD_INVERSION, Kind.WENT_BACK, Kind.LEAK])
 def test_how_it_went_wrong_does_not_repeat_what_it_cost(kind):
     how, cost = say(HOW[kind], by="n3").split(), say(TOLD[kind].became, count=45, what="reads")

@@ -69,7 +69,7 @@ from capgame.strategies.chain.messages import (
     Which,
     shorten,
 )
-from capgame.strategies.chain.propagation import CommittedLog, Extension, Propagation
+from capgame.strategies.chain.propagation import CommittedLog, Extension, Propagation, report
 from capgame.strategies.knob import Sin
 from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, between_us, on_terms
 from capgame.values.sequential import READS as QUESTIONS
@@ -447,6 +447,7 @@ class Chain(Strategy):
 
     moot = staticmethod(moot)
     operate = staticmethod(operate)
+    report = staticmethod(report)
 
     @classmethod
     def voids(cls, knobs: Mapping[str, Any], sequential: Sequential) -> tuple[str, ...]:

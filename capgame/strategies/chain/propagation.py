@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.sim.cluster import Cluster
 from capgame.sim.node import Node, Part, on
 from capgame.sim.requests import Read, Write
 from capgame.sim.waiting import Watermark
@@ -19,6 +20,7 @@ from capgame.strategies.chain.messages import Ask, Committed, Configuration, Sta
 from capgame.strategies.state_machine import Image, StateMachine
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import Entry, Log
+from capgame.words import listed, say
 
 
 class Propagation(Part):
@@ -328,3 +330,14 @@ class Extension(Part):
             return queue is not None and queue.holds(State)
         detector = self.propagation.detector
         return name in now.wanted and now.tail not in detector.silent() + detector.deaf(detector.present())
+
+
+def report(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+    """Whom the operator wants in a chain that they are not in: they come in later, if they can catch up."""
+    if verb not in ("reconfigure", "force"):
+        return ""
+    parts = (machine.node.part(ConfigurationRegister) for machine in cluster.machines.values() if machine.node)
+    newest = max(filter(None, parts), key=lambda part: part.epoch, default=None)
+    late = [name for name in args if newest is not None and name not in newest.configuration.chain]
+    text = " ".join((verb, *args))
+    return say("console.move-begun", text=text, nodes=listed(late), count=len(late)) if late else ""
