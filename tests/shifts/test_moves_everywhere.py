@@ -50,7 +50,7 @@ KNOWN = {
     ("primary-backup", "reconcile"): (say("strategies.pb-say-replay", replay="replay")),
     ("majority", "reads"): DONE,
     ("quorum", "repair"): DONE,
-    ("quorum", "reconcile"): say("strategies.quorum-settled"),
+    ("quorum", "reconcile"): say("strategies.quorum-clocks-agree"),
     ("quorum", "reads"): DONE,
     ("crdt", "repair"): DONE,
     ("crdt", "reconcile"): say("strategies.crdt-no-concurrent"),

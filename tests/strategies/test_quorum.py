@@ -395,7 +395,7 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
     [
         ("siblings", "merge", "all", say("strategies.quorum-no-union", name="register")),
         ("lww", "replay", "all", say("strategies.quorum-no-replay", ways="lww")),
-        ("lww", "lww", "all", say("strategies.quorum-settled")),
+        ("lww", "lww", "all", say("strategies.quorum-clocks-agree")),
         ("lww", "lww", "k9", say("strategies.quorum-no-replica-of", key="k9")),
     ],
 )

@@ -10,7 +10,7 @@ from capgame.checkers.verdict import Kind
 from capgame.draw.panels import left_text
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import as_if, pages
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
@@ -21,6 +21,24 @@ from capgame.words import say
 
 S = 1_000_000
 BACK = "reconfigure n1 n3 n4 n2"
+CLOCKS = """
+capgame: 1
+id: clocks
+title: Clocks
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 4/s}, b: {nodes: n3, clients: 4/s}}
+  rtt: {inside: 2ms, a~b: 20ms}
+  prefer: [n1, n2, n3]
+strategies: {quorum: {conflict: lww}}
+workload: {kind: register, keys: 4, reads: 50%%}
+deadline: 400ms
+duration: 12s
+seed: OWL
+score: {uptime: 50%%, truth: 50%%}
+moves: {budget: 5, allow: [reconcile]}
+faults: [{%s}]
+"""
 
 
 def rejoining(until_s: float, *more: str) -> Session:
@@ -71,6 +89,22 @@ def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
         for cut in ("at: 4s, for: 9s, cut: n1 | n2 n3", "at: 5s, for: 9s, cut: n1 | n2 n3")
     ]
     assert lines[0][0] in lines[1]
+
+
+@pytest.mark.parametrize(
+    ("jump", "is_set_right", "told"),
+    [
+        ("45s", False, "strategies.quorum-done-clocks-apart"),
+        ("45s", True, "console.move-done"),
+        ("-45s", False, "strategies.quorum-clocks-apart"),
+        ("-45s", True, "strategies.quorum-clocks-agree"),
+    ],
+)
+def test_reconcile_says_whether_the_clocks_will_undo_it(jump, is_set_right, told):
+    fault = f"at: 1s, {'for: 4s, ' * is_set_right}clock: n3, jump: {jump}"
+    session = watched(load_text(CLOCKS % fault), 11 * S, moves=["6s reconcile all lww"])
+    (record,) = session.operator.records
+    assert say(told, text=record.move.text) in [record.why, *said(session)]
 
 
 @pytest.mark.parametrize("kind", [Kind.NEW_OLD_INVERSION, Kind.WENT_BACK, Kind.LEAK])

@@ -214,6 +214,12 @@ class Quorum(Strategy):
             return reconcile(cluster, *args)
         return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
+    @classmethod
+    def report(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+        if verb == "reconcile" and clocks_disagree(cluster):
+            return say("strategies.quorum-done-clocks-apart", text=" ".join((verb, *args)))
+        return ""
+
     # ── before any run
 
     @classmethod
@@ -276,6 +282,7 @@ class Quorum(Strategy):
 # The console tells machines; what follows goes over their own links, so a cut that parts them parts them here too.
 
 ALL = "all"
+APART_US = 100_000  # clocks that are closer reorder only writes that were as good as concurrent
 
 Coordinators = Mapping[str, Coordinator]
 
@@ -319,8 +326,19 @@ def moot(cluster: Cluster, key: str, way: str) -> str | None:
     if not settlers:
         return say("strategies.quorum-no-replica") if key == ALL else say("strategies.quorum-no-replica-of", key=key)
     if all(_is_settled(coordinators, home, held) for held, home in settlers.items()):
-        return say("strategies.quorum-settled")
+        if CONFLICT.of(cluster.knobs) != LWW:
+            return say("strategies.quorum-settled")
+        return say("strategies.quorum-clocks-apart" if clocks_disagree(cluster) else "strategies.quorum-clocks-agree")
     return None
+
+
+def clocks_disagree(cluster: Cluster) -> bool:
+    """Whether clocks decide, and those that stamp writes are apart: no settling helps for long then.
+
+    Which of them is wrong replicas cannot tell: that takes a probe.
+    """
+    walls = [coordinator.node.wall for coordinator in serving(cluster).values()]
+    return CONFLICT.of(cluster.knobs) == LWW and max(walls, default=0) - min(walls, default=0) > APART_US
 
 
 def _settlers(coordinators: Coordinators, key: str) -> dict[str, Coordinator]:
