@@ -172,8 +172,8 @@ def _may_fail(said: ContractView) -> str:
 def _room(said: ContractView) -> str:
     """`room for about 2 lost writes or 9 stale reads`."""
     limited = [say("screens.room-for", these=listed(said.spares, "or"))] if said.spares else []
-    free = [say("briefing.any-number", kind=listed(said.unlimited))] if said.unlimited else []
-    return say("screens.semicolon").join((*limited, *free))
+    cheap = [say("briefing.cheap", kind=listed(said.cheap))] if said.cheap else []
+    return say("screens.semicolon").join((*limited, *cheap))
 
 
 # ── A level's cluster on the page: regions as boxes with their copies and customers, and how far apart they are.

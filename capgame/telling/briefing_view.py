@@ -329,7 +329,7 @@ class ContractView:
     heavier: tuple[tuple[str, str], ...]  # operations that count as more than one, or as less: ("add", "2")
     truth_ppm: int
     spares: tuple[str, ...]  # "9 stale reads", "2 lost writes": either fits into the budget
-    unlimited: tuple[str, ...]  # "stale reads": so cheap that every answer may be one
+    cheap: tuple[str, ...]  # "stale reads": the budget has room for one in every answer, but each costs points
     never: tuple[str, ...]  # "lost writes": a single one loses the shift
     stars_at: tuple[int, ...]  # the second star's score, then each that the third may take
 
@@ -356,7 +356,7 @@ def contract(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
             for kind, count in fits.items()
             if 0 < count < requests
         ),
-        unlimited=tuple(plural(kind, count) for kind, count in fits.items() if count >= requests and count),
+        cheap=tuple(plural(kind, count) for kind, count in fits.items() if count >= requests and count),
         never=(*hard, *(plural(kind, 2) for kind, count in fits.items() if not count)),
         stars_at=level.stars_on_any_night,
     )

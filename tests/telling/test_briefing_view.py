@@ -10,6 +10,7 @@ from many import level_names
 from quotes import Heard, quote, refusal
 from world import edition
 
+from capgame.draw.contract import _room
 from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, find_edition
@@ -73,7 +74,7 @@ def test_a_truth_budget_is_told_as_what_fits_into_it(
     level = replace(FIRST, score=replace(FIRST.score, prices=tuple(prices.items()), contracts=contracts))
     said = briefing_view(level).contract
     assert (said.spares, said.never) == (spares, never)
-    assert said.unlimited == (say("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
+    assert said.cheap == (say("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
 
 
 def test_a_weighed_request_counts_as_what_it_weighs() -> None:
@@ -204,3 +205,9 @@ def test_how_it_works_tells_of_knobs_that_mean_something_here() -> None:
     assert [{"replication", "detect", "ttl"} & knobs for knobs in told] == [
         {"replication"}, {"replication", "detect"}, {"ttl"},
     ]  # fmt: skip
+
+
+def test_what_cannot_use_up_the_budget_but_costs_points_is_called_cheap() -> None:
+    level = replace(FIRST, score=replace(FIRST.score, prices=(("stale-read", "0.005"),)))
+    stale = say("harm.stale-read.name", count=2)
+    assert _room(briefing_view(level).contract) == say("briefing.cheap", kind=stale)
