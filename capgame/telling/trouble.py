@@ -13,7 +13,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.judge import GROUP_SPAN_US, Charge
+from capgame.game.judge import GROUP_SPAN_US, Charge, is_stale_token
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
@@ -257,12 +257,14 @@ class Present:
         return say("trouble.disk-full", node=name) if node.disk == "full" else ""
 
     def _lock_at_fault(self, group: GroupView) -> str:
-        """Workers wait for what their lock guards, and for whoever has it. That holds whatever else is unseen."""
+        """Workers wait for what their lock guards, and for whoever has it; told of faults that are known."""
         if not group.workers:
             return ""
-        stopped = [node for node in self.nodes.values() if node.role == "resource" and node.state != "ok"]
-        if stopped:
-            return self._is(stopped[0].name, stopped[0].role, stopped[0].state)
+        resources = [self.nodes[name] for name in self.session.cluster.geography.resource]
+        if stopped := next((node for node in resources if node.state != "ok"), None):
+            return self._is(stopped.name, stopped.role, stopped.state)
+        if is_stale_token(group.why) or any(node.seen_us_ago for node in resources):
+            return ""  # those who have a lock fare no better
         workers = (worker for crew in self.session.service.crews for worker in crew.everybody.values())
         absent = {worker.name: worker for worker in workers if worker.owner.paused or not worker.owner.alive}
         if not absent:

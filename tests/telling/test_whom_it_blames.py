@@ -72,6 +72,11 @@ def test_a_dead_holder_is_named_only_once_it_is_known(unseen, is_named):
     assert why == (quote("trouble.is-down", who=quote("trouble.with-lock")) if is_named else "")
 
 
+def test_a_sleeping_holder_is_not_blamed_while_the_resource_is_silent():
+    told = head(locks("at: 3s, pause: holder", "at: 3s, pause: r1, unseen: 20s"), 5)
+    assert told.sentence == quote("headline.timing-out")
+
+
 def test_a_slow_node_is_no_headline_once_it_is_drained():
     shift = busy("raft", "at: 1s, slow: n3, factor: 2")
     assert head(shift, 6).tag == say("headline.tag-slow", node="N3")
