@@ -11,14 +11,14 @@ from shift_views import first_cut, look
 
 from capgame.draw.author import Alone, AuthorView, LintView, draw_author
 from capgame.draw.canvas import Ink
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find_edition
 from capgame.levels.guide import Mistake
 from capgame.lint.tries import Finding
 from capgame.telling.postmortem_view import CeilingPart
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw" / "author.txt"
 VIEW = AuthorView(
-    level=find("the-long-night"),
+    level=find_edition("the-long-night", "8649c8c32b900505"),
     mistakes=(Mistake(23, 14, "faults[0].cut", "'n9' is not a node", "did you mean n3?"),),
     at=20_000_000,
     offer="raft",
