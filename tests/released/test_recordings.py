@@ -39,9 +39,10 @@ RESULTS = [path for folder in FOLDERS for path in folder.glob("*.json")]
 pytestmark = pytest.mark.usefixtures("replayed_once")
 STOPPED = "first-cut-stopped"  # what a run that was stopped comes to is judged otherwise since rules 5
 SLOW = "unfriend-slow-replication"
+MENDED = ("chain-gang-never-caught-up", "the-leap-stale-outsider")  # they come out otherwise since rules 8
 
 
-@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW}))
+@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, *MENDED}))
 def test_what_was_played_to_its_end_verifies(name: str) -> None:
     """On the edition of the level that it was played on, as a file and as a code."""
     for samples in (REPLAYS, CODES):
@@ -93,6 +94,24 @@ def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_pat
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS[SLOW], encoding="ascii")
     assert run(["replay", str(path)]) == 3
+
+
+@pytest.mark.xfail(RULES == 7, reason="the rules have changed, and their number has not", strict=True)
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+@pytest.mark.parametrize("name", MENDED)
+def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
+    name: str, samples: dict[str, str], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """Under rules 7 a chain's newcomer could starve, and a forced-out node that read its own copy was a split brain."""
+    path, recorded = tmp_path / "old", read(REPLAYS[name], name)
+    path.write_text(samples[name], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["rules"], document["seed"]) == (7, recorded.choices.seed)
+    assert name.startswith(document["level"]["id"])
+    assert document["moves"] == list(recorded.choices.moves)
+    assert (document["outcome"], str(document["score"])) == (recorded.claims["outcome"], recorded.claims["score"])
+    assert document["today"]["outcome"] == "won"
 
 
 def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
