@@ -5,17 +5,17 @@ title: The Last Seat
 act: 4
 number: 1
 teaches: >
-  Split the promise, not the data. Hand out shares before the partition, and each side can enforce a global rule on its
-  own.
+  Split the promise, not the data. Each side can enforce a global rule on its own share. Until you know who needs the
+  rest, keep it where everyone can reach it.
 story: >
-  There are 600 seats for a band's latest farewell tour, and each continent has 200 to sell. The opening rush hits one
-  of them from 0:30 to 0:50. Marketing is praying for rain. What do you say to two people who bought the same seat?
+  There are 1,200 seats for a band's latest farewell tour, 400 per continent. From 0:20 to 0:40, about 40 fans a second
+  will rush one of them. Nobody knows which. What do you say to two people who bought the same seat?
 
 cluster:
   regions:
-    us: {nodes: n1, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
-    eu: {nodes: n2, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
-    ap: {nodes: n3, clients: {0s: 0.3/s, 30s: 8.5/s, 50s: 0.3/s, 72s: 6/s}}
+    us: {nodes: n1, clients: {0s: 0.5/s, 20s: 16/s, 40s: 3/s, 57s: 20/s}}
+    eu: {nodes: n2, clients: {0s: 0.5/s, 20s: 16/s, 40s: 3/s, 57s: 20/s}}
+    ap: {nodes: n3, clients: {0s: 0.5/s, 20s: 16/s, 40s: 3/s, 57s: 20/s}}
   rtt: {inside: 2ms, us~eu: 80ms, us~ap: 150ms, eu~ap: 180ms}
 
 strategies:
@@ -23,101 +23,96 @@ strategies:
   raft: {leader: n1}
   crdt: {}
 
-workload: {kind: tickets, seats: 600, reserve: 100%}
+workload: {kind: tickets, seats: 1200, reserve: 100%}
 deadline: 300ms
-duration: 77s
+duration: 62s
 seed: BAND
 
 causes:
   europe:
-    was: The rush was in Europe. The storm hit America, where everyone stayed in and bought tickets.
-    clients:
-      us: {0s: 0.3/s, 46s: 9/s, 70s: 0.3/s, 72s: 6/s}
-      eu: {0s: 0.3/s, 30s: 14.5/s, 50s: 0.3/s, 72s: 6/s}
-      ap: {0s: 0.3/s, 72s: 6/s}
+    was: The rush was in Europe. Asia's spare seats could only get there through America, which had fans of its own.
+    clients: {us: {0s: 0.5/s, 20s: 7/s, 57s: 20/s}, eu: {0s: 0.5/s, 20s: 40/s, 40s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 57s: 20/s}}
   asia:
-    was: The rush was in Asia. The storm hit Europe, where everyone stayed in and bought tickets.
-    clients:
-      us: {0s: 0.3/s, 72s: 6/s}
-      eu: {0s: 0.3/s, 46s: 8.5/s, 70s: 0.3/s, 72s: 6/s}
-      ap: {0s: 0.3/s, 30s: 15/s, 50s: 0.3/s, 72s: 6/s}
+    was: The rush was in Asia. America's spare seats could only get there through Europe, which had fans of its own.
+    clients: {us: {0s: 0.5/s, 57s: 20/s}, eu: {0s: 0.5/s, 20s: 9/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 38/s, 40s: 0.5/s, 57s: 20/s}}
   america:
-    was: The rush was in America. The storm hit Asia, where everyone stayed in and bought tickets.
-    clients:
-      us: {0s: 0.3/s, 30s: 14/s, 50s: 0.3/s, 72s: 6/s}
-      eu: {0s: 0.3/s, 72s: 6/s}
-      ap: {0s: 0.3/s, 46s: 9.5/s, 70s: 0.3/s, 72s: 6/s}
+    was: The rush was in America. Europe's spare seats could only get there through Asia, which had fans of its own.
+    clients: {us: {0s: 0.5/s, 20s: 42/s, 40s: 0.5/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 6/s, 57s: 20/s}}
   pacific:
-    was: The rush was in Asia. The storm hit America, where everyone stayed in and bought tickets.
-    clients:
-      us: {0s: 0.3/s, 46s: 9/s, 70s: 0.3/s, 72s: 6/s}
-      eu: {0s: 0.3/s, 72s: 6/s}
-      ap: {0s: 0.3/s, 30s: 14.5/s, 50s: 0.3/s, 72s: 6/s}
+    was: The rush was in Asia. Europe's spare seats could only get there through America, which had fans of its own.
+    clients: {us: {0s: 0.5/s, 20s: 8/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 39/s, 40s: 0.5/s, 57s: 20/s}}
 
 pages:
-  - {at: 19s..21s, say: "A storm is nearing somebody's coast. In 20 s, every cable could go down for half a minute."}
-  - {at: 31s, say: "The rush is on, and the cables have about ten seconds left."}
-  - {at: 72s, say: "The cables are back, and the whole world wants the last few seats."}
+  - {at: 5s..7s, say: "One cable snapped. The storm takes the other two at 0:18. From 0:23 the crew can revive those briefly, one at a time."}
+  - {at: 23s, say: "The rush is on. The crew can keep its cable up until 0:32. They'll get to the other cable at 0:42."}
+  - {at: 42s, say: "The other cable is up until 0:46. After that, nothing until 0:56."}
+  - {at: 56s, say: "The cables are back, and the whole world wants the last few seats."}
 faults:
-  - {at: 41s..42s, for: 28s..29s, cut: us | eu | ap, say: Each continent is on its own now.}
-  - {at: 17s, for: 25s, link: n1 <-> *, loss: 20%, unseen: 1m, if: europe or pacific}  # the storm's edge
-  - {at: 17s, for: 25s, link: n2 <-> *, loss: 20%, unseen: 1m, if: asia}
-  - {at: 17s, for: 25s, link: n3 <-> *, loss: 20%, unseen: 1m, if: america}
+  - {at: 4s, for: 52s, cut: eu | ap, unseen: 14s, if: europe or pacific}
+  - {at: 4s, for: 52s, cut: us | ap, unseen: 14s, if: asia}
+  - {at: 4s, for: 52s, cut: us | eu, unseen: 14s, if: america}
+  - {at: 18s, for: 5s, cut: us | eu | ap, page: 10m}
+  - {at: 46s, for: 10s, cut: us | eu | ap, page: 10m}
+  - {at: 18s, for: 24s, cut: us | eu ap, page: 10m, if: asia}  # the quiet continent
+  - {at: 18s, for: 24s, cut: eu | us ap, page: 10m, if: america or pacific}
+  - {at: 18s, for: 24s, cut: ap | us eu, page: 10m, if: europe}
+  - {at: 32s, for: 24s, cut: us | eu ap, page: 10m, if: america}  # the one with the rush
+  - {at: 32s, for: 24s, cut: eu | us ap, page: 10m, if: europe}
+  - {at: 32s, for: 24s, cut: ap | us eu, page: 10m, if: asia or pacific}
 
-moves: {budget: 3, refill: 15s, allow: [probe, rebalance], from: page}
+moves: {budget: 3, refill: 12s, allow: [probe, rebalance], from: page}
 
 score:
-  uptime: 83.5%
+  uptime: 83%
   prices: {oversold: 40}
   contracts: [no-oversell]
-  stars: [720, 925]
+  stars: [720, 930]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
-  - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 3 + 15s served(eu, 5s) is 0%"]}
-  - name: tempting, sell to whoever asks
-    strategy: crdt
-    expect: [outcome is lost, uptime >= 99%, counts.oversold >= 2, contracts.no-oversell is broken]
-  - {name: when the storm is there, strategy: escrow, moves: [page 3 + 2s rebalance n3 n2 85], expect: [outcome is lost]}
-  - name: both quiet continents chip in for the rush
+  - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 2 + 15s served(eu, 5s) is 0%"]}
+  - {name: "tempting, sell to whoever asks", strategy: crdt, expect: [outcome is lost, uptime >= 99%, contracts.no-oversell is broken]}
+  - {name: wait for the rush, strategy: escrow, moves: [page 2 + 0s rebalance n1 n2 300, page 3 + 0s rebalance n3 n1 200], expect: [outcome is won, stars < 3]}
+  - name: pool, then give it all to the rush
     strategy: escrow
-    moves: [page 2 + 0s rebalance n3 n2 55, page 2 + 0s rebalance n1 n2 55]
-    expect: [outcome is won, stars < 3]
-  - {name: the right donor and nothing for the rainy day, strategy: escrow, moves: [page 2 + 0s rebalance n3 n2 140], expect: [stars is 2]}
-  - name: bet on Europe before the sale opens
-    strategy: escrow
-    cause: asia
-    moves: [page 1 + 4s rebalance n3 n2 85, page 1 + 6s rebalance n1 n2 30]
-    expect: [outcome is lost]
+    moves: [page 1 + 1s rebalance n2 n1 250, page 1 + 1s rebalance n3 n1 250, page 2 + 0s rebalance n1 n2 880, page 3 + 0s rebalance n3 n1 120]
+    expect: [stars is 2]
   - name: reference
     strategy: escrow
     moves:
       - page 1 + 0s probe n1
-      - page 2 + 1s rebalance n3 n2 122 if europe
-      - page 2 + 1s rebalance n3 n1 56 if europe
-      - page 2 + 1s rebalance n1 n3 132 if asia
-      - page 2 + 1s rebalance n1 n2 46 if asia
-      - page 2 + 1s rebalance n2 n1 112 if america
-      - page 2 + 1s rebalance n2 n3 66 if america
-      - page 2 + 1s rebalance n2 n3 122 if pacific
-      - page 2 + 1s rebalance n2 n1 56 if pacific
+      - page 1 + 1s rebalance n1 n2 250 if asia
+      - page 1 + 1s rebalance n1 n3 250 if america
+      - page 1 + 1s rebalance n2 n1 250 if europe or pacific
+      - page 1 + 1s rebalance n2 n3 250 if america
+      - page 1 + 1s rebalance n3 n1 250 if europe or pacific
+      - page 1 + 1s rebalance n3 n2 250 if asia
+      - page 2 + 0s rebalance n1 n2 700 if europe
+      - page 2 + 0s rebalance n2 n3 660 if asia
+      - page 2 + 0s rebalance n3 n1 740 if america
+      - page 2 + 0s rebalance n1 n3 680 if pacific
+      - page 3 + 0s rebalance n3 n1 120 if europe
+      - page 3 + 0s rebalance n1 n2 120 if asia
+      - page 3 + 0s rebalance n2 n3 120 if america
+      - page 3 + 0s rebalance n2 n1 120 if pacific
     expect: [stars is 3, truth is 100%]
 lesson: {without: [rebalance]}
 
 hints:
-  - A machine doesn't need permission to sell its own share. Whose share will outlast the storm, and whose won't?
+  - >-
+    A machine can sell its own share without asking, but seats only move over a working cable. If you wait for the rush,
+    whose seats can still get there? `probe` any node to find the snapped cable.
+  - One continent will have a cable to the rush, wherever it hits. How many seats does a rush need before 0:23?
   - >
-    There's more than one crowd. What do people do when it pours? The storm is already hitting one continent's cables;
-    `probe` to see which. You can't move seats after the cables go down.
-  - >
-    For the rush, multiply its rate by the seconds left and add 25. Keep about 15 on the dry, quiet continent, and send
-    the rest into the storm. Rush in eu, storm over us: `rebalance n3 n2 122` and `rebalance n3 n1 56`.
+    If eu-ap snapped, pool in us right away: `rebalance n2 n1 250` and `rebalance n3 n1 250`. At 0:23, keep what us will
+    sell by 0:42 (its rate times 20) and send the rush the rest. At 0:42, fetch the quiet continent's leftovers.
 
 debrief:
   aha: >
-    No machine can count to 600 alone, but each can count to 200. Selling only its own seats kept each one within the
-    limit, cable or no cable. You just had to decide who got how many before the cables went down. But failures and
-    traffic often share a cause: the storm that cut the cables also kept a whole continent indoors, shopping.
+    No machine can count to 1,200 alone, but each can count to 400. Selling only its own seats kept each one within the
+    limit, cable or no cable. The price is that seats get stranded. You didn't have to guess where the rush would hit:
+    seats parked on the continent with two cables could go either way. The others only needed enough to last until
+    their cable came back.
   ask: Which of your limits could be split into shares? If one ran low, who would notice in time?
   sources:
     - "O'Neil 1986: The escrow transactional method"

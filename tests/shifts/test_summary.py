@@ -15,6 +15,7 @@ from world import level as small_level
 from capgame.game.headless import run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, find_edition, load_text
+from capgame.levels.level import Level
 from capgame.telling.advice import COULD, advice, play_again
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
@@ -27,6 +28,13 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 @cache
 def told(level: str, *moves: str, strategy: str = "") -> Summary:
     return summary(find(level), run_level(find(level), strategy=strategy, moves=moves))
+
+
+def last_seat() -> Level:
+    """The edition in which all cables go down at once, and stay down."""
+    level = find_edition("the-last-seat", "1eff9480a27cc339")
+    assert level is not None
+    return level
 
 
 def test_a_move_that_led_to_the_loss_is_named_first() -> None:
@@ -79,7 +87,8 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
 
 
 def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
-    lines = told("the-last-seat")
+    level = last_seat()
+    lines = summary(level, run_level(level))
     assert Heard(lines.next).startswith(quote("advice.ran-out", short="n2", rich="n3"))
 
 
@@ -166,7 +175,7 @@ def test_advice_names_the_customers_that_it_is_about() -> None:
 
 def test_what_was_prevented_is_not_what_happened_anyway() -> None:
     """America runs dry with the move and without it, and that is the most of either night. The move saved Europe."""
-    level, moves = find("the-last-seat"), ("33s rebalance n3 n2 115", "34s rebalance n1 n2 70")
+    level, moves = last_seat(), ("33s rebalance n3 n2 115", "34s rebalance n1 n2 70")
     run, without = (run_level(level, seed="NETA8", moves=made) for made in (moves, moves[1:]))
     (ours, *_), (anyway, prevented) = impacts(run), impacts(without)
     assert (ours.said, prevented.kind) == (anyway.said, "eu")
@@ -276,7 +285,7 @@ def test_sooner_is_told_with_its_page_where_it_gains() -> None:
 
 def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
     """Both are in time for the rush, and one moves too few seats."""
-    level = find("the-last-seat")
+    level = last_seat()
     best, run = (
         run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",))
         for at, seats in (("32s", 140), ("35s", 100))
