@@ -32,6 +32,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
+from capgame.strategies.strategy import Strategy
 from capgame.values.units import canonical
 from capgame.words import joined, phrase, prose, reason, say, term
 
@@ -339,7 +340,7 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # Nobody brings a node up to date that was left out of the cluster. If it still reads its own copy (`reads n1 stale`),
 # it is behind, which is neither a split nor a loss. One that was left out by agreement, or has lost its disk, is not
 # asked. Any other may be part of an old cluster that lives on: overtime takes the order back, and asks once more. Then
-# it answers for a second cluster, or not at all.
+# it answers for a second cluster, or not at all. So is a node asked again that is home to only some of the keys.
 
 MOST_SECONDS = 30
 ROUNDS = 4
@@ -373,9 +374,8 @@ class Settling:
         timeline = self._timeline
         before = [service.finals for service in self._services]
         for service, audit in zip(self._services, audits, strict=True):
-            if "reconfigure" in service.setting.strategy.verbs:  # a primary that is forced on others leaves nobody out
-                for machine in self._stale_outsiders(service):
-                    machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
+            for machine in self._never_up_to_date(service):
+                machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
         second = MOST_SECONDS
         while (audits := [audit for audit in audits if second < audit.seconds_most]) and not await self._ask(audits):
             idle = (min(audit.seconds_most for audit in audits) - 1) // ASKS_MOST
@@ -385,6 +385,13 @@ class Settling:
         # Which writes are charged goes by the order of the answers: where nothing has changed, that stays as recorded.
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
+
+    def _never_up_to_date(self, service: Service) -> list[Machine]:
+        """Those that answer reads from a copy of their own which is not meant to have everything."""
+        if "reconfigure" in service.setting.strategy.verbs:  # a primary that is forced on others leaves nobody out
+            return self._stale_outsiders(service)
+        stale = (machine for machine in service.cluster.machines.values() if machine.reads == "stale")
+        return [machine for machine in stale if isinstance(machine.node, Strategy) and not machine.node.keeps_every_key]
 
     def _stale_outsiders(self, service: Service) -> list[Machine]:
         """Those that the last regrouping did not name, and that answer reads from their own copy."""

@@ -110,6 +110,11 @@ class Strategy(Node):
         """The state that this copy has of a key, whether it would answer so or not; None: it tells nobody."""
         return None
 
+    @property
+    def keeps_every_key(self) -> bool:
+        """False where keys are spread: its own copy then says nothing of those that it is no home of."""
+        return True
+
     def salvage(self, key: str) -> State:
         """The newest state of a key that could still be got from this copy, with what it does not show yet: asked where
         no replica answers at the end. None: it cannot tell, and nothing counts as lost."""

@@ -8,9 +8,11 @@ import pytest
 
 from capgame.game import session
 from capgame.game.headless import run_level
+from capgame.game.setting import choose
 from capgame.levels.catalogue import load_text
 from capgame.levels.level import Level
 from capgame.records.capreplay import claims_of
+from capgame.strategies.quorum import Quorum
 from capgame.workloads.counter import CounterWorkload
 
 LIKES = load_text("""
@@ -109,9 +111,15 @@ def test_a_quorum_that_never_compares_has_diverged() -> None:
 
 
 def test_a_quorum_that_has_compared_often_enough_gets_no_overtime() -> None:
-    """A node that is no home of a key never has it."""
-    run = run_level(quorum("10s", ", n: 2"), moves=["25s reads n1 stale"])
-    assert run.session.now == (30 + session.MOST_SECONDS) * 1_000_000
+    assert Quorum.round_us(choose(quorum("10s")).knobs) == 0
+
+
+def test_a_node_that_reads_its_own_copy_has_not_diverged_on_keys_that_it_never_holds() -> None:
+    assert "diverged-write" not in run_level(quorum("10s", ", n: 2"), moves=["25s reads n1 stale"]).result.counts
+
+
+def test_homes_that_never_compare_have_diverged_though_one_reads_its_own_copy() -> None:
+    assert run_level(quorum("off", ", n: 2"), moves=["25s reads n1 stale"]).result.counts["diverged-write"]
 
 
 # ── nodes that were forced out, and read their own copy

@@ -190,6 +190,10 @@ class Quorum(Strategy):
     def copy_of(self, key: str) -> State:
         return state_of(self.store.cell(key), self.sequential)
 
+    @property
+    def keeps_every_key(self) -> bool:
+        return not self.placement.is_partial
+
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:
         # Not that of hand-off: a hint is no copy, and what only a hint holds at the end is charged.
