@@ -10,7 +10,7 @@ from capgame.checkers.verdict import Kind
 from capgame.draw.panels import left_text
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
@@ -114,7 +114,7 @@ def test_how_it_went_wrong_does_not_repeat_what_it_cost(kind):
 
 
 def test_the_level_s_first_fault_is_read_first_whatever_the_cause():
-    likes = find("ten-million-likes")
+    likes = find_edition("ten-million-likes", "853b7386079dfeb5")  # two faults ring at once
     assert {pages(as_if(likes, cause.name))[0].says[0] for cause in likes.causes} == {likes.faults[0].say}
 
 
