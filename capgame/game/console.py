@@ -390,6 +390,7 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         say("console.is-fenced"): machine.fenced,
         **dict.fromkeys(severed, True),
         say("console.is-full"): machine.disk.full,
+        say("console.is-lying"): machine.disk.lies,
         say("console.is-slow", factor=machine.slowness): machine.slowness > 1,
         say("console.is-catching-up"): seen.catching_up,
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,

@@ -157,7 +157,8 @@ debrief:
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
     Heartbeats are cheap; real work isn't. You had to drop the weak link yourself and find room for its customers. The
     backup job had the same idea and got to the quietest machine first. Every machine carries every zone's writes, so
-    overload one and they all wait. It's cheaper to turn a few customers away.
+    overload one and they all wait. And 95% busy is overloaded at the first burst, so shed
+    enough to leave some headroom.
   ask: Which of your health checks do real work instead of just asking if anyone's home?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"

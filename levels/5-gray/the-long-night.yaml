@@ -8,8 +8,8 @@ teaches: >
   No one strategy fits everything. Pick one per product, ignore what can wait, and move any data that exists in only one
   place while you still can.
 story: >
-  Five machines, bought in pairs, hold a store's carts and a relief fund of 6,200. The fund pays anyone who asks, but never a
-  cent more than it has. At 0:55, one continent cashes out. You've seen all this before, just not in this order.
+  Five machines, one batch per continent, hold a store's carts and a relief fund of 6,200. The fund pays anyone, but never
+  a cent more than it has. At 0:55, one continent cashes out. You've seen all this before, just not in this order.
 
 cluster:
   regions:
@@ -42,18 +42,18 @@ seed: OWL
 
 causes:
   europe:
-    was: n3's disk died, then its twin in n4. America cashed out, and Asia had already spent its share.
+    was: n3's disk died, then its twin in n4. America cashed out, and Asia's opening share didn't last.
     third-star: 905
     clients: {us: {0s: 5/s, 55s: 13/s, 91s: 16/s}}
   america:
-    was: n2's disk died, then its twin in n1. Europe cashed out, and Asia had already spent its share.
+    was: n2's disk died, then its twin in n1. Europe cashed out, and Asia's opening share didn't last.
     third-star: 905
     clients: {eu: {0s: 4/s, 55s: 12/s, 91s: 16/s}}
   asia:
-    was: n4's disk died, then its twin in n3. Asia cashed out, with its own share already spent.
+    was: n4's disk died, then its twin in n3. Asia cashed out, and its opening share didn't last.
     clients: {ap: {0s: 4/s, 55s: 12/s}}
   single:
-    was: n1's disk died, but its twin in n2 held up. Europe cashed out, and Asia had already spent its share.
+    was: n1's disk died, but its twin in n2 held up. Europe cashed out, and Asia's opening share didn't last.
     third-star: 905
     clients: {eu: {0s: 4/s, 55s: 12/s, 91s: 16/s}}
 
@@ -151,7 +151,7 @@ hints:
 debrief:
   aha: >
     The carts never needed consensus; the fund needed it up front. A machine that has spent its share looks healthy for as
-    long as it can borrow, and two disks from one batch aren't two independent copies. Two pages needed no action at all.
+    long as it can borrow, and two disks from one batch aren't two independent copies. The bad clock needed no action at all.
     The theorem never made the call. You did, product by product and minute by minute.
   ask: Which of your products could keep serving on its own tonight? Which has a limit you can never exceed?
   sources:

@@ -72,7 +72,12 @@ def test_a_lock_whose_holder_sleeps_says_for_how_long_it_waits() -> None:
 
 
 @pytest.mark.parametrize(
-    ("fault", "found"), [("disk-full: n1", quote("console.is-full")), ("crash: n1", quote("console.seen-down"))]
+    ("fault", "found"),
+    [
+        ("disk-full: n1", quote("console.is-full")),
+        ("lose-sync: n1", quote("console.is-lying")),
+        ("crash: n1", quote("console.seen-down")),
+    ],
 )
 def test_a_probe_tells_the_pager_what_it_found(fault: str, found: str) -> None:
     shift = level("primary-backup", faults=(f"at: 1s, {fault}",))
