@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, excerpt, fitting, pad, width_of, wrap
@@ -81,11 +82,12 @@ def _story(canvas: Canvas, brief: BriefingView, look: Look, top: int) -> None:
 def _given(canvas: Canvas, rect: Rect, brief: BriefingView) -> int:
     """Story, cluster, load and contract: with air between them, or tight, as it fits. The load, which the cluster tells
     in part, makes way for the contract. Gives the row after it."""
-    whole = (draw_cluster, draw_load, draw_contract)
-    less = (draw_cluster, draw_contract)
+    whole = (draw_cluster, draw_load)
+    bare = (draw_cluster, partial(draw_load, bare=True))
+    less = (draw_cluster,)
     ways = (
-        (1, False, 3, whole), (0, False, 3, whole), (0, True, 3, whole), (0, True, 1, whole), (0, True, 3, less),
-        (0, True, 1, less),
+        (1, False, 3, whole), (0, False, 3, whole), (0, True, 3, whole), (0, True, 3, bare), (0, True, 1, whole),
+        (0, True, 1, bare), (0, True, 3, less), (0, True, 1, less),
     )  # fmt: skip
     for air, tight, news, parts in ways:
         trial = Canvas(canvas.width, canvas.height, canvas.palette, canvas.ink)
@@ -100,7 +102,8 @@ def _draw_given(
     canvas: Canvas, rect: Rect, brief: BriefingView, parts: Sequence[Callable[..., int]], air: int, news: int, *,
     tight: bool,
 ) -> int:  # fmt: skip
-    """`news`: the rows that each new thing may take."""
+    """`parts` stand between the story and the contract, which is never left out. `news`: the rows that each new thing
+    may take."""
     x, width, y = rect.x, rect.width, rect.y
     for line in wrap(brief.story, width - 1, 10):
         canvas.put(x + 1, y, line, canvas.palette.text, bold=True)
@@ -108,7 +111,7 @@ def _draw_given(
     y = _news(canvas, x + 1, y + air, width - 1, brief, most=news)
     for draw in parts:
         y = draw(canvas, x, y + air, width, brief, tight=tight)
-    return y
+    return draw_contract(canvas, x, y + air, width, brief, tight=tight)
 
 
 def _news(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, most: int) -> int:

@@ -17,11 +17,13 @@ _ABOUT = 1.15  # times: so many more requests are still about as many
 _TICKS_US = 30 * SECOND_US
 
 
-def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
+def draw_load(
+    canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool, bare: bool = False
+) -> int:
     """What every group will ask, over time, and what is known of the faults; gives the row after it. Where that depends
     on the night, a gray bar is the most it may be.
 
-    `tight` leaves the axis out.
+    `tight` leaves the axis out, `bare` the row of the faults as well.
     """
     paint = canvas.palette
     groups = [region for region in brief.regions if region.load]
@@ -38,6 +40,8 @@ def draw_load(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *
         canvas.spans(left, y, *(_bar(canvas, region, column * brief.duration // span, most) for column in range(span)))
         canvas.right(x + width - 1, y, Span(rate, paint.text, bold=True))
         y += 1
+    if bare:
+        return y
     canvas.put(x + 1, y, say("screens.faults"), paint.muted)
     canvas.put(left, y, "·" * span, paint.faint)
     canvas.put(left + 2, y, clip(" " + say("screens.unknown-faults") + " ", span - 4), paint.muted)
@@ -71,13 +75,14 @@ def _rates(loads: Sequence[Load]) -> str:
 
 
 def draw_contract(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
-    """Both promises and what they spare, the stars, what may be done; gives the row after it. `tight`: no stars."""
+    """Both promises and what they spare, the stars, what may be done; gives the row after it. `tight` keeps the
+    stars to one row."""
     promised = [said for _, said in brief.products] or [brief.contract]
     least, most = sum(said.requests for said in promised), sum(said.requests_most for said in promised)
     id_ = "screens.requests-between" if most > _ABOUT * least else "screens.about-requests"
     canvas.rule(x, y, width, say("screens.you-promised"), say(id_, requests=least, most=most))
     left, right = x + _NAMES, x + width
-    for word, items, note in _rows(canvas, brief, stars=not tight):
+    for word, items, note in _rows(canvas, brief, right - left if tight else None):
         y += 1
         label = clip(word, _NAMES - 2 if word in dict(brief.products) else 2 * _NAMES)
         canvas.put(x + 1, y, label, canvas.palette.muted)
@@ -99,16 +104,17 @@ Item = list[Span]  # what is not broken over two rows
 Row = tuple[str, list[Item], str]
 
 
-def _rows(canvas: Canvas, brief: BriefingView, *, stars: bool) -> list[Row]:
-    """The word on the left, what it stands for, and a note for the right edge."""
+def _rows(canvas: Canvas, brief: BriefingView, room: int | None) -> list[Row]:
+    """The word on the left, what it stands for, and a note for the right edge. The first star, which is for
+    winning, is told where there is `room` for all three."""
     said, purse, paint = brief.contract, brief.purse, canvas.palette
     rows = [row for name, each in brief.products for row in _of_product(canvas, name, each)]
     rows = rows or _of_one(canvas, brief.contract)
-    if stars:
-        two, *threes = said.stars_at
-        three = say("screens.by-cause", least=threes[0], most=threes[-1]) if threes[1:] else threes[0]
-        takes = say("screens.one-star"), say("screens.two-stars", two=two), f"★★★ {three}"
-        rows.append((say("screens.stars"), [[Span(one)] for one in takes], ""))
+    two, *threes = said.stars_at
+    three = say("screens.by-cause", least=threes[0], most=threes[-1]) if threes[1:] else threes[0]
+    takes = say("screens.one-star"), say("screens.two-stars", two=two), f"★★★ {three}"
+    told = takes if room is None or width_of("   ".join(takes)) <= room else takes[1:]
+    rows.append((say("screens.stars"), [[Span(one)] for one in told], ""))
     if not purse.verbs:
         return [*rows, (say("screens.moves-row"), [[Span(say("screens.only-watch"))]], "")]
     verbs = [[Span(f"{verb} "), Span("◆" * cost, paint.you)] for verb, cost in purse.verbs]

@@ -17,7 +17,7 @@ from capgame.draw.look import Look
 from capgame.levels.acts import introduced
 from capgame.levels.catalogue import every
 from capgame.telling.briefing_view import briefing_view
-from capgame.words import term
+from capgame.words import say, speaking, term
 
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
@@ -50,20 +50,23 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
         quote("screens.may-fail"),
         quote("screens.room-for"),
         quote("screens.pay-with"),
-        quote("screens.unknown-faults"),
+        quote("screens.the-shift"),
         "n1",
     ):
         assert words in shown
 
 
-def test_every_level_has_room_for_what_was_promised_and_what_pays() -> None:
-    """To the last row of the story's page on a small terminal, with what is new in it."""
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_every_level_has_room_for_its_stars_and_what_pays(language: str) -> None:
+    """To the last row of the story's page without scrolling, with what is new in it."""
     levels = every()
-    for level in levels:
-        view = briefing_view(level, new=introduced(level, levels), tried=False)
-        assert quote("screens.pay-with") in Heard(draw_briefing((80, 24), view, Look(), BriefingLook()).text()), (
-            level.id
-        )
+    with speaking(language):
+        for level in levels:
+            view = briefing_view(level, new=introduced(level, levels), tried=False)
+            two = say("screens.two-stars", two=view.contract.stars_at[0])
+            for size in ((120, 40), (80, 24)):
+                shown = draw_briefing(size, view, Look(), BriefingLook()).text()
+                assert all(words in shown for words in (two, "★★★", say("screens.pay-with"))), (level.id, size)
 
 
 def test_an_answer_that_is_late_on_a_good_day_says_so() -> None:
