@@ -21,7 +21,7 @@ from capgame.game.setting import Setting, geography, workload_of
 from capgame.levels.level import opens
 from capgame.moves import HOME, VERBS, Again, Argument, Attention, Board, Duty, Move, MoveFate, Reach, Verb, check
 from capgame.nemesis.script import Active, Nemesis
-from capgame.nemesis.sentences import at_node
+from capgame.nemesis.sentences import at_node, in_reach, of_clock
 from capgame.sim.clients import Group
 from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
@@ -396,9 +396,8 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
     }
     said = [what for what, is_so in wrong.items() if is_so]
-    off_us = machine.clock.wall - service.timeline.now
-    if off_us and any(active.fault.word == "clock" and name in active.machines for active in faults):
-        said.append(say("console.is-ahead" if off_us > 0 else "console.is-behind", by=show_seconds(abs(off_us))))
+    if any(active.fault.word == "clock" and name in active.machines for active in faults):
+        said += of_clock(machine.clock.wall - service.timeline.now, SECOND_US / machine.clock.duration(SECOND_US))
     # Without a limit there is no rate; nor has any machine one while the cluster settles.
     service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
     rate = SECOND_US / service_us if service_us else 0
@@ -412,7 +411,9 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     id_ = "console.seen-several" if said[1:] else "console.seen-up" if said else "console.seen-well"
     trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
     found = say(id_, node=name, role=term(seen.role), trouble=trouble)
-    return say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
+    found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
+    asked = not in_vain(service.setting, "route", name)
+    return say("console.in-reach", found=found) if asked and in_reach(faults, name) else found
 
 
 def _rate(per_second: float) -> str:

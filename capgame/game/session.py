@@ -235,8 +235,8 @@ class Session:
 
     def explain(self, service: Service, node: str, at: int) -> str:
         """Why a node may have answered a product's customers wrongly at an instant: `n3 had been cut off since 12.0 s`,
-        or nothing."""
-        for active in self.nemesis.holding(at):
+        or nothing. The newest fault is the likeliest, and a link that is only bad the least."""
+        for active in sorted(self.nemesis.holding(at), key=lambda one: (one.fault.word == "link", -one.began)):
             leader = service.leader_named()
             how = _bears_on(active, node, service.cluster.members, leader)
             set_at = self.set_right_at(active, (node,))

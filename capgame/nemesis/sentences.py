@@ -25,7 +25,7 @@ from capgame.nemesis.cuts import (
 from capgame.nemesis.words import FAULTS, Fault, OptionKind, Target
 from capgame.sim.network import Link, Trouble
 from capgame.sim.requests import CLIENT, MONITOR
-from capgame.values.units import PERCENT_PPM, milliseconds, show_duration, show_ms, show_rate, show_share
+from capgame.values.units import PERCENT_PPM, milliseconds, show_duration, show_ms, show_rate, show_seconds, show_share
 from capgame.words import listed, phrase, say, together
 
 if TYPE_CHECKING:
@@ -142,6 +142,21 @@ def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> 
     return [
         say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some
     ], spoilt
+
+
+def in_reach(faults: Sequence[Active], node: str) -> bool:
+    """Whether no cut stands between a machine and any customers."""
+    pairs = (pair for active in faults if active.fault.word == "cut" for pair in active.pairs)
+    return not any(node in pair and any(end.startswith(CLIENT) for end in pair) for pair in pairs)
+
+
+def of_clock(off_us: int, pace: float) -> list[str]:
+    """The clause about a clock that is wrong. A lease goes by its `pace`, a timestamp by how far off it is."""
+    by = show_seconds(abs(off_us))
+    if pace != 1:
+        id_ = "console.drifts-ahead" if off_us > 0 else "console.drifts-behind"
+        return [say(id_, percent=f"{100 * pace:.5g}", by=by)]
+    return [say("console.is-ahead" if off_us > 0 else "console.is-behind", by=by)] if off_us else []
 
 
 def _spoilt(ways: Mapping[str, tuple[Link, Link]]) -> list[str]:

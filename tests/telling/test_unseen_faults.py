@@ -99,7 +99,7 @@ def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
     loss = say("faults.figure-loss", percent=15)
     bad = say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1, figures=loss)
     role = term(view(at(5, faults)).nodes[0].role)
-    assert said == say("console.seen-several", node="n1", role=role, trouble=f"{cut_off}; {bad}")
+    assert said.startswith(say("console.seen-several", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
 
 
 def test_a_probe_tells_links_apart_by_what_it_measures_on_them():
@@ -309,3 +309,35 @@ def test_a_probe_also_tells_what_is_on_the_map_already(fault):
     both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
     ((_, said),) = at(5, both, "4s probe n1").cluster.news
     assert FAULTS[fault] in said
+
+
+@pytest.mark.parametrize(
+    ("drift", "finding"),
+    [
+        ("-80%", quote("console.drifts-behind", percent="20", by="2.4 s")),
+        ("50%", quote("console.drifts-ahead", percent="150", by="1.5 s")),
+    ],
+)
+def test_a_probe_tells_how_fast_a_drifting_clock_runs_and_how_far_off_it_is(drift, finding):
+    ((_, said),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.news
+    assert finding in Heard(said)
+
+
+def test_probes_and_the_pager_tell_when_customers_can_reach_a_node_again():
+    session = at(8, 'cut: "c:a -/- n1", for: 4s', "3s probe n1", "6.5s probe n1")
+    (_, during), (_, after) = session.cluster.news
+    assert say("faults.found-cut-off", peers=say("faults.customers", group="a"), count=1) in during
+    assert during != quote("console.in-reach")
+    assert after == quote("console.in-reach")
+    assert any(line.at == 6 * S and line.text == quote("faults.cut-over") for line in view(session).log)
+
+
+@pytest.mark.parametrize("since", ["1s", "3s"])
+def test_a_cut_is_blamed_before_a_slow_link(since):
+    session = at(5, f"cut: n1 | *}}\n  - {{at: {since}, link: n1 <-> n2, delay: 50ms")
+    assert session.explain(session.service, "n1", 4 * S) == quote("faults.cut-bears")
+
+
+def test_of_two_faults_the_newer_is_blamed():
+    session = at(5, "clock: n1, jump: 30s}\n  - {at: 3s, cut: n1 | *")
+    assert session.explain(session.service, "n1", 4 * S) == quote("faults.cut-bears")
