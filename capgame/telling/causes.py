@@ -11,8 +11,8 @@ Known blemish: what was not answered is shared by counts, because causes do not 
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
@@ -25,8 +25,8 @@ from capgame.game.result import Budget, Outcome, Result, Uptime, WrongAnswer, am
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
-from capgame.values.units import show_amount, show_seconds
-from capgame.words import joined, listed, phrase, say, term
+from capgame.values.units import SECOND_US, clock, show_amount, show_seconds
+from capgame.words import capital, joined, listed, phrase, say, term
 
 # ── What customers suffered in a run that is over, the costliest first: "28 acknowledged writes are gone".
 #
@@ -332,7 +332,7 @@ def _whom(nodes: Iterable[str]) -> str:
 # 1. A lead of a few words, then one sentence with the result's own numbers.
 # 2. Nobody is scolded: the subject is an answer, a request or a promise.
 
-ALIKE = 25  # points between two halves that weigh about the same
+LULL_S = 1  # so long without a loss does not end a stretch
 FULL = 990  # points of a half that lost next to nothing
 
 
@@ -358,7 +358,7 @@ def _ending(result: Result) -> tuple[tuple[str, str], str]:
     if result.outcome is Outcome.PENDING:
         return ("causes.stopped", "causes.product-stopped"), say("causes.not-over")
     if result.won:
-        return ("causes.kept", "causes.product-kept"), _weaker(result)
+        return ("causes.kept", "causes.product-kept"), _of_a_win(result)
     if uptime and truth:
         return ("causes.lost-both", "causes.product-lost-both"), phrase("{} {}.", _unserved(result), _cost(result))
     if uptime:
@@ -369,15 +369,60 @@ def _ending(result: Result) -> tuple[tuple[str, str], str]:
     return ("causes.lost-contract", "causes.product-lost-contract"), _contracts(result)
 
 
-def _weaker(result: Result) -> str:
-    uptime, truth = result.uptime.points, result.truth.points
-    if min(uptime, truth) >= FULL:
-        return say("causes.nothing-lost")
-    if result.stars >= 3:  # which half to work on is of use only to whoever lacks a star
+def _of_a_win(result: Result) -> str:
+    return say("causes.nothing-lost") if min(result.uptime.points, result.truth.points) >= FULL else costliest(result)
+
+
+def costliest(result: Result) -> str:
+    """When the weaker half lost most, and by what. That is of use only to whoever lacks a star."""
+    if result.stars >= 3:
         return ""
-    if abs(uptime - truth) <= ALIKE:
-        return say("causes.halves-alike")
-    return say("causes.uptime-weaker") if uptime < truth else say("causes.truth-weaker")
+    return _most_unserved(result) if result.uptime.points <= result.truth.points else _most_charged(result)
+
+
+def _most_unserved(result: Result) -> str:
+    first, last = _stretch({row.second: row.offered - row.in_time for row in result.timeline})
+
+    def within(cause: Cause) -> float:
+        """A cause tells only its first and last instant: it is taken to be spread evenly."""
+        began, ended = cause.first_us // SECOND_US, cause.last_us // SECOND_US
+        return cause.count * (min(last, ended) - max(first, began) + 1) / (ended - began + 1)
+
+    cause = max(result.refusals, key=within, default=None)
+    if cause is None:
+        return ""
+    return joined(say("causes.most-unserved", when=_when(first, last), group=cause.group), capital(cause.sentence))
+
+
+def _most_charged(result: Result) -> str:
+    prices: defaultdict[int, float] = defaultdict(float)
+    for anomaly in result.anomalies:
+        prices[anomaly.at_us // SECOND_US] += float(anomaly.price)
+    first, last = _stretch(prices)
+    then = {
+        kind: [it for it in all_ if first <= it.at_us // SECOND_US <= last] for kind, all_ in result.by_kind.items()
+    }
+    kind = max(then, key=lambda kind: _price(then[kind]), default=None)
+    if kind is None:
+        return ""
+    count = len(then[kind])
+    return say("causes.most-charged", when=_when(first, last), count=count, kind=plural(kind, count))
+
+
+def _stretch(costs: Mapping[int, float]) -> tuple[int, int]:
+    """The first and the last of those seconds in a row that cost most together."""
+    runs: list[list[int]] = []
+    for second in sorted(second for second, cost in costs.items() if cost):
+        if not runs or second - runs[-1][-1] > LULL_S + 1:
+            runs.append([])
+        runs[-1].append(second)
+    worst = max(runs, key=lambda run: sum(costs[second] for second in run), default=[0])
+    return worst[0], worst[-1]
+
+
+def _when(first: int, last: int) -> str:
+    since, until = (clock(second * SECOND_US, tenths=False) for second in (first, last + 1))
+    return say("causes.at-second", at=since) if first == last else say("causes.from-to", since=since, until=until)
 
 
 def _unserved(result: Result) -> str:

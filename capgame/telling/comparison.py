@@ -173,7 +173,8 @@ def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
 # ── the best run that is known
 #
 # That it is sooner, or has another number, need not be why it is better. So either is told only where the player's own
-# moves, changed in that alone, were seen to gain: a run for each.
+# moves, changed in that alone, were seen to gain: a run for each. Sooner takes one more, in which the best run loses
+# by being as late.
 
 GAIN_LEAST = 10  # points; less is what the messages' luck makes
 PART = 3  # one of so many parts of the distance is worth telling
@@ -234,8 +235,10 @@ def _soon_enough(level: Level, run: Run, best: Run) -> list[str]:
     if seconds < 1:
         return []
     sooner = {move: replace(move, at_us=move.at_us - seconds * SECOND_US) for move in own[page]}
+    as_late = {move: replace(move, at_us=move.at_us + seconds * SECOND_US) for move in theirs[page]}
     said = say("verdict.sooner", at=clock(page, tenths=False), count=seconds)
-    return [said] if _gains(level, run, best, sooner) else []
+    # Moved forward, a late correction gains too. Then it is not the time: the other run could have waited as well.
+    return [said] if _gains(level, run, best, sooner) and _gain(level, best, as_late) <= -GAIN_LEAST else []
 
 
 def _other_values(level: Level, run: Run, best: Run) -> list[str]:
@@ -266,6 +269,12 @@ def _by_page(run: Run) -> dict[int, list[MoveMade]]:
 
 def _gains(level: Level, run: Run, best: Run, instead: Mapping[MoveMade, MoveMade]) -> bool:
     """Whether the run with these moves instead makes up a good part of what it is behind."""
-    moves = sorted((instead.get(move, move) for move in run.result.moves_done), key=lambda move: move.at_us)
-    gain = play_again(level, run.result, moves=[move.line for move in moves]).result.score - run.result.score
+    gain = _gain(level, run, instead)
     return gain >= GAIN_LEAST and PART * gain >= best.result.score - run.result.score
+
+
+def _gain(level: Level, run: Run, instead: Mapping[MoveMade, MoveMade]) -> int:
+    """In points, with these moves instead; one that would come after the shift is not made."""
+    moves = sorted((instead.get(move, move) for move in run.result.moves_done), key=lambda move: move.at_us)
+    script = [move.line for move in moves if move.at_us < run.setting.level.duration_us]
+    return play_again(level, run.result, moves=script).result.score - run.result.score

@@ -38,7 +38,7 @@ from capgame.telling.advice import (
     taken_along,
     winning_moves,
 )
-from capgame.telling.causes import Impact, Summary, broken_contracts, called, ending, impacts, spared, worth
+from capgame.telling.causes import Impact, Summary, broken_contracts, called, costliest, ending, impacts, spared, worth
 from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
@@ -309,7 +309,7 @@ def ready() -> None:
 
 def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) -> str:
     if run.result.won:
-        return joined(say("summary.kept"), _saved(cause))
+        return joined(say("summary.kept"), costliest(run.result), _saved(cause))
     if worst is None:
         return say("summary.nothing-wrong")
     how = _how(run, worst)

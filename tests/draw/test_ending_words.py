@@ -7,8 +7,12 @@ from dataclasses import replace
 
 from quotes import Heard, quote
 from report_views import lost_by_uptime, won
+from results import made
+from world import level
 
-from capgame.telling.causes import ending, told_alone
+from capgame.game.headless import run_level
+from capgame.telling.causes import ending, plural, told_alone
+from capgame.words import say
 
 
 def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
@@ -39,3 +43,20 @@ def test_three_stars_are_not_told_their_weaker_half() -> None:
     assert ending(replace(won(), stars=2)).sentence
     assert not ending(replace(won(), stars=3)).sentence
     assert told_alone(replace(won(), stars=3)).happened
+
+
+def test_a_lesser_win_names_the_stretch_in_which_most_went_unserved_and_why() -> None:
+    cuts = "at: 2s, for: 1s, cut: us | eu", "at: 10s, for: 4s, cut: us | eu"
+    result = run_level(level("majority", faults=cuts, duration="20s")).result
+    said = ending(replace(result, outcome=won().outcome, stars=2)).sentence
+    when = say("causes.from-to", since="0:10", until="0:14")
+    assert Heard(said).startswith(quote("causes.most-unserved", when=when, group="eu"))
+    assert result.refusals[0].sentence[1:] in said
+
+
+def test_a_lesser_win_names_the_stretch_whose_wrong_answers_cost_most() -> None:
+    cheap = [{"at_us": second * 1_000_000} for second in (3, 4, 5)]
+    dear = [{"at_us": 20_500_000, "kind": "lost-write", "price": 10}]
+    said = ending(made(truth={"points": 700}, anomalies=cheap + dear)).sentence
+    when = say("causes.at-second", at="0:20")
+    assert said == say("causes.most-charged", when=when, count=1, kind=plural("lost-write", 1))

@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
+import world
 from many import some
 from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
@@ -293,6 +294,18 @@ def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
     said = Heard(short_of_the_best(level, run, best))
     assert quote("verdict.other-values", moves=say("common.quoted", move="rebalance n3 n2")) in said
     assert quote("verdict.sooner") not in said
+
+
+def test_sooner_is_not_told_where_the_first_answer_was_in_time_and_wrong() -> None:
+    """Moved forward, the correction is in time as well; yet the best run gains nothing by being early."""
+    text = world.level(
+        "majority", faults=("at: 10s, for: 8s, cut: n1 n2 n3 | n4 n5, page: 10m",), duration="20s"
+    ).source
+    small = load_text(text + "pages: [{at: 2s, say: The cable goes at 0:10.}]\n")
+    best = run_level(small, moves=("2s route eu n1",))
+    run = run_level(small, moves=("8s route eu n4", "15s route eu n1"))
+    assert best.result.score > run.result.score + 50
+    assert quote("verdict.sooner") not in Heard(short_of_the_best(small, run, best))
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}

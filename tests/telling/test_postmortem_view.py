@@ -140,16 +140,6 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             say("causes.broke.money-conserved"),
         ),
         (
-            result("won", half(756, 40, 100), half(1000, 0, 18)),
-            say("causes.kept"),
-            say("causes.uptime-weaker"),
-        ),
-        (
-            result("won", half(756, 40, 100), half(750, 1, 18)),
-            say("causes.kept"),
-            say("causes.halves-alike"),
-        ),
-        (
             result("won", half(1000, 0, 100), half(1000, 0, 18)),
             say("causes.kept"),
             say("causes.nothing-lost"),
@@ -160,7 +150,7 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
             say("causes.not-over"),
         ),
     ],
-    ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "won", "alike", "whole", "pending"],
+    ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "whole", "pending"],
 )  # fmt: skip
 def test_an_ending_is_one_plain_sentence(document: Result, lead: str, sentence: str) -> None:
     """It says which promise, how much, and whose."""
