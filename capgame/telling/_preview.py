@@ -8,15 +8,13 @@ Rules:
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from itertools import pairwise
-from typing import Any
 
 from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
 from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
-from capgame.strategies.knob import Sin
 from capgame.telling._things import spare
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
@@ -62,11 +60,14 @@ def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
     if fenced:
         says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
         return Fact(text, node.lag >= 0, says)
-    old = seen.veil.probed_primary()
-    given = (one.move for one in seen.session.operator.records if one.pending or one.done)
-    promoted = [move.args[0] for move in given if move.verb == "promote"]  # the monitor may not have seen that yet
-    if not old or old == node.name or promoted[-1:] not in ([], [old]):
-        return Fact(text, False, say("preview.perhaps-two"), harmful=True)
+    old, heir = seen.veil.probed_primary(), seen.last_promoted()  # the monitor may not have seen that yet
+    rivals = [name for name, one in seen.nodes.items() if name != node.name and (one.leads or name == heir)]
+    if rivals and all(map(seen.is_silenced, rivals)):
+        return Fact(text, node.lag >= 0, say("preview.others-frozen", frozen=listed(rivals), node=node.name))
+    if not old or old == node.name or heir not in ("", old):
+        up = [name for name in rivals if seen.nodes[name].leads and not seen.nodes[name].seen_us_ago]
+        says = say("preview.seen-leading", old=up[0]) if up else say("preview.perhaps-two")
+        return Fact(text, False, says, harmful=True)
     state = seen.nodes[old].state if seen.nodes[old].state in ("down", "paused") else "up"
     return Fact(text, False, say(f"preview.probed-{state}", old=old, node=node.name), harmful=True)  # it may be behind
 
@@ -449,23 +450,17 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     name = args[0].removeprefix(service.setting.begins)
     knob, knobs = service.setting.strategy.knobs[name], service.cluster.knobs
     if len(args) == 1:
-        return Fact(knob.show(knobs[name]), True, as_sentence(knob.help))
+        return Fact(knob.show(knobs[name]), True, as_sentence(knob.help), values=knob.takes)
     value = knob.parse(args[1])
     risk = knob.risk(value)
     says = risk.text if risk is not None else phrase("{}.", knob.help)
     if service is seen.session.service and not seen.veil.hides_reasons:
-        before, after = _unanswered(seen, knobs), _unanswered(seen, {**knobs, name: value})
+        before, after = seen.unanswered(knobs), seen.unanswered({**knobs, name: value})
         if stops := [term(f) for f in after if f not in before]:
             return Fact("", False, say("preview.knob-stops", operations=listed(stops), risk=says), harmful=True)
         if begins := [term(f) for f in before if f not in after]:
             return Fact("", True, say("preview.knob-restores", operations=listed(begins), risk=says))
     return Fact(say("preview.tag-now") if value == knobs[name] else "", value != knobs[name], says)
-
-
-def _unanswered(seen: Present, knobs: Mapping[str, Any]) -> list[str]:
-    """Operations that nobody gets an answer to with these knobs, as long as nodes hear each other as they do now."""
-    asked = [name for name, node in seen.nodes.items() if node.leads] or list(seen.session.cluster.copies)
-    return [f for f in ("read", "write") if all(seen.fate(name, f, knobs) is Sin.UNANSWERED for name in asked)]
 
 
 # ── copies

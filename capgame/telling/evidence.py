@@ -20,6 +20,7 @@ from capgame.game.session import LOOK_US, Session
 from capgame.game.setting import Setting
 from capgame.history.operation import OK
 from capgame.moves import FREE, VERBS, Argument, Verb
+from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.values.units import SECOND_US
@@ -169,6 +170,7 @@ MORE = {
     "repair": later("help.more-repair"),
     "reconcile": later("help.more-reconcile"),
     "reconfigure": later("help.more-reconfigure"),
+    "rebalance": later("help.more-rebalance"),
 }
 
 
@@ -188,7 +190,8 @@ def moves_told(setting: Setting) -> list[tuple[Verb, str]]:
 
 
 def knobs_told(setting: Setting) -> list[tuple[str, str]]:
-    """Those of the plan and those that `tune` turns, each with what it decides and where it is set."""
+    """Those of the plan and those that `tune` turns, each with what it decides and where it is set; below it,
+    indented, what its values mean."""
     board, found = offered(setting), []
     for part in setting.parts:
         for name, knob in part.strategy.knobs.items():
@@ -199,9 +202,12 @@ def knobs_told(setting: Setting) -> list[tuple[str, str]]:
             values = "|".join(board.knobs.get(called, ())) or Argument.VALUE.value
             said = [
                 as_sentence(knob.help),
+                "" if board.knobs.get(called) else say("help.takes", values=knob.takes),
                 say("help.not-fence") if name == "fencing" and "fence" in board.allow else "",
                 say("help.planned") if planned else "",
                 say("help.tuned", knob=called, values=values) if tuned else "",
             ]
             found.append((called, joined(*said)))
+            rest = say("help.other-values") if len(knob.risks) > 1 else ""
+            found += [(f"  {rest if value == ANY else value}", str(risk.text)) for value, risk in knob.risks.items()]
     return found

@@ -210,6 +210,7 @@ class Fact(NamedTuple):
     moot: bool = False  # it would change nothing, and is refused
     closed: bool = False  # nothing gets there, or nobody answers there
     takes: str = ""  # how long the way there is: "80 ms"
+    values: str = ""  # what a knob may be set to: "a duration from 100ms to 10s"
 
 
 class VerbView(NamedTuple):

@@ -302,6 +302,11 @@ class Present:
         records = self.session.operator.records
         return any(record.pending and record.move.verb == verb and record.move.args == (name,) for record in records)
 
+    def last_promoted(self) -> str:
+        """Whom the operator has last made primary, or is about to."""
+        given = (one.move for one in reversed(self.session.operator.records) if one.pending or one.done)
+        return next((move.args[0] for move in given if move.verb == "promote"), "")
+
     def is_silenced(self, name: str) -> bool:
         """Whether a node takes no updates because the operator wants it so."""
         node = self.nodes[name]
@@ -334,6 +339,11 @@ class Present:
         """What `read` or `write` would come to if this node led, or was asked, with those that it can talk with now."""
         leads = {knob: name for knob, declared in self.strategy.knobs.items() if isinstance(declared, NodeName)}
         return self.strategy.when_cut(self.session.cluster.geography, {**knobs, **leads}, self.side_of(name), f)
+
+    def unanswered(self, knobs: Mapping[str, Any]) -> list[str]:
+        """Operations that nobody gets an answer to with these knobs, while nodes hear each other as they do now."""
+        asked = [name for name, node in self.nodes.items() if node.leads] or list(self.session.cluster.copies)
+        return [f for f in ("read", "write") if all(self.fate(name, f, knobs) is Sin.UNANSWERED for name in asked)]
 
     def takes_updates(self, name: str) -> bool:
         return self.fate(name, "write", self.session.cluster.knobs) is Sin.NONE

@@ -57,6 +57,8 @@ def headline(
         return Headline(say("game.refused"), "you", console.note)
     if console.spelt is not None:
         return _spelt(console.spelt, console)
+    if console.begun is not None:
+        return Headline(console.begun.move.text.upper(), "you", _question(console.begun, console) + _follows(console))
     if console.picking is not None:
         return _picking(console.picking, console, view, brief=brief)
     if coach and view.now == 0:
@@ -115,17 +117,21 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
         asked = joined(say("game.go-ahead"), say("game.this-costs", cost=picking.verb.cost))
         caps = (Suggestion("↵", say("game.do-it")), Suggestion("esc", say("keys.take-back")))
         return Headline(tag, "you", asked + _follows(console), caps)
-    question = picking.verb.question(len(picking.args))
+    question = _question(picking, console)
     if not picking.args and not brief:
         question = joined(as_sentence(picking.meant.help), question)
     if not picking.args and view.products and not picking.verb.protocol and picking.argument is not Argument.KNOB:
         question = joined(question, say("game.all-products"))
-    return Headline(tag, "you", str(question) + _follows(console), _caps(picking, console, brief=brief))
+    return Headline(tag, "you", question + _follows(console), _caps(picking, console, brief=brief))
+
+
+def _question(picking: Picking, console: Console) -> str:
+    return joined(str(picking.verb.question(len(picking.args))), console.takes(picking.move))
 
 
 def _spelt(move: Move, console: Console) -> Headline:
     """The same of a move that is typed."""
-    return Headline(move.text.upper(), "you", f"{as_sentence(move.row.help)}{_follows(console)}")
+    return Headline(move.text.upper(), "you", (console.takes(move) or as_sentence(move.row.help)) + _follows(console))
 
 
 def _follows(console: Console) -> str:

@@ -197,17 +197,27 @@ class Console:
     targets: Mapping[str, Target] = field(default_factory=dict)
     _facts: Mapping[str, Fact | None] = field(default_factory=dict)  # what would follow of each
     spelt: Move | None = None  # what stands on the command line, if that is a whole move and the level has it
+    begun: Picking | None = None  # else its finished words, if the move has a number or a value to be asked for
     failed: int = 0  # moves that had been accepted, and of which the player has heard that they came to nothing
 
     @property
     def follows(self) -> Fact | None:
         """What would follow of ↵: of the marked target, of a list as it is, or of the move that is typed."""
         picking = self.picking
+        if self.begun is not None:
+            return self._tell(self.begun.verb.name, self.begun.args)
         if picking is None:
             move = self.spelt
             return None if move is None else self._tell(move.verb, move.args)
         last = () if picking.whole or picking.may_end else (picking.typed or picking.guess,)
         return self._tell(picking.verb.name, (*picking.args, *last)) if all(last) else None
+
+    def takes(self, move: Move) -> str:
+        """The range of the knob that a move turns, in a sentence; nothing, where its values are listed."""
+        if move.verb != "tune" or not move.args or self.board.knobs.get(move.args[0]):
+            return ""
+        fact = self._tell(move.verb, move.args[:1])
+        return say("help.takes", values=fact.values) if fact is not None else ""
 
     def _tell(self, verb: str, args: tuple[str, ...]) -> Fact | None:
         try:
@@ -331,6 +341,7 @@ class Console:
     def hear(self, text: str) -> None:
         """What stands on the command line now; what was refused is being mended."""
         self.spelt = spelt(text, self.board) if self.doing is Doing.TYPING else None
+        self.begun = _begun(text, self.board) if self.doing is Doing.TYPING and self.spelt is None else None
         self.say("")
 
     def ask_to_leave(self) -> None:
@@ -346,11 +357,12 @@ class Console:
             else:
                 self._go_on(before)
             return True
-        was, self.doing, self.spelt = self.doing, Doing.NOTHING, None
+        was, self.doing, self.spelt, self.begun = self.doing, Doing.NOTHING, None, None
         return was is not Doing.NOTHING
 
     def clear(self) -> None:
         self.doing, self.picking, self.spelt, self.targets = Doing.NOTHING, None, None, {}
+        self.begun = None
         self.say("")
 
     def hear_of(self, records: Sequence[Record]) -> bool:
@@ -363,6 +375,21 @@ class Console:
 
     def say(self, note: str, *, refused: bool = False, advice: str = "") -> None:
         self.note, self.refused, self.advice = note, refused, advice
+
+
+def _begun(text: str, board: Board) -> Picking | None:
+    """A half-typed move as if it were picked. Only of verbs whose words completion cannot explain: for the others the
+    page stays in sight."""
+    name, *args = text.split() or [""]
+    verb = next((verb for verb in board.verbs if verb.name == name), None)
+    if verb is None or not {Argument.VALUE, Argument.COUNT} & {*verb.arguments}:
+        return None
+    picking = Picking(verb, board)
+    for word in args:
+        if word not in picking.names:
+            break
+        picking = picking.choose(word)
+    return None if picking.whole else picking
 
 
 def _in_need(view: ShiftView) -> str:

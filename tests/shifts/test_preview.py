@@ -9,7 +9,7 @@ from quotes import Heard, quote
 from world import WORKLOADS, edition, level, watched
 
 from capgame.game.session import Session
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level, as_if, rings
 from capgame.moves import VERBS, Verb, suggest
 from capgame.strategies import STRATEGIES
@@ -189,3 +189,19 @@ def test_in_fog_a_dead_primary_leaves_no_only_one_once_another_was_promoted(afte
     given = ("page 1 + 0s probe n1", "page 1 + 1.1s promote n2")
     (third,) = facts(night, "by-hand", rings(night)[0] / S + after, "promote n3", moves=given)
     assert third.says == quote("preview.perhaps-two")
+
+
+@pytest.mark.parametrize(
+    ("faults", "moves", "says"),
+    [
+        ((), (), quote("preview.seen-leading", old="n1")),
+        ((), ("8s freeze n1",), quote("preview.others-frozen", frozen="n1", node="n3")),
+        ((), ("4s freeze n1",), quote("preview.others-frozen", frozen="n1", node="n3")),
+        (("at: 2s, crash: n1",), (), quote("preview.perhaps-two")),
+        (("at: 2s, crash: n1",), ("4s freeze n2",), quote("preview.perhaps-two")),
+    ],
+)
+def test_in_fog_a_promotion_tells_what_is_known_of_the_old_primary(faults, moves, says) -> None:
+    clear = level("primary-backup", faults=faults)
+    text = clear.source.replace("  ops: us\n", "  ops: us\n  fog: on\n  monitor: {at: us, auto: off}\n")
+    assert facts(load_text(text), "", 8, "promote n3", moves=moves)[0].says == says

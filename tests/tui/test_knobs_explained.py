@@ -1,0 +1,78 @@
+"""Wherever a knob is turned or looked up, its range and the meaning of its values are there."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from quotes import Heard, quote
+from world import level, watched
+
+from capgame.game.setting import choose
+from capgame.strategies import STRATEGIES
+from capgame.telling._preview import preview
+from capgame.telling.evidence import knobs_told, moves_told
+from capgame.telling.scene import view
+from capgame.tui.headlines import headline
+from capgame.tui.picking import Console
+from capgame.words import say
+
+KNOBS = STRATEGIES["raft"].knobs
+RANGE = say("help.takes", values=KNOBS["election-timeout"].takes)
+
+
+def raft():
+    plain = level("raft")
+    return replace(plain, moves=replace(plain.moves, knobs=("reads", "election-timeout")))
+
+
+def console_of(played):
+    session = watched(played, 1_000_000)
+    seen = view(session)
+    return Console(session.board, lambda verb, args: preview(session, verb, args, seen.nodes)), seen
+
+
+def said(console, seen):
+    told = headline(seen, SimpleNamespace(error=None, paused=False), console, coach=False, settling=False)
+    return told.sentence if told else ""
+
+
+def typed(played, text):
+    console, seen = console_of(played)
+    console.type()
+    console.hear(text)
+    return said(console, seen)
+
+
+def test_help_gives_the_range_of_a_knob_and_what_each_value_means():
+    told = dict(knobs_told(choose(raft())))
+    assert RANGE in told["election-timeout"]
+    assert all(told[f"  {value}"] == KNOBS["reads"].risks[value].text for value in KNOBS["reads"].words)
+
+
+@pytest.mark.parametrize("rest", ["", " ", " 3", " 300ms", " 99s"])
+def test_the_range_is_told_while_a_knob_is_typed(rest):
+    assert RANGE in typed(raft(), f"tune election-timeout{rest}")
+
+
+def test_the_range_is_told_while_a_value_is_picked():
+    console, seen = console_of(raft())
+    console.pick("tune", seen)
+    console.choose("election-timeout", seen)
+    assert RANGE in said(console, seen)
+
+
+@pytest.mark.parametrize(("words", "asked"), [("", "who-gives"), ("n1 ", "who-gets"), ("n1 n2 ", "how-many")])
+def test_the_words_of_rebalance_are_asked_for_while_it_is_typed(words, asked):
+    assert say(f"moves.{asked}") in typed(level("escrow", "tickets"), f"rebalance {words}")
+
+
+def test_help_names_the_words_of_rebalance():
+    told = {verb.name: does for verb, does in moves_told(choose(level("escrow", "tickets")))}
+    assert quote("help.more-rebalance") in Heard(told["rebalance"])
+
+
+@pytest.mark.parametrize("text", ["", "tun", "route eu "])
+def test_other_half_typed_moves_leave_the_headline_alone(text):
+    assert not typed(raft(), text)
