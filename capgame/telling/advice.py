@@ -33,7 +33,7 @@ from capgame.telling._things import spare
 from capgame.telling.causes import Impact, called
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock
-from capgame.words import joined, listed, say
+from capgame.words import joined, known_reason, listed, say
 
 MOST = 8  # of ten: what holds "meanwhile" holds so much of the time
 MANY = 5  # one of so many is no accident
@@ -102,11 +102,12 @@ def _ran_out(service: Service, impact: Impact) -> str:
     if not service.setting.strategy.divides:
         return ""
     left = {name: there for name in service.cluster.copies if (there := spare(service, name)) is not None}
-    refused = Counter(op.asked for op in impact.operations if op.asked in left and fate(op) is Fate.REFUSED)
+    lacking = (op for op in impact.operations if known_reason(op.why)[0] == "reasons.no-share")
+    refused = Counter(op.asked for op in lacking if op.asked in left)
     if 2 * refused.total() <= impact.count:
         return ""
     short, rich = refused.most_common(1)[0][0], max(left, key=lambda name: left[name])
-    if left[short or ""] > 0 or left[rich] <= 0:
+    if short == rich or left[rich] <= 0:
         return ""
     return say("advice.ran-out", short=short, rich=rich, left=left[rich])
 

@@ -44,7 +44,7 @@ causes:
 
 pages:
   - {at: 5s..7s, say: "One cable snapped. The storm takes the other two at 0:18. From 0:23 the crew can revive those briefly, one at a time."}
-  - {at: 23s, say: "The rush is on. The crew can keep its cable up until 0:32. They'll get to the other cable at 0:42."}
+  - {at: 23s, say: "The rush is on. That continent's cable will stay up until 0:32. The crew gets to the other cable at 0:42."}
   - {at: 42s, say: "The other cable is up until 0:46. After that, nothing until 0:56."}
   - {at: 56s, say: "The cables are back, and the whole world wants the last few seats."}
 faults:

@@ -93,6 +93,11 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
     assert Heard(lines.next).startswith(quote("advice.ran-out", short="n2", rich="n3"))
 
 
+def test_who_ran_out_is_told_so_though_it_could_borrow_again_before_the_end() -> None:
+    level = find("the-last-seat")
+    assert Heard(summary(level, run_level(level)).next).startswith(quote("advice.ran-out", short="n2", rich="n3"))
+
+
 def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
     """Whoever chose it is told so, and finds the other one alone; whoever plays one that can win is not sent away."""
     assert told("first-cut", strategy="pb-async").next == (
