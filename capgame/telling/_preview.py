@@ -57,11 +57,11 @@ def _promote_in_fog(seen: Present, node: NodeView) -> Fact:
     text = behind(node) or say("preview.tag-as-seen")
     others = (other for other in seen.nodes.values() if other.name != node.name)
     fenced = [other.name for other in others if "fenced" in other.flags or seen.ordered("fence", other.name)]
-    if fenced:
-        says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
-        return Fact(text, node.lag >= 0, says)
     old, heir = seen.veil.probed_primary(), seen.last_promoted()  # the monitor may not have seen that yet
     rivals = [name for name, one in seen.nodes.items() if name != node.name and (one.leads or name == heir)]
+    if fenced and {*rivals} <= {*fenced}:
+        says = say("preview.others-fenced", count=len(fenced), fenced=listed(fenced), node=node.name)
+        return Fact(text, node.lag >= 0, says)
     if rivals and all(map(seen.is_silenced, rivals)):
         return Fact(text, node.lag >= 0, say("preview.others-frozen", frozen=listed(rivals), node=node.name))
     if not old or old == node.name or heir not in ("", old):

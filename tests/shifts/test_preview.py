@@ -195,6 +195,8 @@ def test_in_fog_a_dead_primary_leaves_no_only_one_once_another_was_promoted(afte
     ("faults", "moves", "says"),
     [
         ((), (), quote("preview.seen-leading", old="n1")),
+        ((), ("4s fence n2",), quote("preview.seen-leading", old="n1")),
+        ((), ("4s fence n1",), quote("preview.others-fenced", fenced="n1", node="n3")),
         ((), ("8s freeze n1",), quote("preview.others-frozen", frozen="n1", node="n3")),
         ((), ("4s freeze n1",), quote("preview.others-frozen", frozen="n1", node="n3")),
         (("at: 2s, crash: n1",), (), quote("preview.perhaps-two")),

@@ -49,6 +49,7 @@ FAULTS = {
     ),
     "clock: n1, jump: 30s": say("console.is-ahead", by="30.0 s"),
     "disk-full: n1": say("console.is-full"),
+    "lose-sync: n1": say("console.is-lying"),
     "slow: n1, factor: 3": say("console.is-slow", factor=3),
     "pause: n1": say("console.seen-paused", node="n1"),
     "crash: n1": say("console.seen-down", node="n1"),
