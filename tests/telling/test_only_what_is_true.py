@@ -125,9 +125,9 @@ def test_reads_that_miss_only_what_is_not_acknowledged_are_not_called_stale():
         if {one.anomaly.kind for one in charged(session, "hall")} == {Kind.NEW_OLD_INVERSION}:
             found.append(Heard(view(session).headline.sentence))
 
-    moves = ["page 1 + 1s tune w 3", "page 1 + 1s tune r 1"]
-    hooks = [(second * S, look) for second in range(15, 27)]
-    watched(as_if(find("r-plus-w"), "ends"), 27 * S, offer="two-and-two", moves=moves, hooks=hooks)
+    moves = ["page 1 + 9s repair n2", "page 2 + 1s tune w 3", "page 2 + 1s tune r 1"]
+    hooks = [(second * S, look) for second in range(24, 32)]
+    watched(as_if(find("r-plus-w"), "middle"), 32 * S, offer="two-and-two", moves=moves, hooks=hooks)
     assert any(quote("headline.unconfirmed") in told for told in found)
     assert not any(quote("headline.old") in told for told in found)
 
