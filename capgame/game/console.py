@@ -27,7 +27,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
-from capgame.values.units import SECOND_US, parse_instant, show_duration, show_seconds
+from capgame.values.units import SECOND_US, TENTH_US, parse_instant, show_duration, show_seconds
 from capgame.words import ENGLISH, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
@@ -575,9 +575,8 @@ class Operator:
         if there.have >= cost:
             return ""
         when = there.affords_at(cost, now)
-        wait = (
-            say("console.enough-in", when=show_seconds(when - now)) if when is not None else say("console.never-enough")
-        )
+        left = show_seconds(when - now + TENTH_US - 1) if when is not None else ""  # rounded up: never "in 0.0 s"
+        wait = say("console.enough-in", when=left) if left else say("console.never-enough")
         return say("console.too-dear", verb=move.verb, cost=cost, have=there.have, wait=wait)
 
     def _happen(self, record: Record) -> None:

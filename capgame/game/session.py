@@ -281,7 +281,7 @@ class Session:
             self.log.say(self.now, "info", self._cleared(replace(active, machines=running)))
 
     def _cleared(self, active: Active) -> str:
-        """A link that is good again is not back to normal while the player sees it cut."""
+        """A way is not back to normal while the player sees it cut by another fault."""
         cuts = (
             one
             for one in self.nemesis.active

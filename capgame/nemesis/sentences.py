@@ -58,6 +58,8 @@ def cleared(active: Active, *, still_cut: bool = False) -> str:
         return say(f"faults.{word}-over", target=listed(active.machines), count=len(active.machines))
     if word == "link":
         return say("faults.link-over-still-cut" if still_cut else "faults.link-over", target=_road(active.target))
+    if still_cut:
+        return say("faults.cut-over-still-cut")
     cut = parse_cut(active.target)
     return say("faults.cut-over", target=_way(cut)) if isinstance(cut, OneWay | Sides) else say("faults.any-cut-over")
 

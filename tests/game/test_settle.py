@@ -159,3 +159,13 @@ def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
     run = run_level(load_text(FIVE % ("raft, leader: n1", "")), moves=moves)
     assert run.result.contracts["no-split-brain"] == "broken"
     assert {len(answers) for answers in run.service.finals.values()} == {5}
+
+
+@pytest.mark.parametrize("strategy", ["raft, leader: n2", "primary-backup, primary: n2, reads: nearest"])
+def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brain(strategy: str) -> None:
+    """n1 has heard more than n4 has, and nobody is left who could tell n4."""
+    level = load_text(FIVE % (strategy, DESTROYED.replace("3s", "6s")))
+    result = run_level(level, moves=["7s reads n1 stale", "7s reads n4 stale"]).result
+    assert len(result.moves_done) == 2
+    assert "diverged-write" not in result.counts
+    assert result.contracts["no-split-brain"] == "kept"

@@ -564,6 +564,11 @@ def test_a_link_that_is_cut_is_not_back_to_normal() -> None:
         assert any(quote(id_) in Heard(line.text) for line in session.log.lines)
 
 
+def test_a_partition_has_not_healed_while_another_cut_keeps_a_part_of_it() -> None:
+    session = plain("{at: 2s, for: 3s, cut: us | eu}, {at: 3s, cut: n1 | *}", 6)
+    assert any(quote("faults.cut-over-still-cut") in Heard(line.text) for line in session.log.lines)
+
+
 def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced() -> None:
     bank = "workload: {kind: bank, deposit: 50%, withdraw: 50%, accounts: 50}"
     text = re.sub(r"workload: .*", bank, PLAIN % "{at: 2s, pause: n1}").replace("no-lost-writes", "money-conserved")
