@@ -30,43 +30,51 @@ seed: BAND
 
 causes:
   europe:
-    was: The rush was in Europe. Asia's spare seats could only get there through America, which had fans of its own.
+    was: The rush was in Europe. Seats could only get there through America, and took 4.5 s on the slower cable.
+    third-star: 945
     clients: {us: {0s: 0.5/s, 20s: 7/s, 57s: 20/s}, eu: {0s: 0.5/s, 20s: 40/s, 40s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 57s: 20/s}}
   asia:
-    was: The rush was in Asia. America's spare seats could only get there through Europe, which had fans of its own.
+    was: The rush was in Asia. Seats could only get there through Europe, and took 4.5 s on the slower cable.
+    third-star: 945
     clients: {us: {0s: 0.5/s, 57s: 20/s}, eu: {0s: 0.5/s, 20s: 9/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 38/s, 40s: 0.5/s, 57s: 20/s}}
   america:
-    was: The rush was in America. Europe's spare seats could only get there through Asia, which had fans of its own.
-    clients: {us: {0s: 0.5/s, 20s: 42/s, 40s: 0.5/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 6/s, 57s: 20/s}}
+    was: The rush was in America. Seats could only get there through Europe, and took 4.5 s on the slower cable.
+    third-star: 945
+    clients: {us: {0s: 0.5/s, 20s: 39/s, 40s: 0.5/s, 57s: 20/s}, eu: {0s: 0.5/s, 20s: 6/s, 57s: 20/s}, ap: {0s: 0.5/s, 57s: 20/s}}
   pacific:
-    was: The rush was in Asia. Europe's spare seats could only get there through America, which had fans of its own.
-    clients: {us: {0s: 0.5/s, 20s: 8/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 39/s, 40s: 0.5/s, 57s: 20/s}}
+    was: The rush was in Asia, on the faster cable. Europe's seats were stranded behind the slower one until 0:42.
+    clients: {us: {0s: 0.5/s, 20s: 2/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 39/s, 40s: 0.5/s, 57s: 20/s}}
 
 pages:
-  - {at: 5s..7s, say: "One cable snapped. The storm takes the other two at 0:18. From 0:23 the crew can revive those briefly, one at a time."}
-  - {at: 23s, say: "The rush is on. That continent's cable will stay up until 0:32. The crew gets to the other cable at 0:42."}
-  - {at: 42s, say: "The other cable is up until 0:46. After that, nothing until 0:56."}
+  - {at: 5s..7s, say: "One cable snapped, and the other two are slow. Both go down at 0:18, then come back briefly from 0:23, one at a time."}
+  - {at: 23s, say: "The rush is on. That continent's cable will stay up until 0:37. The crew gets to the other cable at 0:42."}
+  - {at: 42s, say: "The other cable is up until 0:51. After that, nothing until 0:56."}
   - {at: 56s, say: "The cables are back, and the whole world wants the last few seats."}
 faults:
   - {at: 4s, for: 52s, cut: eu | ap, unseen: 14s, if: europe or pacific}
-  - {at: 4s, for: 52s, cut: us | ap, unseen: 14s, if: asia}
-  - {at: 4s, for: 52s, cut: us | eu, unseen: 14s, if: america}
+  - {at: 4s, for: 52s, cut: us | ap, unseen: 14s, if: asia or america}
   - {at: 18s, for: 5s, cut: us | eu | ap, page: 10m}
-  - {at: 46s, for: 10s, cut: us | eu | ap, page: 10m}
+  - {at: 51s, for: 5s, cut: us | eu | ap, page: 10m}
   - {at: 18s, for: 24s, cut: us | eu ap, page: 10m, if: asia}  # the quiet continent
-  - {at: 18s, for: 24s, cut: eu | us ap, page: 10m, if: america or pacific}
-  - {at: 18s, for: 24s, cut: ap | us eu, page: 10m, if: europe}
-  - {at: 32s, for: 24s, cut: us | eu ap, page: 10m, if: america}  # the one with the rush
-  - {at: 32s, for: 24s, cut: eu | us ap, page: 10m, if: europe}
-  - {at: 32s, for: 24s, cut: ap | us eu, page: 10m, if: asia or pacific}
+  - {at: 18s, for: 24s, cut: eu | us ap, page: 10m, if: pacific}
+  - {at: 18s, for: 24s, cut: ap | us eu, page: 10m, if: europe or america}
+  - {at: 37s, for: 19s, cut: us | eu ap, page: 10m, if: america}  # the one with the rush
+  - {at: 37s, for: 19s, cut: eu | us ap, page: 10m, if: europe}
+  - {at: 37s, for: 19s, cut: ap | us eu, page: 10m, if: asia or pacific}
+  # Both are too slow to borrow over, so seats move only by hand.
+  - {at: 4s, for: 52s, link: us <-> eu, delay: 4500ms, unseen: 24s, if: europe or pacific or america}
+  - {at: 4s, for: 52s, link: eu <-> ap, delay: 4500ms, unseen: 24s, if: asia}
+  - {at: 4s, for: 52s, link: us <-> ap, delay: 300ms, unseen: 24s, if: europe or pacific}
+  - {at: 4s, for: 52s, link: us <-> eu, delay: 300ms, unseen: 24s, if: asia}
+  - {at: 4s, for: 52s, link: eu <-> ap, delay: 300ms, unseen: 24s, if: america}
 
 moves: {budget: 3, refill: 12s, allow: [probe, rebalance], from: page}
 
 score:
-  uptime: 83%
+  uptime: 78.2%
   prices: {oversold: 40}
   contracts: [no-oversell]
-  stars: [720, 930]
+  stars: [720, 840]
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
@@ -75,44 +83,47 @@ plays:
   - {name: wait for the rush, strategy: escrow, moves: [page 2 + 0s rebalance n1 n2 300, page 3 + 0s rebalance n3 n1 200], expect: [outcome is won, stars < 3]}
   - name: pool, then give it all to the rush
     strategy: escrow
-    moves: [page 1 + 1s rebalance n2 n1 250, page 1 + 1s rebalance n3 n1 250, page 2 + 0s rebalance n1 n2 880, page 3 + 0s rebalance n3 n1 120]
+    moves: [page 1 + 1s rebalance n3 n1 260, page 2 + 0s rebalance n1 n2 630, page 3 + 0s rebalance n3 n1 110]
+    expect: [stars is 2]
+  - name: pool the same from both, whatever their cables
+    strategy: escrow
+    moves: [page 1 + 1s rebalance n2 n1 200, page 1 + 1s rebalance n3 n1 200, page 2 + 0s rebalance n1 n2 620, page 3 + 0s rebalance n3 n1 160]
     expect: [stars is 2]
   - name: reference
     strategy: escrow
     moves:
       - page 1 + 0s probe n1
-      - page 1 + 1s rebalance n1 n2 250 if asia
-      - page 1 + 1s rebalance n1 n3 250 if america
-      - page 1 + 1s rebalance n2 n1 250 if europe or pacific
-      - page 1 + 1s rebalance n2 n3 250 if america
-      - page 1 + 1s rebalance n3 n1 250 if europe or pacific
-      - page 1 + 1s rebalance n3 n2 250 if asia
-      - page 2 + 0s rebalance n1 n2 700 if europe
-      - page 2 + 0s rebalance n2 n3 660 if asia
-      - page 2 + 0s rebalance n3 n1 740 if america
-      - page 2 + 0s rebalance n1 n3 680 if pacific
-      - page 3 + 0s rebalance n3 n1 120 if europe
-      - page 3 + 0s rebalance n1 n2 120 if asia
-      - page 3 + 0s rebalance n2 n3 120 if america
-      - page 3 + 0s rebalance n2 n1 120 if pacific
+      - page 1 + 1s rebalance n3 n1 265 if europe or pacific
+      - page 1 + 1s rebalance n1 n2 260 if asia
+      - page 1 + 1s rebalance n3 n2 260 if america
+      - page 2 + 0s rebalance n1 n2 440 if europe
+      - page 2 + 0s rebalance n2 n3 400 if asia
+      - page 2 + 0s rebalance n2 n1 440 if america
+      - page 2 + 0s rebalance n1 n3 650 if pacific
+      - page 3 + 0s rebalance n3 n1 110 if europe
+      - page 3 + 0s rebalance n1 n2 110 if asia
+      - page 3 + 0s rebalance n3 n2 110 if america
+      - page 3 + 0s rebalance n2 n1 200 if pacific
     expect: [stars is 3, truth is 100%]
 lesson: {without: [rebalance]}
 
 hints:
   - >-
     A machine can sell its own share without asking, but seats only move over a working cable. If you wait for the rush,
-    whose seats can still get there? `probe` any node to find the snapped cable.
-  - One continent will have a cable to the rush, wherever it hits. How many seats does a rush need before 0:23?
+    whose seats can still get there? `probe` to find the snapped cable, and how slow the other two are.
+  - >-
+    One continent will have a cable to the rush, wherever it hits. Seats sent at 0:23 have to cross it first. How many
+    does each of the others need until they arrive?
   - >
-    If eu-ap snapped, pool in us right away: `rebalance n2 n1 250` and `rebalance n3 n1 250`. At 0:23, keep what us will
-    sell by 0:42 (its rate times 20) and send the rush the rest. At 0:42, fetch the quiet continent's leftovers.
+    If eu-ap snapped and us-eu takes seconds, pool in us right away, `rebalance n3 n1 260`, but let eu keep its seats. At
+    0:23, keep what us will sell by 0:42 (its rate times 20) and send the rush the rest. At 0:42, fetch any leftovers.
 
 debrief:
   aha: >
     No machine can count to 1,200 alone, but each can count to 400. Selling only its own seats kept each one within the
     limit, cable or no cable. The price is that seats get stranded. You didn't have to guess where the rush would hit:
-    seats parked on the continent with two cables could go either way. The others only needed enough to last until
-    their cable came back.
+    seats parked on the continent with two cables could go either way. The others had to keep enough to last until
+    more arrived, and that's longer at the end of a slow cable.
   ask: Which of your limits could be split into shares? If one ran low, who would notice in time?
   sources:
     - "O'Neil 1986: The escrow transactional method"
