@@ -146,7 +146,8 @@ hints:
     first, and probe it.
   - >
     A machine outside the chain still has customers, and they need a node with capacity when the game ends. Machines
-    don't just serve customers, so probe first. For the fireworks, count what the busiest machine does: its reads, and whose writes?
+    don't just serve customers, so probe first. For the fireworks, count what the busiest machine does: its reads, and
+    whose writes?
   - >
     Drop the bad one, as in `reconfigure n1 n2 n4`; if it's the n1-n2 cable, drop n1. The quietest machine runs the
     backup, so send the stranded zone to the next quietest: `route c n2`. In the lull, add the repaired machine back at

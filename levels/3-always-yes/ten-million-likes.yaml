@@ -51,9 +51,9 @@ faults:
   - {at: 5s..7s, cut: us | eu, flap: {down: 4s, every: 6s}, unseen: 1m, if: atlantic or america}
   - {at: fault 1 + 0s, cut: eu | ap, flap: {down: 4s, every: 6s}, unseen: 1m, if: suez}
   - {at: fault 1 + 0s, cut: us | ap, flap: {down: 4s, every: 6s}, unseen: 1m, if: pacific}
-  - {at: fault 1 + 8s..9s, for: 15s, crash: n2, disk: wipe, if: atlantic or suez, say: n2's disk is dead. It was the only machine in eu.}
-  - {at: fault 4 + 0s, for: 15s, crash: n1, disk: wipe, if: america, say: n1's disk is dead. It was the us region's only machine.}
-  - {at: fault 4 + 0s, for: 15s, crash: n3, disk: wipe, if: pacific, say: n3's disk is dead. It was the only machine in ap.}
+  - {at: fault 1 + 8s..9s, for: 15s, crash: n2, disk: wipe, if: atlantic or suez, say: n2 is down with a dead disk. It's the only machine in eu.}
+  - {at: fault 4 + 0s, for: 15s, crash: n1, disk: wipe, if: america, say: n1 is down with a dead disk. It's the us region's only machine.}
+  - {at: fault 4 + 0s, for: 15s, crash: n3, disk: wipe, if: pacific, say: n3 is down with a dead disk. It's the only machine in ap.}
   - {at: fault 4 + 15s, for: 7s, slow: n2, factor: 500, unseen: 10s, if: atlantic or suez, page: 500ms, say: "n2 is back, reimaged and freshly booted."}
   - {at: fault 4 + 15s, for: 7s, slow: n1, factor: 500, unseen: 10s, if: america, page: 500ms, say: "n1 is back, reimaged and freshly booted."}
   - {at: fault 4 + 15s, for: 7s, slow: n3, factor: 500, unseen: 10s, if: pacific, page: 500ms, say: "n3 is back, reimaged and freshly booted."}

@@ -122,8 +122,8 @@ debrief:
   aha: >
     A machine that's cut off or powered down will come back, maybe with writes the others never saw. So save the button
     for when the majority is dead. Stale reads buy you time to find out, but they're only harmless while nobody can
-    write. And a new leader doesn't mean you're safe. One of one, two of two and three of five all lose quorum at the
-    next reboot. Three of three doesn't: drop the dead voters, and add the spares.
+    write. And a new leader doesn't mean you're safe. With one voter, two voters, or five of which two are gone, the
+    next reboot takes your quorum. Three live voters can spare one, so drop the dead ones and add the spares.
   ask: Who on your team gets to press the button? How would they know the others are dead and not just unreachable?
   sources:
     - "etcd documentation: Disaster recovery, with its warning on force-new-cluster"

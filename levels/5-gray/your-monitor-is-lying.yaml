@@ -136,8 +136,9 @@ hints:
     Who says n1 is dead? If it really were, what would customers in the hall see? And who would complain if something
     were wrong with a standby?
   - >
-    `probe n1` gets you a second opinion: is it fine, paused, or down? A standby has no customers, so all its green light
-    proves is a heartbeat. Probe the standbys while it's quiet. One that's behind can catch up; one that's slow stays slow.
+    `probe n1` gets you a second opinion: is it fine, paused, or down? A standby has no customers, so all its green
+    light proves is a heartbeat. Probe the standbys while it's quiet. One that's behind can catch up; one that's slow
+    stays slow.
   - >
     n1 is fine: route the tower to a standby in the annex. Paused: `restart n1`. Down: `promote n2` and route the hall
     there. When the primary's disk fills up, pick n3 or n4, whichever is healthy: `repair n3`, then `promote n3`, then
