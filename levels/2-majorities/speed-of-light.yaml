@@ -20,6 +20,7 @@ cluster:
 
 strategies:
   raft: {leader: n1, reads: lease, election-timeout: 2s}  # longer than any round trip, so a leader on a cheap line stays one
+  raft-asks: {is: raft, leader: n1, reads: index, election-timeout: 2s}
   majority: {}
   pb-nearest: {is: primary-backup, primary: n1, replication: async, reads: nearest}
 
@@ -76,6 +77,7 @@ score:
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "7s served(us, 2s) >= 95%", "page 2 + 0s served(eu, 4s) < 40%"]}
+  - {name: asking before every answer, strategy: raft-asks, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [outcome is lost]}
   - {name: nobody in charge, strategy: majority, expect: [outcome is lost]}
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, counts.stale-read >= 100]}
   - {name: only half round, strategy: raft, moves: [page 1 + 1s transfer n3], expect: [outcome is lost]}

@@ -96,7 +96,6 @@ def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_pat
     assert run(["replay", str(path)]) == 3
 
 
-@pytest.mark.xfail(RULES == 7, reason="the rules have changed, and their number has not", strict=True)
 @pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
 @pytest.mark.parametrize("name", MENDED)
 def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
