@@ -195,7 +195,7 @@ class Effects:
     def report(self, move: Move) -> str:
         """What the pager says of a move that was just carried out."""
         able = (each for each in self.services if move.verb in each.setting.strategy.verbs)
-        told = (each.setting.strategy.report(each.cluster, move.verb, move.args) for each in able)
+        told = (each.setting.strategy.move_outcome(each.cluster, move.verb, move.args) for each in able)
         return next(filter(None, told), say("console.move-done", text=move.text))
 
     @property

@@ -163,7 +163,7 @@ class Strategy(Node):
         return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
     @classmethod
-    def report(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+    def move_outcome(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
         """What the operator is told of a move that `operate` has just taken; nothing, where "done" is the whole truth.
 
         It changes nothing itself.

@@ -69,7 +69,7 @@ from capgame.strategies.chain.messages import (
     Which,
     shorten,
 )
-from capgame.strategies.chain.propagation import CommittedLog, Extension, Propagation, report
+from capgame.strategies.chain.propagation import CommittedLog, Extension, Propagation, move_outcome
 from capgame.strategies.knob import Sin
 from capgame.strategies.strategy import GoodDay, Snapshot, Strategy, between_us, on_terms
 from capgame.values.sequential import READS as QUESTIONS
@@ -447,7 +447,7 @@ class Chain(Strategy):
 
     moot = staticmethod(moot)
     operate = staticmethod(operate)
-    report = staticmethod(report)
+    move_outcome = staticmethod(move_outcome)
 
     @classmethod
     def voids(cls, knobs: Mapping[str, Any], sequential: Sequential) -> tuple[str, ...]:

@@ -332,7 +332,7 @@ class Extension(Part):
         return name in now.wanted and now.tail not in detector.silent() + detector.deaf(detector.present())
 
 
-def report(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+def move_outcome(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
     """Whom the operator wants in a chain that they are not in: they come in later, if they can catch up."""
     if verb not in ("reconfigure", "force"):
         return ""

@@ -219,7 +219,7 @@ class Quorum(Strategy):
         return say("strategies.has-no-verb", title=cls.title, verb=verb)
 
     @classmethod
-    def report(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+    def move_outcome(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
         if verb == "reconcile" and clocks_disagree(cluster):
             return say("strategies.quorum-done-clocks-apart", text=" ".join((verb, *args)))
         return ""
