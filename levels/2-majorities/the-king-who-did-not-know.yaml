@@ -7,8 +7,8 @@ number: 3
 teaches: >
   A deposed leader is always the last to know. It can safely respond on its own only while no one can replace it.
 story: >
-  A service directory spans three zones, with one leader and 20 ms per lookup. The racks are cheap, and when they
-  overheat, everything in them acts up. Most requests are reads. Customers move between zones, so check where they
+  A service directory spans three zones, with one leader and 20 ms per lookup. The racks are cheap, the leader runs
+  hot, and whatever overheats acts up. Most requests are reads. Customers move between zones, so check where they
   are tonight. The dashboard is green. But what's it counting?
 
 cluster:
@@ -41,7 +41,7 @@ causes:
     third-star: 837
     clients: {a: {0s: 3/s, 34s: 24/s}, b: {0s: 14/s, 22s: 3/s, 34s: 24/s}, c: {0s: 14/s, 22s: 60/s, 34s: 32/s}}
   dead:
-    was: n1 was cut off and replaced, but it kept responding. The clocks were fine, but after the swap the leader died.
+    was: n1 was cut off and replaced, but it kept responding. The clocks were fine, but whichever machine led died of the heat.
     clients: {a: {0s: 3/s, 11s: 17/s, 22s: 60/s, 34s: 6/s}, b: {0s: 12/s, 22s: 3/s, 34s: 30/s}, c: {0s: 12/s, 22s: 3/s, 34s: 30/s}}
 
 faults:
