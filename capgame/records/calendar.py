@@ -50,6 +50,22 @@ PROGRAMMES = (
             ("stampede", "f8b3744076b43897"), ("the-leap", "e14820dc0d3193dd"), ("the-long-night", "94562a7ff7a54347"),
         ),
     ),
+    Programme(
+        date(2027, 2, 8),  # when the first has been through three times; these editions draw a cause each night
+        (
+            ("first-cut", "f5dcde007c517ef8"), ("two-rooms", "548a00d30036eb2d"),
+            ("the-last-two-seconds", "354d721868e316ad"), ("43-seconds", "1d388428c778a947"),
+            ("shoot-the-other-node", "abb3d8ac01db8a3d"), ("odd-one-out", "f74dcfe0054347a8"),
+            ("speed-of-light", "11076a8424d666c4"), ("the-king-who-did-not-know", "a4d6a45ee6a2cbde"),
+            ("chain-gang", "4c428f83e3c9fe62"), ("r-plus-w", "f53db9d714449452"),
+            ("the-cart-that-came-back", "e316e173da269fac"), ("somebody-elses-disk", "68fd51fe988c208d"),
+            ("ten-million-likes", "12756e4ed83ce88d"), ("unfriend-then-post", "b4116d9599037f34"),
+            ("the-last-seat", "06b25c420288b538"), ("stand-in", "e5fecee5eb2551eb"),
+            ("the-undead-leader", "f241632c15e823db"), ("tomorrows-writes", "27875095b7eddb0d"),
+            ("one-bad-port", "e060a6dc0422ed4e"), ("your-monitor-is-lying", "a567a279b8b2c0cb"),
+            ("stampede", "f208480ccf27f25e"), ("the-leap", "f72a1b400fc1df8a"), ("the-long-night", "06b996ff8344ce18"),
+        ),
+    ),
 )  # fmt: skip
 FIRST = PROGRAMMES[0].since
 

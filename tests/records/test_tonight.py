@@ -25,11 +25,11 @@ def test_a_date_never_draws_another_shift():
     hold(GOLDEN, "".join(f"{' '.join(map(str, tonight(day)))}\n" for day in days))
 
 
-def test_every_level_comes_once_before_one_comes_twice_and_is_there():
-    levels = of.PROGRAMMES[0].levels
-    drawn = {tonight(of.FIRST + timedelta(days=day))[1:3] for day in range(len(levels))}
-    assert drawn == set(levels)
-    gone = [one for programme in of.PROGRAMMES for one in programme.levels if find_edition(*one) is None]
+@pytest.mark.parametrize("programme", of.PROGRAMMES, ids=lambda programme: str(programme.since))
+def test_every_level_comes_once_before_one_comes_twice_and_is_there(programme):
+    drawn = {tonight(programme.since + timedelta(days=day))[1:3] for day in range(len(programme.levels))}
+    assert drawn == set(programme.levels)
+    gone = [one for one in programme.levels if find_edition(*one) is None]
     assert not gone, "keep these editions in levels/earlier/: past dates draw them"
 
 
