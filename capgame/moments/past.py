@@ -132,6 +132,7 @@ def flown(session: Session, service: Service, moves: Moves, until: int) -> list[
 
 APART_US = 500_000  # between two samples, if it was looked at so often
 OLD, BEST, THEIRS = later("console.old-run"), later("console.best-run"), later("console.their-run")
+LOST = later("console.lost-run")  # the best one, where none was won
 
 
 class Sample(NamedTuple):

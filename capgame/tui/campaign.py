@@ -14,15 +14,15 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from capgame.errors import BadInput
+from capgame.game.result import LOST_SCORE_MOST, Result
 from capgame.game.setting import choose
 from capgame.levels.level import Level
-from capgame.moments.past import BEST, Race, Sample, read, read_moves, show
+from capgame.moments.past import BEST, LOST, Race, Sample, read, read_moves, show
 from capgame.records.progress import Progress
-from capgame.values.units import sayable
-from capgame.words import prose
+from capgame.values.units import canonical, sayable
+from capgame.words import prose, say
 
 if TYPE_CHECKING:
-    from capgame.game.result import Result
     from capgame.levels.acts import Career, Novelty
     from capgame.moments.past import KeptRun, Opponent
     from capgame.records.deeds import Deed
@@ -116,7 +116,9 @@ class Campaign:
             return self.opponent.race(alike=self._is_planned(plan, night))
         best = self._best_course()
         alike = self._is_planned(best.get("run"), night)
-        return Race(BEST, read(best.get("course")), theirs=read_moves(best.get("moves")) if alike else None)
+        name = _called(best, night)
+        course = read(best.get("course")) if name else ()
+        return Race(name, course, theirs=read_moves(best.get("moves")) if alike else None)
 
     def _run_of(self, night: str) -> dict[str, Any]:
         """What sets two runs apart beside their moves."""
@@ -353,3 +355,15 @@ class Nights:
         begin = int.from_bytes(os.urandom(4))  # or every player would have the same ones
         number = self._progress.count(COUNTED, begin)
         return level.seed if first else sayable(number)
+
+
+def _called(best: Mapping[str, Any], night: str) -> str:
+    """The name of a kept run beside one of this night. Nights differ by more than players do, so another one is named
+    as that; a loss on another night is nothing to go by, and has no name."""
+    try:
+        theirs, won = best["run"]["night"], best["score"] > LOST_SCORE_MOST
+        if canonical(theirs) == canonical(night):
+            return BEST if won else LOST
+    except (BadInput, TypeError, KeyError, AttributeError):  # whatever is in the file
+        return ""
+    return say("screens.night", night=theirs) if won else ""

@@ -14,7 +14,7 @@ from capgame.game.headless import run_level
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find
 from capgame.moments.copies import Moves
-from capgame.moments.past import BEST, OLD, THEIRS, Opponent, Past, Race, course_of, read, show
+from capgame.moments.past import BEST, LOST, OLD, THEIRS, Opponent, Past, Race, course_of, read, show
 from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.telling.comparison import both_view
@@ -103,10 +103,18 @@ def test_the_best_run_of_a_level_stands_beside_the_next_try(tmp_path: Path) -> N
         campaign.keep_course(result, run(Race(), 0, 30, score).course)
     campaign = Campaign(SETTING.level, Progress(tmp_path), tuple)
     beside = campaign.race("MANGO").rival(5 * S)
-    assert (beside.name, beside.sample.score) == (BEST, 695)
+    assert (beside.name, beside.sample.score) == (say("screens.night", night="KIWI"), 695)
+    assert campaign.race("KIWI").name == BEST
     again = run(campaign.race("KIWI"), 0, 17, 713)  # the same night: until a move is another, both are one run
     assert again.rival(17 * S).sample.score == 713 - 17
     assert run(again, 18, 25, 713).rival(25 * S).sample.score == 675
+
+
+def test_a_loss_is_nobody_s_best_and_stands_only_beside_its_own_night(tmp_path: Path) -> None:
+    campaign = Campaign(SETTING.level, Progress(tmp_path), tuple)
+    campaign.keep_course(SimpleNamespace(score=499, seed="KIWI", moves_done=[]), run(Race(), 0, 30, 499).course)
+    assert campaign.race("KIWI").rival(5 * S).name == LOST
+    assert campaign.race("MANGO").rival(5 * S) is None
 
 
 def test_a_refused_move_sets_no_runs_apart(tmp_path: Path) -> None:
@@ -164,7 +172,7 @@ def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> 
     theirs = run_level(level, strategy="pb-async", moves=["16s route eu n1"]).result
     campaign = Campaign(level, Progress(tmp_path), tuple, offer="raft")
     campaign.opponent = Opponent(level, theirs)
-    assert campaign.race("MANGO").name == BEST
+    assert campaign.race("MANGO").name != THEIRS
     race = run(campaign.race(theirs.seed), 0, 62, 700)
     assert race.rival(30 * S).sample == next(sample for sample in course_of(theirs) if sample.at == 30 * S)
     again = race.part(Past(SETTING, ROUTED, 62 * S), 10 * S)
