@@ -66,9 +66,13 @@ def things(service: Service) -> Things | None:
     )
     if under_way:
         rows += (Thing("→", say("things.under-way", amount=under_way)),)
+    left = sum(shares.values()) + under_way
+    if service.workload.words.money:
+        total = say("things.total", amount=left) if left >= 0 else say("things.overdrawn", amount=-left)
+        rows += (Thing("=", total, wrong=left < 0),)
     # Not what a copy has heard of: while they cannot hear each other, none of them knows of all sales.
     whole = getattr(service.workload.sequential, "seats", 0) * len(service.workload.stocks)
-    return Things(say(title), say(remark, taken=whole - sum(shares.values()) - under_way), rows)
+    return Things(say(title), say(remark, taken=whole - left), rows)
 
 
 def _under_way(nodes: list[Escrow]) -> int:

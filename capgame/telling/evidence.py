@@ -23,6 +23,7 @@ from capgame.moves import FREE, VERBS, Argument, Verb
 from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
 from capgame.telling.shift_view import Fact, NodeView
+from capgame.telling.trouble import Present
 from capgame.values.units import SECOND_US
 from capgame.words import as_sentence, joined, later, phrase, say
 
@@ -42,11 +43,14 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         return fact
     by_name = {node.name: node for node in nodes}
     if lost := _lost(session, verb, args, by_name):
-        if session.level.cluster.fog:  # what is true of the old leader is not known here
+        repaired = verb == "promote" and Present(session, nodes).ordered("repair", args[0])
+        if repaired:  # how much it will have copied by then, nobody knows
+            warning = joined(say("evidence.being-repaired", node=args[0], count=lost), _stake(session))
+        elif session.level.cluster.fog:  # what is true of the old leader is not known here
             warning = joined(_cost(session, lost), say("evidence.as-last-seen"))
         else:
             warning = joined(_cost(session, lost), fact.says if fact.harmful else "").strip()
-        fact = fact._replace(harmful=True, says=warning if whole else fact.says)
+        fact = fact._replace(harmful=True, says=warning if whole or repaired else fact.says)
     elif whole and fact.harmful and verb in FOR_GOOD and session.level.cluster.fog:
         fact = fact._replace(says=joined(fact.says, _stake(session)))
     node = by_name.get(args[-1])

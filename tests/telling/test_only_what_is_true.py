@@ -10,8 +10,11 @@ from capgame.checkers.verdict import Kind
 from capgame.draw.panels import left_text
 from capgame.game.headless import run_level
 from capgame.game.session import Session
+from capgame.history.operation import OK
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
+from capgame.telling._things import things
+from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import BudgetView
@@ -38,6 +41,22 @@ seed: OWL
 score: {uptime: 50%%, truth: 50%%}
 moves: {budget: 5, allow: [reconcile]}
 faults: [{%s}]
+"""
+BANK = """
+capgame: 1
+id: bank
+title: Bank
+act: 9
+cluster:
+  regions: {a: {nodes: n1, clients: {0s: 1/s, 7s: 0/s}}, b: {nodes: n2, clients: {0s: 12/s, 7s: 0/s}}}
+  rtt: {inside: 2ms, a~b: 20ms}
+strategies: {escrow: {shares: even, stand-in-limit: %d}}
+workload: {kind: bank, withdraw: 100%%, deposit: 0%%, balance: 0%%, accounts: 1, opening: 100, sums: 2..4}
+deadline: 400ms
+duration: 12s
+seed: OWL
+score: {uptime: 50%%, truth: 50%%}
+faults: [{at: 1s, cut: n1 | n2}]
 """
 
 
@@ -154,3 +173,21 @@ def test_a_postmortem_ends_a_bad_clock_where_the_shift_did(fault, moves, is_over
 def test_more_at_risk_than_the_budget_is_told_in_budgets(share_ppm, times):
     budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, "", at_risk_ppm=share_ppm)
     assert left_text(budget) == say("screens.budget-at-risk", times=times)
+
+
+def test_the_warning_of_a_promotion_knows_of_a_repair_that_is_under_way():
+    text = level("primary-backup", duration="8s").source.replace("cluster:\n", "cluster:\n  lag: {n4: 3s}\n")
+    warnings = []
+    for moves in ((), ("5s repair n4",)):
+        session = watched(load_text(text), 5 * S + 100_000, moves=moves)
+        fact = said_of(session, "promote", ("n4",), view(session).nodes, whole=True)
+        assert fact.harmful
+        warnings.append(quote("evidence.being-repaired", node="n4") in Heard(fact.says))
+    assert warnings == [False, True]
+
+
+@pytest.mark.parametrize(("limit", "id_"), [(0, "things.total"), (500, "things.overdrawn")])
+def test_the_total_of_the_money_is_what_the_account_has_left(limit, id_):
+    session = watched(load_text(BANK % limit), 9 * S)
+    paid = sum(op.value for op in session.judge.history.operations if op.f == "withdraw" and op.completion is OK)
+    assert things(session.service).rows[-1].text == say(id_, amount=abs(100 - paid))
