@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
@@ -18,13 +18,13 @@ from capgame.errors import BadInput
 from capgame.game.headless import Choices, Hook, Run
 from capgame.game.judge import LOSSES, Judge
 from capgame.game.refusals import Ceiling, Fate, fate, lateness
-from capgame.game.result import Result
+from capgame.game.result import MoveMade, Result
 from capgame.game.service import Service
 from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.acts import REFERENCE, offer_of, winning, winning_plays
-from capgame.levels.level import Level, Play, cause_on, decided, moves_for, night, play_on
-from capgame.moves import parse_script
+from capgame.levels.level import Level, Play, cause_on, decided, moves_for, night, play_on, rings
+from capgame.moves import Argument, Move, parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
@@ -39,6 +39,8 @@ MOST = 8  # of ten: what holds "meanwhile" holds so much of the time
 MANY = 5  # one of so many is no accident
 ENOUGH = 10  # operations that make a statement about a kind of them
 ROUTE = "route"  # without this move nobody can be sent to others
+OVERRIDE = ("route", "shed", "tune", "transfer", "promote", "reconfigure")  # the next such move undoes the last
+SOON_US = 2 * SECOND_US  # a player may be quicker than a play by so much
 LONG_US = 5 * SECOND_US  # after a fault is over, what goes on goes on by itself
 
 COULD = {  # who could have served what was not served, by the result's `ceiling`
@@ -59,6 +61,11 @@ class Span(NamedTuple):
     def seconds(self) -> range:
         """The seconds it touches."""
         return range(self.begins // SECOND_US, self.ends // SECOND_US + 1)
+
+    @property
+    def lasts(self) -> int:
+        """How many those are."""
+        return len(self.seconds)
 
 
 def advice(run: Run, impact: Impact, faults: Sequence[Active] = ()) -> str:
@@ -89,6 +96,7 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
             yield from risks
         ended = max(active.ended or 0 for active in faults)
         yield say("advice.outlived", at=clock(ended, tenths=False))
+    yield from _overloaded(run, service, impact, span)
     well, badly = _still_served(service, impact, span)
     if well and badly:
         yield say("advice.some-served", badly=badly, well=well)
@@ -142,12 +150,43 @@ def _outlived(run: Run, impact: Impact, faults: Sequence[Active]) -> bool:
 
 
 def _others(run: Run, service: Service, impact: Impact, span: Span) -> list[str]:
-    """Nodes that answered somebody nearly all the time, that these customers could reach, and that they did not ask."""
+    """Nodes that answered somebody nearly all the time and had room for these customers, who could reach them and did
+    not ask them."""
     asked = {op.asked for op in impact.operations}  # only asked for membership
     given = service.judge.served_by
-    least = len(span.seconds) * MOST // 10
+    least = span.lasts * MOST // 10
     busy = [n for n in service.cluster.copies if sum((n, second) in given for second in span.seconds) >= max(1, least)]
+    if most := _capacity(service):
+        then = _sent(service, span)
+        busy = [n for n in busy if sum(n == op.asked or op.group == impact.kind for op in then) <= most * span.lasts]
     return [node for node in busy if node not in asked and _reached(run, impact.kind, node, span)]
+
+
+def _overloaded(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[str]:
+    """Whether the node that they asked had too much to do. It said so, and had not been slowed down; or nothing was
+    broken, and its customers alone nearly filled it: a queue makes answers late long before anybody is turned away."""
+    asked, most = Counter(op.asked for op in impact.operations if op.asked), _capacity(service)
+    if not asked or not most:
+        return
+    node, at = asked.most_common(1)[0][0], impact.instant(5)
+    rate = sum(op.asked == node for op in _sent(service, span)) / span.lasts
+    broken = [it for it in run.judged.nemesis.begun if it.began <= at and (it.ended is None or at < it.ended)]
+    refused = Counter(op.why for op in impact.operations if op.why and op.why != SHED)
+    full = sum(count for why, count in refused.items() if known_reason(why) == ("reasons.overloaded", {"node": node}))
+    said_so = MANY * full >= impact.count and not any(it.fault.word == "slow" and node in it.machines for it in broken)
+    if said_so or (not broken and 2 * refused.total() <= impact.count and 3 * rate >= 2 * most):
+        yield say("advice.overloaded", node=node, most=round(most), rate=round(rate))
+
+
+def _capacity(service: Service) -> float:
+    """Operations a second of one machine; 0 where they take no time."""
+    service_us = service.cluster.geography.capacity.service_us
+    return SECOND_US / service_us if service_us else 0
+
+
+def _sent(service: Service, span: Span) -> list[Operation]:
+    """What customers asked of any node in the seconds of a span."""
+    return [op for op in service.judge.offered if op.asked and op.at // SECOND_US in span.seconds]
 
 
 def _reached(run: Run, group: str, node: str, span: Span) -> bool:
@@ -295,15 +334,57 @@ def cannot_win(level: Level, offer: str) -> bool:
     return bool(offers) and offer not in offers
 
 
-def winning_moves(level: Level, offer: str, calls: Sequence[int]) -> set[tuple[int, str]]:
-    """What the plays that win with an offer do, each move after how many of a night's pages; only asked for
-    membership."""
-    found: set[tuple[int, str]] = set()
-    for play in _tonight_s_winners(level, offer):
+def _winning_scripts(level: Level, run: Run) -> Iterator[Sequence[Move]]:
+    """What each play that wins with the strategy of a run does on its night."""
+    level, calls = night(level, run.result.seed), rings(run.judged.level)
+    for play in _tonight_s_winners(level, run.result.offer):
         with suppress(BadInput):  # that night has fewer pages
-            moves = parse_script("\n".join(moves_for(play.written or play.moves, level.cause)), play.name, calls)
-            found |= {(bisect_right(calls, move.at or 0), move.text) for move in moves}
+            yield parse_script("\n".join(moves_for(play.written or play.moves, level.cause)), play.name, calls)
+
+
+def _as_winners(level: Level, run: Run, name: Callable[[Move], str]) -> list[MoveMade]:
+    """The moves of a run of which a winning play makes one of the same name after the same page."""
+    calls = rings(run.judged.level)
+    theirs = (move for script in _winning_scripts(level, run) for move in script)
+    known = {(bisect_right(calls, move.at or 0), name(move)) for move in theirs}  # only asked for membership
+    return [made for made in run.result.moves_done if (bisect_right(calls, made.at_us), name(made.move)) in known]
+
+
+def right_moves(level: Level, run: Run) -> tuple[MoveMade, ...]:
+    """Those that a play which wins with the same strategy makes after the same page."""
+    return tuple(_as_winners(level, run, lambda move: move.text))
+
+
+def tried_against(level: Level, run: Run, impact: Impact) -> tuple[MoveMade, ...]:
+    """The moves that were right, if only but for their number, from the last page before an impact until its end. What
+    answered an earlier page has not failed at this one."""
+    since = max((at for at in rings(run.judged.level) if at <= impact.began), default=0)
+    right = _as_winners(level, run, lambda move: stem(move) or move.text)
+    return tuple(made for made in right if since <= made.at_us <= impact.instants[-1] and not made.move.row.in_fog)
+
+
+def corrections(level: Level, run: Run) -> dict[MoveMade, MoveMade]:
+    """Wrong moves, each with the next one about the same thing: that is what a winning play had chosen by then."""
+    scripts, own, found = [*_winning_scripts(level, run)], run.result.moves_done, {}
+    for place, made in enumerate(own):
+        about, until = matter(made.move), made.at_us + SOON_US
+        later = next((it for it in own[place + 1 :] if matter(it.move) == about), None)
+        theirs = ([it for it in script if matter(it) == about and (it.at or 0) <= until] for script in scripts)
+        right = [max(moves, key=lambda move: move.at or 0).text for moves in theirs if moves]
+        if later and made.move.verb in OVERRIDE and later.text in right and made.text not in right:
+            found[made] = later
     return found
+
+
+def stem(move: Move) -> str:
+    """`shed dc` of `shed dc 55`; nothing of a move that ends in no number."""
+    return replace(move, args=move.args[:-1]).text if move.args and move.args[-1][0].isdigit() else ""
+
+
+def matter(move: Move) -> str:
+    """What kind of move it is: `route eu` of `route eu n1`, for that does nothing for others; else its verb."""
+    whose = move.row.arguments[:1] in ((Argument.GROUP,), (Argument.KNOB,))
+    return replace(move, args=move.args[:1]).text if whose else move.verb
 
 
 def _tonight_s_winners(level: Level, offer: str) -> Iterator[Play]:

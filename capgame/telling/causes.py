@@ -39,6 +39,7 @@ from capgame.words import capital, joined, listed, phrase, say, term
 
 # Of copies: a disagreement at the end, which no single operation is charged with.
 STAY_APART = "harm.apart.became"
+STANDS_OUT = 3  # a stretch does that cost one of so many parts of all
 FATES = {
     Fate.REFUSED: "causes.refused",
     Fate.UNANSWERED: "causes.unanswered",
@@ -67,6 +68,9 @@ class Impact:
         """When so many tenths of it had been done."""
         return self.instants[max(0, -(-len(self.instants) * tenths // 10) - 1)]
 
+    def spans(self, at: int) -> bool:
+        return self.instants[0] <= at <= self.instants[-1]
+
     @property
     def began(self) -> int:
         """When it began in earnest: single ones come at any time."""
@@ -76,7 +80,7 @@ class Impact:
 def impacts(run: Run) -> tuple[Impact, ...]:
     """What broke a contract comes first: no score buys it back."""
     service = run.service
-    found, broken = [*_impact_wrong(service), *_impact_unserved(service)], broken_contracts(run)
+    found, broken = [*_impact_wrong(service), *_impact_unserved(service, service.judge.offered)], broken_contracts(run)
     unforgivable = {kind for contract in broken for kind in CONTRACTS[contract]}  # only asked for membership
 
     def order(impact: Impact) -> tuple[bool, Decimal, int, str]:
@@ -84,6 +88,23 @@ def impacts(run: Run) -> tuple[Impact, ...]:
         return forgivable, -impact.share, -impact.count, impact.kind
 
     return tuple(sorted(found, key=order))
+
+
+def at_its_worst(run: Run, worst: Impact) -> Impact:
+    """Of what was not served: whoever lost most in the costliest stretch, and only that of it. A night may have several
+    troubles, and what is true of one is not of the next. Where no stretch stands out, it is all of `worst`."""
+    if worst.charged:
+        return worst
+    service, costs = run.service, defaultdict[int, float](float)
+    weights = amounts(service.level.score.weights)
+    missed = [op for op in service.judge.offered if fate(op) is not Fate.IN_TIME]
+    for op in missed:
+        costs[op.at // SECOND_US] += float(amount(weights, op.f))
+    first, last = _stretch(costs)
+    then = _impact_unserved(service, [op for op in missed if first <= op.at // SECOND_US <= last])
+    if STANDS_OUT * float(sum(impact.spent for impact in then)) < sum(costs.values()):
+        return worst
+    return max(then, key=lambda impact: (impact.spent, impact.kind == worst.kind))
 
 
 def spared(run: Run, other: Run) -> tuple[Impact, int] | None:
@@ -164,9 +185,9 @@ def charged(judge: Judge, anomaly: Anomaly) -> Operation:
 # ── what was not served
 
 
-def _impact_unserved(service: Service) -> list[Impact]:
+def _impact_unserved(service: Service, offered: Iterable[Operation]) -> list[Impact]:
     groups: dict[str, list[Operation]] = {}
-    for op in service.judge.offered:
+    for op in offered:
         if fate(op) is not Fate.IN_TIME:
             groups.setdefault(op.group, []).append(op)
     weights, budget = amounts(service.level.score.weights), service.judge.meters.tally.uptime
@@ -405,8 +426,10 @@ def _most_charged(result: Result) -> str:
     kind = max(then, key=lambda kind: _price(then[kind]), default=None)
     if kind is None:
         return ""
-    count = len(then[kind])
-    return say("causes.most-charged", when=_when(first, last), count=count, kind=plural(kind, count))
+    count, end = len(then[kind]), max((row.second for row in result.timeline), default=last)
+    if first > end:  # the copies are read once more when all has healed, and that tells not when it was lost
+        return say("causes.most-at-the-end", count=count, kind=plural(kind, count))
+    return say("causes.most-charged", when=_when(first, min(last, end)), count=count, kind=plural(kind, count))
 
 
 def _stretch(costs: Mapping[int, float]) -> tuple[int, int]:

@@ -12,8 +12,8 @@ from capgame.game.headless import Choices, Run
 from capgame.game.result import Compared, MoveMade, Result
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
-from capgame.telling.advice import play_again
-from capgame.telling.causes import impacts
+from capgame.telling.advice import matter, play_again, stem
+from capgame.telling.causes import impacts, plural
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.units import SECOND_US, clock
 from capgame.words import clauses, joined, listed, phrase, prose, say
@@ -204,21 +204,39 @@ def best_known(level: Level, seed: str) -> Run | None:
 def _behind(level: Level, run: Run, best: Run) -> list[str]:
     """All in which the other run is better."""
     runs = Compared(run.result, best.result)
-    moves, served, wrong = len(run.result.moves_done) - len(best.result.moves_done), runs.served, -runs.wrong
+    moves, served = len(run.result.moves_done) - len(best.result.moves_done), runs.served
     far = runs.points >= GAIN_LEAST
-    verbs = [say("common.quoted", move=verb) for verb in _verbs(best) if verb not in _verbs(run)]
+    verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best)]
     return [
         *([say("verdict.other-verbs", verbs=listed(verbs, ""))] if verbs and run.result.stars < 3 else ()),
         *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
         *(_other_values(level, run, best) if far else ()),
         *(_soon_enough(level, run, best) if far else ()),
         *([say("verdict.more-served", count=served)] if served > 0 else ()),
-        *([say("verdict.fewer-wrong", count=wrong)] if wrong > 0 else ()),
+        *_fewer_wrong(run.result, best.result),
     ]
 
 
-def _verbs(run: Run) -> list[str]:
-    return list(dict.fromkeys(made.move.verb for made in _deeds(run)))
+def _fewer_wrong(own: Result, best: Result) -> list[str]:
+    """The kind that makes most of the difference in price: a count of all would be one of those that cost least."""
+
+    def dearer(kind: str) -> float:
+        mine, theirs = (sum(float(it.price) for it in run.by_kind.get(kind, ())) for run in (own, best))
+        return mine - theirs
+
+    kind = max(own.by_kind, key=dearer, default=None)
+    if kind is None or best.truth.points <= own.truth.points:
+        return []
+    count = len(own.by_kind[kind]) - len(best.by_kind.get(kind, ()))
+    return [say("verdict.fewer-wrong", count=count, kind=plural(kind, count))] if count > 0 else []
+
+
+def _lacking(run: Run, best: Run) -> list[str]:
+    """The kinds of moves that only the other run has: `route`, or `route us` where this one has routed others."""
+    own = [made.move for made in _deeds(run)]
+    verbs, matters = {move.verb for move in own}, {matter(move) for move in own}  # only asked for membership
+    theirs = (made.move for made in _deeds(best) if matter(made.move) not in matters)
+    return list(dict.fromkeys(matter(move) if move.verb in verbs else move.verb for move in theirs))
 
 
 def _deeds(run: Run) -> list[MoveMade]:
@@ -246,17 +264,12 @@ def _other_values(level: Level, run: Run, best: Run) -> list[str]:
     theirs, changed = _by_page(best), {}
     for page, moves in _by_page(run).items():
         for move in moves:
-            alike = [(abs(it.at_us - move.at_us), it.text) for it in theirs.get(page, ()) if _stem(it) == _stem(move)]
-            if _stem(move) and alike and min(alike)[1] != move.text:
+            own = stem(move.move)
+            alike = [(abs(it.at_us - move.at_us), it.text) for it in theirs.get(page, ()) if stem(it.move) == own]
+            if own and alike and min(alike)[1] != move.text:
                 changed[move] = replace(move, text=min(alike)[1])
-    stems = listed([say("common.quoted", move=stem) for stem in dict.fromkeys(map(_stem, changed))], "")
+    stems = listed([say("common.quoted", move=it) for it in dict.fromkeys(stem(made.move) for made in changed)], "")
     return [say("verdict.other-values", moves=stems)] if changed and _gains(level, run, best, changed) else []
-
-
-def _stem(made: MoveMade) -> str:
-    """`shed dc` of `shed dc 55`; nothing of a move that ends in no number."""
-    move = made.move
-    return replace(move, args=move.args[:-1]).text if move.args and move.args[-1][0].isdigit() else ""
 
 
 def _by_page(run: Run) -> dict[int, list[MoveMade]]:

@@ -2,7 +2,7 @@
 
 Rules:
 1. They are for somebody who has lost ten seconds ago: whole sentences, few numbers, no word that needs the manual.
-2. What happened is the costliest impact, and what led to it: a move of the player's, or a fault.
+2. What happened is the costliest impact at its worst, and what led to it: a move of the player's, or a fault.
 3. What to try is true and gives no solution away: another strategy, where this one cannot win (`advice.py`);
    what the night had come to without that move, if that is much better; else what to look for (`advice.py`). After a
    win it is what the next star is short of, and how far the best run known is.
@@ -10,7 +10,6 @@ Rules:
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -25,20 +24,34 @@ from capgame.game.refusals import Fate, fate, lateness, told
 from capgame.game.result import MoveMade, Outcome, Result, score
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.levels.level import Level, night, rings
+from capgame.levels.level import Level, rings
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.telling.advice import (
     Reruns,
     advice,
     cannot_win,
+    corrections,
     other_strategy,
     play_again,
+    right_moves,
     rival_of,
     taken_along,
-    winning_moves,
+    tried_against,
 )
-from capgame.telling.causes import Impact, Summary, broken_contracts, called, costliest, ending, impacts, spared, worth
+from capgame.telling.causes import (
+    Impact,
+    Summary,
+    at_its_worst,
+    broken_contracts,
+    called,
+    costliest,
+    ending,
+    impacts,
+    plural,
+    spared,
+    worth,
+)
 from capgame.telling.comparison import best_known, short_of_the_best
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
@@ -80,6 +93,7 @@ class RootCause:
     without: Run | None = None  # the night without it; of a win without the move that prevented most
     faults: tuple[Active, ...] = ()  # of one instant
     much: bool = False  # of what was spent, the night without it spends less by one in `MUCH` at least
+    costly: tuple[MoveMade, int] | None = None  # of a win: without it there would have been so many points more
     sooner: bool = False  # the same moves would have won in time
 
     @property
@@ -94,15 +108,15 @@ def root_cause(level: Level, run: Run, events: int = CHEAP) -> RootCause:
     """What led to the costliest impact of a run of this level."""
     budget, suffered = Reruns(events, run.result.events), impacts(run)
     if not run.result.won and cannot_win(level, run.result.offer):
-        return RootCause(faults=_faults(level, run, suffered[0], budget) if suffered else ())
+        return RootCause(faults=_faults(level, run, at_its_worst(run, suffered[0]), budget) if suffered else ())
     twins = _without_each(level, run, suffered, budget)
     if run.result.won:
-        return _saved_by(level, run, twins, budget)
+        return replace(_saved_by(level, run, twins, budget), costly=_costly(run, twins))
     found = _made_worse_by(level, run, twins, budget)
     if found.leads or not suffered:
         return found
     sooner = found.without is None and _sooner(level, run, budget)
-    return replace(found, faults=_faults(level, run, suffered[0], budget), sooner=sooner)
+    return replace(found, faults=_faults(level, run, at_its_worst(run, suffered[0]), budget), sooner=sooner)
 
 
 # ── the player's moves
@@ -121,27 +135,21 @@ def _without_each(level: Level, run: Run, suffered: Sequence[Impact], budget: Re
     ]
 
 
-def right_moves(level: Level, run: Run) -> tuple[MoveMade, ...]:
-    """Those that a play which wins with the same strategy makes after the same page."""
-    calls = rings(run.judged.level)
-    known = winning_moves(night(level, run.result.seed), run.result.offer, calls)
-    return tuple(move for move in run.result.moves_done if (bisect_right(calls, move.at_us), move.text) in known)
-
-
-def _place(twin: tuple[Run, int]) -> int:
-    return twin[1]
+def _costly(run: Run, twins: Twins) -> tuple[MoveMade, int] | None:
+    gain, place = max(((twin.result.score - run.result.score, place) for twin, place in twins), default=(0, 0))
+    return (run.result.moves[place], gain) if gain >= NOTICED else None
 
 
 def _saved_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> RootCause:
-    lost = [(place, twin) for twin, place in sorted(twins, key=_place) if twin.result.outcome is Outcome.LOST]
+    moves, wrong = run.result.moves, corrections(level, run)  # better than nothing, perhaps, and still no feat
+    lost = {place: twin for twin, place in twins if twin.result.outcome is Outcome.LOST and moves[place] not in wrong}
     if not lost:
-        if len(twins) < 2 or not budget.take():
+        if wrong or len(twins) < 2 or not budget.take():
             return RootCause()
         alone = play_again(level, run.result, moves=[])
         return RootCause(together=True, without=alone) if alone.result.outcome is Outcome.LOST else RootCause()
-    place, worst = max(lost, key=lambda each: _spent(each[1]))
-    moves = run.result.moves
-    return RootCause(needed=tuple(moves[place] for place, _ in lost), move=moves[place], without=worst)
+    most = max(sorted(lost), key=lambda place: _spent(lost[place]))
+    return RootCause(needed=tuple(moves[place] for place in sorted(lost)), move=moves[most], without=lost[most])
 
 
 def _made_worse_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> RootCause:
@@ -228,7 +236,8 @@ def _faults(level: Level, run: Run, impact: Impact, budget: Reruns) -> tuple[Act
             return ()
         places = [run.judged.level.faults.index(active.fault) for active in faults]
         twin = play_again(level, run.result, quiet=places)
-        left = sum(it.count for it in impacts(twin) if (it.charged, it.kind) == (impact.charged, impact.kind))
+        same = [it for it in impacts(twin) if (it.charged, it.kind) == (impact.charged, impact.kind)]
+        left = sum(impact.charged or impact.spans(at) for it in same for at in it.instants)
         if 2 * left <= impact.count:
             return faults
     return ()
@@ -254,7 +263,7 @@ def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Su
     """Of a run of this level; `events` bounds what is simulated to find out. `to_try`: where that is known by now."""
     suffered = impacts(run)
     cause = root_cause(level, run, events)
-    worst = suffered[0] if suffered else None
+    worst = None if not suffered else suffered[0] if run.result.won else at_its_worst(run, suffered[0])
     return Summary(
         happened=_happened(level, run, cause, worst),
         cost=_cost(run, suffered),
@@ -277,7 +286,8 @@ def so_far(level: Level, result: Result) -> Summary:
     the next star takes: that needs only the best known run."""
     run, to_try = _first_look(_Night.of(level, result))
     suffered = impacts(run)
-    return Summary(_how(run, suffered[0]) if suffered and not result.won else "", _cost(run, suffered), to_try)
+    how = _how(run, at_its_worst(run, suffered[0])) if suffered and not result.won else ""
+    return Summary(how, _cost(run, suffered), to_try)
 
 
 @dataclass(frozen=True, slots=True)
@@ -309,7 +319,7 @@ def ready() -> None:
 
 def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) -> str:
     if run.result.won:
-        return joined(say("summary.kept"), costliest(run.result), _saved(cause))
+        return joined(say("summary.kept"), costliest(run.result), _slip(level, run, cause) or _saved(cause))
     if worst is None:
         return say("summary.nothing-wrong")
     how = _how(run, worst)
@@ -326,8 +336,18 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
         )
     if not run.judged.nemesis.begun:
         return joined(say("summary.no-fault"), how)
-    right = _moves(right_moves(level, run))
-    return say("summary.after-moves", moves=right, how=how) if right else how
+    tried = _moves(tried_against(level, run, worst))
+    return say("summary.after-moves", moves=tried, how=how) if tried else how
+
+
+def _slip(level: Level, run: Run, cause: RootCause) -> str:
+    """Whoever lacks a star learns more from the move that was wrong than from praise."""
+    if run.result.stars >= 3:
+        return ""
+    if cause.costly:
+        return say("summary.move-cost", move=_move(cause.costly[0]), count=cause.costly[1])
+    first = next(iter(corrections(level, run).items()), None)
+    return say("summary.corrected", move=_move(first[0]), later=_move(first[1])) if first else ""
 
 
 def _saved(cause: RootCause) -> str:
@@ -558,8 +578,10 @@ def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
         return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
-    id_ = "summary.star-right" if worst.charged else "summary.star-served"
-    return joined(say(id_, stars=stars, wanted=wanted, count=fewer), best)
+    if worst.charged:
+        kind = plural(worst.kind, fewer)
+        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best)
+    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best)
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

@@ -1,0 +1,148 @@
+"""A postmortem is about what cost most: that stretch, that move, that kind of wrong answer."""
+
+from __future__ import annotations
+
+from quotes import Heard, quote
+from world import level as small_level
+
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import load_text
+from capgame.levels.level import Level
+from capgame.telling.advice import advice, corrections
+from capgame.telling.causes import Summary, at_its_worst, costliest, impacts, plural
+from capgame.telling.comparison import short_of_the_best
+from capgame.telling.summary import summary
+from capgame.words import say
+
+S = 1_000_000
+RUSH = """
+capgame: 1
+id: rush
+title: Rush
+act: 9
+cluster:
+  regions:
+    a: {nodes: n1, clients: %s}
+    b: {nodes: n2, clients: {0s: 5/s, 10s: 70/s}}
+  rtt: {inside: 2ms, a~b: 3ms}
+  chain: [n1, n2]
+  capacity: 40/s
+  queue: 1s
+strategies: {it: {is: chain, reads: clean}}
+workload: {kind: register, keys: 40, reads: 95%%}
+deadline: 250ms
+duration: 16s
+seed: OWL
+faults: [{at: 2s, for: 4s, slow: n2, factor: 40}]
+pages: [{at: 8s, say: A rush is coming.}]
+moves: {budget: 6, allow: [route, shed]}
+score: {uptime: 70%%}
+plays: [{name: wise, strategy: it, moves: [5s route b n1, 9s route b home, 9s shed b 60], expect: [outcome is won]}]
+"""
+CUT = """
+capgame: 1
+id: cut
+title: Cut
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}}
+  rtt: {inside: 2ms, a~b: 10ms}
+strategies: {raft: {leader: n1}}
+workload: {kind: register, keys: 10, reads: 50%}
+deadline: 250ms
+duration: 20s
+seed: OWL
+faults: [{at: 2s, crash: n3, page: 500ms}]
+moves: {budget: 6, allow: [route, shed]}
+score: {uptime: 70%, stars: [700, 980]}
+plays: [{name: wise, strategy: raft, moves: [3s route b n1], expect: [outcome is won]}]
+"""
+LIKES = """
+capgame: 1
+id: likes
+title: Likes
+act: 9
+cluster:
+  regions: {a: {nodes: n1, clients: 10/s}, b: {nodes: n2, clients: 10/s}}
+  rtt: {inside: 2ms, a~b: 10ms}
+strategies: {it: {is: crdt}}
+workload: {kind: counter, add: 70%, read: 30%, keys: 2}
+deadline: 250ms
+duration: 10s
+seed: OWL
+faults: [{at: 1s, for: 8s, cut: n1 | n2}, {at: 7s, for: 200ms, crash: n2, disk: wipe}]
+moves: {budget: 6, allow: [route]}
+score: {uptime: 50%, truth: 70%, prices: {lost-add: 1, stale-read: 0.001}, stars: [700, 990]}
+"""
+
+
+def told(level: Level, *moves: str) -> Summary:
+    return summary(level, run_level(level, moves=moves))
+
+
+def at(move: str, second: int) -> str:
+    return say("summary.move-at", move=move, at=f"0:{second:02}")
+
+
+def test_a_rush_is_not_blamed_on_what_answered_an_earlier_page():
+    lines = told(load_text(RUSH % "{0s: 5/s, 10s: 30/s}"), "5s route b n1", "7s route b home", "9s shed b 10")
+    assert Heard(lines.happened).startswith(quote("summary.after-moves", moves=at("shed b 10", 9)))
+    assert lines.next == quote("advice.overloaded", node="n2", most=40)
+
+
+def test_nobody_is_sent_to_a_node_that_has_no_room():
+    def asked(rate: str) -> str:
+        run = run_level(load_text((RUSH % rate).replace("70/s", "30/s").replace("for: 4s", "for: 14s")))
+        return advice(run, impacts(run)[0])
+
+    assert asked("3/s") == quote("advice.others-answered")
+    assert asked("25/s") != quote("advice.others-answered")
+
+
+def test_an_earlier_trouble_is_no_part_of_the_costliest_stretch():
+    run = run_level(load_text(RUSH % "5/s"))
+    whole = impacts(run)[0]
+    assert whole.instants[0] < 6 * S < 10 * S <= at_its_worst(run, whole).instants[0]
+
+
+def test_a_win_short_of_a_star_names_the_move_that_cost_points():
+    lines = told(load_text(CUT), "3s route b n1", "12s shed a 50")
+    assert quote("summary.move-cost", move=at("shed a 50", 12)) in Heard(lines.happened)
+
+
+def test_a_move_that_had_to_be_corrected_is_not_praised():
+    level = load_text(CUT)
+    lines = told(level, "3s route b n2", "17s route b n1")
+    assert quote("summary.saved") not in Heard(lines.happened)
+    assert quote("summary.corrected", move=at("route b n2", 3), later=at("route b n1", 17)) in Heard(lines.happened)
+
+
+def test_to_take_a_move_back_is_no_correction():
+    level = load_text(CUT)
+    assert not corrections(level, run_level(level, moves=("3s route b n2", "17s route b home")))
+
+
+def test_a_detour_is_not_corrected_by_what_winners_do_only_later():
+    level = load_text(CUT.replace("[3s route b n1]", "[3s route b n1, 15s route b home]"))
+    assert not corrections(level, run_level(level, moves=("4s route b n2", "15s route b home")))
+
+
+def test_whom_the_best_run_routes_is_named_to_one_who_routed_others():
+    level = small_level("majority", faults=("at: 2s, cut: n1 n2 n3 | n4 n5",), duration="8s")
+    best, run = (run_level(level, moves=(move,)) for move in ("2s route eu n1", "2s route us n2"))
+    lacking = quote("verdict.other-verbs", verbs=say("common.quoted", move="route eu"))
+    assert lacking in Heard(short_of_the_best(level, run, best))
+
+
+def test_what_is_found_after_the_shift_has_no_time():
+    result = run_level(load_text(LIKES)).result
+    assert costliest(result) == quote("causes.most-at-the-end", count=result.counts["lost-add"])
+
+
+def test_wrong_answers_that_cost_next_to_nothing_are_not_counted_with_the_dear_ones():
+    level = load_text(LIKES)
+    run, best = run_level(level), run_level(level, moves=("0s route b n1",))
+    count = run.result.counts["lost-add"] - best.result.counts.get("lost-add", 0)
+    assert run.result.counts["stale-read"] > best.result.counts.get("stale-read", 0)
+    fewer = quote("verdict.fewer-wrong", count=count, kind=plural("lost-add", count))
+    assert fewer in Heard(short_of_the_best(level, run, best))
