@@ -135,9 +135,10 @@ class Service:
     def settle(self) -> None:
         """Judge what is left, once every replica has been asked."""
         promotions = [(reign.at, reign.node) for reign in self.cluster.reigns]
-        # Where nobody leads, an answer is from one copy, even if another node passed it on: it speaks for no other.
+        # Where nobody leads, whoever answers does so from its own copy, and speaks for none of those that keep silent.
         headless = not self.setting.strategy.leaderless and not any(view.leads for view in self.snapshots().values())
-        unheard = (key for key, shown in self.finals.items() if headless or not shown)
+        enough = len(self.cluster.copies) if headless else 1
+        unheard = (key for key, shown in self.finals.items() if len(shown) < enough)
         salvaged = {key: found for key in unheard if (found := self._salvage(key))}
         sequential, f = self.workload.sequential, self.workload.final
         silent = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}

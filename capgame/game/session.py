@@ -337,10 +337,10 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # a third node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and
 # is not in the digest: replays of replicas that never agree were recorded with 30 s.
 #
-# Nobody brings a node up to date that was left out of the cluster. If it still reads its own copy (`reads n1 stale`),
-# it is behind, which is neither a split nor a loss. One that was left out by agreement, or has lost its disk, is not
-# asked. Any other may be part of an old cluster that lives on: overtime takes the order back, and asks once more. Then
-# it answers for a second cluster, or not at all. So is a node asked again that is home to only some of the keys.
+# A node that reads its own copy (`reads n1 stale`) may stay behind for good: it was left out of the cluster, has no
+# leader left to follow, or is home to only some of the keys. That is neither a split nor a loss, so overtime takes the
+# order back and asks once more. Then it answers for a cluster, be it a second one, or not at all. One that was left out
+# by agreement, or has lost its disk, is never asked.
 
 MOST_SECONDS = 30
 ROUNDS = 4
@@ -374,8 +374,9 @@ class Settling:
         timeline = self._timeline
         before = [service.finals for service in self._services]
         for service, audit in zip(self._services, audits, strict=True):
-            for machine in self._never_up_to_date(service):
-                machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
+            for machine in _stale_readers(service):
+                if not _is_owed_everything(machine):
+                    machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
         second = MOST_SECONDS
         while (audits := [audit for audit in audits if second < audit.seconds_most]) and not await self._ask(audits):
             idle = (min(audit.seconds_most for audit in audits) - 1) // ASKS_MOST
@@ -386,27 +387,14 @@ class Settling:
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
 
-    def _never_up_to_date(self, service: Service) -> list[Machine]:
-        """Those that answer reads from a copy of their own which is not meant to have everything."""
-        if "reconfigure" in service.setting.strategy.verbs:  # a primary that is forced on others leaves nobody out
-            return self._stale_outsiders(service)
-        stale = (machine for machine in service.cluster.machines.values() if machine.reads == "stale")
-        return [machine for machine in stale if isinstance(machine.node, Strategy) and not machine.node.keeps_every_key]
-
-    def _stale_outsiders(self, service: Service) -> list[Machine]:
-        """Those that the last regrouping did not name, and that answer reads from their own copy."""
-        move, machines = self._regrouping, service.cluster.machines
-        if move is None:
-            return []
-        return [machine for name, machine in machines.items() if machine.reads == "stale" and name not in move.args]
-
     def _unasked(self) -> set[str]:
-        """Those of them that cannot be part of a second cluster."""
-        behind = {machine.name for machine in self._stale_outsiders(self._services[0])}
-        if self._regrouping is not None and self._regrouping.verb == "reconfigure":
-            return behind
+        """Those that were left out of the cluster, read their own copy, and cannot be part of a second cluster."""
+        move = self._regrouping
+        if move is None:
+            return set()
+        behind = {machine.name for machine in _stale_readers(self._services[0])} - {*move.args}
         wipes = (one for one in self._nemesis.begun if one.fault.option("disk", "") == "wipe")
-        return behind & {name for one in wipes for name in one.machines}
+        return behind if move.verb == "reconfigure" else behind & {name for one in wipes for name in one.machines}
 
     async def _ask(self, audits: Sequence[Audit]) -> bool:
         """One round of questions, which takes a second; whether all has come to rest."""
@@ -414,6 +402,15 @@ class Settling:
         await self._timeline.advance(self._timeline.now + SECOND_US)
         agreed = [audit.agrees() for audit in audits]  # all of them: each has its answers to keep
         return all(quiet) and all(agreed)
+
+
+def _stale_readers(service: Service) -> list[Machine]:
+    return [machine for machine in service.cluster.machines.values() if machine.reads == "stale"]
+
+
+def _is_owed_everything(machine: Machine) -> bool:
+    """Whether its copy should have every write by now, whoever is in charge or not."""
+    return isinstance(machine.node, Strategy) and machine.node.leaderless and machine.node.keeps_every_key
 
 
 class Audit:

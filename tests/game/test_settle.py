@@ -161,7 +161,7 @@ def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
     assert {len(answers) for answers in run.service.finals.values()} == {5}
 
 
-@pytest.mark.parametrize("strategy", ["raft, leader: n2", "primary-backup, primary: n2, reads: nearest"])
+@pytest.mark.parametrize("strategy", ["raft, leader: n2", "chain"])
 def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brain(strategy: str) -> None:
     """n1 has heard more than n4 has, and nobody is left who could tell n4."""
     level = load_text(FIVE % (strategy, DESTROYED.replace("3s", "6s")))
@@ -169,3 +169,14 @@ def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brai
     assert len(result.moves_done) == 2
     assert "diverged-write" not in result.counts
     assert result.contracts["no-split-brain"] == "kept"
+
+
+def test_an_empty_copy_that_is_read_does_not_speak_for_a_head_that_has_everything() -> None:
+    level = load_text(FIVE % ("chain", "{at: 2s, crash: [n2, n3, n4, n5], disk: wipe}"))
+    assert "lost-write" not in run_level(level, moves=["1s reads n2 stale"]).result.counts
+
+
+def test_two_primaries_have_diverged_though_neither_is_left_in_charge() -> None:
+    text = FIVE % ("primary-backup, primary: n1, reads: nearest", "{at: 12s, crash: n4, disk: wipe}")
+    result = run_level(load_text(text.replace("force]", "promote]")), moves=["4s promote n4"]).result
+    assert result.contracts["no-split-brain"] == "broken"
