@@ -366,7 +366,9 @@ class Settling:
         audits = [Audit(service, self._unasked()) for service in self._services]
         for _ in range(MOST_SECONDS):
             if await self._ask(audits):
-                return
+                for audit in audits:
+                    audit.seconds_most = 0  # only an order that is taken back asks for another round
+                break
         timeline.seal()
         await self._overtime(audits)
 

@@ -180,3 +180,10 @@ def test_two_primaries_have_diverged_though_neither_is_left_in_charge() -> None:
     text = FIVE % ("primary-backup, primary: n1, reads: nearest", "{at: 12s, crash: n4, disk: wipe}")
     result = run_level(load_text(text.replace("force]", "promote]")), moves=["4s promote n4"]).result
     assert result.contracts["no-split-brain"] == "broken"
+
+
+def test_a_verdict_does_not_depend_on_who_was_told_to_read_its_own_copy() -> None:
+    """The primary comes back empty and nobody takes over, so the answers are at rest long before the time is up."""
+    level = load_text(FIVE % ("primary-backup, primary: n1", "{at: 11s, crash: n1, disk: wipe}"))
+    everybody = [f"1s reads n{number} stale" for number in range(1, 6)]
+    assert run_level(level, moves=everybody).result.contracts == run_level(level).result.contracts
