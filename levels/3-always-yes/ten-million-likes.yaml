@@ -57,9 +57,9 @@ faults:
   - {at: fault 4 + 15s, for: 7s, slow: n2, factor: 500, unseen: 10s, if: atlantic or suez, page: 500ms, say: "n2 is back, reimaged and freshly booted."}
   - {at: fault 4 + 15s, for: 7s, slow: n1, factor: 500, unseen: 10s, if: america, page: 500ms, say: "n1 is back, reimaged and freshly booted."}
   - {at: fault 4 + 15s, for: 7s, slow: n3, factor: 500, unseen: 10s, if: pacific, page: 500ms, say: "n3 is back, reimaged and freshly booted."}
-  - {at: fault 1 + 35s, for: 19s, cut: n1 | *, if: atlantic or pacific, page: 500ms, say: "The storm has cut n1 off for about 20 s. If you send its customers elsewhere, one request in ten will time out."}
-  - {at: fault 10 + 0s, for: 19s, cut: n1 | *, if: suez, page: 500ms, say: "The storm has cut n1 off for about 20 s. If you send its customers elsewhere, two requests in three will time out."}
-  - {at: fault 10 + 0s, for: 12s, cut: n3 | *, if: america, page: 500ms, say: "The storm has cut n3 off for about 12 s. If you send its customers elsewhere, one request in three will time out."}
+  - {at: fault 1 + 35s, for: 19s, cut: n1 | *, if: atlantic or pacific, page: 500ms, say: "The storm has cut n1 off for about 20 s. Even if you reroute over a good cable, one request in ten will time out."}
+  - {at: fault 10 + 0s, for: 19s, cut: n1 | *, if: suez, page: 500ms, say: "The storm has cut n1 off for about 20 s. Even if you reroute over a good cable, two requests in three will time out."}
+  - {at: fault 10 + 0s, for: 12s, cut: n3 | *, if: america, page: 500ms, say: "The storm has cut n3 off for about 12 s. Even if you reroute over a good cable, one request in three will time out."}
   - {at: fault 10 + 0s, for: 19s, link: us <-> eu ap, loss: 5%, page: 10m, if: atlantic or pacific}
   - {at: fault 10 + 0s, for: 19s, link: us <-> eu ap, loss: 42%, page: 10m, if: suez}
   - {at: fault 10 + 0s, for: 12s, link: ap <-> us eu, loss: 18%, page: 10m, if: america}

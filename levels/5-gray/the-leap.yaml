@@ -32,7 +32,7 @@ causes:
     third-star: 812
     clients: {eu: {0s: 8/s, 42s: 30/s}, ap: {0s: 14/s, 42s: 20/s}}
   asia:
-    was: c4 and c5 were destroyed too. c2 had writes that c3 didn't, and two voters can't spare a reboot.
+    was: c4 and c5 were destroyed too. c2's log was ahead of c3's, and two voters can't spare a reboot.
     third-star: 850
     clients: {eu: {0s: 10/s, 42s: 45/s}, ap: {0s: 5/s, 42s: 30/s}}
   europe: {was: "c3 and c4 were destroyed too. c5 had every write, but a cluster of one can't spare a reboot."}

@@ -37,7 +37,7 @@ causes:
   hung:
     was: "n1 was hung, with orders no replica had received. Later, its disk filled up. Only n4 could handle lunch."
   dead:
-    was: "n1 died, and came back slow. Later, the new primary's disk filled up. Only n3 and n4 could handle lunch."
+    was: "n1 died, and came back slow. Later, the new primary's disk filled up. n3 and n4 were healthy, but behind."
     third-star: 862
   twins:
     was: "n1 was fine; the tower just couldn't see it. Later, its disk filled up, and so did n2's. Only n4 could handle lunch."
@@ -140,7 +140,7 @@ hints:
     light proves is a heartbeat. Probe the standbys while it's quiet. One that's behind can catch up; one that's slow
     stays slow.
   - >
-    n1 is fine: route the tower to a standby in the annex. Paused: `restart n1`. Down: `promote n2` and route the hall
+    n1 is fine: route the tower to a healthy standby. Paused: `restart n1`. Down: `promote n2` and route the hall
     there. When the primary's disk fills up, pick n3 or n4, whichever is healthy: `repair n3`, then `promote n3`, then
     `route hall n3`. That takes all your attention, so save it up.
 
