@@ -167,19 +167,19 @@ class Session:
                     ),
                 )
 
-    async def settle(self) -> None:
-        """Let the cluster come to rest, and judge what is left."""
-        await self.rest()
+    async def settle(self, *, wary: bool = False) -> None:
+        """Let the cluster come to rest, and judge what is left. `wary`: as `Settling` has it."""
+        await self.rest(wary=wary)
         for service in self.services:
             service.settle()
         self.over = True
 
-    async def rest(self) -> None:
+    async def rest(self, *, wary: bool = False) -> None:
         """No more load: heal, wait until nothing is under way, and read every replica."""
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
-        await Settling(self.timeline, self.nemesis, self.services, self._last_regrouping()).run()
+        await Settling(self.timeline, self.nemesis, self.services, self._last_regrouping(), wary).run()
 
     def _last_regrouping(self) -> Move | None:
         """The move that last said who the cluster is."""
@@ -341,19 +341,24 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # leader left to follow, or is home to only some of the keys. That is neither a split nor a loss, so overtime takes the
 # order back and asks once more. Then it answers for a cluster, be it a second one, or not at all. One that was left out
 # by agreement, or has lost its disk, is never asked.
+#
+# Until a new leader has committed, stale readers agree on a state that lacks the last writes of the old one. A `wary`
+# settling trusts no round so close to an election. Recorded runs were judged without that, so only projections are.
 
 MOST_SECONDS = 30
 ROUNDS = 4
 ASKS_MOST = 240  # in overtime: where rounds take minutes, replicas are not asked every second
 
 
+@dataclass(frozen=True, slots=True)
 class Settling:
     """The quiet time of one run. What every replica answers then is left with each service (`finals`)."""
 
-    def __init__(
-        self, timeline: Timeline, nemesis: Nemesis, services: Sequence[Service], regrouping: Move | None = None
-    ) -> None:
-        self._timeline, self._nemesis, self._services, self._regrouping = timeline, nemesis, services, regrouping
+    _timeline: Timeline
+    _nemesis: Nemesis
+    _services: Sequence[Service]
+    _regrouping: Move | None = None
+    _wary: bool = False
 
     async def run(self) -> None:
         timeline = self._timeline
@@ -401,9 +406,12 @@ class Settling:
     async def _ask(self, audits: Sequence[Audit]) -> bool:
         """One round of questions, which takes a second; whether all has come to rest."""
         quiet = [audit.begin() for audit in audits]  # before the round, or it proves little
-        await self._timeline.advance(self._timeline.now + SECOND_US)
+        began = self._timeline.now
+        await self._timeline.advance(began + SECOND_US)
         agreed = [audit.agrees() for audit in audits]  # all of them: each has its answers to keep
-        return all(quiet) and all(agreed)
+        reigns = (reign for service in self._services for reign in service.cluster.reigns[1:])
+        early = self._wary and any(reign.at > began - SECOND_US for reign in reigns)
+        return all(quiet) and all(agreed) and not early
 
 
 def _stale_readers(service: Service) -> list[Machine]:

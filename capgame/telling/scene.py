@@ -62,7 +62,7 @@ from capgame.words import joined, listed, phrase, prose, say, spoken, term
 
 Projected = Callable[[int], Projection | None]  # how the run stood at an instant, as far as that is known
 
-HANDOVER_US = 250_000  # before and after a promotion
+HANDOVER_US = 250_000  # before and after a move puts somebody else in charge
 MANY = 3  # names of nodes in a sentence
 
 
@@ -94,15 +94,15 @@ def standing(session: Session, projected: Projected) -> Standing:
 
 
 def _steady(session: Session, projected: Projected, at: int) -> Projection | None:
-    """A projection wakes a paused primary. Just as another is promoted, that one would acknowledge what waited for it
-    before it hears of its heir: a loss that is gone a moment later. For that moment it stands as it did before."""
+    """A projection wakes a primary that is paused, and speeds up one that is slow. Just as another takes over, that one
+    would acknowledge all that waits for it before it hears of its heir: a loss that comes of ending the shift in that
+    instant. For the moment of a handover it stands as it did before."""
     projection = projected(at)
-    if projection is None or not _finds_harm(projection):
-        return projection
-    promotions = (one.due for one in session.operator.records if one.accepted and one.move.verb == "promote")
-    due = next((due for due in promotions if abs(projection.at - due) < HANDOVER_US), None)
-    asleep = any(machine.paused for machine in session.cluster.machines.values())
-    return projected(due - HANDOVER_US) if due is not None and asleep else projection
+    for record in reversed(session.operator.records):
+        hands_over = record.accepted and record.move.row.appoints
+        if hands_over and projection and _finds_harm(projection) and abs(projection.at - record.due) < HANDOVER_US:
+            projection = projected(record.due - HANDOVER_US)
+    return projection
 
 
 def _finds_harm(projection: Projection | None) -> bool:
