@@ -274,22 +274,26 @@ class Session:
                 self._tell_end(self._ends.popleft())
 
     def _tell_end(self, active: Active) -> None:
-        """That a fault is over; not of a machine that is down."""
-        machines = self.services[0].cluster.machines
-        running = tuple(name for name in active.machines if name not in machines or machines[name].node is not None)
-        if running or not active.machines:
-            self.log.say(self.now, "info", self._cleared(replace(active, machines=running)))
+        """That a fault is over, once, and only as far as that is true: not of a machine that is down, nor of what
+        another fault of its kind still holds. Of a cut that the player sees it is said that it remains."""
+        word, now, machines = active.fault.word, self.now, self.services[0].cluster.machines
+        lasting = [one for one in self.nemesis.active if now < min(self.duration, _due_to_end(one, self.duration))]
+        held = {name for one in lasting if one.fault.word == word for name in one.machines}  # only asked for membership
+        freed = tuple(name for name in active.machines if name not in held)
+        running = tuple(name for name in freed if name not in machines or machines[name].node is not None)
+        in_the_way = [one for one in lasting if one.fault.word in (word, "cut") and {*one.pairs} & {*active.pairs}]
+        cuts = [one for one in in_the_way if one.fault.word == "cut" and self.diagnosis.was_found(one, now)]
+        untrue = any(one.fault.word == "link" for one in in_the_way) or (in_the_way and not cuts)
+        if untrue or (active.machines and not running) or (word == "link" and not self._is_announced(active)):
+            return
+        text = cleared(replace(active, machines=running), still_cut=bool(cuts))
+        if not any(line.at == now and line.text == text for line in self.log.lines):
+            self.log.say(now, "info", text)
 
-    def _cleared(self, active: Active) -> str:
-        """A way is not back to normal while the player sees it cut by another fault."""
-        cuts = (
-            one
-            for one in self.nemesis.active
-            if one.fault.word == "cut"
-            and self.diagnosis.was_found(one, self.now)
-            and self.now < min(self.duration, one.began + (one.fault.for_us or self.duration))  # else it ends as well
-        )
-        return cleared(active, still_cut=any({*one.pairs} & {*active.pairs} for one in cuts))
+    def _is_announced(self, active: Active) -> bool:
+        """Whether the pager tells of a fault that is on the map: a script may put its page off beyond the shift."""
+        fault = active.fault
+        return bool(fault.unseen_us) or fault.warn_us is not None or fault.at + (fault.page_us or 0) < self.duration
 
     def _hear_operator(self, text: str, why: str) -> None:
         if why:
@@ -299,6 +303,10 @@ class Session:
             service.judge.history.note("move", self.now, text)
         move = next(one.move for one in reversed(self.operator.records) if one.move.text == text)
         self.log.say(self.now, "you", self.operator.effects.report(move))
+
+
+def _due_to_end(active: Active, duration: int) -> int:
+    return active.began + (active.fault.for_us or duration)
 
 
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:
