@@ -207,6 +207,14 @@ def rings(level: Level) -> tuple[int, ...]:
     return tuple(page.at for page in pages(level))
 
 
+def may_hide(level: Level, at: int) -> bool:
+    """Whether, with any of the level's causes, a fault is off the map at an instant, or is about to begin unseen. What
+    tonight's cause is, and what a probe has found, has no part in it: it gives nothing away."""
+    lasting = (fault for fault in _whole(level).faults if fault.unseen_us and FAULTS[fault.word].lasts)
+    hidden = ((fault.at, min(filter(None, (fault.unseen_us, fault.for_us)))) for fault in lasting)
+    return any(begins - NOTICE_US <= at < begins + for_us for begins, for_us in hidden)
+
+
 def opens(level: Level) -> int:
     """From when on the console takes moves: in a level that says so, nobody is at it before the first page."""
     calls = pages(level) if level.moves.from_page else ()

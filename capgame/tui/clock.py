@@ -27,6 +27,7 @@ from textual.message_pump import MessagePump
 from capgame.checkers.sentence import listed
 from capgame.errors import SimulationError
 from capgame.game.session import Session, found
+from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.tui.settings import Options
@@ -478,7 +479,7 @@ class Stops:
             if just_fell or group in self._down:
                 self._told[group] = _turn(session)
         says = [says for page in pages for says in session.read(page)]
-        if pages and _is_about_the_unseen(session):
+        if pages and may_hide(session.level, session.now):
             says.append(say("game.not-on-the-map"))
         return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *findings)))
 
@@ -553,12 +554,6 @@ def under_half(session: Session) -> dict[str, int]:
     ]
     least = sum(window.decided for _, _, window in lately) // FEW
     return {name: place for name, place, window in lately if window.fallen and window.decided > least}
-
-
-def _is_about_the_unseen(session: Session) -> bool:
-    """Whether a fault that is on no map yet has begun since the page before this one."""
-    before = session.pages_between(-1, session.now - 1)
-    return any(not before or active.began > before[-1].at for active in session.diagnosis.unseen(session.now))
 
 
 def _found(session: Session) -> list[str]:

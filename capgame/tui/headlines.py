@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from capgame.draw.cells import width_of
 from capgame.draw.panels import HOLD_NOTHING
 from capgame.game.session import Session
+from capgame.levels.level import may_hide
 from capgame.moments.past import Race
 from capgame.moves import HOME, VERBS, Argument, Move
 from capgame.telling.scene import Viewer
@@ -87,7 +88,8 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """The clock stands: what the pager says, with what is so where there is room; who has fallen, or the shift's own
     words; and how to go on."""
     told, stop = view.headline, run.stop
-    probes = [verb for verb in view.verbs if view.unseen and VERBS[verb.verb].in_fog and verb.affordable]
+    hides = may_hide(run.session.level, view.now)
+    probes = [verb for verb in view.verbs if hides and VERBS[verb.verb].in_fog and verb.affordable]
     caps = (
         *(Suggestion(verb.key, verb.verb) for verb in probes),
         Suggestion("space", say("keys.resume")),
