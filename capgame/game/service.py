@@ -10,8 +10,9 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import takewhile
 
-from capgame.game.judge import Judge, Log, Meters
+from capgame.game.judge import GROUP_SPAN_US, Charge, Judge, Log, Meters
 from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
 from capgame.sim.clients import Arrival, Clients, Counters
@@ -28,6 +29,7 @@ from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
 
 FLIGHTS = 300  # messages between nodes that a watched service remembers
+BEARABLE = 0.5  # of the truth budget
 
 Explain = Callable[["Service", str, int], str]  # why a node may have answered its customers wrongly at an instant
 
@@ -180,10 +182,22 @@ class Service:
 
     @property
     def hurt(self) -> bool:
-        """Whether some of its customers are answered wrongly, which in fog nobody can tell, or many not in time."""
+        """Whether many of its customers are not answered in time, or wrongly beyond what is bearable, which in fog
+        nobody can tell."""
         now, fog = self.timeline.now, self.level.cluster.fog
-        lately = [self.judge.meters.group_window(group, now) for group in self.clients]
-        return any(window.neglected or (window.wrong and not fog) for window in lately)
+        lately = {group: self.judge.meters.group_window(group, now) for group in self.clients}
+        return any(one.neglected or (one.wrong and not fog and not self.bears(group)) for group, one in lately.items())
+
+    def charged(self, group: str) -> list[Charge]:
+        """The wrong answers of a group that its window counts, newest first."""
+        since, operations = self.timeline.now - GROUP_SPAN_US, self.judge.history.operations
+        found = takewhile(lambda charge: charge.anomaly.at > since, reversed(self.judge.charges))
+        return [charge for charge in found if operations[charge.anomaly.operations[0] - 1].group == group]
+
+    def bears(self, group: str) -> bool:
+        """Whether a group's wrong answers could come like this all night, and take only a part of the budget."""
+        all_night = float(sum(charge.price for charge in self.charged(group))) * self.level.duration_us / GROUP_SPAN_US
+        return all_night < BEARABLE * float(self.judge.meters.tally.truth.size)
 
     def reaches_node(self, group: str, node: str) -> bool:
         """Whether a group's customers reach a node now, both ways, and it runs."""

@@ -51,7 +51,7 @@ from capgame.telling.shift_view import (
     ShiftView,
     VerbView,
 )
-from capgame.telling.trouble import TOLD, bearable, charged, harmed, only_sums
+from capgame.telling.trouble import TOLD, harmed, only_sums
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
 from capgame.words import joined, listed, phrase, prose, say, spoken, term
@@ -324,7 +324,7 @@ def _group(session: Session, name: str) -> GroupView:
         why=lately.why,
         cut_off=not any(session.service.network_brings(name, node) for node in asked),
         wrong=lately.wrong,
-        old=lately.wrong if bearable(session, charged(session, name)) else 0,
+        old=lately.wrong if session.service.bears(name) else 0,
         shed=clients.shed_ppm * 100 // WHOLE_PPM,
         workers=len(workers),
         holding=sum(bool(worker.token) for worker in workers),

@@ -9,11 +9,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.judge import GROUP_SPAN_US, Charge, is_stale_token
+from capgame.game.judge import Charge, is_stale_token
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
@@ -28,7 +27,6 @@ if TYPE_CHECKING:
     from capgame.game.session import Session
 
 
-BEARABLE = 0.5  # of the budget
 CLOCK = "clock"
 A_WRONG_CLOCK_US = 100_000  # less is what clocks do
 
@@ -81,17 +79,8 @@ def charged_lately(present: Present, group: GroupView) -> float:
 
 
 def charged(session: Session, group: str) -> list[Charge]:
-    """The wrong answers of a group that its window counts, newest first."""
-    judge, since = session.judge, session.now - GROUP_SPAN_US
-    found = takewhile(lambda charge: charge.anomaly.at > since, reversed(judge.charges))
-    operations = judge.history.operations
-    return [charge for charge in found if operations[charge.anomaly.operations[0] - 1].group == group]
-
-
-def bearable(session: Session, charges: Sequence[Charge]) -> bool:
-    """Whether wrong answers could come like this all night, and take only a part of the budget."""
-    all_night = float(sum(charge.price for charge in charges)) * session.duration / GROUP_SPAN_US
-    return all_night < BEARABLE * float(session.judge.meters.tally.truth.size)
+    """Of the product that is shown."""
+    return session.service.charged(group)
 
 
 def _latest(present: Present, group: GroupView) -> list[Anomaly]:
