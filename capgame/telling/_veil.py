@@ -1,7 +1,8 @@
 """What a console does not know: the one place where a screen is kept from the truth.
 
 Rules:
-1. In fog a node is as the monitor last saw it, unless it was probed lately. No link, message or reason is seen.
+1. In fog a node is as the monitor last saw it, unless it was probed lately. No link, message or reason is seen. A disk
+   that a probe has found full stays known, and so does that it is why customers are refused.
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
    that arrive. A machine that it has stopped is silent, whether it is down or paused. That a resource turns a token
    away is a symptom too: it names no fault, and nothing else would tell of it.
@@ -17,7 +18,7 @@ from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
 from capgame.telling.shift_view import FlightView, GroupView, NodeView
-from capgame.words import say
+from capgame.words import known_reason, say
 
 
 class Veil:
@@ -46,9 +47,22 @@ class Veil:
         seat, looks = console_seat(session.cluster), session.operator.effects.looks
         ends = [sighting.vitals.last for sighting in seat.sightings.values()] if seat is not None else []
         probed = {name for name, at in looks.items() if session.now - at < LOOK_US}  # only asked for membership
-        return tuple(
+        seen = (
             node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
         )
+        return tuple(replace(node, disk="full") if self._is_known_full(node.name) else node for node in seen)
+
+    def _is_known_full(self, name: str) -> bool:
+        session = self._session
+        fills = (one for one in session.nemesis.active if one.fault.word == "disk-full" and name in one.machines)
+        return any(self.shows(one) or session.operator.done_at("probe", (name,), one.began) for one in fills)
+
+    def _is_known(self, why: str) -> bool:
+        """Whether the console has what customers are told. Whom the operator sheds is the operator's own doing."""
+        id_, named = known_reason(why)
+        if id_ == "reasons.disk-full":
+            return self._is_known_full(named["node"])
+        return why == SHED or (not self.fog and is_stale_token(why))
 
     def probed_primary(self) -> str:
         """Who was last seen to lead, if nobody else was, a probe has just looked at it, and it has not stepped down."""
@@ -66,8 +80,7 @@ class Veil:
             group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
         if not self.hides_reasons:
             return group
-        known = group.why == SHED or (not self.fog and is_stale_token(group.why))  # the first is the operator's own
-        return replace(group, why=group.why if known else "", cut_off=False)
+        return replace(group, why=group.why if self._is_known(group.why) else "", cut_off=False)
 
     def line(self, line: LogLine, told_at: int) -> LogLine | None:
         """A line of the pager, as far as it is news that a console has. In fog what is wrong is told late, and who

@@ -122,6 +122,12 @@ def moot(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
     return None
 
 
+def move_outcome(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
+    """A repair is carried out, and a full disk drops all that it brings."""
+    in_vain = verb == "repair" and cluster.machines[args[0]].disk.full
+    return say("strategies.pb-repair-full", node=args[0]) if in_vain else ""
+
+
 def copies_up(cluster: Cluster) -> dict[str, Copy]:
     """The copies that have power, by name; what else there is are witnesses."""
     nodes = (cluster.machines[name].node for name in cluster.copies)
@@ -415,6 +421,7 @@ class PrimaryBackup(Strategy):
 
     moot = staticmethod(moot)
     operate = staticmethod(operate)
+    move_outcome = staticmethod(move_outcome)
     stale_plan = staticmethod(stale_plan)
     debts = staticmethod(debts)
 
