@@ -21,7 +21,7 @@ from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.game.setting import Setting
 from capgame.levels.level import PageCall, pages
-from capgame.moves import Board, Move, parse_now
+from capgame.moves import FREE, Board, Move, parse_now
 from capgame.nemesis.cuts import HOLDER, Pair
 from capgame.nemesis.script import Active, Nemesis, Turn
 from capgame.nemesis.sentences import cleared, label, plainly, sentence
@@ -261,12 +261,16 @@ class Session:
         geography = self.cluster.geography
         return geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
 
+    def is_news(self, active: Active) -> bool:
+        """A fault that came to nothing is news only in the playground, where the player has written the script."""
+        return not active.in_vain or self.level.moves.budget == FREE
+
     def _hear_nemesis(self, turn: Turn, active: Active, text: str) -> None:
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{turn} {text}")
         if turn == "ends" and self.diagnosis.was_found(active, self.now):
             self._ends.append(active)
-        elif turn == "refused" and self.diagnosis.was_found(active, self.now):
+        elif turn == "refused" and self.is_news(active) and self.diagnosis.was_found(active, self.now):
             fault, why = label(active.fault, active.target), text.partition(": ")[2]
             self.log.say(self.now, "info", say("console.fault-failed", fault=fault, why=reason(why)))
         if not self.nemesis.has_more_to_begin:  # what begins in the same instant may make the news of an end untrue
@@ -286,9 +290,12 @@ class Session:
         untrue = any(one.fault.word == "link" for one in in_the_way) or (in_the_way and not cuts)
         if untrue or (active.machines and not running) or (word == "link" and not self._is_announced(active)):
             return
-        text = cleared(replace(active, machines=running), still_cut=bool(cuts))
+        text = self._cleared(replace(active, machines=running), still_cut=bool(cuts))
         if not any(line.at == now and line.text == text for line in self.log.lines):
             self.log.say(now, "info", text)
+
+    def _cleared(self, active: Active, *, still_cut: bool) -> str:
+        return cleared(active, still_cut=still_cut)
 
     def _is_announced(self, active: Active) -> bool:
         """Whether the pager tells of a fault that is on the map: a script may put its page off beyond the shift."""

@@ -243,6 +243,7 @@ class Active:
     machines: tuple[str, ...] = ()
     closed: bool = True  # a flapping cut is open now and then
     ended: int | None = None
+    in_vain: bool = False  # the strategy refused it
 
 
 @dataclass(frozen=True, slots=True)
@@ -359,6 +360,7 @@ class Nemesis:
         if why is None:
             self._say("begins", active, f"{word} {target}")
         else:
+            active.in_vain = True
             self._say("refused", active, f"{word} {target}: {why}")
 
     def lift(self, fault: Fault) -> None:

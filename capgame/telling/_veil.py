@@ -35,7 +35,7 @@ class Veil:
         return self.fog or bool(self.unseen)
 
     def shows(self, fault: Active) -> bool:
-        return not self.fog and all(fault is not hidden for hidden in self.unseen)
+        return not self.fog and self._session.is_news(fault) and all(fault is not hidden for hidden in self.unseen)
 
     def shows_flight(self, flight: FlightView) -> bool:
         return not self.fog and not (flight.lost and (flight.source, flight.target) in self._cut)

@@ -139,10 +139,10 @@ class WeekSession(Session):
             (network.disturb if lossy else network.calm)([*ways, *(way[::-1] for way in ways)], loss)
             self._is_lossy = lossy
 
-    def _cleared(self, active: Active) -> str:
+    def _cleared(self, active: Active, *, still_cut: bool) -> str:
         """A machine that replays its log is paused, but to whoever has restarted it that is part of the restart."""
         booted = active.fault.word == "pause" and self.boots.get(active.began) == active.target
-        return say("week.booted", node=active.target) if booted else super()._cleared(active)
+        return say("week.booted", node=active.target) if booted else super()._cleared(active, still_cut=still_cut)
 
     def close_night(self) -> None:
         """Fog lifts, and the copies catch up."""

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from quotes import Heard, Quote, is_not, quote
+from world import level, watched
 
 from capgame.errors import BadInput
 from capgame.game.conclusion import conclude
@@ -14,8 +15,9 @@ from capgame.game.headless import Claims, run_level
 from capgame.game.result import Result
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find, load_bytes, load_text
+from capgame.levels.catalogue import load_bytes, load_text
 from capgame.nemesis.words import FAULTS
+from capgame.playground.drafts import free
 from capgame.sim.stepped import run
 from capgame.telling.scene import view
 from capgame.words import say
@@ -58,13 +60,12 @@ def test_every_offer_is_one_run_on_both_kernels_however_it_is_cut(offer: str) ->
 
 
 def test_what_befell_whom_is_told() -> None:
-    """A fault begins and ends in the log; what came to nothing says why."""
+    """A fault begins and ends in the log; what came to nothing is no news."""
     session, _ = played("majority", "stepped", 1)
     told = [line.text for line in session.log.lines]
     assert say("faults.slow-over", target="n3 and n5", count=2) in told
     assert say("faults.crash-over", target="n4 and n5", count=2) in told
-    assert quote("console.fault-failed", fault=say("faults.transfer-label", target="n3")) in told
-    assert quote("console.fault-failed", fault=say("faults.stale-plan-label", target="18s")) in told
+    assert quote("console.fault-failed") not in told
 
 
 def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:
@@ -131,8 +132,9 @@ def test_a_mistake_is_told_with_its_place(was: str, now: str, told: Quote) -> No
     assert Heard(problem).startswith("brown-night.yaml:" + told)
 
 
-@pytest.mark.parametrize(("unseen", "told"), [("", 1), (", unseen: 9s", 0)])
-def test_an_unseen_fault_that_comes_to_nothing_is_not_told(unseen, told):
-    text = find("first-cut").source.replace("faults:\n", f"faults:\n  - {{at: 2s, transfer: n1{unseen}}}\n")
-    lines = run_level(load_text(text), until_us=3_000_000).session.log.lines
-    assert sum(quote("console.fault-failed") in Heard(line.text) for line in lines) == told
+@pytest.mark.parametrize(("built", "unseen", "told"), [(True, "", 1), (True, ", unseen: 9s", 0), (False, "", 0)])
+def test_a_fault_that_comes_to_nothing_is_told_only_in_the_playground(built, unseen, told):
+    shift = level("raft", faults=("at: 1s, crash: n2, for: 9s, unseen: 9s", f"at: 2s, transfer: n2{unseen}"))
+    seen = view(watched(free(shift) if built else shift, 3 * S))
+    assert sum(quote("console.fault-failed") in Heard(line.text) for line in seen.log) == told
+    assert built or not seen.faults

@@ -22,7 +22,7 @@ class Shift:
     """As much of a session as is asked: who is served less than half, and when."""
 
     def __init__(self, fallen: dict[str, list[tuple[float, float]]], pages: tuple[float, ...] = ()) -> None:
-        self.now = 0
+        self.now, self.level = 0, find("first-cut")
         self.pages = tuple(PageCall(round(at * S), ("Something is broken.",)) for at in pages)
         meters = SimpleNamespace(
             group_window=lambda group, now: SimpleNamespace(
@@ -32,7 +32,7 @@ class Shift:
         self.services = [SimpleNamespace(clients=fallen, judge=SimpleNamespace(meters=meters))]
         self.nemesis = SimpleNamespace(begun=[])
         self.operator = SimpleNamespace(records=[], attention=Attention.full(3, 20 * S), too_soon=lambda _: "")
-        self.diagnosis = SimpleNamespace(reports=lambda *_: [], unseen=lambda _: [])
+        self.diagnosis = SimpleNamespace(reports=lambda *_: [])
         self.board = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
 
     def group_name(self, group: str, _: object) -> str:
@@ -137,7 +137,7 @@ def test_an_outage_is_not_told_under_the_name_of_another_group() -> None:
     session = run_level(find("first-cut"), until_us=20 * S).session
     seen, tags = view(session), []
     for fallen in ("eu", "us"):
-        run: Any = SimpleNamespace(stop=Stop("fall", session.now, fallen))
+        run: Any = SimpleNamespace(stop=Stop("fall", session.now, fallen), session=session)
         tags.append(_stopped(seen, run, brief=False).tag)
     assert tags == [seen.headline.tag, say("game.under-half")]
 

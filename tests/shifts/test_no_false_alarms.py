@@ -1,0 +1,156 @@
+"""What the screen says during a shift is true: of what is at risk, of what is over, and of what it cannot see."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from quotes import Heard, quote
+from world import watched
+
+from capgame.game.conclusion import Projection, project
+from capgame.game.headless import run_level, script_of
+from capgame.game.session import Session
+from capgame.game.setting import choose
+from capgame.levels.catalogue import load_text
+from capgame.levels.level import Level, as_if
+from capgame.sim.stepped import step
+from capgame.telling.scene import view
+from capgame.tui.clock import Stops
+from capgame.tui.headlines import _stopped
+from capgame.tui.settings import options_of
+from capgame.words import reason, say
+
+S = 1_000_000
+ASYNC = "pb: {is: primary-backup, primary: n1, replication: async}"
+ONE = """
+strategies: {%s}
+workload: {%s}
+deadline: 500ms
+score: {uptime: 10%%, contracts: [%s]}
+"""
+TEXT = """
+capgame: 1
+id: small
+title: Small
+act: 2
+cluster:
+  regions: {a: {nodes: n1, clients: 30/s}, b: {nodes: n2 n3}}
+  rtt: {inside: 2ms, a~b: 4ms}
+  %s
+duration: 20s
+seed: OWL
+faults: [%s]
+moves: {budget: 6, allow: [probe, promote, force, reads, repair, route]}
+"""
+WRITES = ONE % (ASYNC, "kind: register, keys: fresh, reads: 20%", "no-lost-writes")
+
+
+def small(faults: str, rest: str = WRITES, cluster: str = "") -> Level:
+    return load_text(TEXT % (cluster, faults) + rest)
+
+
+def pager(faults: str, seconds: int) -> list[str]:
+    return [line.text for line in watched(small(faults), seconds * S).log.lines if line.kind == "info"]
+
+
+# ── what is at risk
+
+
+def foreseen(shift: Level, at: int, moves: list[str]) -> Projection:
+    session = Session(choose(shift))
+    for given, move in script_of(session.setting, moves):
+        step(session.advance(given))
+        assert session.operator.submit(move).accepted
+    step(session.advance(at))
+    return step(project(session))
+
+
+def test_no_write_is_at_risk_because_a_forced_leader_is_yet_to_be_elected() -> None:
+    raft = ONE % ("raft: {leader: n1}", "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
+    shift = small("{at: 1s, crash: n1, disk: wipe}, {at: 1s, crash: n3, disk: wipe}", raft)
+    moves = ["1s reads n1 stale", "1s reads n2 stale", "1s reads n3 stale", "2s force n2"]
+    instants = range(5 * S, 7 * S, S // 4)
+    assert any(not run_level(shift, moves=moves, until_us=at).result.stars for at in instants)  # as it was recorded
+    assert not any(foreseen(shift, at, moves).products[0].losses for at in instants)
+
+
+@pytest.mark.parametrize(("cut", "at", "at_risk"), [("", 5 * S, False), (", {at: 3s, cut: a | b}", 6 * S, True)])
+def test_replacing_a_slow_primary_risks_only_what_it_really_loses(cut: str, at: int, at_risk: bool) -> None:
+    shift = small("{at: 1s, slow: n1, factor: 3}" + cut, cluster="capacity: 60/s\n  queue: 300ms")
+    moves = ["3s promote n2"]
+    live, ahead = watched(shift, at, moves=moves), foreseen(shift, at, moves)
+    assert ahead.products[0].broken
+    assert view(live, lambda when: ahead if when >= at else None).savable is at_risk
+
+
+@pytest.mark.parametrize(("price", "hurt"), [("0.001", False), ("1", True)])
+def test_another_product_is_hurt_by_stale_reads_only_where_they_cost_something(price: str, hurt: bool) -> None:
+    cart = "workload: {kind: cart, carts: 2, add: 40%, remove: 20%, view: 40%}, deadline: 400ms, share: 50%"
+    score = f"score: {{uptime: 50%, truth: 95%, prices: {{stale-read: {price}}}}}"
+    offers = {"bank": "raft: {leader: n1}", "cart": "crdt: {gossip: 4s}"}
+    rest = "".join(f"  {name}: {{strategies: {{{offer}}}, {cart}, {score}}}\n" for name, offer in offers.items())
+    text = (TEXT % ("", "")).replace("n2 n3}", "n2 n3, clients: 30/s}")
+    session = watched(load_text(f"{text}products:\n{rest}"), 7 * S)
+    seen = view(session)
+    assert session.services[1].charged("a")
+    assert seen.products[1].hurt is hurt
+    assert (quote("headline.trouble-in") in Heard(seen.headline.sentence)) is hurt
+
+
+# ── what is over
+
+
+@pytest.mark.parametrize(
+    ("first", "then"),
+    [
+        ("link: n3 <-> *, delay: 20ms", "link: n3 <-> *, delay: 40ms"),
+        ("link: n3 <-> *, delay: 20ms", "cut: n3 | *"),
+        ("cut: n3 | *", "cut: n3 | n1"),
+        ("slow: n3, factor: 2", "slow: n3, factor: 3"),
+    ],
+)
+def test_nothing_is_back_to_normal_that_an_unseen_fault_takes_over(first: str, then: str) -> None:
+    ends = f"{{at: 1s, for: 3s, {first}}}"
+    assert len(pager(ends, 5)) == 1
+    assert not pager(f"{ends}, {{at: 4s, unseen: 9s, {then}}}", 5)
+
+
+@pytest.mark.parametrize(("page", "told"), [("1s", 1), ("10m", 0)])
+def test_a_link_is_back_to_normal_once_and_only_if_the_pager_said_that_it_was_not(page: str, told: int) -> None:
+    link = f"link: n3 <-> *, delay: 20ms, page: {page}"
+    assert len(pager(f"{{at: 1s, for: 3s, {link}}}, {{at: 2s, for: 2s, {link}}}", 5)) == told
+
+
+# ── what cannot be seen
+
+
+@pytest.mark.parametrize("cause", ["hidden", "harmless"])
+def test_pages_warn_of_the_unseen_and_offer_a_probe_on_every_cause_alike(cause: str) -> None:
+    more = """
+causes: {hidden: {was: A cable., third-star: 900}, harmless: {was: Nothing.}}
+pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: Meanwhile.}, {at: 10s, say: After.}]
+"""
+    shift = as_if(small("{at: 5100ms, cut: n2 | n3, unseen: 4s, if: hidden}", WRITES + more), cause)
+    for second, hides in ((1, False), (5, True), (7, True), (10, False)):
+        session = watched(shift, second * S)
+        run: Any = SimpleNamespace(stop=Stops(options_of()).stop_for_page(session), session=session)
+        told = _stopped(view(session), run, brief=True)
+        assert (say("game.not-on-the-map") in told.sentence) is hides
+        assert any(cap.label == "probe" for cap in told.suggestions) is hides
+
+
+def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
+    session = watched(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
+    told = [line.text for line in session.log.lines if line.kind == "you"]
+    assert told == [say("strategies.pb-repair-full", node="n2"), say("console.move-done", text="repair n3")]
+
+
+@pytest.mark.parametrize("way", [[], ["1s route a n2"]])
+@pytest.mark.parametrize(("probed", "known"), [("n1", True), ("n3", False)])
+def test_in_fog_a_full_disk_that_a_probe_has_found_stays_the_reason(probed: str, known: bool, way: list[str]) -> None:
+    shift = small("{at: 1s, disk-full: n1}", cluster="monitor: {sites: [b], at: b}\n  fog: on")
+    seen = view(watched(shift, 12 * S, moves=[*way, f"2s probe {probed}"]))
+    assert (seen.nodes[0].disk == "full") is known
+    assert (reason("the disk of n1 is full") in seen.headline.sentence) is known
