@@ -227,7 +227,7 @@ async def project(session: Session) -> Projection:
     """Settle a session where it stands, and say what that found. It cannot go on from here."""
     at = session.now
     known = [_known(service, at) for service in session.services]
-    await session.settle(wary=at < session.duration)  # at the end it has to agree with the result
+    await session.settle()
     pairs = zip(session.services, known, strict=True)
     return Projection(at, tuple(_ahead(service.judge, then, charges) for service, (then, charges) in pairs))
 

@@ -167,19 +167,19 @@ class Session:
                     ),
                 )
 
-    async def settle(self, *, wary: bool = False) -> None:
-        """Let the cluster come to rest, and judge what is left. `wary`: as `Settling` has it."""
-        await self.rest(wary=wary)
+    async def settle(self) -> None:
+        """Let the cluster come to rest, and judge what is left."""
+        await self.rest()
         for service in self.services:
             service.settle()
         self.over = True
 
-    async def rest(self, *, wary: bool = False) -> None:
+    async def rest(self) -> None:
         """No more load: heal, wait until nothing is under way, and read every replica."""
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
-        await Settling(self.timeline, self.nemesis, self.services, self._last_regrouping(), wary).run()
+        await Settling(self.timeline, self.nemesis, self.services, self._last_regrouping()).run()
 
     def _last_regrouping(self) -> Move | None:
         """The move that last said who the cluster is."""
@@ -356,9 +356,7 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # leader left to follow, or is home to only some of the keys. That is neither a split nor a loss, so overtime takes the
 # order back and asks once more. Then it answers for a cluster, be it a second one, or not at all. One that was left out
 # by agreement, or has lost its disk, is never asked.
-#
-# Until a new leader has committed, stale readers agree on a state that lacks the last writes of the old one. A `wary`
-# settling trusts no round so close to an election. Recorded runs were judged without that, so only projections are.
+# The order is taken back even where all agree: until a new leader has committed, they may all lack the last writes.
 
 MOST_SECONDS = 30
 ROUNDS = 4
@@ -373,7 +371,6 @@ class Settling:
     _nemesis: Nemesis
     _services: Sequence[Service]
     _regrouping: Move | None = None
-    _wary: bool = False
 
     async def run(self) -> None:
         timeline = self._timeline
@@ -421,12 +418,9 @@ class Settling:
     async def _ask(self, audits: Sequence[Audit]) -> bool:
         """One round of questions, which takes a second; whether all has come to rest."""
         quiet = [audit.begin() for audit in audits]  # before the round, or it proves little
-        began = self._timeline.now
-        await self._timeline.advance(began + SECOND_US)
+        await self._timeline.advance(self._timeline.now + SECOND_US)
         agreed = [audit.agrees() for audit in audits]  # all of them: each has its answers to keep
-        reigns = (reign for service in self._services for reign in service.cluster.reigns[1:])
-        early = self._wary and any(reign.at > began - SECOND_US for reign in reigns)
-        return all(quiet) and all(agreed) and not early
+        return all(quiet) and all(agreed)
 
 
 def _stale_readers(service: Service) -> list[Machine]:

@@ -57,7 +57,7 @@ pages:
   - {at: 24.1s, say: "The world keeps turning. Where's the biggest crowd now, and who's still up?"}
   - {at: 39.5s, say: "A flash sale just started. And Finance says thanks: the line bill looks great."}
 
-faults:  # the cheap lines go the long way around; from just after a page, which would otherwise hint at them
+faults:  # the cheap lines go the long way around
   - {at: 8.2s, link: "n2 <-> [n1 n4 n5]", delay: 400ms, unseen: 2m, if: sun}
   - {at: 8.2s, link: "n3 <-> [n1 n4 n5]", delay: 400ms, unseen: 2m, if: launch or overtime}
   - {at: 8.2s, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 2m, if: sun}

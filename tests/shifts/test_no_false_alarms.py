@@ -72,7 +72,7 @@ def test_no_write_is_at_risk_because_a_forced_leader_is_yet_to_be_elected() -> N
     shift = small("{at: 1s, crash: n1, disk: wipe}, {at: 1s, crash: n3, disk: wipe}", raft)
     moves = ["1s reads n1 stale", "1s reads n2 stale", "1s reads n3 stale", "2s force n2"]
     instants = range(5 * S, 7 * S, S // 4)
-    assert any(not run_level(shift, moves=moves, until_us=at).result.stars for at in instants)  # as it was recorded
+    assert not any("lost-write" in run_level(shift, moves=moves, until_us=at).result.counts for at in instants)
     assert not any(foreseen(shift, at, moves).products[0].losses for at in instants)
 
 
