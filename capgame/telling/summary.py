@@ -300,7 +300,7 @@ class _Night:
 
     @classmethod
     def of(cls, level: Level, result: Result) -> Self:
-        return cls(level, result, (spoken(), level.hash, result.digest, *result.script))
+        return cls(level, result, (spoken(), level.hash, result.digest, result.outcome, *result.script))
 
 
 @lru_cache(maxsize=1)  # `of_result` follows `so_far`, and somebody waits for both
