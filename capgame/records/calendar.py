@@ -56,7 +56,7 @@ PROGRAMMES = (
             ("first-cut", "f5dcde007c517ef8"), ("two-rooms", "548a00d30036eb2d"),
             ("the-last-two-seconds", "354d721868e316ad"), ("43-seconds", "1d388428c778a947"),
             ("shoot-the-other-node", "abb3d8ac01db8a3d"), ("odd-one-out", "f74dcfe0054347a8"),
-            ("speed-of-light", "11076a8424d666c4"), ("the-king-who-did-not-know", "a4d6a45ee6a2cbde"),
+            ("speed-of-light", "476de56d1649b18f"), ("the-king-who-did-not-know", "a4d6a45ee6a2cbde"),
             ("chain-gang", "4c428f83e3c9fe62"), ("r-plus-w", "f53db9d714449452"),
             ("the-cart-that-came-back", "e316e173da269fac"), ("somebody-elses-disk", "68fd51fe988c208d"),
             ("ten-million-likes", "12756e4ed83ce88d"), ("unfriend-then-post", "b4116d9599037f34"),

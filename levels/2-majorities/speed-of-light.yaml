@@ -66,7 +66,7 @@ faults:  # the cheap lines go the long way around
   - {at: 39s, link: "n4 <-> [n1 n2]", delay: 500ms, unseen: 2m, if: launch or holiday}
   - {at: 39s, link: "n1 <-> [n2 n4 n5]", delay: 500ms, unseen: 2m, if: overtime}
 
-moves: {budget: 4, refill: 5s, allow: [probe, transfer, reads, route], from: page}
+moves: {budget: 4, refill: 5s, allow: [probe, transfer, reads, route, tune], knobs: [reads], from: page}
 
 score:
   uptime: 65%
@@ -78,6 +78,14 @@ score:
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "7s served(us, 2s) >= 95%", "page 2 + 0s served(eu, 4s) < 40%"]}
   - {name: asking before every answer, strategy: raft-asks, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [outcome is lost]}
+  - name: a lease after all
+    strategy: raft-asks
+    moves: [page 1 + 0s tune reads lease, page 1 + 1s transfer n3, page 2 + 1s transfer n5]
+    expect: [outcome is won, stars < 3]
+  - name: every follower reads its own copy
+    strategy: raft
+    moves: [page 1 + 1s tune reads local, page 1 + 1s transfer n3, page 2 + 1s transfer n5]
+    expect: [stars is 2]
   - {name: nobody in charge, strategy: majority, expect: [outcome is lost]}
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, counts.stale-read >= 100]}
   - {name: only half round, strategy: raft, moves: [page 1 + 1s transfer n3], expect: [outcome is lost]}

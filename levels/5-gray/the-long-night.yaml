@@ -79,6 +79,7 @@ pages:
   - {at: 58s, say: "Everything's back up, on empty new disks. In 12 s, a storm takes out every cable for 20 s."}
   - {at: 91s, say: "The cables are back, and there's a run on whatever's left in the fund."}
 
+# Not the bank's stand-in-limit: raised for the storm, it would get three stars without any planning.
 moves: {budget: 4, refill: 8s, allow: [probe, route, tune, rebalance, repair, clock], knobs: [cart.gossip], from: page}
 
 plays:
