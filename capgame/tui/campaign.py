@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from capgame.errors import BadInput
 from capgame.game.result import LOST_SCORE_MOST, Result
 from capgame.game.setting import choose
-from capgame.levels.level import Level
+from capgame.levels.level import Level, cause_on
 from capgame.moments.past import BEST, LOST, Race, Sample, read, read_moves, show
 from capgame.records.progress import Progress
 from capgame.values.units import canonical, sayable
@@ -326,7 +326,7 @@ class Nights:
     def __init__(self, progress: Progress, asked: dict[str, str]) -> None:
         self._progress = progress
         self._asked = asked
-        self._last: dict[str, str] = {}
+        self._tried: dict[str, list[str]] = {}  # by level, in this game
 
     def ask_for(self, level: Level, night: str) -> None:
         self._asked[level.id] = night
@@ -337,7 +337,7 @@ class Nights:
 
     def last(self, level: Level) -> str:
         """The night of the last try, if there was one."""
-        return self._last.get(level.id, "")
+        return self._tried.get(level.id, [""])[-1]
 
     def next(self, level: Level, wanted: str = "", *, watch: bool = False) -> str:
         """The night of the next try: a wanted one, or what was asked for, or one that the player has not seen.
@@ -345,7 +345,8 @@ class Nights:
         To watch one that was asked for is no try of it.
         """
         asked = self.asked(level) if watch else self._asked.pop(level.id, "")
-        self._last[level.id] = night = wanted or asked or self._new(level)
+        night = wanted or asked or self._new(level)
+        self._tried.setdefault(level.id, []).append(night)
         return night
 
     def _new(self, level: Level) -> str:
@@ -353,8 +354,17 @@ class Nights:
             return level.seed
         first = self._progress.chosen(COUNTED) is None and not self._progress.played
         begin = int.from_bytes(os.urandom(4))  # or every player would have the same ones
-        number = self._progress.count(COUNTED, begin)
-        return level.seed if first else sayable(number)
+        stale = self._stale_causes(level)
+        while True:
+            night = sayable(self._progress.count(COUNTED, begin))
+            if not stale or cause_on(level, night).name not in stale:
+                return level.seed if first else night
+
+    def _stale_causes(self, level: Level) -> list[str]:
+        """Those of the last tries: a night with one of them would be won from memory. Two always remain, or the player
+        could tell the cause by counting."""
+        tried = reversed(self._tried.get(level.id, [])) if level.causes else ()
+        return list(dict.fromkeys(cause_on(level, night).name for night in tried))[: max(0, len(level.causes) - 2)]
 
 
 def _called(best: Mapping[str, Any], night: str) -> str:

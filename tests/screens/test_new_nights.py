@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from itertools import pairwise
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -9,6 +11,7 @@ from players import Player, left_alone, playing
 from quotes import quote
 
 from capgame.levels.catalogue import find
+from capgame.levels.level import cause_on
 from capgame.records.progress import Progress
 from capgame.tui.campaign import Nights
 from capgame.tui.events import GoHome, Play
@@ -47,6 +50,20 @@ def test_two_players_have_other_nights(tmp_path: Path) -> None:
     assert len(others) > 1
     kept_by_an_older_game = SimpleNamespace(chosen=lambda _: None, played=3, count=lambda *_: 7)
     assert Nights(kept_by_an_older_game, {}).next(level) != level.seed
+
+
+def test_a_new_night_has_another_cause_than_the_last_two(tmp_path: Path) -> None:
+    level, nights = find("stampede"), Nights(Progress(tmp_path), {})
+    causes = [cause_on(level, nights.next(level)).name for _ in range(60)]
+    assert len(level.causes) == 4
+    assert all(len({*causes[at : at + 3]}) == 3 for at in range(58))
+    assert causes[4:] != causes[:-4], "in a fixed order, the next cause would be known"
+
+
+def test_of_two_causes_either_may_come_next(tmp_path: Path) -> None:
+    level, nights = replace(find("stampede"), causes=find("stampede").causes[:2]), Nights(Progress(tmp_path), {})
+    causes = [cause_on(level, nights.next(level)).name for _ in range(60)]
+    assert any(one == other for one, other in pairwise(causes))
 
 
 async def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> None:
