@@ -218,6 +218,8 @@ def draw_chips(canvas: Canvas, view: ShiftView, look: Look, where: Places) -> No
 def glyph_of(node: NodeView) -> str:
     if node.seen_us_ago:
         return "?"
+    if node.leads and node.state in ("ok", "slow"):  # slow or drained, it still leads: its word and hue tell the rest
+        return ROLES.get(node.role, "○")
     return STATES.get(node.state) or (DRAINED if "drained" in node.flags else ROLES.get(node.role, "○"))
 
 
@@ -318,9 +320,9 @@ def _word(node: NodeView, *, small: bool) -> str:
         return say("screens.ago", since=f"{node.seen_us_ago // 1_000_000}s")
     if node.catching_up:
         return "catching-up"
-    if node.state != "ok":
-        return node.state
     was_set = next((flag for flag in SET if flag in node.flags), "")
+    if node.state != "ok" and not (node.state == "slow" and was_set and not node.leads):  # its glyph says slow
+        return node.state
     wrong = "disk" if node.disk else "clock" if abs(node.clock_us) >= CLOCK_OFF_US else ""
     waits = f"q{node.waiting}" if small and node.waiting and node.role in USUAL else ""
     place = (

@@ -35,7 +35,7 @@ def test_a_slow_machine_says_so_on_its_chip() -> None:
     slow = replace(view, nodes=tuple(replace(node, state="slow") for node in view.nodes))
     for ink, glyph in ((Ink.LINE, "≈"), (Ink.ASCII, "=")):
         text = draw_shift((120, 40), slow, look(ink)).text()
-        assert f"{glyph} n1" in text
+        assert f"{glyph} n2" in text
         assert term("slow") in text
 
 
