@@ -45,8 +45,8 @@ faults:
   - {at: fault 1 + 14s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 1200ms, unseen: 1m}  # the patched cable
   - {at: fault 1 + 27s, for: 19s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 27s, for: 19s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 27s, for: 19s, cut: "c:us -/- [us-lists us-posts eu-door eu-lists]", unseen: 25s, if: america, page: 1s, say: "Customers are staring at a spinner. One of them can still ping eu-posts, and nothing else."}
-  - {at: fault 1 + 27s, for: 19s, cut: "c:eu -/- [eu-door eu-lists eu-posts us-lists]", unseen: 25s, if: door, page: 1s, say: "Customers are staring at a spinner. One of them can still ping us-posts, and nothing else."}
+  - {at: fault 1 + 27s, for: 19s, cut: "c:us -/- [us-lists us-posts eu-door eu-lists]", unseen: 25s, if: america, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 27s, for: 19s, cut: "c:eu -/- [eu-door eu-lists eu-posts us-lists]", unseen: 25s, if: door, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 57s, for: 10s, cut: us | eu, page: 500ms, say: So much for the tape. The cable is down again.}
 pages:
   - at: fault 1 + 13s
@@ -113,9 +113,9 @@ hints:
     Customers who switch regions wait until the new one has everything they've already seen. That takes a second while
     the cable is up. How long does it take when it's down? And how much do you trust that tape?
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. When pages hang, probe, then send the stuck
-    region overseas: `route eu us-posts`. Its trouble clears in 20 s. Bring it back right then, while you still can:
-    `route eu home`.
+    Choose `causal` and `tune get-transactions on` before eu-door moves. When pages hang, probe for a machine
+    overseas that the stuck region can reach, and send it there: `route eu us-posts`. Its trouble clears in 20 s. Bring
+    it back right then, while you still can: `route eu home`.
 
 debrief:
   aha: >

@@ -47,7 +47,7 @@ causes:
 
 pages:
   - {at: 5s..7s, say: "One cable snapped. The other two are slow, and will go down at 0:18. After 0:23, each comes back for a few seconds."}
-  - {at: 23s, say: "The rush is on. That continent's cable will stay up until 0:37. The crew gets to the other cable at 0:42."}
+  - {at: 23s, say: "The rush is on. That continent's cable is back, until 0:37. The crew gets to the other cable at 0:42."}
   - {at: 42s, say: "The other cable is up until 0:51. After that, nothing until 0:56."}
   - {at: 56s, say: "The cables are back, and the whole world wants the last few seats."}
 faults:

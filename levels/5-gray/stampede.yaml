@@ -101,7 +101,7 @@ plays:
       - page 2 + 0s probe n1 if copies or hung
       - page 2 + 0s probe n2 if hot
       - page 2 + 0s probe n3 if rack
-      - page 2 + 3s shed dc 55
+      - page 2 + 3s shed dc 60
       - page 3 + 0s shed dc 0
     expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
@@ -116,14 +116,15 @@ hints:
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
     `restart n1`. n1 slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so
-    `shed dc 55` from 0:43 to 0:56.
+    `shed dc 60` from 0:43 to 0:56.
 
 debrief:
   aha: >
     The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
     resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
     From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while traffic was
-    light. That left 38 for customers, not 50, and retries snowball before a machine is completely full.
+    light. That left 38 on paper, but with deadlines this short, retries can snowball once customers send more than
+    about 20.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"

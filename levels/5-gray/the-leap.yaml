@@ -50,9 +50,9 @@ faults:
   - {at: fault 3 + 0s, for: 26s, crash: [c4, c5], disk: wipe, unseen: 16s, if: asia}
   - {at: fault 3 + 0s, for: 26s, crash: [c3, c4], disk: wipe, unseen: 16s, if: europe}
   - {at: fault 3 + 0s, for: 21s, crash: [c3, c4], unseen: 16s, if: blackout}
-  - {at: fault 3 + 38s, crash: c3, page: 500ms, if: apart or asia, say: "The patch bot rebooted c3, since five replicas can always spare one. It's stuck booting."}
-  - {at: fault 3 + 38s, crash: c4, page: 500ms, if: blackout, say: "The patch bot rebooted c4, since five replicas can always spare one. It's stuck booting."}
-  - {at: fault 3 + 38s, crash: c5, page: 500ms, if: europe, say: "The patch bot rebooted c5, since five replicas can always spare one. It's stuck booting."}
+  - {at: fault 3 + 38s, crash: c3, page: 500ms, if: apart or asia, say: "The patch bot rebooted c3, sure that a replica can always be spared. It's stuck booting."}
+  - {at: fault 3 + 38s, crash: c4, page: 500ms, if: blackout, say: "The patch bot rebooted c4, sure that a replica can always be spared. It's stuck booting."}
+  - {at: fault 3 + 38s, crash: c5, page: 500ms, if: europe, say: "The patch bot rebooted c5, sure that a replica can always be spared. It's stuck booting."}
 
 pages:
   - {at: fault 3 + 9s, say: "Someone important is on the phone: \"How much longer? I'm told there's a button.\""}
