@@ -250,9 +250,10 @@ class _Scene:
                 joined(out, self._felt() or say("headline.all-served")),
             )
         if self.cuts:
-            sentence = phrase(
-                "{}. {}", cut_in_words(self.cuts[0]), self._felt_since(self.session.now - self.cuts[0].age_us)
-            )
+            cut = max(self.cuts, key=lambda one: (len(one.links), -one.age_us))  # the widest, then the newest
+            what = cut_in_words(cut)
+            what = say("headline.one-of-cuts", cut=what, count=len(self.cuts)) if self.cuts[1:] else what
+            sentence = phrase("{}. {}", what, self._felt_since(self.session.now - self.cuts[0].age_us))
             return Headline(say("headline.tag-cut"), "trouble", sentence)
         if late := next((node for node in self.nodes if node.catching_up), None):
             said = say("headline.catching-up" if late.place else "headline.not-joined", node=late.name)
@@ -435,9 +436,10 @@ def cut_in_words(cut: CutView) -> str:
         return tell_cut(cut.text)
     if len(parsed.sides) > 2:
         return say("headline.cut-apart", sides=listed([together(_names(side)) for side in parsed.sides]))
-    few, many = sorted(map(_names, parsed.sides), key=lambda side: (side == [ALL], len(side)))
-    others = say("headline.all-others") if many == [ALL] else listed(many)
-    return say("headline.cut-off", count=len(few), nodes=listed(few), others=others)
+    few, many = sorted(parsed.sides, key=lambda side: (_names(side) == [ALL], len(side)))
+    others = say("headline.all-others") if _names(many) == [ALL] else listed(_names(many))
+    count = len(few) + few[0].text.startswith(CLIENTS)  # customers are many
+    return say("headline.cut-off", count=count, nodes=listed(_names(few)), others=others)
 
 
 def _names(side: Side) -> list[str]:

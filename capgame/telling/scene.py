@@ -262,12 +262,12 @@ def _moves(session: Session) -> tuple[MoveMark, ...]:
 
 
 def _broken(session: Session, tallies: Sequence[Tally]) -> str:
-    """`No leaks were promised. A customer in eu saw what was not meant for them (el).`"""
+    """`You promised “no leaks”, and that no longer holds. A customer in eu saw what was not meant for them (el).`"""
     for service, tally in zip(session.services, tallies, strict=True):
         for name in (name for name, kept in tally.contracts.items() if not kept):
             found = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in CONTRACTS[name])
             first = next(found, None)
-            promise = say("scene.promised", contract=term(name.replace("-", " ")).capitalize())
+            promise = say("scene.promised", contract=term(name.replace("-", " ")))
             return promise if first is None else joined(promise, harmed(service, first))
     return ""
 

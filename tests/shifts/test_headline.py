@@ -17,7 +17,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level, as_if, rings
 from capgame.sim.stepped import step
-from capgame.telling._headline import _Scene, requests
+from capgame.telling._headline import _Scene, cut_in_words, requests
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.telling.trouble import Present
@@ -580,3 +580,16 @@ def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced(
     ahead = step(project(copy))
     assert ahead.products[0].broken
     assert not view(live, lambda at: ahead if at >= ahead.at else None).savable
+
+
+def test_of_several_cuts_the_widest_is_named_and_the_others_are_counted() -> None:
+    session = plain("{at: 1s, cut: n1 -/- n2}, {at: 2s, cut: n2 | *}", 2.1)
+    seen = view(session)
+    said = Heard(_Scene(session, seen.nodes, seen.groups, seen.cuts).fault().sentence)
+    assert quote("headline.cut-off", nodes="n2", count=1) in said
+    assert quote("headline.one-of-cuts", count=2) in said
+
+
+def test_customers_who_are_cut_off_are_many() -> None:
+    (cut,) = view(plain("{at: 1s, cut: 'c:eu | n1 n2'}", 2)).cuts
+    assert quote("headline.cut-off", count=2) in Heard(cut_in_words(cut))
