@@ -95,8 +95,9 @@ plays:
     strategy: causal
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 0s probe eu-lists if lists or door
-      - page 3 + 0s probe us-lists if posts or america
+      - page 3 + 0s probe eu-lists if lists or america
+      - page 3 + 0s probe us-lists if posts or door
+      - page 3 + 0s probe eu-door if america
       - page 3 + 1s route eu us-lists if lists
       - page 3 + 1s route eu us-posts if door
       - page 3 + 1s route us eu-posts if posts or america
