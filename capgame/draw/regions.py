@@ -218,7 +218,7 @@ def draw_chips(canvas: Canvas, view: ShiftView, look: Look, where: Places) -> No
 def glyph_of(node: NodeView) -> str:
     if node.seen_us_ago:
         return "?"
-    if node.leads and node.state in ("ok", "slow"):  # slow or drained, it still leads: its word and hue tell the rest
+    if node.leads and node.state in ("ok", "slow"):  # slow or drained, it still leads: its word tells which, slow first
         return ROLES.get(node.role, "○")
     return STATES.get(node.state) or (DRAINED if "drained" in node.flags else ROLES.get(node.role, "○"))
 

@@ -251,8 +251,8 @@ class _Scene:
             )
         if self.cuts:
             cut = max(self.cuts, key=lambda one: (len(one.links), -one.age_us))  # the widest, then the newest
-            what = cut_in_words(cut)
-            what = say("headline.one-of-cuts", cut=what, count=len(self.cuts)) if self.cuts[1:] else what
+            more = sum(not {*one.links} <= {*cut.links} for one in self.cuts)
+            what = say("headline.one-of-cuts", cut=cut_in_words(cut), count=more + 1) if more else cut_in_words(cut)
             sentence = phrase("{}. {}", what, self._felt_since(self.session.now - self.cuts[0].age_us))
             return Headline(say("headline.tag-cut"), "trouble", sentence)
         if late := next((node for node in self.nodes if node.catching_up), None):

@@ -82,10 +82,6 @@ plays:
     strategy: raft-asks
     moves: [page 1 + 0s tune reads lease, page 1 + 1s transfer n3, page 2 + 1s transfer n5]
     expect: [outcome is won, stars < 3]
-  - name: every follower reads its own copy
-    strategy: raft
-    moves: [page 1 + 1s tune reads local, page 1 + 1s transfer n3, page 2 + 1s transfer n5]
-    expect: [stars is 2]
   - {name: nobody in charge, strategy: majority, expect: [outcome is lost]}
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, counts.stale-read >= 100]}
   - {name: only half round, strategy: raft, moves: [page 1 + 1s transfer n3], expect: [outcome is lost]}

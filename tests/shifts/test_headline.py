@@ -582,8 +582,8 @@ def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced(
     assert not view(live, lambda at: ahead if at >= ahead.at else None).savable
 
 
-def test_of_several_cuts_the_widest_is_named_and_the_others_are_counted() -> None:
-    session = plain("{at: 1s, cut: n1 -/- n2}, {at: 2s, cut: n2 | *}", 2.1)
+def test_of_several_cuts_the_widest_is_named_and_those_beyond_it_are_counted() -> None:
+    session = plain("{at: 1s, cut: n1 -/- n3}, {at: 1s, cut: n1 -/- n2}, {at: 2s, cut: n2 | *}", 2.1)
     seen = view(session)
     said = Heard(_Scene(session, seen.nodes, seen.groups, seen.cuts).fault().sentence)
     assert quote("headline.cut-off", nodes="n2", count=1) in said
