@@ -122,6 +122,9 @@ def harmed(service: Service, anomaly: Anomaly) -> str:
         "value": f"{operation.value:,}" if isinstance(operation.value, int) else "",
         "amount": anomaly.amount,
     }
+    if anomaly.kind is Kind.NEW_OLD_INVERSION and len(nodes := sorted({*anomaly.nodes})) > 1:
+        # A history doesn't tell which of two concurrent writes came last: the charged read may be the right one.
+        return say("trouble.disagreed", nodes=listed(nodes), **named)
     did, own = TOLD[anomaly.kind].did, service.workload.words.old.get(operation.f)
     said = say(did or own or _old(service), **named)
     if (
