@@ -104,10 +104,10 @@ def _answered(session: Session, node: NodeView) -> tuple[str, str, bool]:
         if op.completion is OK and op.ended is not None and node.name in (op.node, op.asked):
             ago = (session.now - op.ended) // SECOND_US
             if not ago:
-                return say("evidence.answers-tag"), say("evidence.answers", node=node.name), True
+                return say("evidence.answers-tag"), say("evidence.answers", node=node.name, group=op.group), True
             return (
                 say("evidence.answered-tag", seconds=ago),
-                say("evidence.answered", node=node.name, seconds=ago),
+                say("evidence.answered", node=node.name, seconds=ago, group=op.group),
                 True,
             )
     return say("evidence.unheard-tag"), say("evidence.unheard", node=node.name), node.state == "ok"

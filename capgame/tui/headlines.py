@@ -88,7 +88,7 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """The clock stands: what the pager says, with what is so where there is room; who has fallen, or the shift's own
     words; and how to go on."""
     told, stop = view.headline, run.stop
-    hides = may_hide(run.session.level, view.now)
+    hides = may_hide(run.session.level, view.now) and not run.session.operator.too_soon(view.now)
     probes = [verb for verb in view.verbs if hides and VERBS[verb.verb].in_fog and verb.affordable]
     caps = (
         *(Suggestion(verb.key, verb.verb) for verb in probes),

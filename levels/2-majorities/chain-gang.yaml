@@ -156,7 +156,7 @@ hints:
 debrief:
   aha: >
     The protocol replaces dead machines automatically, but it can't spot one that's slow, full, or hard to reach.
-    Heartbeats are cheap; real work isn't. You had to drop the weak link yourself and find room for its customers. The
+    Heartbeats are cheap; real work isn't. Getting the weak link out of the way, and finding room, is up to you. The
     backup job had the same idea and got to the quietest machine first. Every machine carries every zone's writes, so
     overload one and they all wait. And 95% busy is overloaded at the first burst, so shed
     enough to leave some headroom.

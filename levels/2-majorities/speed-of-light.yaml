@@ -31,21 +31,21 @@ seed: SKY
 
 causes:
   sun:
-    was: Europe woke up, then Asia. n2 and n4 were on cheap lines. In the sale n3 got one too, and its copy fell behind.
+    was: Europe woke up, then Asia. n2 and n4 were on cheap lines. In the sale n3 got one too.
   launch:
-    was: Asia woke up, then Europe. n3 and n5 were on cheap lines. In the sale n4 got one too, and its copy fell behind.
+    was: Asia woke up, then Europe. n3 and n5 were on cheap lines. In the sale n4 got one too.
     clients:
       ap: {0s: 0.2/s, 8s: 50/s, 24s: 40/s}
       eu: {0s: 0.2/s, 24s: 50/s, 39s: 110/s}
   holiday:
-    was: Europe took the day off. n5 was on a cheap line. In America's sale n4 got one too, and its copy fell behind.
+    was: Europe took the day off. n5 was on a cheap line. In America's sale n4 got one too.
     third-star: 807
     clients:
       us: {0s: 30/s, 24s: 50/s, 39s: 110/s}
       eu: 0.2/s
       ap: {0s: 0.2/s, 8s: 50/s, 24s: 40/s}
   overtime:
-    was: America worked overtime. n3 was on a cheap line. In Europe's sale n1 got one too, and its copy fell behind.
+    was: America worked overtime. n3 was on a cheap line. In Europe's sale n1 got one too.
     third-star: 815
     clients:
       us: {0s: 30/s, 24s: 40/s}

@@ -48,7 +48,7 @@ def test_after_act_one_a_target_says_what_was_heard_of_it_and_not_what_would_fol
     assert fact(replace(LEVEL, act=1), "promote n2", seed=CUT).text == say("preview.tag-two-primaries")
     veiled = fact(LEVEL, "promote n2", seed=CUT)
     assert "primar" not in veiled.text + veiled.says
-    assert quote("evidence.answered", node="n1") in Heard(fact(LEVEL, "route south n1").says)
+    assert quote("evidence.answered", node="n1", group="south") in Heard(fact(LEVEL, "route south n1").says)
 
 
 def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_about_to_be():

@@ -13,10 +13,11 @@ from capgame.game.conclusion import Projection, project
 from capgame.game.headless import run_level, script_of
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import load_text
-from capgame.levels.level import Level, as_if
+from capgame.levels.catalogue import find, load_text
+from capgame.levels.level import Level, as_if, may_hide, night, rings
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
+from capgame.telling.trouble import harmed
 from capgame.tui.clock import Stops
 from capgame.tui.headlines import _stopped
 from capgame.tui.settings import options_of
@@ -154,3 +155,17 @@ def test_in_fog_a_full_disk_that_a_probe_has_found_stays_the_reason(probed: str,
     seen = view(watched(shift, 12 * S, moves=[*way, f"2s probe {probed}"]))
     assert (seen.nodes[0].disk == "full") is known
     assert (reason("the disk of n1 is full") in seen.headline.sentence) is known
+
+
+def test_no_probe_is_offered_while_none_would_be_taken() -> None:
+    session = watched(find("odd-one-out"), rings(night(find("odd-one-out")))[0] - 1)
+    assert may_hide(session.level, session.now)
+    run: Any = SimpleNamespace(stop=None, session=session)
+    assert "probe" not in [cap.label for cap in _stopped(view(session), run, brief=True).suggestions]
+
+
+def test_a_leader_is_not_said_to_be_old_because_a_follower_showed_a_concurrent_write() -> None:
+    moves = ["8.1s reads n2 stale", "8.1s reads n3 stale"]
+    service = run_level(find("speed-of-light"), moves=moves, until_us=16 * S).service
+    (anomaly,) = (one.anomaly for one in service.judge.charges if one.anomaly.nodes[0] == "n1")
+    assert harmed(service, anomaly) == quote("trouble.disagreed", nodes="n1 and n2")
