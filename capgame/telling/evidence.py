@@ -135,7 +135,9 @@ def _lost(session: Session, verb: str, args: Args, nodes: dict[str, NodeView]) -
         return max(0, -max(node.lag for node in named))
     cluster, (heir,) = session.cluster, named
     handed_over = any(node.leads and node.state == "ok" for node in nodes.values())
-    if heir.leads or (handed_over and not cluster.geography.lag_us.get(heir.name)):
+    # What a primary hands over comes too late for a far copy, and for one that is over a second's work behind.
+    hindered = cluster.geography.lag_us.get(heir.name) or -heir.lag * cluster.geography.capacity.service_us > SECOND_US
+    if heir.leads or (handed_over and not hindered):
         return 0
     return session.service.setting.strategy.debts(cluster).get(heir.name, 0)
 

@@ -33,14 +33,14 @@ LAGGING = load_text(TEXT.replace("  rtt:", "  lag: {n2: 3s}\n  rtt:"))
 CUT = next(nights_with(LEVEL, "cut"))
 
 
-def fact(level, move, *, seed="", whole=False):
+def fact(level, move, *, seed="", whole=False, second=14):
     found = []
 
     def ask(session):
         verb, *args = move.split()
         found.append(told(session, verb, tuple(args), view(session).nodes, whole=whole))
 
-    run_level(level, seed=seed, until_us=15 * S, hooks=[(14 * S, ask)])
+    run_level(level, seed=seed, until_us=(second + 1) * S, hooks=[(second * S, ask)])
     return found[0]
 
 
@@ -59,6 +59,20 @@ def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_ab
     cheap = load_text(LAGGING.source.replace("diverged-write: 4", "lost-write: 0.5"))
     assert quote("evidence.costs-part") in Heard(fact(cheap, "promote n2", whole=True).says)
     assert not fact(LEVEL, "promote n2", whole=True).harmful
+
+
+@pytest.mark.parametrize(("second", "loses"), [(10, False), (19, True)], ids=["up to date", "refilling"])
+def test_a_primary_that_is_up_does_not_make_it_safe_to_promote_a_copy_that_is_far_behind(second, loses):
+    level = find("stampede")
+    level = replace(level, moves=replace(level.moves, from_page=False))
+    assert fact(level, "promote n2", whole=True, second=second).harmful is loses
+    result = run_level(level, moves=[f"{second}s promote n2"], until_us=(second + 3) * S).result
+    assert (result.counts.get("money-lost", 0) > 10) is loses
+
+
+def test_a_target_says_whose_customer_it_answered():
+    said = Heard(fact(LEVEL, "route south n1", seed=CUT).says)
+    assert quote("evidence.answers", node="n1", group="north") in said
 
 
 def test_in_fog_a_promotion_tells_what_the_budget_can_bear_where_the_monitor_saw_no_lag():
