@@ -33,7 +33,6 @@ from capgame.telling.trouble import (
     why_wrong,
     wrongly,
 )
-from capgame.telling.trouble import charged as charged_to
 from capgame.values.units import show_ms
 from capgame.words import joined, listed, phrase, reason, say, term, together
 
@@ -298,7 +297,7 @@ class _Scene:
             return Headline(say("headline.tag-answered"), "calm", joined(leads, say("headline.answered", rate=rate)))
         served = joined(leads, say("headline.served", rate=rate))
         if old := sum(group.old for group in self.groups):
-            kinds = [one.anomaly.kind for group in self.groups for one in charged_to(self.session, group.name)]
+            kinds = [one.anomaly.kind for group in self.groups for one in self.session.service.charged(group.name)]
             early = kinds.count(
                 Kind.NEW_OLD_INVERSION
             )  # they miss nothing that was acknowledged: nobody calls them stale

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.judge import Charge, is_stale_token
+from capgame.game.judge import is_stale_token
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
@@ -75,16 +75,11 @@ def wrongly(present: Present, group: GroupView) -> list[str]:
 
 
 def charged_lately(present: Present, group: GroupView) -> float:
-    return float(sum(charge.price for charge in charged(present.session, group.name)))
-
-
-def charged(session: Session, group: str) -> list[Charge]:
-    """Of the product that is shown."""
-    return session.service.charged(group)
+    return float(sum(charge.price for charge in present.session.service.charged(group.name)))
 
 
 def _latest(present: Present, group: GroupView) -> list[Anomaly]:
-    return [charge.anomaly for charge in charged(present.session, group.name)]
+    return [charge.anomaly for charge in present.session.service.charged(group.name)]
 
 
 def _unheard_by(present: Present, answering: list[str]) -> list[str]:
