@@ -19,7 +19,7 @@ from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import BudgetView
 from capgame.telling.summary import HOW
-from capgame.telling.trouble import TOLD, charged
+from capgame.telling.trouble import TOLD
 from capgame.words import say
 
 S = 1_000_000
@@ -141,7 +141,7 @@ def test_reads_that_miss_only_what_is_not_acknowledged_are_not_called_stale():
     found = []
 
     def look(session: Session) -> None:
-        if {one.anomaly.kind for one in charged(session, "hall")} == {Kind.NEW_OLD_INVERSION}:
+        if {one.anomaly.kind for one in session.service.charged("hall")} == {Kind.NEW_OLD_INVERSION}:
             found.append(Heard(view(session).headline.sentence))
 
     moves = ["page 1 + 9s repair n2", "page 2 + 1s tune w 3", "page 2 + 1s tune r 1"]
