@@ -14,8 +14,8 @@ story: >
 
 cluster:
   regions:
-    us: {nodes: us-lists us-posts, clients: 18/s}
-    eu: {nodes: eu-door eu-lists eu-posts, clients: 20/s}
+    us: {nodes: us-lists us-posts, clients: 20/s}
+    eu: {nodes: eu-door eu-lists eu-posts, clients: 24/s}
   rtt: {inside: 2ms, us~eu: 80ms}
   shards: {acl: [us-lists, eu-lists], posts: [us-posts, eu-posts]}
 
@@ -24,51 +24,65 @@ strategies:
   causal: {replication: 200ms, dependency-wait: 1s}
   raft: {leader: us-lists}
 
-workload: {kind: feed, users: 2, hot: 90%, own: on, read: 64%, post: 18%, set-acl: 18%}
+workload: {kind: feed, users: 2, own: on, read: 52%, post: 24%, set-acl: 24%}
 deadline: {read: 700ms, write: 700ms}
-duration: 74s
+duration: 61s
 seed: FEED
 
 causes:
   lists:
-    was: A switch in Europe cut eu-lists off from its neighbors for 19 s. Later the tape gave way.
+    was: A switch cut eu-lists off from its neighbors. The bad disk was in us-posts.
+    third-star: 930
   posts:
-    was: A switch in America split us-lists from us-posts for 19 s. Later the tape gave way.
+    was: A switch split us-lists from us-posts. The bad disk was in eu-lists.
   america:
-    was: For 19 s, a bad route left America's customers with no way in but eu-posts. Later the tape gave way.
+    was: A bad route kept America's customers from their own machines. The bad disk was in us-lists.
+    third-star: 940
   door:
-    was: For 19 s, a bad route left Europe's customers with no way in but us-posts. Later the tape gave way.
+    was: A bad route kept Europe's customers from their own machines. The bad disk was in eu-posts.
+    third-star: 940
 
 faults:
-  - {at: 3s..5s, for: 11s, cut: us | eu, say: The us-eu cable has been cut.}
-  - {at: fault 1 + 22s, link: eu-door <-> eu-lists, delay: 200ms, page: 10m}
-  - {at: fault 1 + 14s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 1200ms, unseen: 1m}  # the patched cable
-  - {at: fault 1 + 27s, for: 19s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 27s, for: 19s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 27s, for: 19s, cut: "c:us -/- [us-lists us-posts eu-door eu-lists]", unseen: 25s, if: america, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 27s, for: 19s, cut: "c:eu -/- [eu-door eu-lists eu-posts us-lists]", unseen: 25s, if: door, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 57s, for: 10s, cut: us | eu, page: 500ms, say: So much for the tape. The cable is down again.}
+  - {at: 3s..5s, for: 6s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", say: The us-eu cable has been cut.}
+  - {at: fault 1 + 16s, link: eu-door <-> eu-lists, delay: 200ms, page: 10m}
+  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 1200ms, unseen: 2m, if: lists or door}  # the tape
+  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m, if: posts or america}
+  - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: "c:us -/- [us-lists us-posts]", unseen: 25s, if: america, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: "c:eu -/- [eu-door eu-lists eu-posts]", unseen: 25s, if: door, page: 1s, say: Customers are staring at a spinner.}
+  - {at: 25s, for: 23s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
+  - {at: 25s, for: 23s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
+  - {at: 25s, for: 23s, slow: us-lists, factor: 4, unseen: 1m, if: america}
+  - {at: 25s, for: 23s, slow: eu-posts, factor: 4, unseen: 1m, if: door}
+  - {at: 46s, for: 14s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", page: 10m}  # the splice
+  - {at: 48s, for: 12s, crash: us-posts, if: lists, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 48s, for: 12s, crash: eu-lists, if: posts, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 48s, for: 12s, crash: us-lists, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 48s, for: 12s, crash: eu-posts, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
 pages:
-  - at: fault 1 + 13s
+  - at: fault 1 + 7s
     say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
+  - {at: 27s, say: "One of the four disks is clicking. The crew will shut down its machine at 0:48, for the rest of the night."}
+  - {at: fault 1 + 29s, say: "The spinner is fixed. Next, the tape: the cable will be down from 0:46. Customers can still cross, but data can't."}
 
-moves: {budget: 3, refill: 7s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}
+moves: {budget: 4, refill: 6s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
   uptime: 88%
   truth: 99%
-  prices: {leak: 15}
+  prices: {leak: 15, lost-own-write: 5, went-back: 5}
   contracts: [no-leaks]
-  stars: [700, 910]
+  stars: [700, 920]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}
-  - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 5s served(us, 2s) is 0%"]}
-  - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 6s served(eu, 3s) >= 99%", counts.leak >= 1]}
+  - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 3s served(us, 2s) is 0%"]}
+  - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 4s served(eu, 3s) >= 99%"]}
   - name: every customer tended, and two reads in a row
     strategy: causal
-    moves: [page 3 + 14s route eu us-lists, page 3 + 19s route eu home]
+    moves: [page 3 + 1s route eu us-lists, page 5 + 0s route eu eu-door, page 5 + 0s route us eu-door]
     expect: [outcome is lost, counts.leak >= 1]
   - name: tempting, fresher must be safer
     strategy: causal
@@ -77,32 +91,39 @@ plays:
   - name: last night's way in
     strategy: causal
     cause: door
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 3 + 19s route eu home]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
     expect: [outcome is lost, counts.leak is 0]
   - name: still abroad when the tape gives way
     strategy: causal
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 4 + 0s route eu home]
-    expect: [stars is 2]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 6 + 0s route eu home, page 6 + 0s route us eu-posts]
+    expect: [stars < 3]
   - name: home at last, and no waiting for what they saw abroad
     strategy: causal
+    seed: C3
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 1s route eu us-lists
-      - page 4 + 0s route eu home
-      - page 4 + 0s tune dependency-wait off
+      - page 3 + 0s route eu us-lists
+      - page 6 + 0s route eu home
+      - page 6 + 0s route us eu-posts
+      - page 6 + 0s tune dependency-wait off
     expect: [outcome is lost, counts.leak >= 1]
+  - name: home, and then abroad again
+    strategy: causal
+    cause: america
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, 39s route us eu-posts]
+    expect: [stars is 2]
   - name: reference
     strategy: causal
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 0s probe eu-lists if lists or america
-      - page 3 + 0s probe us-lists if posts or door
-      - page 3 + 0s probe eu-door if america
-      - page 3 + 1s route eu us-lists if lists
-      - page 3 + 1s route eu us-posts if door
-      - page 3 + 1s route us eu-posts if posts or america
-      - page 3 + 19s route eu home if lists or door
-      - page 3 + 19s route us home if posts or america
+      - page 3 + 0s route eu us-lists if lists or door
+      - page 3 + 0s route us eu-posts if posts or america
+      - page 4 + 0s probe us-lists
+      - page 4 + 1s probe us-posts if lists or posts or door
+      - page 5 + 0s route eu home if lists
+      - page 5 + 0s route us eu-posts if lists
+      - page 5 + 0s route us home if posts
+      - page 5 + 0s route eu us-lists if posts
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune, route]}
 
@@ -111,18 +132,18 @@ hints:
     While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader
     fetches the post, then fetches the list a fifth of a second later. What could Alice do in between?
   - >
-    Customers who switch regions wait until the new one has everything they've already seen. That takes a second while
-    the cable is up. How long does it take when it's down? And how much do you trust that tape?
+    Customers who switch regions wait until the new one has everything they've already seen. That takes a second or two
+    while the cable is up. How long does it take when it's down? A clicking disk is a slow disk, so probe for it.
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. When pages hang, probe for a machine
-    overseas that the stuck region can reach, and send it there: `route eu us-posts`. Its trouble clears in 20 s. Bring
-    it back right then, while you still can: `route eu home`.
+    Choose `causal` and `tune get-transactions on` before eu-door moves. Send the stuck region overseas:
+    `route eu us-posts`. Then find the bad disk, and get everyone into the other region by 0:42. Anyone who's already
+    there should stay, since each crossing costs you.
 
 debrief:
   aha: >
     Causal ordering can still leak: Alice can re-add her boss between two reads, so take both from one snapshot. And it
-    only rides out a partition for customers who stay put. Anyone still overseas has seen data their home region lacks,
-    so it must refuse them or serve stale data. Bring them back while the cable is up.
+    only rides out a partition for customers who stay put. Anyone who crosses has seen data the other region lacks, so it
+    must refuse them or serve stale data. Move them while the cable is up, and only if you have to.
   ask: Where does your code read a permission and the data it protects in two steps? What could happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"

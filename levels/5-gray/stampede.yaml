@@ -8,13 +8,13 @@ teaches: >
   Recovery is load. If the trigger is gone and the system is still down, something is keeping it down.
 story: >
   One machine holds the money, and four are replicas. A coworker would rather give each one a share to spread the load.
-  Tonight the upgrade robot is replacing n2 through n5. It just learned to do four things at once, and it's very proud
-  of itself. The primary is rated for 60 requests a second, and nobody's seen it break a sweat. It's the last night of the
-  month, so everyone in accounting has gone to bed and left the rest to cron. What could go wrong?
+  Tonight the upgrade robot is replacing n2 through n5, all at once. Each is rated for 60 requests a second. It's the end
+  of the month, so accounting has gone to bed and left the rest to cron. The runbook has one line: "Stop the traffic
+  before you promote."
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 36s: 18/s, 44s: 50/s, 56s: 18/s}}
+    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 31s: 10/s, 44s: 40/s, 56s: 18/s}}
   rtt: {inside: 2ms}
   capacity: 60/s
   queue: 1s
@@ -24,21 +24,25 @@ strategies:
   escrow: {shares: even}
 
 workload: {kind: bank, deposit: 40%, withdraw: 30%, balance: 30%, accounts: 50, retry: 3}
-deadline: {read: 150ms, write: 200ms}
+deadline: 500ms
 duration: 65s
 seed: OWL
 
 causes:
   copies:
-    was: All four new machines came up empty and asked n1 for everything at once.
-  hung: {was: "The replicas came back with their data, but n1 hung when all four reconnected."}
+    was: All four new machines came up empty and asked n1 for everything. Later, cron took 40% of n1 as well.
+  hung:
+    was: n1 hung when all four replicas reconnected. Later, cron took over half of the primary.
+    third-star: 810
   hot:
-    was: "The replicas came back with their data, but the robot unplugged a fan, so n1 ran at one-third speed."
+    was: The robot unplugged a fan, so n1 ran at one-third speed. Later, cron took most of n4.
+    third-star: 870
   rack:
-    was: "The replicas came back with their data, but the robot unplugged two fans, so n1 and n2 ran at one-third speed."
+    was: The robot unplugged two fans, so n1 and n2 ran at one-third speed. Later, cron took over half of the primary.
+    third-star: 870
 
 faults:
-  - at: 16s..19s
+  - at: 13s..16s
     for: 200ms
     crash: [n2, n3, n4, n5]
     disk: wipe
@@ -52,18 +56,21 @@ faults:
   - {at: fault 1 + 0s, pause: n1, unseen: 10s, if: hung}
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
-  - {at: 37s, load: primary, rate: 22/s, unseen: 1m}  # the month-end interest run
+  # The month-end job stays on the machine it started on, whoever is primary afterwards.
+  - {at: 34s, load: primary, rate: 33/s, unseen: 1m, if: hung or rack}
+  - {at: 34s, load: primary, rate: 24/s, unseen: 1m, if: copies}
+  - {at: 34s, load: n4, rate: 50/s, unseen: 1m, if: hot}
 pages:
-  - {at: 40s, say: "Marketing emailed an apology. Expect 50 requests a second from 0:44 to 0:56. Relax, they say, it's rated for 60."}
+  - {at: 35s, say: "Marketing sent an apology email. Expect 40 requests a second from 0:44 to 0:56. And cron just started its big job."}
   - {at: 56s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
-moves: {budget: 6, refill: 8s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 6, refill: 4s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 39%
+  uptime: 56%
   prices: {lost-write: 8}
   contracts: [money-conserved]
-  stars: [700, 810]
+  stars: [700, 800]
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
@@ -83,8 +90,21 @@ plays:
     moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0]
     expect: [stars < 3]
   - name: plenty of headroom, if customers were all it had to do
-    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, page 2 + 3s shed dc 25, page 3 + 0s shed dc 0]
+    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, 43s shed dc 15, page 3 + 0s shed dc 0]
     expect: [outcome is won, stars < 3]
+  - name: away from cron, to a replica that is still catching up
+    moves:
+      - page 1 + 0s shed dc 100
+      - page 1 + 1s tune resync-slots 1
+      - page 1 + 3s shed dc 0
+      - page 2 + 1s shed dc 100
+      - page 2 + 2s promote n2
+      - page 2 + 5s shed dc 0
+    expect: [outcome is lost, contracts.money-conserved is broken]
+  - name: turn customers away, with four machines idle
+    cause: hung
+    moves: [page 1 + 0s shed dc 100, page 1 + 1s restart n1, page 1 + 5s shed dc 0, 43s shed dc 55, page 3 + 0s shed dc 0]
+    expect: [stars is 2]
   - name: reference
     moves:
       - page 1 + 0s probe n1
@@ -101,8 +121,15 @@ plays:
       - page 2 + 0s probe n1 if copies or hung
       - page 2 + 0s probe n2 if hot
       - page 2 + 0s probe n3 if rack
-      - page 2 + 3s shed dc 60
-      - page 3 + 0s shed dc 0
+      - page 2 + 1s shed dc 100 if hung or rack
+      - page 2 + 2s promote n2 if hung
+      - page 2 + 2s promote n4 if rack
+      - page 2 + 5s shed dc 0 if hung or rack
+      - page 2 + 8s drain n1 if hung
+      - page 2 + 8s drain n3 if rack
+      - page 2 + 8s drain n4 if hot
+      - page 2 + 1s shed dc 40 if copies
+      - page 3 + 0s shed dc 0 if copies
     expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
 
@@ -112,19 +139,19 @@ hints:
     something still wrong with n1, or is it just swamped?
   - >-
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
-    Before the rush, probe the primary again, even if it looks fine. Is it only serving customers?
+    Before the rush, find out where cron is running. It won't move, but the primary can, if a replica has caught up.
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
-    `restart n1`. n1 slow: promote a fast replica and drain the slow ones. Cron takes a third of the primary, so
-    `shed dc 60` from 0:43 to 0:56.
+    `restart n1`. n1 slow: promote a fast replica and drain the slow ones. If cron is on the primary, do the same in the
+    lull before the rush. If no replica has caught up, `shed dc 40` from 0:43 to 0:56.
 
 debrief:
   aha: >
     The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
     resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
-    From 0:37, the month-end job took 22 of the primary's 60 requests a second, and no one noticed while traffic was
-    light. That left 38 on paper, but with deadlines this short, retries can snowball once customers send more than
-    about 20.
+    Cron and resyncs come out of the same 60 requests a second, and no one notices while traffic is light. That's the
+    time to move the primary, when stopping the traffic costs almost nothing. Shedding through a rush is for nights when
+    there's nowhere to go.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"
