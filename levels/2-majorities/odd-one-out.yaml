@@ -52,9 +52,9 @@ faults:
     unseen: 10s
     if: machine or street
     say: Customers are calling. Outside, there's a backhoe and a man staring into a hole.
-  - {at: 60s..63s, for: 7s, cut: c | a b, if: machine or zone, say: "A whole zone has gone dark, customers and all."}
-  - {at: fault 2 + 0s, for: 7s, cut: b | a c, if: street, say: "A whole zone has gone dark, customers and all."}
-  - {at: fault 2 + 0s, for: 7s, cut: a | b c, if: across, say: "A whole zone has gone dark, customers and all."}
+  - {at: 60s..63s, for: 7s, cut: c | a b, if: machine or zone, say: "A whole zone has been cut off, customers and all."}
+  - {at: fault 2 + 0s, for: 7s, cut: b | a c, if: street, say: "A whole zone has been cut off, customers and all."}
+  - {at: fault 2 + 0s, for: 7s, cut: a | b c, if: across, say: "A whole zone has been cut off, customers and all."}
   - {at: fault 1 + 0s, for: 25s, cut: a | c, unseen: 10s, if: street}
   - {at: fault 1 + 0s, for: 5s, cut: a | b c, unseen: 10s, if: zone, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
   - {at: fault 1 + 0s, for: 25s, cut: n3 | *, unseen: 10s, if: across, say: "Customers are calling. Outside, there's a backhoe and a man staring into a hole."}
