@@ -5,7 +5,7 @@ from __future__ import annotations
 from shift_views import fork, look
 
 from capgame.draw.canvas import Rect
-from capgame.draw.panels import draw_inspector
+from capgame.draw.inspector import draw_inspector
 from capgame.words import say
 
 
