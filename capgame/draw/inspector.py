@@ -67,6 +67,10 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     if node.state != "ok" or node.catching_up:
         state = "catching-up" if node.catching_up else node.state
         facts.append((say("screens.state"), [Span(term(state), hue_of(canvas, node), bold=True)]))
+    if node.resync:
+        far = say("screens.resync-going", percent=node.resync.percent)
+        waits = [_Clause(say("screens.resync-waits"), paint.unanswered)] if node.resync.waits else []
+        facts.append((say("screens.resync"), [Span(far, paint.text), *waits]))
     if node.flags:
         flags = listed([_flag(flag) for flag in node.flags], "")
         facts.append((say("screens.you-set"), [Span(flags, paint.unanswered)]))

@@ -18,7 +18,7 @@ from functools import lru_cache
 from capgame.draw.canvas import Canvas, Rect, Span, measure
 from capgame.draw.cells import clip, clip_middle, fitting, width_of
 from capgame.draw.look import Look, Target
-from capgame.telling.shift_view import GroupView, NodeView, ShiftView
+from capgame.telling.shift_view import GroupView, NodeView, Resync, ShiftView
 from capgame.values.units import show_seconds
 from capgame.words import say, term
 
@@ -302,6 +302,8 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
         word = node.meter or node.holds or f"#{node.newest}"
     if word == "catching-up" and not _fits(term(word), node, inside):
         word = "syncing"
+    if node.resync and word == _resync(node.resync) and not _fits(word, node, inside):
+        word = f"{node.resync.percent}%"
     if word in USUAL or not _fits(term(word), node, inside):
         return
     plain_word = paint.text if node.leads else paint.muted
@@ -321,6 +323,8 @@ def _word(node: NodeView, *, small: bool) -> str:
     if node.catching_up:
         return "catching-up"
     was_set = next((flag for flag in SET if flag in node.flags), "")
+    if node.resync and node.state in ("ok", "slow") and not was_set and not node.disk:
+        return _resync(node.resync)
     if node.state != "ok" and not (node.state == "slow" and was_set and not node.leads):  # its glyph says slow
         return node.state
     wrong = "disk" if node.disk else "clock" if abs(node.clock_us) >= CLOCK_OFF_US else ""
@@ -332,6 +336,10 @@ def _word(node: NodeView, *, small: bool) -> str:
     )
     owed = say("screens.owed", untold=node.untold) if node.untold >= FEW_ENTRIES else ""
     return was_set or wrong or waits or place or owed or node.role
+
+
+def _resync(resync: Resync) -> str:
+    return say("screens.resync-chip-waits") if resync.waits else say("screens.resync-chip", percent=resync.percent)
 
 
 def _copy_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> None:

@@ -21,6 +21,7 @@ from capgame.nemesis.sentences import plainly
 from capgame.nemesis.sentences import tag as tag_of
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
+from capgame.telling._load import resyncs
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,
@@ -258,6 +259,9 @@ class _Scene:
             said = say("headline.catching-up" if late.place else "headline.not-joined", node=late.name)
             tag = say("headline.tag-catching-up", node=late.name.upper())
             return Headline(tag, "trouble", joined(said, self._felt() or say("headline.all-served")))
+        if resyncing := resyncs(self.nodes):
+            said = joined(resyncing, self._felt() or say("headline.all-served"))
+            return Headline(say("headline.tag-resync"), "trouble", said)
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
         serving = [node for node in self.nodes if not self.present.is_aside(node.name)]
         slow = [node.name for node in serving if node.state == "slow" and (node.name,) not in loads]

@@ -46,6 +46,7 @@ from capgame.telling.shift_view import (
     NodeView,
     ProductView,
     RegionView,
+    Resync,
     SeatView,
     SecondView,
     ShiftView,
@@ -539,8 +540,10 @@ def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: 
     """What it holds, beside the history that counts. A witness holds nothing, and so lacks nothing."""
     lag, forked = (0, False) if witness else _lag(seen, reference)
     newest = seen.newest - lag if forked else seen.newest
+    waits = dict(reference.resyncs).get(view.name) if lag < 0 else None
     return replace(
         view,
+        resync=None if waits is None else Resync(100 * _end(seen) // _end(reference), waits),
         role=seen.role,
         leads=seen.leads,
         epoch=seen.epoch,

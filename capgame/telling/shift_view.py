@@ -13,6 +13,13 @@ from capgame.game.judge import LogLine
 from capgame.words import say
 
 
+class Resync(NamedTuple):
+    """A copy that its primary is refilling."""
+
+    percent: int  # of the primary's log that it has
+    waits: bool  # others have all the slots
+
+
 @dataclass(frozen=True, slots=True)
 class NodeView:
     """One replica as its chip shows it. `role` is the strategy's word; `state` is the machine's."""
@@ -27,6 +34,7 @@ class NodeView:
     lag: int  # entries that it lacks of that history (negative), or that it holds beside it (positive)
     state: str = "ok"  # "ok", "down", "paused", "fenced", "frozen", "slow" (or it drowns)
     catching_up: bool = False  # it runs and takes the others' data: if it is slow, that is why
+    resync: Resync | None = None
     forked: bool = False  # holds entries that another leading history does not
     own_count: bool = False  # how much it holds cannot be compared with the others
     place: int = 0  # in a line: its place from the head on

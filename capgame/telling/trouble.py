@@ -215,6 +215,8 @@ class Present:
         """`n2 can't keep up`; one that drowns in the data that it lacked is catching up."""
         if self.nodes[name].catching_up:
             return say("trouble.is-catching-up", node=name)
+        if state == "slow" and (resync := self.nodes[name].resync) and not resync.waits:
+            return say("trouble.is-resyncing", node=name, percent=resync.percent)
         return say(STOPPED[state], who=self.former(name) or name)
 
     def former(self, name: str) -> str:

@@ -411,6 +411,7 @@ class PrimaryBackup(Strategy):
             waits_for=self.role.waits_for() if isinstance(self.role, Primary) else (),
             enough=self.role.enough() if isinstance(self.role, Primary) else 0,
             notes=tuple(filter(None, notes)),
+            resyncs=self.role.shipping.resyncs() if isinstance(self.role, Primary) else (),
         )
 
     # ── the operator

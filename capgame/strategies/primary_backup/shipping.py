@@ -318,6 +318,12 @@ class Shipping:
     def _catching_up(self) -> list[str]:
         return [name for name in self.behind if self.connected(name)][: self._node.knob(RESYNC_SLOTS)]
 
+    def resyncs(self) -> tuple[tuple[str, bool], ...]:
+        """For a screen: who has to catch up, and whether others have all the slots. Nobody, where it takes no time."""
+        turns = self._catching_up()
+        taken = len(turns) >= self._node.knob(RESYNC_SLOTS)
+        return tuple((name, taken and name not in turns) for name in self.behind if self._costs_work)
+
     def hurry(self, backup: str) -> None:
         """The operator wants this one to have everything now: no lag, and first in the queue."""
         self._urgent.add(backup)
