@@ -58,6 +58,8 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     ]  # fmt: skip
     if not node.load:  # it is seen through a monitor, or silent
         del facts[2]
+    if node.load_parts:
+        facts.append((say("screens.load-parts"), [Span(node.load_parts, paint.text)]))
     if view.unseen or (view.fog and not node.load):  # its links and its clock may be what is wrong
         facts[1] = (say("screens.hears"), [Span(view.unknown, paint.muted)])
     elif not view.fog and node.state != "down":
@@ -104,7 +106,7 @@ def _fact(canvas: Canvas, x: int, y: int, width: int, label: str, spans: list[Sp
         if at + width_of(text) <= x + width:
             at = canvas.spans(at, y, span._replace(text=text))
             continue
-        for line in wrap(span.text, max(1, width - _LABEL), 2):
+        for line in wrap(span.text, max(1, width - _LABEL), 3):
             y += at > x + _LABEL
             at = canvas.spans(x + _LABEL, y, span._replace(text=line))
     return y

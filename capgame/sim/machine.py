@@ -91,6 +91,7 @@ class Incarnation(Protocol):
 BILLION = 1_000_000_000  # microseconds in 1,000 seconds, the unit of rates
 SLOW_SERVICE_US = 1_000  # what `slow` multiplies where no speed is declared
 QUEUE_US = 500_000
+KNOCKS_US = 4_000_000  # for how long a door remembers who came
 
 
 class Home(Protocol):
@@ -104,6 +105,9 @@ class Home(Protocol):
 
 
 Item = tuple[int, Home, Envelope | None]  # its weight, whom it is for, and what it is; background work is nothing
+
+
+Knock = tuple[int, Home, Any, int]  # when work came to the door, for whom, the message, and its weight
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +139,7 @@ class Queue:
         self._ends = 0  # when it is done; in a pause, what is left of it
         self._turn = 0  # which appointment for its end is the valid one
         self._heard: set[tuple[str, int]] = set()  # requests, by sender and call; only asked for membership
+        self.knocks: deque[Knock] = deque()  # the latest, let in or not: for a screen, and nothing in a run reads it
 
     @property
     def length(self) -> int:
@@ -166,6 +171,7 @@ class Queue:
             if request in self._heard or node.has_heard(request):
                 return
             self._heard.add(request)
+            self._note(home, body, 1)
             if why := node.turned_away(kind) or self._no_room(home, kind):
                 node.answer(source, call_id, why)
             else:
@@ -174,7 +180,9 @@ class Queue:
         weight = node.weighs(body) if call_id >= 0 else 0
         if not weight:
             node.receive(envelope)
-        elif home.disk.full or self.overloaded:
+            return
+        self._note(home, body, weight)
+        if home.disk.full or self.overloaded:
             home.timeline.record(f"{home.name} drops {kind.__name__} of {source}")
         else:
             self._let_in((weight, home, envelope))
@@ -183,6 +191,12 @@ class Queue:
         """Background work of weight 1, if it finds room."""
         if self._service_us and not self.overloaded:
             self._let_in((1, self._machine, None))
+
+    def _note(self, home: Home, body: Any, weight: int) -> None:
+        now, knocks = home.timeline.now, self.knocks
+        knocks.append((now, home, body, weight))
+        while knocks[0][0] < now - KNOCKS_US:
+            knocks.popleft()
 
     def _no_room(self, home: Home, kind: type) -> Refused | None:
         if home.disk.full and kind is Write:

@@ -84,6 +84,7 @@ class Strategy(Node):
     verbs: ClassVar[tuple[str, ...]] = ()  # moves that mean something to it, beside those for every machine
     lax_reads: ClassVar[tuple[str, ...]] = ()  # values of its knob `reads` that the move `reads NODE strong` overrides
     flights: ClassVar[Mapping[type, str]] = {}  # how a screen draws a message: "vote", "hint"; else data and ack
+    resync_work: ClassVar[tuple[type, ...]] = ()  # messages whose weight a screen counts as resyncs, not as replication
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()

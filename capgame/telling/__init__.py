@@ -10,6 +10,7 @@ __all__ = (
     "diagram",
     "evidence",
     "home_view",
+    "news",
     "postmortem_view",
     "scene",
     "shared_code",

@@ -32,6 +32,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
+from capgame.telling._load import made_of
 from capgame.telling._things import held, things, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
@@ -531,6 +532,7 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
         return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
     holds, figure = held(session.service, name)
     view = replace(view, holds=holds, holds_figure=figure, untold=untold(session.service, name))
+    view = replace(view, load_parts=made_of(session, session.service, name))
     if seen.catching_up and view.state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full:
         view = replace(view, catching_up=True)
     return _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)

@@ -44,6 +44,7 @@ class NodeView:
     holds_figure: str = ""  # the same where there is no room for what it is
     per_second: int = 0  # client requests handled in the last second
     load: tuple[int, ...] = ()  # the last eight seconds of the same, oldest first
+    load_parts: str = ""  # what comes to its door in a second, while a probe sees that
     tail_from: int = 0  # position of the first entry of `tail` in the log
     tail: tuple[int, ...] = ()  # the term of each entry from there on: equal position and term, equal entry
     committed: int = 0  # entries, from the first one on, that can no longer be lost, as far as it knows

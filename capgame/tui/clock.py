@@ -29,10 +29,11 @@ from capgame.errors import SimulationError
 from capgame.game.session import Session, found
 from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
+from capgame.telling.news import probed
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.tui.settings import Options
 from capgame.values.units import clock
-from capgame.words import joined, phrase, say
+from capgame.words import joined, say
 
 if TYPE_CHECKING:
     from capgame.tui.guest import Carrier, Guest, Job
@@ -561,12 +562,12 @@ def _found(session: Session) -> list[str]:
     now = session.now
     if not session.diagnosis.reports(now - 1, now):
         return []
-    probed = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
-    if not probed and not any(service.hurt for service in session.services):
+    reports = probed(session)
+    if not reports and not any(service.hurt for service in session.services):
         return []  # a line of the pager is enough
     due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
     news = [active for active in due if not session.diagnosis.is_overtaken(active, now - HOLD_OFF_US)]
-    return [*probed, found(news)] if news else probed
+    return [*reports, found(news)] if news else reports
 
 
 def _healing_us(session: Session) -> int:

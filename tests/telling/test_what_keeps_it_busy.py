@@ -14,6 +14,8 @@ from capgame.draw.shift import draw_shift
 from capgame.levels.catalogue import find
 from capgame.levels.level import night, nights_with, rings
 from capgame.telling.scene import view
+from capgame.tui.clock import Stops
+from capgame.tui.settings import Options
 from capgame.words import say
 
 S = 1_000_000
@@ -51,3 +53,27 @@ def test_the_headline_names_the_resync_where_it_said_slow():
 def test_replicas_that_came_back_with_their_data_are_not_resyncing():
     hot = replace(STAMPEDE, seed=next(nights_with(STAMPEDE, "hot")))
     assert not any(node.resync for node in view(watched(hot, rings(night(hot))[0] + S)).nodes)
+
+
+def found(at, moves):
+    return Heard(Stops(Options()).stop_for_page(watched(COPIES, at, moves=moves)).say)
+
+
+def test_a_probe_of_a_swamped_primary_tells_customers_from_retries_and_resyncs():
+    said = found(PAGE + 3 * S, ["page 1 + 2s probe n1"])
+    for part in ("new", "retries", "resyncs"):
+        assert quote(f"trouble.load-{part}") in said
+    assert quote("trouble.load-other") not in said
+
+
+def test_a_probe_of_a_calm_primary_finds_the_background_job_and_no_retries():
+    said = found(39 * S, [*RECOVERY[:2], "38s probe n1"])
+    assert quote("trouble.load-other", count=22) in said
+    assert quote("trouble.load-retries") not in said
+
+
+def test_the_inspector_has_the_load_s_parts_only_of_what_a_probe_has_seen():
+    assert not view(watched(COPIES, PAGE + 3 * S)).nodes[0].load_parts
+    early = view(watched(COPIES, 38 * S, moves=["35s probe n1"]))  # the job begins at 0:37
+    assert quote("trouble.load-retries") in inspected(early, "n1")
+    assert quote("trouble.load-other") not in Heard(early.nodes[0].load_parts)

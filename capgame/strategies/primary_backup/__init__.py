@@ -338,6 +338,7 @@ class PrimaryBackup(Strategy):
     controller: ClassVar[type[FailoverController]] = FailoverController
     seat: ClassVar[type[Node]] = FailoverSite
     weights: ClassVar[Weights] = {Ship: lambda ship: len(ship.entries), Copied: lambda _: REREAD}
+    resync_work = (Copied,)
     flights: ClassVar[Mapping[type, str]] = {
         Held: "ack",
         Copied: "ack",
