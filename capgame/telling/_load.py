@@ -1,4 +1,4 @@
-"""What keeps machines busy, in words: whose resync is under way, and what a leader's load is made of."""
+"""What keeps machines busy, in words: what customers send, whose resync is under way, what a leader's load is made of."""
 
 from __future__ import annotations
 
@@ -16,6 +16,20 @@ from capgame.words import joined, listed, say
 WINDOW_S = 2  # the door remembers longer, so that a retry is known by its first attempt
 PARTS = ("trouble.load-new", "trouble.load-retries", "trouble.load-resyncs", "trouble.load-peers", "trouble.load-other")
 NEW, RETRIES, RESYNCS, PEERS, OTHER = PARTS
+
+
+def offered(session: Session, group: str) -> float:
+    """Requests a second that a group sends now, to all products together."""
+    steps = next(region.clients for region in session.level.cluster.regions if region.name == group)
+    return [step.milli for step in steps if step.at <= session.now][-1] / 1000
+
+
+def left_of(session: Session, group: str, percent: int) -> str:
+    """What a group sends now, and what of that gets past a shed."""
+    rate = offered(session, group)
+    if not percent:
+        return say("preview.shed-all-pass", rate=round(rate, 1))
+    return say("preview.shed-leaves", group=group, rate=round(rate, 1), left=round(rate * (100 - percent) / 100, 1))
 
 
 def resyncs(nodes: Sequence[NodeView]) -> str:

@@ -15,6 +15,7 @@ from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
 from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
+from capgame.telling._load import left_of
 from capgame.telling._things import spare
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
@@ -366,10 +367,11 @@ def shed(seen: Present, args: Args) -> Fact:
     if len(args) == 1:
         return _group(seen, args)
     group, percent = args
+    left = left_of(seen.session, group, int(percent or 0))
     if not percent.strip("0"):
-        return Fact("", True, say("preview.shed-none", group=group))
+        return Fact("", True, joined(say("preview.shed-none", group=group), left))
     present = int(percent) == seen.session.clients[group].shed_ppm * 100 // WHOLE_PPM
-    says = say("preview.shed", percent=int(percent), group=group)
+    says = joined(left, say("preview.shed", percent=int(percent)))
     return Fact(say("preview.tag-now") if present else "", True, says)
 
 

@@ -32,7 +32,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
-from capgame.telling._load import made_of
+from capgame.telling._load import made_of, offered
 from capgame.telling._things import held, things, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
@@ -307,15 +307,13 @@ def _main_side(session: Session, sides: tuple[tuple[str, ...], ...]) -> tuple[st
 def _group(session: Session, name: str) -> GroupView:
     clients = session.clients[name]
     lately = session.judge.meters.group_window(name, session.now)
-    steps = next(region.clients for region in session.level.cluster.regions if region.name == name)
     undrained = [node for node in clients.home if not session.cluster.machines[node].drained]
     asked = (clients.route,) if clients.route else undrained or clients.home
-    milli = [step.milli for step in steps if step.at <= session.now][-1]
     workers = tuple(clients.everybody.values()) if isinstance(clients, Workers) else ()
     return GroupView(
         name=name,
         region=name,
-        per_second=round(milli * session.service.setting.share_ppm / WHOLE_PPM / 1000, 1),
+        per_second=round(offered(session, name) * session.service.setting.share_ppm / WHOLE_PPM, 1),
         asks=" ".join(asked),
         routed=clients.route is not None,
         ok=lately.ok,

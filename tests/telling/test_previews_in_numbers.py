@@ -1,0 +1,23 @@
+"""A preview says what is known, in the numbers that the map has, and warns of a move that is bound to fail."""
+
+from __future__ import annotations
+
+from quotes import Heard, quote
+from world import watched
+
+from capgame.levels.catalogue import find
+from capgame.telling.evidence import told
+from capgame.telling.scene import view
+
+S = 1_000_000
+
+
+def fact(session, move):
+    verb, *args = move.split()
+    return told(session, verb, tuple(args), view(session).nodes)
+
+
+def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
+    session = watched(find("stampede"), 23 * S, moves=["22s shed dc 100"])
+    assert quote("preview.shed-leaves", group="dc", rate=30, left=12) in Heard(fact(session, "shed dc 60").says)
+    assert quote("preview.shed-all-pass", rate=30) in Heard(fact(session, "shed dc 0").says)
