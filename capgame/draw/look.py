@@ -34,6 +34,7 @@ class Target:
     key: str
     consequence: str = ""  # "110 ms ✓", "refused ╱"
     good: bool = True
+    unsure: bool = False  # good as far as anybody knows, which is no go-ahead
 
 
 @dataclass(frozen=True, slots=True)

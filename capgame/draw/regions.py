@@ -393,8 +393,9 @@ def _offer(canvas: Canvas, rect: Rect, inside: Rect, target: Target, ground: str
     if target.consequence and inside.height >= 2:
         row = inside.y + inside.height - 1
         canvas.fill(inside.x, row, inside.width, 1, ground)
-        hue = paint.ok if target.good else paint.unanswered
-        told = fitting(rect.width - 2, target.consequence, "✓" if target.good else "✕")  # the headline has it whole
+        well = (paint.text, "?") if target.unsure else (paint.ok, "✓")
+        hue, mark = well if target.good else (paint.unanswered, "✕")
+        told = fitting(rect.width - 2, target.consequence, mark)  # the headline has it whole
         canvas.put(inside.x if width_of(told) <= inside.width else rect.x + 1, row, told, hue, ground, bold=True)
 
 

@@ -218,6 +218,7 @@ class Fact(NamedTuple):
     harmful: bool = False
     moot: bool = False  # it would change nothing, and is refused
     closed: bool = False  # nothing gets there, or nobody answers there
+    unsure: bool = False  # what sounds well is no proof that it will work
     takes: str = ""  # how long the way there is: "80 ms"
     values: str = ""  # what a knob may be set to: "a duration from 100ms to 10s"
 

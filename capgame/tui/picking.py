@@ -319,7 +319,7 @@ class Console:
         keys = picking.keys
         self._facts = {name: self._tell(picking.verb.name, (*picking.args, name)) for name in picking.names}
         self.targets = {
-            name: Target(keys[name]) if fact is None else Target(keys[name], fact.text, fact.good)
+            name: Target(keys[name]) if fact is None else Target(keys[name], fact.text, fact.good, fact.unsure)
             for name, fact in self._facts.items()
         }
 

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from quotes import Heard, quote
 from world import watched
 
+from capgame.draw.look import Look, Target
+from capgame.draw.shift import draw_shift
 from capgame.levels.catalogue import find
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
@@ -21,3 +25,15 @@ def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
     session = watched(find("stampede"), 23 * S, moves=["22s shed dc 100"])
     assert quote("preview.shed-leaves", group="dc", rate=30, left=12) in Heard(fact(session, "shed dc 60").says)
     assert quote("preview.shed-all-pass", rate=30) in Heard(fact(session, "shed dc 0").says)
+
+
+def test_a_route_after_act_one_is_no_go_ahead():
+    session = watched(replace(find("unfriend-then-post"), seed="JEVI4"), 33 * S)
+    route = fact(session, "route eu us-lists")
+    assert quote("evidence.distance", group="eu", ms=80) in Heard(route.says)
+    assert route.unsure
+    screens = [
+        draw_shift((120, 40), view(session), Look(targets={"us-lists": Target("1", "x" * 30, True, unsure)})).text()
+        for unsure in (False, True)
+    ]
+    assert screens[0].count("✓") == screens[1].count("✓") + 1
