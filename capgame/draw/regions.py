@@ -486,7 +486,7 @@ def pain_of(canvas: Canvas, group: GroupView) -> str:
 
 def _in_three_rows(canvas: Canvas, rect: Rect, group: GroupView, left: bool) -> None:
     paint = canvas.palette
-    asks = [Span(say("screens.asks") + " ", paint.muted), Span(clip(group.asks, rect.width // 2), paint.text)]
+    asks = [Span(say("screens.asks") + " ", paint.muted), Span(_asked(group, rect.width // 2), paint.text)]
     if group.cut_off:
         asks = [Span(say("screens.cut-off-mark"), paint.fault, bold=True)]
     rate = Span(f"⌂ {group.per_second:g}/s", paint.text, bold=True)
@@ -500,6 +500,12 @@ def _in_three_rows(canvas: Canvas, rect: Rect, group: GroupView, left: bool) -> 
     end = canvas.spans(rect.x, rect.y + 2, *numbers)
     if sum(counts_of(group)):
         canvas.put(end, rect.y + 2, fitting(rect.right - end - 1, "  " + say("screens.in-2s")), paint.muted)
+
+
+def _asked(group: GroupView, room: int) -> str:
+    """Their names, or how many they are: the pipes show which."""
+    count = len(group.asks.split())
+    return clip(say("common.nodes", count=count) if count > 1 and width_of(group.asks) > room else group.asks, room)
 
 
 def _who(canvas: Canvas, group: GroupView, room: int) -> Span:

@@ -234,25 +234,22 @@ def draw_walls(canvas: Canvas, view: ShiftView, look: Look, where: Places) -> No
 
 def draw_labels(canvas: Canvas, view: ShiftView, where: Places) -> None:
     """One label a cut, at the middle of its longest piece or on its ring; links get their marks."""
-    taken: set[int] = set()
+    paint, rows = canvas.palette, set[int]()
+    labels: list[Rect] = []
+    marks: list[tuple[CutView, str, str]] = []
     for cut in view.cuts:
-        spot = _label_spot(where, cut, taken)
-        if spot is not None:
-            _label(
-                canvas,
-                spot,
-                cut,
-                say("screens.wall-flap") if cut.flapping else say("screens.wall-cut"),
-                canvas.palette.fault,
-            )
+        if (spot := _label_spot(where, cut, rows)) is not None:
+            word = say("screens.wall-flap") if cut.flapping else say("screens.wall-cut")
+            labels.append(_label(canvas, spot, cut, word, paint.fault))
         elif cut.kind != "ring" and not cut.open:
-            _link_marks(canvas, where, cut, "╳", canvas.palette.fault)
+            marks.append((cut, "╳", paint.fault))
     for noise in view.noise:
-        spot = _label_spot(where, noise, taken)
-        if spot is not None:
-            _label(canvas, spot, noise, say("screens.wall-link"), canvas.palette.unanswered, timed=False)
+        if (spot := _label_spot(where, noise, rows)) is not None:
+            labels.append(_label(canvas, spot, noise, say("screens.wall-link"), paint.unanswered, timed=False))
         else:
-            _link_marks(canvas, where, noise, "≈", canvas.palette.unanswered)
+            marks.append((noise, "≈", paint.unanswered))
+    for cut, sign, hue in marks:
+        _link_marks(canvas, where, cut, sign, hue, labels)
 
 
 def sides_by_region(where: Places, cut: CutView) -> list[list[str]]:
@@ -363,22 +360,23 @@ def _label_spot(where: Places, cut: CutView, taken: set[int]) -> Cell | None:
     return x, y
 
 
-def _label(canvas: Canvas, middle: Cell, cut: CutView, word: str, hue: str, *, timed: bool = True) -> None:
-    """With its age; beside a bad link that would be read as its delay."""
+def _label(canvas: Canvas, middle: Cell, cut: CutView, word: str, hue: str, *, timed: bool = True) -> Rect:
+    """With its age; beside a bad link that would be read as its delay. Gives where it stands."""
     tenths = cut.age_us // 100_000
     text = f" {word} {tenths // 10}.{tenths % 10}s " if timed else f" {word} "
     x = max(0, min(middle[0] - width_of(text) // 2, canvas.width - width_of(text)))
     canvas.put(x, middle[1], text, canvas.palette.background, hue, bold=True, meta=("cut", cut.text))
+    return Rect(x, middle[1], width_of(text), 1)
 
 
-def _link_marks(canvas: Canvas, where: Places, cut: CutView, sign: str, hue: str) -> None:
+def _link_marks(canvas: Canvas, where: Places, cut: CutView, sign: str, hue: str, labels: Sequence[Rect]) -> None:
     """`╳╳╳` on a link that is down both ways, `▸▸╳` where one direction is."""
     down, meta = set(cut.links), ("cut", cut.text)
     for a, b in cut.links:
         both = (b, a) in down
         if a not in where.chips or b not in where.chips or (both and b < a):
             continue
-        spot = _clear_middle(where, a, b)
+        spot = _clear_middle(where, a, b, labels)
         if spot is None:
             continue
         x, y = spot
@@ -388,14 +386,14 @@ def _link_marks(canvas: Canvas, where: Places, cut: CutView, sign: str, hue: str
         canvas.put(x - 1, y, mark, hue, canvas.palette.wall_band, bold=True, meta=meta)
 
 
-def _clear_middle(where: Places, a: str, b: str) -> Cell | None:
-    """The cell nearest to a link's middle where a mark covers no chip and no customers; nothing, if all would."""
+def _clear_middle(where: Places, a: str, b: str, labels: Sequence[Rect]) -> Cell | None:
+    """The cell nearest to a link's middle where a mark covers no chip, customers or label; nothing, if all would."""
     (x0, y0), (x1, y1) = where.centre(a), where.centre(b)
     spots = [
         (int(x0 + (x1 - x0) * share) // 2, int(y0 + (y1 - y0) * share) // 4)
         for share in (0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74)
     ]
-    taken = [*where.chips.values(), *where.customers.values()]
+    taken = [*where.chips.values(), *where.customers.values(), *labels]
     return next(
         ((x, y) for x, y in spots if not any(r.x - 2 <= x < r.right + 2 and r.y <= y < r.bottom for r in taken)),
         None,
