@@ -1,4 +1,4 @@
-"""What keeps machines busy, in words: what customers send, whose resync is under way, what a leader's load is made of."""
+"""What keeps machines busy, in words: what customers send, who is resyncing, what a leader's load is made of."""
 
 from __future__ import annotations
 

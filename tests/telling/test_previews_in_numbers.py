@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from quotes import Heard, quote
 from world import watched
 
 from capgame.draw.look import Look, Target
 from capgame.draw.shift import draw_shift
 from capgame.levels.catalogue import find
+from capgame.levels.level import night
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
 
@@ -28,7 +27,7 @@ def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
 
 
 def test_a_route_after_act_one_is_no_go_ahead():
-    session = watched(replace(find("unfriend-then-post"), seed="JEVI4"), 33 * S)
+    session = watched(night(find("unfriend-then-post"), "JEVI4"), 33 * S)
     route = fact(session, "route eu us-lists")
     assert quote("evidence.distance", group="eu", ms=80) in Heard(route.says)
     assert route.unsure

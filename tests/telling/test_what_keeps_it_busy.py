@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from quotes import Heard, quote
 from world import watched
 
@@ -20,8 +18,8 @@ from capgame.words import say
 
 S = 1_000_000
 STAMPEDE = find("stampede")
-COPIES = replace(STAMPEDE, seed=next(nights_with(STAMPEDE, "copies")))
-PAGE = rings(night(COPIES))[0]
+COPIES = night(STAMPEDE, next(nights_with(STAMPEDE, "copies")))
+PAGE = rings(COPIES)[0]
 RECOVERY = ["page 1 + 0s shed dc 100", "page 1 + 1s tune resync-slots 1", "page 1 + 3s shed dc 0"]
 
 
@@ -51,8 +49,8 @@ def test_the_headline_names_the_resync_where_it_said_slow():
 
 
 def test_replicas_that_came_back_with_their_data_are_not_resyncing():
-    hot = replace(STAMPEDE, seed=next(nights_with(STAMPEDE, "hot")))
-    assert not any(node.resync for node in view(watched(hot, rings(night(hot))[0] + S)).nodes)
+    hot = night(STAMPEDE, next(nights_with(STAMPEDE, "hot")))
+    assert not any(node.resync for node in view(watched(hot, rings(hot)[0] + S)).nodes)
 
 
 def found(at, moves):
