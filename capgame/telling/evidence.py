@@ -5,7 +5,7 @@ Rules:
    how old that is: to draw the conclusion is the game.
 2. A move that cannot be undone, and may lose acknowledged updates, is asked for once more, with what they would cost.
    Only then is that told, and in fog only as the monitor last saw it; where that saw no lag, how many the budget could
-   bear.
+   bear. So is one that would be paid for and fail, and that is told at once.
 3. In the playground everything is told, and nothing asked twice: all of it can be undone there.
 """
 
@@ -55,7 +55,7 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         fact = fact._replace(says=joined(fact.says, _stake(session)))
     node = by_name.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags
-    if session.level.act == 1 or (whole and fact.harmful) or undoes:
+    if session.level.act == 1 or (whole and fact.harmful) or undoes or _would_fail(fact):
         return fact
     if verb == "tune" and len(args) > 1:
         return fact._replace(text="", good=True, says=_risk(session, *args) or fact.says)
@@ -64,7 +64,12 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
 
 def is_for_good(verb: str, fact: Fact | None) -> bool:
     """Whether a move is asked for once more, however it was given."""
-    return verb in FOR_GOOD and fact is not None and fact.harmful
+    return fact is not None and ((verb in FOR_GOOD and fact.harmful) or _would_fail(fact))
+
+
+def _would_fail(fact: Fact) -> bool:
+    """By a rule of the protocol and what the map shows: to say so gives no cause away."""
+    return fact.harmful and fact.closed
 
 
 # ── what is known

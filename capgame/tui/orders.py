@@ -182,8 +182,8 @@ class Orders:
     # ── what becomes of them
 
     async def give(self, move: Move) -> None:
-        """One that was typed, or taken from the palette. What loses data for good is asked for once more, as if it had
-        been picked by keys."""
+        """One that was typed, or taken from the palette. What loses data for good, or is bound to fail, is asked for
+        once more, as if it had been picked by keys."""
         is_legal = spelt(move.text, self.console.board) is not None and not _too_dear(move.verb, self._seen.view)
         if not (is_legal and is_for_good(move.verb, self._preview(move.verb, move.args))):
             await self.submit(move)

@@ -1,0 +1,37 @@
+"""A move that is bound to fail is warned of, and one that fails stops the clock as a page does."""
+
+from __future__ import annotations
+
+from players import playing
+from quotes import quote
+
+from capgame.levels.catalogue import find
+from capgame.tui.clock import READ_US
+from capgame.tui.shift_screen import ShiftScreen
+
+S = 1_000_000
+
+
+async def paged(player):
+    await player.press("enter")
+    await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+    await player.press("space")
+    while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+        await player.frames(1, S)
+
+
+async def test_a_newcomer_that_is_not_listed_last_is_warned_of_while_it_is_typed(tmp_path):
+    async with playing(tmp_path, level=find("chain-gang"), won=True, at_once=True, seed="NITI3") as player:
+        await paged(player)
+        session = player.shift.live.session
+        await player.burst(":reconfigure n1 n2 n3\r")
+        while len(player.shift.view.links) > 2:
+            player.shift.attempt.go(True)
+            await player.frames(1, S)
+        await player.burst(":reconfigure n1 n3 n4 n2")
+        assert quote("strategies.chain-stranger", stranger="n4") in player.text
+        await player.press("enter")
+        assert len(session.operator.records) == 1
+        await player.frames(1, READ_US)
+        await player.press("enter")
+        assert len(session.operator.records) == 2
