@@ -2,14 +2,34 @@
 
 from __future__ import annotations
 
-from capgame.game.session import Session
+from capgame.game.session import Session, found
+from capgame.moves import MoveFate
 from capgame.telling._load import made_of
-from capgame.words import phrase, say
+from capgame.words import joined, phrase, say
 
 
-def probed(session: Session) -> list[str]:
+def found_now(session: Session, lately_us: int) -> list[str]:
+    """What probes and the monitoring report at this instant, but for what a fault seen so lately has overtaken."""
+    now = session.now
+    if not session.diagnosis.reports(now - 1, now):
+        return []
+    reports = _probed(session)
+    if not reports and not any(service.hurt for service in session.services):
+        return []  # a line of the pager is enough
+    due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
+    news = [active for active in due if not session.diagnosis.is_overtaken(active, now - lately_us)]
+    return [*reports, found(news)] if news else reports
+
+
+def _probed(session: Session) -> list[str]:
     """What probes report at this instant; of a leader, what its load is made of."""
     now, service = session.now, session.service
     reports = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
     loads = (made_of(session, service, name) for name, at in session.operator.effects.looks.items() if at == now)
     return [*reports, *(say("trouble.load", parts=parts) for parts in loads if parts)]
+
+
+def failed(session: Session, since: int) -> str:
+    """The moves that were accepted and have come to nothing since an instant, and why."""
+    lately = (one for one in session.operator.records if one.fate is MoveFate.FAILED and one.due > since)
+    return joined(*(phrase("{}.", say("game.came-to-nothing", move=one.move.text, why=one.why)) for one in lately))

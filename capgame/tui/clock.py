@@ -26,10 +26,10 @@ from textual.message_pump import MessagePump
 
 from capgame.checkers.sentence import listed
 from capgame.errors import SimulationError
-from capgame.game.session import Session, found
+from capgame.game.session import Session
 from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
-from capgame.telling.news import probed
+from capgame.telling.news import failed, found_now
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.tui.settings import Options
 from capgame.values.units import clock
@@ -221,7 +221,7 @@ class LiveRun:
 
     async def _advance(self, until: int, deadline: float) -> None:
         """To the horizon, or to the first page before it, or as far as the frame's time goes."""
-        session = self.session
+        session, since = self.session, self.session.now
         page = self.stops.next_page(session, until)
         until = until if page is None else page
         while session.now < until:
@@ -230,6 +230,7 @@ class LiveRun:
                 break
         stop = self.stops.stop_for_page(session) if session.now == page else None
         stop = self.stops.stop_for_fall(session) or stop
+        stop = stop or self.stops.stop_for_failure(session, since)
         if stop is not None:  # else the player's own pause, which may have come meanwhile, stays
             self.halt(stop)
 
@@ -407,7 +408,8 @@ def _sent(flights: list[FlightView]) -> str:
 # the shift is lost.
 #
 # Rules:
-# 1. A page always stops it, and so does what a probe has found. What the monitoring finds does while somebody is hurt.
+# 1. A page always stops it, and so do what a probe has found and a move that fails. What the monitoring finds does
+#    while somebody is hurt.
 # 2. A fall within 5 s after a stop, or after the end of a fault, waits until they are over, and stops it then if it
 #    still holds. Right before a page it leaves the word to that. Who falls within 3 s after a stop is the same news.
 #    So it waits for a move that is under way, and 3 s more: a group's window still counts what that has cured.
@@ -427,8 +429,8 @@ LASTS_US = 8_000_000
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """Why the clock stopped by itself: "page", "found", "fall", "split" or "loss", and what the pager says, who fell,
-    what has begun, or what is gone."""
+    """Why the clock stopped by itself: "page", "found", "failed", "fall", "split" or "loss", and what the pager says,
+    who fell, what has begun, or what is gone."""
 
     kind: str
     at: int
@@ -440,7 +442,7 @@ class Stop:
         """In a few words."""
         if self.kind == "fall":
             return say("game.stop-fall", who=self.say)
-        return say(f"game.stop-{self.kind}") if self.kind in {"page", "found", "loss"} else self.say
+        return say(f"game.stop-{self.kind}") if self.kind in {"page", "found", "failed", "loss"} else self.say
 
 
 @dataclass(slots=True)
@@ -472,7 +474,7 @@ class Stops:
 
     def stop_for_page(self, session: Session) -> Stop | None:
         """It has come. Whose fall has just stopped the clock, or lasts, is no news after it."""
-        pages, findings = session.pages_between(session.now - 1, session.now), _found(session)
+        pages, findings = session.pages_between(session.now - 1, session.now), found_now(session, HOLD_OFF_US)
         if not pages and not findings:  # the fault was over just then, or harms nobody
             return None
         just_fell = self.last is not None and self.last.kind == "fall" and session.now - self.last.at < HOLD_OFF_US
@@ -483,6 +485,11 @@ class Stops:
         if pages and may_hide(session.level, session.now):
             says.append(say("game.not-on-the-map"))
         return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *findings)))
+
+    def stop_for_failure(self, session: Session, since: int) -> Stop | None:
+        """A move has come to nothing in the frame that began then."""
+        why = failed(session, since) if self.options.stop_at_pages else ""
+        return self._stop(session, Stop("failed", session.now, why)) if why else None
 
     def stop_for_fall(self, session: Session) -> Stop | None:
         """Whether somebody has fallen who is worth a stop now. To be asked again and again."""
@@ -555,19 +562,6 @@ def under_half(session: Session) -> dict[str, int]:
     ]
     least = sum(window.decided for _, _, window in lately) // FEW
     return {name: place for name, place, window in lately if window.fallen and window.decided > least}
-
-
-def _found(session: Session) -> list[str]:
-    """What probes and the monitoring report at this instant."""
-    now = session.now
-    if not session.diagnosis.reports(now - 1, now):
-        return []
-    reports = probed(session)
-    if not reports and not any(service.hurt for service in session.services):
-        return []  # a line of the pager is enough
-    due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
-    news = [active for active in due if not session.diagnosis.is_overtaken(active, now - HOLD_OFF_US)]
-    return [*reports, found(news)] if news else reports
 
 
 def _healing_us(session: Session) -> int:

@@ -99,6 +99,8 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         return Headline(say("game.page"), "trouble", stop.say + so, caps)
     if stop is not None and stop.kind == "found":
         return Headline(say("game.found"), "you", stop.say, caps)
+    if stop is not None and stop.kind == "failed":
+        return Headline(say("game.move-failed"), "trouble", stop.say, caps)
     if stop is not None and stop.kind == "fall":
         why = say("game.under-half-told", who=stop.say)
         if told.mood != "trouble":

@@ -233,7 +233,8 @@ class Orders:
             self._changed()
         if self.console.hear_of(session.operator.records):
             self._note_us, self._stands = 0, False
-            if self._waits() and not self._attempt.watched:  # else it is read half a minute later
+            # Or it is read half a minute later. A clock that has stopped by itself keeps its reason.
+            if self._waits() and not self._attempt.watched and self._attempt.live.stop is None:
                 self._attempt.go(False)
             self._changed()
         if self.console.doing is Doing.NOTHING and self.console.note and not self._attempt.watched:

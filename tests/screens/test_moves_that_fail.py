@@ -8,6 +8,7 @@ from quotes import quote
 from capgame.levels.catalogue import find
 from capgame.tui.clock import READ_US
 from capgame.tui.shift_screen import ShiftScreen
+from capgame.words import say
 
 S = 1_000_000
 
@@ -35,3 +36,18 @@ async def test_a_newcomer_that_is_not_listed_last_is_warned_of_while_it_is_typed
         await player.frames(1, READ_US)
         await player.press("enter")
         assert len(session.operator.records) == 2
+
+
+async def test_a_move_that_fails_stops_the_clock_as_a_page_does(tmp_path):
+    """It says why in the headline, and a pause key that comes just too late doesn't start it again."""
+    async with playing(tmp_path, level=find("tomorrows-writes"), won=True, at_once=True, seed="OWL") as player:
+        await paged(player)
+        await player.burst(":clock n1\r")  # it is n2's that is wrong
+        await player.frames(1, READ_US)
+        await player.press("space")
+        while not player.shift.live.paused:
+            await player.frames(1)
+        await player.press("space")
+        await player.frames(2)
+        assert player.shift.live.paused
+        assert say("game.move-failed") + "  " + quote("game.came-to-nothing", move="clock n1") in player.text
