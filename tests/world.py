@@ -101,10 +101,16 @@ def level(
 
 
 def watched(
-    level: Level, until_us: int, *, offer: str = "", moves: Sequence[str] = (), hooks: Sequence[tuple[int, Hook]] = ()
+    level: Level,
+    until_us: int,
+    *,
+    offer: str = "",
+    seed: str = "",
+    moves: Sequence[str] = (),
+    hooks: Sequence[tuple[int, Hook]] = (),
 ) -> Session:
     """A run up to an instant, and not judged: that would play it again, and settle it. Hooks come after moves."""
-    setting = choose(level, offer=offer)
+    setting = choose(level, offer=offer, seed=seed)
     session = Session(setting)
     asked = [(at, lambda session, move=move: session.operator.submit(move)) for at, move in script_of(setting, moves)]
 

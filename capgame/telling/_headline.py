@@ -131,7 +131,17 @@ class _Scene:
         found = zip(costs[worst.name], (self._wrong, self._not_answered, self._late), strict=True)
         most = max(costs[worst.name])
         told = next(tell(worst) for cost, tell in found if RARE * cost >= most)
+        told = told._replace(sentence=joined(told.sentence, self._left_behind(worst)))
         return told._replace(about=self.session.group_name(worst.name, self.session.service))
+
+    def _left_behind(self, group: GroupView) -> str:
+        """That it asks whom the operator has replaced: a console knows that even in fog, where it sees no cause."""
+        if not self.present.fog or not self.session.cluster.reigns:
+            return ""
+        *before, heir = (reign.node for reign in self.session.cluster.reigns)
+        if heir != self.present.last_promoted() or group.asks == heir or group.asks not in before:
+            return ""
+        return say("headline.still-asks", group=group.name, node=group.asks, role=term(self.present.word))
 
     def _costs(self, group: GroupView) -> tuple[float, float, float]:
         """What was wrong, not given, and late has taken of its budget, as far as that is worth a headline."""
@@ -351,7 +361,8 @@ class _Scene:
             return say("headline.were-told", requests=count, why=reason(group.why))
         if group.silence:
             return self._silent(group, count)
-        return say("headline.said-no", nodes=listed(self._met(group, Fate.REFUSED)), requests=count)
+        said = say("headline.said-no", nodes=listed(self._met(group, Fate.REFUSED)), requests=count)
+        return joined(said, say("headline.why-unseen") if self.present.fog else "")
 
     def _crowded(self, group: GroupView, count: str) -> str:
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)

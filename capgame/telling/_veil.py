@@ -2,7 +2,8 @@
 
 Rules:
 1. In fog a node is as the monitor last saw it, unless it was probed lately. No link, message or reason is seen. A disk
-   that a probe has found full stays known, and so does that it is why customers are refused.
+   that a probe has found full stays known, and so does that it is why customers are refused. That a node
+   turns them away as overloaded is known too: it names no fault.
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
    that arrive. A machine that it has stopped is silent, whether it is down or paused. That a resource turns a token
    away is a symptom too: it names no fault, and nothing else would tell of it.
@@ -62,6 +63,8 @@ class Veil:
         id_, named = known_reason(why)
         if id_ == "reasons.disk-full":
             return self._is_known_full(named["node"])
+        if id_ == "reasons.overloaded" and self.fog:
+            return True
         return why == SHED or (not self.fog and is_stale_token(why))
 
     def probed_primary(self) -> str:

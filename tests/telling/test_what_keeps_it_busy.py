@@ -17,9 +17,8 @@ from capgame.tui.settings import Options
 from capgame.words import say
 
 S = 1_000_000
-STAMPEDE = find("stampede")
-COPIES = night(STAMPEDE, next(nights_with(STAMPEDE, "copies")))
-PAGE = rings(COPIES)[0]
+COPIES = find("stampede")  # the cause of its own night
+PAGE = rings(night(COPIES))[0]
 RECOVERY = ["page 1 + 0s shed dc 100", "page 1 + 1s tune resync-slots 1", "page 1 + 3s shed dc 0"]
 
 
@@ -49,8 +48,8 @@ def test_the_headline_names_the_resync_where_it_said_slow():
 
 
 def test_replicas_that_came_back_with_their_data_are_not_resyncing():
-    hot = night(STAMPEDE, next(nights_with(STAMPEDE, "hot")))
-    assert not any(node.resync for node in view(watched(hot, rings(hot)[0] + S)).nodes)
+    hot = next(nights_with(COPIES, "hot"))
+    assert not any(node.resync for node in view(watched(COPIES, 22 * S, seed=hot)).nodes)
 
 
 def found(at, moves):

@@ -1,0 +1,33 @@
+"""A headline names the trouble as far as the console knows it, and nothing that is over."""
+
+from __future__ import annotations
+
+from quotes import Heard, quote
+from world import watched
+
+from capgame.levels.catalogue import find
+from capgame.telling.scene import view
+
+S = 1_000_000
+BLIND = find("your-monitor-is-lying")  # the cause of its own night
+
+
+def said(level, second, *moves):
+    return Heard(view(watched(level, int(second * S), moves=moves)).headline.sentence)
+
+
+def test_in_fog_a_node_that_turns_customers_away_as_overloaded_is_said_to():
+    assert quote("reasons.overloaded", node="n2") in said(BLIND, 33, "page 1 + 3s route tower n2")
+
+
+def test_in_fog_a_full_disk_is_still_for_a_probe_to_find():
+    sentence = said(BLIND, 44)
+    assert quote("headline.why-unseen") in sentence
+    assert "disk" not in sentence
+
+
+def test_after_a_promotion_customers_are_said_to_go_to_the_old_primary_still():
+    moves = "44s repair n3", "47s promote n3"
+    assert quote("headline.still-asks") not in said(BLIND, 48, *moves)
+    assert quote("headline.still-asks", group="hall", node="n1") in said(BLIND, 51, *moves)
+    assert quote("headline.still-asks") not in said(BLIND, 51, *moves, "47s route hall n3")
