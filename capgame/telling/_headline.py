@@ -58,16 +58,17 @@ def headline(
     cuts: tuple[CutView, ...],
     tally: Tally,
     charged: Tally,
+    at_stake: str = "",
 ) -> Headline:
     """The one thing to read. `tally` is how the budgets stand, `charged` without what may still be mended. Of several
-    products it says which."""
+    products it says which. `at_stake`: what would break a contract, where that is known."""
     scene = _Scene(session, nodes, groups, cuts)
     for find in (scene.two_leaders, scene.harm, scene.served_round):
         found = find()
         if found is not None:
             whose = session.service.name
             return found._replace(tag=phrase("{}: {}", whose.upper(), found.tag)) if whose else found
-    return scene.fault() or scene.calm(tally, charged)
+    return scene.fault() or scene.calm(tally, charged, at_stake)
 
 
 class _Scene:
@@ -293,9 +294,9 @@ class _Scene:
         tag = tag_of(active.fault).upper()
         return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
 
-    def calm(self, tally: Tally, charged: Tally) -> Headline:
+    def calm(self, tally: Tally, charged: Tally, at_stake: str) -> Headline:
         if not tally.holds:
-            return _beyond_budget(tally, charged)
+            return _beyond_budget(tally, charged, at_stake)
         rate = sum(group.per_second for group in self.groups)
         if self.session.now == 0 and not self.session.judge.history.operations:
             return Headline(say("headline.tag-ready"), "calm", say("headline.ready", rate=rate))
@@ -424,7 +425,7 @@ class _Scene:
         return say(id_, count=len(alone), nodes=listed(alone)) if alone else ""
 
 
-def _beyond_budget(tally: Tally, charged: Tally) -> Headline:
+def _beyond_budget(tally: Tally, charged: Tally, at_stake: str) -> Headline:
     """It is lost if it ends now; for good, where that is charged already."""
     tally = tally if charged.holds else charged
     if not tally.uptime.kept:
@@ -434,7 +435,7 @@ def _beyond_budget(tally: Tally, charged: Tally) -> Headline:
     else:
         would, it_is = "headline.would-break", "headline.broken"
     if charged.holds:
-        return Headline(say("headline.tag-lost-now"), "trouble", say(would))
+        return Headline(say("headline.tag-lost-now"), "trouble", at_stake or say(would))
     return Headline(say("headline.tag-lost"), "trouble", say(it_is), hopeless=True)
 
 

@@ -7,16 +7,14 @@ Rules:
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from itertools import chain, pairwise, permutations, product
 
-from capgame.checkers.verdict import Kind
 from capgame.game.conclusion import Loss, Projection
 from capgame.game.console import has_verb
-from capgame.game.judge import CONTRACTS, LogLine
+from capgame.game.judge import LogLine
 from capgame.game.result import Budget, Tally, counted_in
-from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.setting import there_is
 from capgame.levels.acts import place_of
@@ -31,6 +29,7 @@ from capgame.sim.requests import MONITOR
 from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
+from capgame.telling._at_risk import broken, told
 from capgame.telling._headline import headline
 from capgame.telling._load import made_of, offered
 from capgame.telling._things import held, things, untold
@@ -53,10 +52,10 @@ from capgame.telling.shift_view import (
     ShiftView,
     VerbView,
 )
-from capgame.telling.trouble import TOLD, harmed, only_sums
+from capgame.telling.trouble import harmed
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
-from capgame.words import joined, listed, phrase, prose, say, spoken, term
+from capgame.words import joined, phrase, prose, say, spoken, term
 
 # ── What is left of both promises, as a screen tells it: the live meters, and what a projection found beyond them.
 #
@@ -65,7 +64,6 @@ from capgame.words import joined, listed, phrase, prose, say, spoken, term
 Projected = Callable[[int], Projection | None]  # how the run stood at an instant, as far as that is known
 
 HANDOVER_US = 250_000  # before and after a move puts somebody else in charge
-MANY = 3  # names of nodes in a sentence
 
 
 def unprojected(_at: int) -> Projection | None:
@@ -158,27 +156,6 @@ def products(session: Session, stands: Standing) -> tuple[ProductView, ...]:
     )
 
 
-def told(service: Service, losses: Sequence[Loss]) -> str:
-    """What is lost as it stands, in one sentence; nothing, where nothing is. The dearest kind speaks for all."""
-    if not losses:
-        return ""
-    first = losses[0]
-    alike = [loss for loss in losses if (_fate(loss), loss.f) == (_fate(first), first.f)]
-    count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
-    whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
-    what = term(first.f) if count == 1 else service.workload.plural(first.f)
-    if first.kind is Kind.LOST_ADD and only_sums(service):
-        return say("harm.sum-short.will", count=count, what=what)
-    return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
-
-
-def _fate(loss: Loss) -> str:
-    """The id of what becomes of it."""
-    if loss.kind is Kind.DIVERGED_WRITE and len(loss.nodes) > 1:
-        return "harm.apart.will"
-    return TOLD[loss.kind].will or "harm.other.will"
-
-
 # ── scene
 
 LATELY_US = 300_000  # a message that arrived so long ago is no longer told of: a screen has shown it by then
@@ -191,6 +168,9 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
     stands = standing(session, projected)
     tally, (uptime, truth) = stands.tallies[session.shown], budgets(session, stands)
     savable = all(each.holds for each in stands.live) and not all(each.holds for each in stands.tallies)
+    tallies = stands.tallies if savable else stands.live
+    promise, missing = ("", False) if fog else broken(session, tallies, stands.losses)
+    at_stake = joined(promise, say("game.would-lose-missing")) if missing else ""
     return ShiftView(
         level=level.id,
         title=prose(level.title),
@@ -204,7 +184,8 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         truth=truth,
         at_risk=told(session.service, stands.losses[session.shown]),
         savable=savable,
-        broken="" if fog else _broken(session, stands.tallies if savable else stands.live),
+        broken=promise,
+        missing=missing,
         score=min(each.score for each in stands.tallies),
         stars=min(each.stars for each in stands.tallies),
         attention=_attention(session),
@@ -214,7 +195,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         cuts=cuts,
         flights=_flights(session, veil),
         links=_links(session),
-        headline=headline(session, nodes, groups, cuts, tally, stands.live[session.shown]),
+        headline=headline(session, nodes, groups, cuts, tally, stands.live[session.shown], at_stake),
         log=_pager(session, veil, stands.at),
         seconds=_seconds(session)[: stands.at // SECOND_US + 1],
         faults=faults_of(session, veil.shows),
@@ -261,17 +242,6 @@ def _basis(session: Session, projected: Projected) -> tuple[object, ...]:
 
 def _moves(session: Session) -> tuple[MoveMark, ...]:
     return tuple(MoveMark(r.at, r.move.text, r.done) for r in session.operator.records if r.done or r.pending)
-
-
-def _broken(session: Session, tallies: Sequence[Tally]) -> str:
-    """`You promised “no leaks”, and that no longer holds. A customer in eu saw what was not meant for them (el).`"""
-    for service, tally in zip(session.services, tallies, strict=True):
-        for name in (name for name, kept in tally.contracts.items() if not kept):
-            found = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in CONTRACTS[name])
-            first = next(found, None)
-            promise = say("scene.promised", contract=term(name.replace("-", " ")))
-            return promise if first is None else joined(promise, harmed(service, first))
-    return ""
 
 
 def _attention(session: Session) -> AttentionView:

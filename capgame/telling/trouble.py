@@ -439,8 +439,8 @@ TOLD: dict[Kind, Told] = {
     ),
     Kind.OVERSOLD: Told("harm.oversold.did", "harm.oversold.means", "harm.oversold.became", "harm.oversold.will"),
     Kind.OVERDRAFT: Told("harm.overdraft.did", "harm.overdraft.means", "harm.overdraft.became", ""),
-    Kind.MONEY_MADE: Told("harm.money-made.did", "harm.money-made.means", "harm.money-made.became", ""),
-    Kind.MONEY_LOST: Told("harm.money-lost.did", "harm.money-lost.means", "harm.money-lost.became", ""),
+    Kind.MONEY_MADE: Told("harm.money-made.did", "harm.money-made.means", "harm.money-made.became", "harm.books.will"),
+    Kind.MONEY_LOST: Told("harm.money-lost.did", "harm.money-lost.means", "harm.money-lost.became", "harm.books.will"),
     Kind.DOUBLE_CHARGE: Told(
         "harm.double-charge.did", "harm.double-charge.means", "harm.double-charge.became", "harm.double-charge.will"
     ),

@@ -186,7 +186,8 @@ def gone(view: ShiftView) -> str:
 def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
     if view.savable:
-        chance, caps = say("game.would-lose"), (Suggestion("space", say("keys.resume")), BACK, AGAIN, HINT)
+        chance = say("game.would-lose-missing" if view.missing else "game.would-lose")
+        caps = (Suggestion("space", say("keys.resume")), BACK, AGAIN, HINT)
     else:
         chance, caps = say("game.cannot-win"), (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))
     return Headline(gone(view).upper(), "trouble", chance, caps)

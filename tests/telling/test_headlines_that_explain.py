@@ -5,8 +5,14 @@ from __future__ import annotations
 from quotes import Heard, quote
 from world import watched
 
+from capgame.game.conclusion import project
+from capgame.game.session import Session
+from capgame.game.setting import choose
 from capgame.levels.catalogue import find
+from capgame.sim.stepped import step
 from capgame.telling.scene import view
+from capgame.tui.headlines import lost
+from capgame.words import say
 
 S = 1_000_000
 BLIND = find("your-monitor-is-lying")  # the cause of its own night
@@ -31,3 +37,13 @@ def test_after_a_promotion_customers_are_said_to_go_to_the_old_primary_still():
     assert quote("headline.still-asks") not in said(BLIND, 48, *moves)
     assert quote("headline.still-asks", group="hall", node="n1") in said(BLIND, 51, *moves)
     assert quote("headline.still-asks") not in said(BLIND, 51, *moves, "47s route hall n3")
+
+
+def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():
+    level, settled = find("stampede"), Session(choose(find("stampede"), offer="escrow"))
+    step(settled.advance(20 * S))
+    projection = step(project(settled))
+    seen = view(watched(level, 20 * S, offer="escrow"), lambda _: projection)
+    assert Heard(seen.broken).startswith(quote("harm.books.will", count=6))
+    assert quote("scene.promised") not in Heard(seen.broken)
+    assert lost(seen).sentence == say("game.would-lose-missing")

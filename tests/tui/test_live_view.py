@@ -93,7 +93,7 @@ def seen_with(found, fog="off"):
 
 def test_a_contract_that_would_be_broken_if_it_ended_now_is_only_at_risk():
     said = lost(seen_with({8: (1, ("no-lost-writes",))}))
-    assert (said.tag, said.sentence) == (say("game.contract-at-risk").upper(), say("game.would-lose"))
+    assert (said.tag, said.sentence) == (say("game.contract-at-risk").upper(), say("game.would-lose-missing"))
 
 
 def test_a_budget_that_may_be_saved_is_not_called_spent():
