@@ -166,6 +166,8 @@ class _Scene:
         # Old answers are known by why they are old; of others, what they are comes first.
         first, then = (why or what, "") if past else (what, why)
         wrong = say("headline.wrong", count=a_second(group.wrong), total=a_second(decided(group)), why=first)
+        if a_second(group.wrong) == a_second(decided(group)):  # "1 of 1", or "8 of 8" by rounding
+            wrong = say("headline.all-wrong" if group.wrong == decided(group) else "headline.many-wrong", why=first)
         name = group.name.upper()
         tag = say(self.session.service.workload.words.past if past else "headline.tag-wrong", group=name)
         return Headline(tag, "trouble", joined(wrong, then and phrase("{}.", then)))

@@ -8,7 +8,7 @@ from world import watched
 from capgame.game.conclusion import project
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, load_text
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.tui.headlines import lost
@@ -16,6 +16,22 @@ from capgame.words import say
 
 S = 1_000_000
 BLIND = find("your-monitor-is-lying")  # the cause of its own night
+ALL_STALE = """
+capgame: 1
+id: small
+title: Small
+act: 1
+cluster:
+  regions: {a: {nodes: n1, clients: 30/s}, b: {nodes: n2, clients: 1/s}}
+  rtt: {inside: 2ms, a~b: 4ms}
+strategies: {pb: {is: primary-backup, primary: n1, replication: async, reads: nearest}}
+workload: {kind: register, keys: 1, reads: 90%}
+deadline: 500ms
+duration: 30s
+seed: OWL
+faults: [{at: 2s, cut: n1 | n2}]
+score: {uptime: 10%}
+"""
 
 
 def said(level, second, *moves):
@@ -47,3 +63,11 @@ def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():
     assert Heard(seen.broken).startswith(quote("harm.books.will", count=6))
     assert quote("scene.promised") not in Heard(seen.broken)
     assert lost(seen).sentence == say("game.would-lose-missing")
+
+
+def test_wrong_answers_are_not_counted_as_so_many_of_as_many():
+    sentences = []
+    hooks = [(at * S, lambda session: sentences.append(Heard(view(session).headline.sentence))) for at in range(30)]
+    watched(load_text(ALL_STALE), 30 * S, hooks=hooks)
+    assert any(quote("headline.all-wrong") in one for one in sentences)
+    assert not any(quote("headline.wrong", count=1, total=1) in one for one in sentences)
