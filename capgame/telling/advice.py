@@ -371,6 +371,8 @@ def corrections(level: Level, run: Run) -> dict[MoveMade, MoveMade]:
         later = next((it for it in own[place + 1 :] if matter(it.move) == about), None)
         theirs = ([it for it in script if matter(it) == about and (it.at or 0) <= until] for script in scripts)
         right = [max(moves, key=lambda move: move.at or 0).text for moves in theirs if moves]
+        if later and later.move.verb == "shed" and not int(later.move.args[-1]):
+            continue  # every shed has to end
         if later and made.move.verb in OVERRIDE and later.text in right and made.text not in right:
             found[made] = later
     return found

@@ -6,7 +6,7 @@ from quotes import Heard, quote
 from world import level as small_level
 
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level
 from capgame.telling.advice import advice, corrections
 from capgame.telling.causes import Summary, at_its_worst, costliest, impacts, plural
@@ -120,6 +120,12 @@ def test_a_move_that_had_to_be_corrected_is_not_praised():
 def test_to_take_a_move_back_is_no_correction():
     level = load_text(CUT)
     assert not corrections(level, run_level(level, moves=("3s route b n2", "17s route b home")))
+
+
+def test_to_stop_shedding_is_no_correction():
+    level = find("stampede")
+    moves = ("page 1 + 0s tune resync-slots 1", "page 1 + 3s shed dc 60", "page 1 + 8s shed dc 0")
+    assert not corrections(level, run_level(level, moves=moves))
 
 
 def test_a_detour_is_not_corrected_by_what_winners_do_only_later():
