@@ -60,8 +60,9 @@ def draw_opening(size: tuple[int, int], look: Look) -> Canvas:
 def _masthead(canvas: Canvas, home: HomeView, *, large: bool) -> int:
     """The name, the line the game is about, and the stars; gives the row where the acts begin."""
     paint = canvas.palette
+    won = f"★ {home.stars - home.hollow}" + (f" + ✧ {home.hollow}" if home.hollow else "")
     stars = [
-        Span(f"★ {home.stars}", paint.text, bold=True),
+        Span(won, paint.text, bold=True),
         Span(" " + say("screens.of-most", most=home.stars_most), paint.muted),
     ]
     deeds = [

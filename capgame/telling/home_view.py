@@ -117,6 +117,10 @@ class HomeView:
         return sum(station.stars for station in self.stations)
 
     @property
+    def hollow(self) -> int:
+        return sum(station.hollow for station in self.stations)
+
+    @property
     def stars_most(self) -> int:
         return STARS_MOST * len(self.stations)
 

@@ -53,3 +53,11 @@ def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int
 def test_no_command_is_offered_where_there_is_no_shell():
     shown = [draw_own((80, 24), [], 0, "", Look(ink=Ink.LINE, desktop=desktop)).text() for desktop in (True, False)]
     assert ["capgame new" in text for text in shown] == [True, False]
+
+
+@pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
+def test_stars_won_with_going_back_are_counted_apart(size: tuple[int, int]) -> None:
+    first, *others = (replace(station, stars=0, hollow=0) for station in home().stations)
+    view = replace(home(), stations=(replace(first, stars=3, hollow=2), *others), week="")
+    text = draw_home(size, view, Look()).text()
+    assert f"★ 1 + ✧ 2 {say('screens.of-most', most=view.stars_most)}" in text
