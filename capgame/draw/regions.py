@@ -304,6 +304,9 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
         word = "syncing"
     if node.resync and word == _resync(node.resync) and not _fits(word, node, inside):
         word = f"{node.resync.percent}%"
+    if word == "slow" and _was_set(node) and inside.height < 3:  # a taller chip has a third line for it
+        both = f"{STATES[word]} {term(_was_set(node))}"
+        word = both if _fits(both, node, inside) else word
     if word in USUAL or not _fits(term(word), node, inside):
         return
     plain_word = paint.text if node.leads else paint.muted
@@ -322,7 +325,7 @@ def _word(node: NodeView, *, small: bool) -> str:
         return say("screens.ago", since=f"{node.seen_us_ago // 1_000_000}s")
     if node.catching_up:
         return "catching-up"
-    was_set = next((flag for flag in SET if flag in node.flags), "")
+    was_set = _was_set(node)
     if node.resync and node.state in ("ok", "slow") and not was_set and not node.disk:
         return _resync(node.resync)
     if node.state != "ok" and not (node.state == "slow" and was_set and not node.leads):  # its glyph says slow
@@ -336,6 +339,10 @@ def _word(node: NodeView, *, small: bool) -> str:
     )
     owed = say("screens.owed", untold=node.untold) if node.untold >= FEW_ENTRIES else ""
     return was_set or wrong or waits or place or owed or node.role
+
+
+def _was_set(node: NodeView) -> str:
+    return next((flag for flag in SET if flag in node.flags), "")
 
 
 def _resync(resync: Resync) -> str:
@@ -375,8 +382,9 @@ def _load_line(canvas: Canvas, inside: Rect, node: NodeView, busiest: int, groun
     rate = f"{node.per_second}/s"
     waits = f"q{node.waiting} " if node.waiting else ""
     width = min(8, inside.width - width_of(rate) - 1 - width_of(waits))
-    was_set = _word(node, small=False)
-    if was_set in SET and not _fits(term(was_set), node, inside):  # a narrow chip says it here
+    word, was_set = _word(node, small=False), _was_set(node)
+    # A narrow chip says it here, and so does a leader whose word is that it is slow.
+    if was_set and (word == "slow" or (word == was_set and not _fits(term(word), node, inside))):
         canvas.put(inside.x, y, term(was_set), hue_of(canvas, node), ground)
         if width < width_of(term(was_set)):
             return

@@ -13,7 +13,7 @@ from capgame.draw.shift import draw_shift
 from capgame.levels.catalogue import find
 from capgame.telling.scene import view
 from capgame.telling.shift_view import CutView
-from capgame.words import say
+from capgame.words import say, term
 
 SIZES = pytest.mark.parametrize("size", [(120, 40), (80, 24)])
 
@@ -38,3 +38,12 @@ def test_the_mark_of_a_bad_link_keeps_off_the_label_of_a_cut(size):
     screen = draw_shift(size, replace(seen, cuts=(cut,), noise=(cut._replace(kind="links"),)), Look()).text()
     assert f" {say('screens.wall-cut')} 1.2s " in screen
     assert "≈≈≈" in screen
+
+
+@SIZES
+def test_a_leader_that_is_slow_and_drained_shows_both(size):
+    seen = calm("stampede")
+    nodes = (replace(seen.nodes[0], state="slow", flags=("drained",)), *seen.nodes[1:])
+    screen = draw_shift(size, replace(seen, nodes=nodes), Look()).text()
+    assert term("drained") in screen
+    assert term("slow") in screen or f"≈ {term('drained')}" in screen
