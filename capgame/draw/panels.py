@@ -22,6 +22,7 @@ from capgame.words import around, later, phrase, say
 
 WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
+_STRATEGY_LEAST = 8  # cells: less of its name says nothing
 _SOON_US = 15_000_000  # when "gone in 9s" appears
 
 
@@ -97,17 +98,7 @@ def _ghost(canvas: Canvas, x: int, y: int, width: int, left_ppm: int, rival_ppm:
 def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     paint, small = canvas.palette, canvas.width < 100
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
-    middle = max(0, canvas.width // 2 - 11, min(width_of(view.title + view.place) + 5, canvas.width // 2))
-    title = clip(view.title, max(8, middle - width_of(view.place) - 5))
-    shown = next((f"{product.name}: " for product in view.products if product.shown), "")
-    room = max(0, middle - width_of(title) - width_of(view.place) - 5)
-    strategy = clip(f"  {shown}{view.strategy}", room)
-    strategy = "" if small and strategy.endswith("…") else strategy
-    night = "  " + say("screens.night", night=view.seed) if view.seed else ""
-    if not small and width_of(strategy) + width_of(night) <= room:
-        strategy += night
-    place = f"  {view.place}" if view.place else ""
-    canvas.spans(1, 0, Span(title, paint.text, bold=True), Span(place + strategy, paint.muted), bg=paint.panel)
+    middle = _what_is_played(canvas, view, small=small)
     stars = max(0, min(3, view.stars))
     ahead = [] if small else _ahead(view, look)
     # The row of products has the score of each: whose this is makes way for the other run.
@@ -134,6 +125,29 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
         score[:0] = ahead
     canvas.put(end, 0, pace, paint.you, paint.panel, bold=True)
     canvas.right(canvas.width - 2, 0, *score, bg=paint.panel)
+
+
+def _what_is_played(canvas: Canvas, view: ShiftView, *, small: bool) -> int:
+    """Title, place, strategy and night; gives the column of the clock, which moves right to make room for them.
+
+    The night is what one needs to play this again: its word gives way first, then the strategy, then the title."""
+    place = f"  {view.place}" if view.place else ""
+    shown = next((f"{product.name}: " for product in view.products if product.shown), "")
+    strategy = f"  {shown}{view.strategy}"
+    seed = f"  {view.seed}" if view.seed and not small else ""
+    around = width_of(view.place) + 5
+    needed = width_of(view.title) + around + (width_of(strategy + seed) if seed else 0)
+    middle = max(0, canvas.width // 2 - 11, min(needed, canvas.width // 2))
+    title = clip(view.title, max(8, middle - around - width_of(seed)))
+    room = max(0, middle - width_of(title) - around)
+    night = seed and (fitting(room - width_of(strategy), "  " + say("screens.night", night=view.seed)) or seed)
+    room -= width_of(night)
+    if width_of(strategy) > room:
+        strategy = "" if small or room < _STRATEGY_LEAST else clip(strategy, room)
+    paint = canvas.palette
+    rest = Span(place + strategy + night, paint.muted)
+    canvas.spans(1, 0, Span(title, paint.text, bold=True), rest, bg=paint.panel)
+    return middle
 
 
 def _ahead(view: ShiftView, look: Look) -> list[Span]:

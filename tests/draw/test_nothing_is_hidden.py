@@ -47,3 +47,12 @@ def test_a_leader_that_is_slow_and_drained_shows_both(size):
     screen = draw_shift(size, replace(seen, nodes=nodes), Look()).text()
     assert term("drained") in screen
     assert term("slow") in screen or f"≈ {term('drained')}" in screen
+
+
+@pytest.mark.parametrize("level", ["the-king-who-did-not-know", "the-cart-that-came-back", "the-long-night"])
+@pytest.mark.parametrize("width", [100, 120])
+def test_a_long_title_leaves_the_night_its_place(level, width):
+    seen = replace(calm(level), seed="MOSA7")
+    top = draw_shift((width, 40), seen, Look()).text().splitlines()[0]
+    assert seen.title in top
+    assert "MOSA7" in top
