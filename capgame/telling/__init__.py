@@ -10,7 +10,6 @@ __all__ = (
     "diagram",
     "evidence",
     "home_view",
-    "news",
     "postmortem_view",
     "scene",
     "shared_code",

@@ -21,7 +21,7 @@ from capgame.nemesis.sentences import plainly
 from capgame.nemesis.sentences import tag as tag_of
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
-from capgame.telling._load import resyncs
+from capgame.telling._things import resyncs
 from capgame.telling.shift_view import CutView, GroupView, Headline, NodeView
 from capgame.telling.trouble import (
     CROWD,

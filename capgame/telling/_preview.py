@@ -15,8 +15,7 @@ from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
 from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
-from capgame.telling._load import left_of
-from capgame.telling._things import spare
+from capgame.telling._things import left_of, spare
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds

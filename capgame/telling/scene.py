@@ -29,10 +29,8 @@ from capgame.sim.requests import MONITOR
 from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
-from capgame.telling._at_risk import broken, told
 from capgame.telling._headline import headline
-from capgame.telling._load import made_of, offered
-from capgame.telling._things import held, things, untold
+from capgame.telling._things import held, made_of, offered, things, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
     AttentionView,
@@ -52,7 +50,7 @@ from capgame.telling.shift_view import (
     ShiftView,
     VerbView,
 )
-from capgame.telling.trouble import harmed
+from capgame.telling.trouble import broken, harmed, told
 from capgame.values.log import parting
 from capgame.values.units import WHOLE_PPM
 from capgame.words import joined, phrase, prose, say, spoken, term

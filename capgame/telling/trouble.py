@@ -12,7 +12,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.game.judge import is_stale_token
+from capgame.game.conclusion import Loss
+from capgame.game.judge import CONTRACTS, LOSSES, is_stale_token
+from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
@@ -21,7 +23,7 @@ from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values import sequential
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
-from capgame.words import each, listed, phrase, say, term
+from capgame.words import each, joined, listed, phrase, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -483,3 +485,44 @@ def there_us(session: Session, group: str, node: str, f: str) -> int:
     leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
     day = strategy.asked(session.cluster.geography, {**session.cluster.knobs, **leads}, node, f)
     return session.round_trip_us(group, node) + day.total_us
+
+
+# ── What is lost as it stands, and which promise that breaks, in words.
+
+MANY = 3  # names of nodes in a sentence
+BOOKS = (Kind.MONEY_LOST, Kind.MONEY_MADE)  # a deposit that is gone, or a withdrawal: to a reader both are payments
+
+
+def told(service: Service, losses: Sequence[Loss]) -> str:
+    """What is lost as it stands, in one sentence; nothing, where nothing is. The dearest kind speaks for all."""
+    if not losses:
+        return ""
+    first = losses[0]
+    alike = [loss for loss in losses if _fate(loss) == _fate(first) and (loss.f == first.f or loss.kind in BOOKS)]
+    count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
+    whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
+    what = term(first.f) if count == 1 else service.workload.plural(first.f)
+    if first.kind is Kind.LOST_ADD and only_sums(service):
+        return say("harm.sum-short.will", count=count, what=what)
+    return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
+
+
+def _fate(loss: Loss) -> str:
+    """The id of what becomes of it."""
+    if loss.kind is Kind.DIVERGED_WRITE and len(loss.nodes) > 1:
+        return "harm.apart.will"
+    return TOLD[loss.kind].will or "harm.other.will"
+
+
+def broken(session: Session, tallies: Sequence[Tally], losses: Sequence[Sequence[Loss]]) -> tuple[str, bool]:
+    """`You promised “no leaks”, and that no longer holds. A customer in eu saw what was not meant for them (el).`; or
+    what would break it, where nobody has met that yet. And whether that is data which is missing."""
+    for service, tally, ahead in zip(session.services, tallies, losses, strict=True):
+        for name in (name for name, kept in tally.contracts.items() if not kept):
+            contract, kinds = term(name.replace("-", " ")), CONTRACTS[name]
+            first = next((charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in kinds), None)
+            if first is None and (coming := [loss for loss in ahead if loss.kind in kinds]):
+                said = joined(phrase("{}.", told(service, coming)), say("scene.would-break", contract=contract))
+                return said, all(loss.kind in (*LOSSES, *BOOKS) for loss in coming)
+            return joined(say("scene.promised", contract=contract), harmed(service, first) if first else ""), False
+    return "", False

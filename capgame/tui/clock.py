@@ -29,7 +29,7 @@ from capgame.errors import SimulationError
 from capgame.game.session import Session
 from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
-from capgame.telling.news import already_elected, failed, found_now
+from capgame.telling.evidence import already_elected, failed, found_now
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.tui.settings import Options
 from capgame.values.units import clock
