@@ -1,4 +1,5 @@
-"""What a level is about, as its machines have it: money, seats, what is in carts, likes; and who holds which lock."""
+"""What a level is about, as its machines have it: money, seats, what is in carts, likes; who holds which lock; and
+what keeps them busy."""
 
 from __future__ import annotations
 

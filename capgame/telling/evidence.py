@@ -23,7 +23,8 @@ from capgame.levels.level import NOTICE_US
 from capgame.moves import FREE, VERBS, Argument, MoveFate, Verb
 from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
-from capgame.telling._things import made_of
+from capgame.telling._things import resyncs
+from capgame.telling.scene import nodes_of
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import Present
 from capgame.values.units import SECOND_US
@@ -244,11 +245,13 @@ def found_now(session: Session, lately_us: int) -> list[str]:
 
 
 def _probed(session: Session) -> list[str]:
-    """What probes report at this instant; of a leader, what its load is made of."""
-    now, service = session.now, session.service
+    """What probes report at this instant; of a leader, what its load is made of; of a replica, its resync."""
+    now = session.now
     reports = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
-    loads = (made_of(session, service, name) for name, at in session.operator.effects.looks.items() if at == now)
-    return [*reports, *(say("trouble.load", parts=parts) for parts in loads if parts)]
+    looks = session.operator.effects.looks
+    nodes = [node for node in nodes_of(session) if looks.get(node.name) == now]
+    loads = (say("trouble.load", parts=node.load_parts) for node in nodes if node.load_parts)
+    return [*reports, *loads, *filter(None, [resyncs(nodes)])]
 
 
 def failed(session: Session, since: int) -> str:

@@ -74,3 +74,9 @@ def test_the_inspector_has_the_load_s_parts_only_of_what_a_probe_has_seen():
     early = view(watched(COPIES, 38 * S, moves=["35s probe n1"]))  # the job begins at 0:37
     assert quote("trouble.load-retries") in inspected(early, "n1")
     assert quote("trouble.load-other") not in Heard(early.nodes[0].load_parts)
+
+
+def test_a_probe_of_a_replica_tells_of_its_resync():
+    assert quote("trouble.resyncing", nodes=quote("trouble.so-far", node="n2")) in found(
+        PAGE + S, ["page 1 + 0s probe n2"]
+    )
