@@ -142,8 +142,8 @@ def reconfigure(seen: Present, args: Args) -> Fact:
         return Fact(text, False, say("preview.no-majority"))
     for one, after in pairwise(seen.nodes[name] for name in args):  # it would be paid for, and fail
         if after.place and not (one.place or one.seen_us_ago or seen.fog):
-            says = phrase("{}.", say("strategies.chain-stranger", stranger=one.name))
-            return Fact(text, False, joined(say("preview.would-fail"), says), harmful=True, closed=True)
+            says = say("preview.would-fail", why=say("strategies.chain-stranger", stranger=one.name))
+            return Fact(text, False, says, harmful=True, closed=True)
     gone = [name for name in members if name not in args]
     if seen.strategy.in_line:
         slow = [name for name in args if seen.nodes[name].state == "slow"]

@@ -88,7 +88,7 @@ def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: 
     text, says, lately = _seen(session, node) if session.level.cluster.fog else _answered(session, node)
     if verb == "route":
         way = say("evidence.distance", group=args[0], ms=session.round_trip_us(args[0], node.name) // 1000)
-        return Fact(text, lately, joined(says, way), harmful=harmful, unsure=True)
+        return Fact(text, lately, joined(way, says), harmful=harmful, unsure=True)
     if verb in OF_COPIES and node.lag < 0 and not node.own_count:
         says += " " + say("evidence.behind", count=-node.lag)
     return Fact(text, lately, says, harmful=harmful)
