@@ -19,7 +19,6 @@ from capgame.game.result import amounts
 from capgame.game.session import LOOK_US, Session, found
 from capgame.game.setting import Setting
 from capgame.history.operation import OK
-from capgame.levels.level import NOTICE_US
 from capgame.moves import FREE, VERBS, Argument, MoveFate, Verb
 from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
@@ -258,15 +257,3 @@ def failed(session: Session, since: int) -> str:
     """The moves that were accepted and have come to nothing since an instant, and why."""
     lately = (one for one in session.operator.records if one.fate is MoveFate.FAILED and one.due > since)
     return joined(*(phrase("{}.", say("game.came-to-nothing", move=one.move.text, why=one.why)) for one in lately))
-
-
-def already_elected(session: Session) -> str:
-    """For a page about a leader's crash that comes after its successor: its words were written before the night."""
-    crashes = (one for one in session.nemesis.begun if one.fault.word == "crash" and one.fault.say)
-    paged = [one for one in crashes if one.began + (one.fault.page_us or NOTICE_US) == session.now]
-    if not paged or session.level.cluster.fog or not session.service.setting.strategy.by_majority:
-        return ""
-    reigns = session.cluster.reigns
-    if len(reigns) < 2 or not any(reigns[-2].node in one.machines and reigns[-1].at > one.began for one in paged):
-        return ""
-    return say("game.already-elected", node=reigns[-1].node)

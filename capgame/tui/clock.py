@@ -29,7 +29,7 @@ from capgame.errors import SimulationError
 from capgame.game.session import Session
 from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
-from capgame.telling.evidence import already_elected, failed, found_now
+from capgame.telling.evidence import failed, found_now
 from capgame.telling.shift_view import FlightView, ShiftView
 from capgame.tui.settings import Options
 from capgame.values.units import clock
@@ -481,7 +481,7 @@ class Stops:
         for group in {**self._told, **dict.fromkeys(self._down)}:
             if just_fell or group in self._down:
                 self._told[group] = _turn(session)
-        says = [*(says for page in pages for says in session.read(page)), already_elected(session)]
+        says = [says for page in pages for says in session.read(page)]
         if pages and may_hide(session.level, session.now):
             says.append(say("game.not-on-the-map"))
         return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *findings)))

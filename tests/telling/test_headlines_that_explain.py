@@ -11,9 +11,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import find, load_text
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
-from capgame.tui.clock import Stops
 from capgame.tui.headlines import lost
-from capgame.tui.settings import Options
 from capgame.words import say
 
 S = 1_000_000
@@ -73,12 +71,3 @@ def test_wrong_answers_are_not_counted_as_so_many_of_as_many():
     watched(load_text(ALL_STALE), 30 * S, hooks=hooks)
     assert any(quote("headline.all-wrong") in one for one in sentences)
     assert not any(quote("headline.wrong", count=1, total=1) in one for one in sentences)
-
-
-def test_a_page_about_an_election_that_is_over_says_who_has_won():
-    def page(*moves):
-        session = watched(find("odd-one-out"), 40_500_000, seed="PEACH", moves=moves)
-        return Heard(Stops(Options()).stop_for_page(session).say)
-
-    assert quote("game.already-elected") in page("36s tune election-timeout 150ms")
-    assert quote("game.already-elected") not in page()
