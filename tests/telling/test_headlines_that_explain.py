@@ -8,7 +8,7 @@ from world import watched
 from capgame.game.conclusion import project
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find, load_text
+from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.tui.headlines import lost
@@ -56,7 +56,8 @@ def test_after_a_promotion_customers_are_said_to_go_to_the_old_primary_still():
 
 
 def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():
-    level, settled = find("stampede"), Session(choose(find("stampede"), offer="escrow"))
+    level = find_edition("stampede", "f208480ccf27f25e")
+    settled = Session(choose(level, offer="escrow"))
     step(settled.advance(20 * S))
     projection = step(project(settled))
     seen = view(watched(level, 20 * S, offer="escrow"), lambda _: projection)

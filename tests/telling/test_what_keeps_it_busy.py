@@ -9,7 +9,7 @@ from capgame.draw.canvas import Rect
 from capgame.draw.inspector import draw_inspector
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find_edition
 from capgame.levels.level import night, nights_with, rings
 from capgame.telling.scene import view
 from capgame.tui.clock import Stops
@@ -17,7 +17,7 @@ from capgame.tui.settings import Options
 from capgame.words import say
 
 S = 1_000_000
-COPIES = find("stampede")  # the cause of its own night
+COPIES = find_edition("stampede", "f208480ccf27f25e")  # an edition keeps its times; its own night has that cause
 PAGE = rings(night(COPIES))[0]
 RECOVERY = ["page 1 + 0s shed dc 100", "page 1 + 1s tune resync-slots 1", "page 1 + 3s shed dc 0"]
 
