@@ -6,8 +6,8 @@ act: 2
 number: 2
 teaches: Even when nothing fails, consensus costs a round trip.
 story: >
-  Three continents share one ledger, and traffic mostly follows the sun. Nothing will break today. We're just
-  switching to some cheaper lines.
+  Three continents share one ledger, and traffic mostly follows the sun. Nothing will break today. Finance is just
+  testing a cheap, slow line, one node at a time.
 
 cluster:
   regions:
@@ -26,70 +26,84 @@ strategies:
 
 workload: {kind: register, keys: 50, reads: 80%}
 deadline: {read: 70ms, write: 400ms}
-duration: 52s
+duration: 54s
 seed: SKY
 
 causes:
   sun:
-    was: Europe woke up, then Asia. n2 and n4 were on cheap lines. In the sale n3 got one too.
+    was: Europe woke up, then Asia. The cheap line went from n2 to n4, and then to n5 for Asia's sale.
+    third-star: 835
   launch:
-    was: Asia woke up, then Europe. n3 and n5 were on cheap lines. In the sale n4 got one too.
+    was: Asia woke up, then Europe. The cheap line went from n5 to n3, and then to n4 for Europe's sale.
+    third-star: 830
     clients:
       ap: {0s: 0.2/s, 8s: 50/s, 24s: 40/s}
       eu: {0s: 0.2/s, 24s: 50/s, 39s: 110/s}
   holiday:
-    was: Europe took the day off. n5 was on a cheap line. In America's sale n4 got one too.
-    third-star: 807
+    was: Europe took the day off. The cheap line went from n4 to n5, and then back to n4 for America's sale.
     clients:
-      us: {0s: 30/s, 24s: 50/s, 39s: 110/s}
+      us: {0s: 30/s, 39s: 80/s}
       eu: 0.2/s
-      ap: {0s: 0.2/s, 8s: 50/s, 24s: 40/s}
+      ap: {0s: 0.2/s, 8s: 50/s, 39s: 40/s}
   overtime:
-    was: America worked overtime. n3 was on a cheap line. In Europe's sale n1 got one too.
-    third-star: 815
+    was: America worked overtime. The cheap line went from n3 to n1, and then back to n3 for Europe's sale.
+    third-star: 820
     clients:
       us: {0s: 30/s, 24s: 40/s}
-      eu: {0s: 0.2/s, 8s: 50/s, 39s: 110/s}
+      eu: {0s: 0.2/s, 8s: 50/s, 39s: 130/s}
       ap: 0.2/s
 
 pages:
-  - {at: 8.1s, say: "Another continent is awake, and America hasn't gone to bed yet."}
-  - {at: 24.1s, say: "The world keeps turning. Where's the biggest crowd now, and who's still up?"}
-  - {at: 39.5s, say: "A flash sale just started. And Finance says thanks: the line bill looks great."}
+  - {at: 8.1s, if: sun or overtime, say: "Europe is up, and America isn't in bed yet. Finance put n2 or n3 on the cheap line and forgot which."}
+  - {at: 8.1s, if: launch or holiday, say: "Asia is up, and America isn't in bed yet. Finance put n4 or n5 on the cheap line and forgot which."}
+  - {at: 24.1s, say: "The world keeps turning. Where's the biggest crowd now? And where did Finance just move the cheap line?"}
+  - {at: 39.5s, say: "A flash sale just started. Finance is celebrating by moving the cheap line one more time."}
 
-faults:  # the cheap lines go the long way around
-  - {at: 8.2s, link: "n2 <-> [n1 n4 n5]", delay: 400ms, unseen: 2m, if: sun}
-  - {at: 8.2s, link: "n3 <-> [n1 n4 n5]", delay: 400ms, unseen: 2m, if: launch or overtime}
-  - {at: 8.2s, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 2m, if: sun}
-  - {at: 8.2s, link: "n5 <-> [n1 n2 n3]", delay: 400ms, unseen: 2m, if: launch or holiday}
-  - {at: 39s, link: "n3 <-> [n1 n5]", delay: 500ms, unseen: 2m, if: sun}
-  - {at: 39s, link: "n4 <-> [n1 n2]", delay: 500ms, unseen: 2m, if: launch or holiday}
-  - {at: 39s, link: "n1 <-> [n2 n4 n5]", delay: 500ms, unseen: 2m, if: overtime}
+faults:  # The cheap line goes the long way around. Later on it moves just before a page, so the lag shows.
+  - {at: 8.2s, for: 14800ms, link: "n2 <-> [n1 n4 n5]", delay: 400ms, unseen: 8s, if: sun}
+  - {at: 8.2s, for: 14800ms, link: "n3 <-> [n1 n4 n5]", delay: 400ms, unseen: 8s, if: overtime}
+  - {at: 8.2s, for: 14800ms, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: holiday}
+  - {at: 8.2s, for: 14800ms, link: "n5 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: launch}
+  - {at: 23s, for: 15500ms, link: "n1 <-> [n2 n3 n4 n5]", delay: 400ms, unseen: 8s, if: overtime}
+  - {at: 23s, for: 15500ms, link: "n3 <-> [n1 n4 n5]", delay: 400ms, unseen: 8s, if: launch}
+  - {at: 23s, for: 15500ms, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: sun}
+  - {at: 23s, for: 15500ms, link: "n5 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: holiday}
+  - {at: 38.5s, link: "n3 <-> [n1 n4 n5]", delay: 700ms, unseen: 8s, if: overtime}
+  - {at: 38.5s, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: launch or holiday}
+  - {at: 38.5s, link: "n5 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: sun}
 
 moves: {budget: 4, refill: 5s, allow: [probe, transfer, reads, route, tune], knobs: [reads], from: page}
 
 score:
-  uptime: 65%
+  uptime: 72%
   truth: 96.5%
   weights: {write: 2}
   prices: {stale-read: 1, new-old-inversion: 0.2, lost-write: 8}
-  stars: [700, 800]
+  stars: [700, 808]
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "7s served(us, 2s) >= 95%", "page 2 + 0s served(eu, 4s) < 40%"]}
   - {name: asking before every answer, strategy: raft-asks, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [outcome is lost]}
   - name: a lease after all
     strategy: raft-asks
-    moves: [page 1 + 0s tune reads lease, page 1 + 1s transfer n3, page 2 + 1s transfer n5]
+    moves: [page 1 + 0s tune reads lease, page 1 + 0s reads n1 stale, page 1 + 1s transfer n3, page 2 + 1s transfer n5, page 3 + 1s transfer n4]
     expect: [outcome is won, stars < 3]
   - {name: nobody in charge, strategy: majority, expect: [outcome is lost]}
   - {name: "tempting, the nearest copy", strategy: pb-nearest, expect: [outcome is lost, counts.stale-read >= 100]}
   - {name: only half round, strategy: raft, moves: [page 1 + 1s transfer n3], expect: [outcome is lost]}
-  - {name: the leader follows the sun, strategy: raft, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [stars is 2]}
+  - name: the leader follows the sun
+    strategy: raft
+    moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5, page 3 + 1s transfer n4]
+    expect: [stars is 1]
   - name: follower reads, left on
     strategy: raft
     moves: [page 1 + 0s reads n1 stale, page 1 + 1s transfer n3, page 2 + 1s transfer n5, page 2 + 1s reads n3 stale, page 2 + 1s route eu n3]
-    expect: [stars is 2, counts.stale-read >= 80]
+    expect: [stars is 2, counts.stale-read >= 40]
+  - name: America never gets sent home
+    strategy: raft
+    cause: overtime
+    moves: [page 1 + 0s reads n1 stale, page 1 + 1s transfer n2, page 2 + 1s route us n2]
+    expect: [stars is 2]
   - {name: by the forecast, strategy: raft, cause: launch, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [outcome is lost]}
   - name: reference
     strategy: raft
@@ -98,33 +112,42 @@ plays:
       - page 1 + 0s probe n4 if launch or holiday
       - page 1 + 0s reads n1 stale
       - page 1 + 1s transfer n3 if sun
-      - page 1 + 1s transfer n4 if launch or holiday
+      - page 1 + 1s transfer n4 if launch
+      - page 1 + 1s transfer n5 if holiday
       - page 1 + 1s transfer n2 if overtime
       - page 2 + 0s probe n4 if sun
+      - page 2 + 0s probe n5 if holiday
       - page 2 + 0s probe n2 if launch
+      - page 2 + 0s probe n1 if overtime
       - page 2 + 1s transfer n5 if sun
+      - page 2 + 1s transfer n4 if holiday
       - page 2 + 1s transfer n2 if launch
-      - page 2 + 1s transfer n1 if holiday
+      - page 2 + 1s route us n2 if overtime
       - page 2 + 1s reads n3 stale if sun
       - page 2 + 1s route eu n3 if sun
-      - page 2 + 1s reads n4 stale if launch or holiday
-      - page 2 + 1s route ap n4 if launch or holiday
-      - page 3 + 1s reads n3 strong if sun
-      - page 3 + 1s reads n4 strong if launch or holiday
-      - page 3 + 1s reads n1 strong if overtime
+      - page 2 + 1s reads n4 stale if launch
+      - page 2 + 1s route ap n4 if launch
+      - page 3 + 0s probe n5 if sun
+      - page 3 + 0s probe n4 if launch or holiday
+      - page 3 + 0s probe n1 if overtime
+      - page 3 + 1s transfer n4 if sun
+      - page 3 + 1s transfer n1 if holiday
+      - page 3 + 1s reads n5 stale if launch or holiday
+      - page 3 + 1s route ap n5 if launch or holiday
+      - page 3 + 1s route us home if overtime
     expect: [stars is 3, "page 2 + 0s served(us, 4s) >= 95%", "page 2 + 12s served(eu, 4s) >= 95%"]
 lesson: {without: [transfer]}
 
 hints:
   - >
-    Only customers near the leader get their reads in time, and its writes need a good line overseas. `probe` a machine
-    near the biggest crowd. If its line is slow, `transfer` to the other one.
+    Only customers near the leader get their reads in time, and its writes need a good line overseas. At each page,
+    find the cheap line: `probe` a node, or see whose log is behind. Then `transfer` to a good node near the biggest crowd.
   - >
     The other crowd can read from its own follower: `reads n1 stale`. On a good line, only a few of those reads are
-    wrong. If a region has one good line, `route` its customers to that machine.
+    wrong. If its region has two nodes, `route` its customers to that one.
   - >
-    A late read costs uptime, a stale one truth. Past about one stale read in ten, late is cheaper. When the
-    sale starts, watch the truth budget, and switch that follower back, e.g., `reads n3 strong`.
+    If the cheap line hits the leader, move the leader. If it hits a follower you read from, switch to its neighbor. n1
+    has none, but customers don't use the cheap line: `route us n2` saves their writes. Send them home when it moves on.
 
 debrief:
   aha: >
