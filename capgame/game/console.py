@@ -397,7 +397,8 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     }
     said = [what for what, is_so in wrong.items() if is_so]
     if any(active.fault.word == "clock" and name in active.machines for active in faults):
-        said += of_clock(machine.clock.wall - service.timeline.now, SECOND_US / machine.clock.duration(SECOND_US))
+        own = machine.clock
+        said += of_clock(own.wall - service.timeline.now, SECOND_US / own.duration(SECOND_US), own.skew_us)
     # Without a limit there is no rate; nor has any machine one while the cluster settles.
     service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
     rate = SECOND_US / service_us if service_us else 0

@@ -319,8 +319,9 @@ def _due_to_end(active: Active, duration: int) -> int:
 def _bears_on(active: Active, node: str, members: tuple[str, ...], leader: str) -> str:
     if node in active.machines:
         return active.fault.word if FAULTS[active.fault.word].bears else ""
-    if active.fault.word == "link" and any(node in pair and {*pair} <= {*members} for pair in active.pairs):
-        return "link"
+    if active.fault.word == "link":  # the far end of another node's bad line is none the worse for it
+        peers = [peer for peer in members if peer != node and _severed(active.pairs, node, peer)]
+        return "link" if leader in peers or 2 * len(peers) >= len(members) else ""
     if active.fault.word == "cut" and active.closed:
         reachable = [peer for peer in members if peer != node and not _severed(active.pairs, node, peer)]
         if 2 * (len(reachable) + 1) <= len(members):

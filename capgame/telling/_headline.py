@@ -179,6 +179,8 @@ class _Scene:
             return self._shed(group)
         why = "" if group.why == SHED else self.present.why_refused(group)
         sentence = say("headline.failing-because", why=why, requests=unserved(group)) if why else self._told(group)
+        if group.late > group.not_answered:
+            sentence = joined(sentence, say("headline.more-late", requests=requests(group.late, decided(group))))
         return Headline(tag, "trouble", sentence)
 
     def _shed(self, group: GroupView) -> Headline:

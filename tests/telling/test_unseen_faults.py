@@ -48,6 +48,7 @@ FAULTS = {
         "faults.found-slow-link", peers="n2", count=1, figures=say("faults.figure-trip", time="610 ms")
     ),
     "clock: n1, jump: 30s": say("console.is-ahead", by="30.0 s"),
+    "clock: n1, skew: -30s": say("console.server-behind", by="30.0 s"),
     "disk-full: n1": say("console.is-full"),
     "lose-sync: n1": say("console.is-lying"),
     "slow: n1, factor: 3": say("console.is-slow", factor=3),

@@ -9,7 +9,7 @@ from quotes import Heard, quote
 from world import level, watched
 
 from capgame.checkers.verdict import Anomaly, Kind
-from capgame.levels.catalogue import load_text
+from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import Level
 from capgame.telling._preview import preview
 from capgame.telling.scene import view
@@ -114,6 +114,21 @@ def test_a_bad_link_explains_an_old_answer_but_no_leak(kind, is_blamed):
     link = say("faults.link-bears", node="n1", at="1.0 s")
     wrong = Anomaly(kind, S, "k1", (1,), ("n1",), "", because=link)
     assert (link in harmed(watched(level("causal"), 2 * S).service, wrong)) is is_blamed
+
+
+def test_the_far_end_of_another_node_s_bad_line_is_not_said_to_be_on_it():
+    session = watched(level("raft", faults=("at: 1s, link: n5 <-> *, delay: 400ms",)), 3 * S)
+    leader = session.service.leader_named()
+    blamed = [node for node in session.cluster.members if session.explain(session.service, node, 2 * S)]
+    assert leader != "n5"
+    assert blamed == ["n5"]
+
+
+def test_late_answers_are_told_of_where_they_outnumber_the_missing_ones():
+    session = watched(find_edition("r-plus-w", "f53db9d714449452"), 26 * S, seed="WERE9", offer="two-and-two")
+    seen = view(session)
+    assert 0 < seen.groups[0].not_answered < seen.groups[0].late
+    assert quote("headline.more-late") in Heard(seen.headline.sentence)
 
 
 # ── what is not known is not stated
