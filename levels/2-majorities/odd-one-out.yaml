@@ -64,7 +64,7 @@ faults:
   - {at: 48.5s, transfer: n3, unseen: 1m, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
   - {at: 48.5s, transfer: n2, unseen: 1m, if: street}
   - {at: 48.5s, transfer: n1, unseen: 1m, if: across}
-  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Every election costs a moment of downtime."}
+  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Every election costs downtime. At 0:48, IT will pick the next leader by hand."}
   - {at: 44s, for: 500ms, crash: leader, page: 10m}  # the briefing has told of it
   # Lunch clogs the cables that are left. The default election timeout rides it out; one below the round trip elects forever.
   - {at: 52s, for: 5.5s, link: n1 <-> *, delay: 40ms, page: 10m, if: machine or street}

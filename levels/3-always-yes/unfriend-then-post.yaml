@@ -10,12 +10,12 @@ teaches: >-
 story: >
   Alice unfriends her boss and posts what she really thinks of him. Later she deletes the post and friends him again.
   Friend lists and posts live on different machines and cross the ocean separately, so one can overtake the other.
-  What does the boss see?
+  At 0:36, the whole world looks up for a penalty kick. What does the boss see?
 
 cluster:
   regions:
-    us: {nodes: us-lists us-posts, clients: 20/s}
-    eu: {nodes: eu-door eu-lists eu-posts, clients: 24/s}
+    us: {nodes: us-lists us-posts, clients: {0s: 20/s, 31s: 45/s, 36s: 2/s, 42s: 30/s}}
+    eu: {nodes: eu-door eu-lists eu-posts, clients: {0s: 24/s, 31s: 50/s, 36s: 2/s, 42s: 34/s}}
   rtt: {inside: 2ms, us~eu: 80ms}
   shards: {acl: [us-lists, eu-lists], posts: [us-posts, eu-posts]}
 
@@ -26,55 +26,51 @@ strategies:
 
 workload: {kind: feed, users: 2, own: on, read: 52%, post: 24%, set-acl: 24%}
 deadline: {read: 700ms, write: 700ms}
-duration: 61s
+duration: 62s
 seed: FEED
 
 causes:
   lists:
     was: A switch cut eu-lists off from its neighbors. The bad disk was in us-posts.
-    third-star: 930
   posts:
     was: A switch split us-lists from us-posts. The bad disk was in eu-lists.
   america:
     was: A bad route kept America's customers from their own machines. The bad disk was in us-lists.
-    third-star: 940
   door:
     was: A bad route kept Europe's customers from their own machines. The bad disk was in eu-posts.
-    third-star: 940
 
 faults:
   - {at: 3s..5s, for: 6s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", say: The us-eu cable has been cut.}
-  - {at: fault 1 + 16s, link: eu-door <-> eu-lists, delay: 200ms, page: 10m}
-  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 1200ms, unseen: 2m, if: lists or door}  # the tape
-  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m, if: posts or america}
+  - {at: fault 1 + 16s, link: eu-door <-> eu-lists, delay: 200ms, unseen: 2m}  # its page has told of it
+  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m}  # the tape
   - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 15s, for: 14s, cut: "c:us -/- [us-lists us-posts]", unseen: 25s, if: america, page: 1s, say: Customers are staring at a spinner.}
   - {at: fault 1 + 15s, for: 14s, cut: "c:eu -/- [eu-door eu-lists eu-posts]", unseen: 25s, if: door, page: 1s, say: Customers are staring at a spinner.}
-  - {at: 25s, for: 23s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
-  - {at: 25s, for: 23s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
-  - {at: 25s, for: 23s, slow: us-lists, factor: 4, unseen: 1m, if: america}
-  - {at: 25s, for: 23s, slow: eu-posts, factor: 4, unseen: 1m, if: door}
-  - {at: 46s, for: 14s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", page: 10m}  # the splice
-  - {at: 48s, for: 12s, crash: us-posts, if: lists, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 48s, for: 12s, crash: eu-lists, if: posts, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 48s, for: 12s, crash: us-lists, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 48s, for: 12s, crash: eu-posts, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 25s, for: 25s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
+  - {at: 25s, for: 25s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
+  - {at: 25s, for: 25s, slow: us-lists, factor: 4, unseen: 1m, if: america}
+  - {at: 25s, for: 25s, slow: eu-posts, factor: 4, unseen: 1m, if: door}
+  - {at: 48s, for: 13s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", page: 10m}  # the splice
+  - {at: 50s, for: 11s, crash: us-posts, if: lists, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 50s, for: 11s, crash: eu-lists, if: posts, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 50s, for: 11s, crash: us-lists, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 50s, for: 11s, crash: eu-posts, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
 pages:
   - at: fault 1 + 7s
     say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
-  - {at: 27s, say: "One of the four disks is clicking. The crew will shut down its machine at 0:48, for the rest of the night."}
-  - {at: fault 1 + 29s, say: "The spinner is fixed. Next, the tape: the cable will be down from 0:46. Customers can still cross, but data can't."}
+  - {at: 27s, say: "One of the four disks is clicking and slow. The crew will shut down its machine at 0:50, for the rest of the night."}
+  - {at: fault 1 + 29s, say: "The spinner is fixed. Next, the tape: the cable will be down from 0:48. Customers can still cross, but data can't."}
 
 moves: {budget: 4, refill: 6s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
-  uptime: 88%
+  uptime: 90.5%
   truth: 99%
   prices: {leak: 15, lost-own-write: 5, went-back: 5}
   contracts: [no-leaks]
-  stars: [700, 920]
+  stars: [700, 932]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}
@@ -110,7 +106,12 @@ plays:
   - name: home, and then abroad again
     strategy: causal
     cause: america
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, 39s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, 43s route us eu-posts]
+    expect: [stars is 2]
+  - name: across at once, with everybody watching
+    strategy: causal
+    cause: posts
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, page 5 + 0s route eu us-lists]
     expect: [stars is 2]
   - name: reference
     strategy: causal
@@ -120,10 +121,10 @@ plays:
       - page 3 + 0s route us eu-posts if posts or america
       - page 4 + 0s probe us-lists
       - page 4 + 1s probe us-posts if lists or posts or door
-      - page 5 + 0s route eu home if lists
-      - page 5 + 0s route us eu-posts if lists
-      - page 5 + 0s route us home if posts
-      - page 5 + 0s route eu us-lists if posts
+      - 36s route eu home if lists
+      - 36s route us eu-posts if lists
+      - 36s route us home if posts
+      - 36s route eu us-lists if posts
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune, route]}
 
@@ -132,12 +133,12 @@ hints:
     While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader
     fetches the post, then fetches the list a fifth of a second later. What could Alice do in between?
   - >
-    Customers who switch regions wait until the new one has everything they've already seen. That takes a second or two
+    Customers who switch regions wait until the new one has everything they've already seen. That takes a few seconds
     while the cable is up. How long does it take when it's down? A clicking disk is a slow disk, so probe for it.
   - >
     Choose `causal` and `tune get-transactions on` before eu-door moves. Send the stuck region overseas:
-    `route eu us-posts`. Then find the bad disk, and get everyone into the other region by 0:42. Anyone who's already
-    there should stay, since each crossing costs you.
+    `route eu us-posts`. Then find the bad disk, and get everyone into the other region during the penalty
+    kick, when crossing costs almost nothing. Anyone who's already there should stay.
 
 debrief:
   aha: >

@@ -35,7 +35,7 @@ causes:
     was: n1 hung when all four replicas reconnected. Later, cron took over half of the primary.
     third-star: 810
   hot:
-    was: The robot unplugged a fan, so n1 ran at one-third speed. Later, cron took most of n4.
+    was: The robot unplugged a fan, so n1 ran at one-third speed. Later, cron took over half of the primary and of n3.
     third-star: 870
   rack:
     was: The robot unplugged two fans, so n1 and n2 ran at one-third speed. Later, cron took over half of the primary.
@@ -57,11 +57,11 @@ faults:
   - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
   - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
   # The month-end job stays on the machine it started on, whoever is primary afterwards.
-  - {at: 34s, load: primary, rate: 33/s, unseen: 1m, if: hung or rack}
+  - {at: 34s, load: primary, rate: 33/s, unseen: 1m, if: hung or hot or rack}
   - {at: 34s, load: primary, rate: 24/s, unseen: 1m, if: copies}
-  - {at: 34s, load: n4, rate: 50/s, unseen: 1m, if: hot}
+  - {at: 34s, load: n3, rate: 33/s, unseen: 1m, if: hot}
 pages:
-  - {at: 35s, say: "Marketing sent an apology email. Expect 40 requests a second from 0:44 to 0:56. And cron just started its big job."}
+  - {at: 35s, say: "Marketing sent an apology email. Expect 40 requests a second from 0:44 to 0:56. And cron just started its big jobs."}
   - {at: 56s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
 moves: {budget: 6, refill: 4s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
@@ -97,6 +97,7 @@ plays:
       - page 1 + 0s shed dc 100
       - page 1 + 1s tune resync-slots 1
       - page 1 + 3s shed dc 0
+      - page 2 + 0s probe n3 if hot
       - page 2 + 1s shed dc 100
       - page 2 + 2s promote n2
       - page 2 + 5s shed dc 0
@@ -121,13 +122,14 @@ plays:
       - page 2 + 0s probe n1 if copies or hung
       - page 2 + 0s probe n2 if hot
       - page 2 + 0s probe n3 if rack
-      - page 2 + 1s shed dc 100 if hung or rack
+      - page 2 + 0s probe n3 if hot
+      - page 2 + 1s shed dc 100 if hung or hot or rack
       - page 2 + 2s promote n2 if hung
-      - page 2 + 2s promote n4 if rack
-      - page 2 + 5s shed dc 0 if hung or rack
+      - page 2 + 2s promote n4 if hot or rack
+      - page 2 + 5s shed dc 0 if hung or hot or rack
       - page 2 + 8s drain n1 if hung
-      - page 2 + 8s drain n3 if rack
-      - page 2 + 8s drain n4 if hot
+      - page 2 + 8s drain n3 if hot or rack
+      - page 2 + 8s drain n2 if hot
       - page 2 + 1s shed dc 40 if copies
       - page 3 + 0s shed dc 0 if copies
     expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
@@ -143,7 +145,7 @@ hints:
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
     `restart n1`. n1 slow: promote a fast replica and drain the slow ones. If cron is on the primary, do the same in the
-    lull before the rush. If no replica has caught up, `shed dc 40` from 0:43 to 0:56.
+    lull before the rush, with a replica that cron left alone. If no replica has caught up, `shed dc 40` from 0:43 to 0:56.
 
 debrief:
   aha: >
