@@ -9,8 +9,8 @@ teaches: >-
   them together.
 story: >
   Alice unfriends her boss and posts what she really thinks of him. Later she deletes the post and friends him again.
-  Friend lists and posts live on different machines and cross the ocean separately, so one can overtake the other.
-  At 0:36, the whole world looks up for a penalty kick. What does the boss see?
+  Friend lists and posts cross the ocean separately, so one can overtake the other. What does the boss see? At 0:36,
+  nothing: the whole world is watching a penalty kick.
 
 cluster:
   regions:
