@@ -11,7 +11,7 @@ from results import made
 
 from capgame.game.headless import run_level
 from capgame.game.result import Result
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, find_edition
 from capgame.levels.level import Play
 from capgame.records.deeds import DEEDS, Evidence, done
 from capgame.records.progress import Try
@@ -25,7 +25,7 @@ BRAVE = replace(ROOMS, moves=replace(ROOMS.moves, allow=("force", "fence", "prom
 HIDDEN = replace(ROOMS, offers=(replace(ROOMS.offers[0], unlock="first-win"), *ROOMS.offers[1:]))
 EITHER = replace(ROOMS, plays=(*ROOMS.plays, Play("in step", strategy="pb-sync", expect=("outcome is won",))))
 CALM = replace(ROOMS, faults=())
-DISK = find("somebody-elses-disk")  # its third page comes at 0:37.5
+DISK = find_edition("somebody-elses-disk", "68fd51fe988c208d")  # its third page comes at 0:37.5
 S = 1_000_000
 
 

@@ -354,7 +354,7 @@ def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() ->
     assert summary(level, run).next == say("summary.star-beyond", wanted=999, stars="★★★", best=run.result.score)
 
 
-DISK = find("somebody-elses-disk")
+DISK = find_edition("somebody-elses-disk", "68fd51fe988c208d")
 LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is away
 
 
