@@ -60,8 +60,8 @@ faults:
   - {at: 46s, crash: [n4, n5], disk: wipe, page: 100ms, say: "The data center just took n4 and n5 back and wiped them, as agreed."}
 pages:
   - {at: 13300ms, say: "n4 is back. At 0:18 it's n5's turn, and n4 will be on its own."}
-  - {at: fault 1 + 25s, if: n4-wiped or n5-wiped or alone, say: "Spliced, but it'll be cut again from 0:37 to 0:41. Wipe at 0:46. Leave a second between repairs, or they cancel out."}
-  - {at: fault 1 + 25s, if: window, say: "Spliced, but it'll be cut again from 0:37 to 0:51. Wipe at 0:46. Leave a second between repairs, or they cancel out."}
+  - {at: fault 1 + 25s, if: n4-wiped or n5-wiped or alone, say: "Spliced, but it'll be cut again from 0:37 to 0:41. Remember, the borrowed machines get wiped at 0:46."}
+  - {at: fault 1 + 25s, if: window, say: "Spliced, but it'll be cut again from 0:37 to 0:51. Remember, the borrowed machines get wiped at 0:46."}
 
 moves: {budget: 4, refill: 7s, allow: [probe, repair, replace, route, tune], knobs: [sloppy, r, w], from: page}
 
@@ -141,7 +141,7 @@ hints:
     cable be up again before the wipe? If not, you need a setting that refuses writes on the right and still serves reads.
   - >
     Choose `sloppy` and `tune r 1`. Probe whichever node is about to be alone: `tune w 1` if its disk is honest,
-    `tune w 2` if it lies. Once the cable is back, `repair` each honest node, a second apart. If the second cut outlasts
+    `tune w 2` if it lies. Once the cable is back, `repair` each honest node. If the second cut outlasts
     the wipe, `tune w 3`. Otherwise repair again after it, then `route right n1`.
 
 debrief:

@@ -233,9 +233,10 @@ class HintedHandoff(Part):
         self.node.disk.sync()
 
     def hand_off(self, home: str = "") -> None:
-        """It is time to bring hints home: all, or those of one home."""
-        self.under_way.clear()
-        self.waiting = [errand for errand in self.hints if home in ("", errand[0])]
+        """It is time to bring hints home: all, or those of one home. What is due to other homes stays due."""
+        self.under_way = {number: one for number, one in self.under_way.items() if home not in ("", one[0][0])}
+        others = [errand for errand in self.waiting if home not in ("", errand[0])]
+        self.waiting = [errand for errand in self.hints if home in ("", errand[0])] + others
         self.go_round()
 
     def go_round(self) -> None:
