@@ -32,8 +32,12 @@ class Programme(NamedTuple):
     since: date
     levels: tuple[tuple[str, str], ...]
 
+    def revised(self, since: date, editions: dict[str, str]) -> Programme:
+        """The same levels from a later date on, some in another edition."""
+        return Programme(since, tuple((level, editions.get(level, edition)) for level, edition in self.levels))
 
-PROGRAMMES = (
+
+PROGRAMMES: tuple[Programme, ...] = (
     Programme(
         date(2026, 12, 1),
         (
@@ -67,6 +71,21 @@ PROGRAMMES = (
         ),
     ),
 )  # fmt: skip
+PROGRAMMES += (
+    PROGRAMMES[-1].revised(
+        date(2027, 3, 3),  # when the second has been through once
+        {
+            "speed-of-light": "7d916899464b0182",
+            "the-cart-that-came-back": "24deef7dfcb925b7",
+            "somebody-elses-disk": "4d4d42f1c5046439",
+            "unfriend-then-post": "b005b66068ee8015",
+            "the-undead-leader": "832662ed7d8c0896",
+            "tomorrows-writes": "357e8db872a2e323",
+            "one-bad-port": "1777d182e4013237",
+            "stampede": "3ee0a570a0aba9db",
+        },
+    ),
+)
 FIRST = PROGRAMMES[0].since
 
 

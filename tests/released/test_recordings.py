@@ -39,7 +39,8 @@ RESULTS = [path for folder in FOLDERS for path in folder.glob("*.json")]
 pytestmark = pytest.mark.usefixtures("replayed_once")
 STOPPED = "first-cut-stopped"  # what a run that was stopped comes to is judged otherwise since rules 5
 SLOW = "unfriend-slow-replication"
-MENDED = ("chain-gang-never-caught-up", "the-leap-stale-outsider")  # they come out otherwise since rules 8
+# They come out otherwise today than under the rules that they were played by.
+MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
 @pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, *MENDED}))
@@ -101,12 +102,13 @@ def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_pat
 def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
     name: str, samples: dict[str, str], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Under rules 7 a chain's newcomer could starve, and a forced-out node that read its own copy was a split brain."""
+    """Under rules 7 a chain's newcomer could starve, and a forced-out node that read its own copy was a split brain.
+    Under rules 8 two repairs at once stopped each other's handoff."""
     path, recorded = tmp_path / "old", read(REPLAYS[name], name)
     path.write_text(samples[name], encoding="ascii")
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
-    assert (document["rules"], document["seed"]) == (7, recorded.choices.seed)
+    assert (document["rules"], document["seed"]) == (MENDED[name], recorded.choices.seed)
     assert name.startswith(document["level"]["id"])
     assert document["moves"] == list(recorded.choices.moves)
     assert (document["outcome"], str(document["score"])) == (recorded.claims["outcome"], recorded.claims["score"])

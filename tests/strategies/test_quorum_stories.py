@@ -11,6 +11,8 @@ import pytest
 from golden import hold
 from harness import GOLDEN, MS, Lab, S
 
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find_edition
 from capgame.sim.live import LiveTimeline
 from capgame.sim.requests import Ok
 from capgame.sim.stepped import SteppedTimeline
@@ -143,6 +145,15 @@ def test_a_removed_item_is_back_and_no_add_is_lost() -> None:
     lab = siblings(SteppedTimeline)
     assert answers(lab) == [1, 1, 2, (), (1, 2), (1, 2), (1, 2)]
     assert lab.cluster.reached["sibling-made"] > 0
+
+
+def test_two_repairs_at_once_bring_all_hints_home() -> None:
+    """Each repaired node asks the other for its own hints, which must not stop the handoff that is under way."""
+    level = find_edition("somebody-elses-disk", "4d4d42f1c5046439")
+    moves = ["14s tune r 1", "14s tune w 1", "42s repair n4", "42s repair n5"]
+    result = run_level(level, strategy="sloppy", moves=moves).result
+    assert len(result.moves_done) == len(moves)
+    assert "lost-write" not in result.counts
 
 
 def test_a_hint_dies_with_its_keepers() -> None:
