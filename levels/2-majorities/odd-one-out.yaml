@@ -32,16 +32,16 @@ seed: PEACH
 
 causes:
   machine:
-    was: n1 was cut off, but its customers weren't. Later the b-c cable failed, lunch clogged the links, and zone c went dark.
+    was: n1 was cut off, but its customers weren't. Later the b-c cable failed, lunch clogged the links, and zone c was cut off.
     third-star: 840
   street:
-    was: Zone a could only reach n2. Later the b-c cable failed, lunch clogged the links, and zone b went dark.
+    was: Zone a could only reach n2. Later the b-c cable failed, lunch clogged the links, and zone b was cut off.
     third-star: 850
     clients: {b: {0s: 12/s, 55s: 10/s}, c: {0s: 10/s, 55s: 30/s}}
   zone:
-    was: Zone a went dark, customers and all. Later the a-c cable failed, lunch clogged the links, and zone c went dark.
+    was: Zone a was cut off, customers and all. Later the a-c cable failed, lunch clogged the links, and zone c was cut off.
   across:
-    was: n3 was cut off in the busiest zone. Later the a-b cable failed, lunch clogged the links, and zone a went dark.
+    was: n3 was cut off in the busiest zone. Later the a-b cable failed, lunch clogged the links, and zone a was cut off.
     third-star: 865
     clients: {a: {0s: 12/s, 55s: 10/s}, c: {0s: 26/s, 55s: 40/s}}
 
@@ -64,7 +64,7 @@ faults:
   - {at: 48.5s, transfer: n3, unseen: 1m, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
   - {at: 48.5s, transfer: n2, unseen: 1m, if: street}
   - {at: 48.5s, transfer: n1, unseen: 1m, if: across}
-  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Every election costs downtime. At 0:48, IT will pick the next leader by hand."}
+  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Every election costs downtime. At 0:48, IT will pick a leader by hand."}
   - {at: 44s, for: 500ms, crash: leader, page: 10m}  # the briefing has told of it
   # Lunch clogs the cables that are left. The default election timeout rides it out; one below the round trip elects forever.
   - {at: 52s, for: 5.5s, link: n1 <-> *, delay: 40ms, page: 10m, if: machine or street}

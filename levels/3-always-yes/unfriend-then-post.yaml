@@ -59,7 +59,7 @@ faults:
 pages:
   - at: fault 1 + 7s
     say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
-  - {at: 27s, say: "One of the four disks is clicking and slow. The crew will shut down its machine at 0:50, for the rest of the night."}
+  - {at: 27s, say: "One of the four disks is clicking and slow. The crew will shut down its machine from 0:50 to 1:01."}
   - {at: fault 1 + 29s, say: "The spinner is fixed. Next, the tape: the cable will be down from 0:48. Customers can still cross, but data can't."}
 
 moves: {budget: 4, refill: 6s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}

@@ -58,8 +58,8 @@ faults:
   - {at: fault 1 + 23s, clock: n1, skew: -30s, unseen: 30s, if: server, page: 10m}
   - {at: fault 1 + 23s, clock: n1, jump: -30s, unseen: 20s, if: behind, page: 10m}
 pages:
-  - {at: fault 1 + 13s, say: "IT: In 10 seconds we'll reboot that machine one more time and redo the time server settings."}
-  - {at: fault 1 + 27s, say: "IT: All done, and every light is green. Any complaints?"}
+  - {at: fault 1 + 13s, say: "IT: In 10 seconds we'll reboot the patched machine one more time and redo the time server settings."}
+  - {at: fault 1 + 27s, say: "IT: We finished a few seconds ago, and every light is green. Any complaints?"}
 
 moves: {budget: 3, refill: 5s, allow: [probe, clock, reconcile, repair, fence, route], from: page, refund: off}
 
@@ -141,7 +141,8 @@ hints:
   - >
     Fix a clock that jumped: `clock n2`. If it was ahead, follow up with `reconcile all lww`. It'll jump again at the next
     reboot, so send its customers away first: `route eu n1`. If a time server is to blame, route the odd one's customers
-    to a node that agrees with the rest. The moment IT is done, probe again, and reconcile if time went backward.
+    to a node that agrees with the rest. When IT's 10 s are up, probe again without waiting for a page,
+    and reconcile if time went backward.
 
 debrief:
   aha: >

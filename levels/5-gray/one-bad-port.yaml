@@ -49,7 +49,7 @@ faults:
   - {at: fault 1 + 5500ms, for: 19500ms, cut: "* -/> n3", unseen: 12s, if: deaf, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 5500ms, for: 19500ms, link: "n3 <-> *", delay: 70ms, unseen: 12s, if: slow, page: 500ms, say: "Config is arriving late or not at all, but all five lights are green."}
   - {at: fault 1 + 0s, for: 25s, cut: "n1 | *", flap: {down: 2500ms, every: 3s}, unseen: 14s, if: restless, page: 6s, say: "Config is arriving late or not at all, but all five lights are green."}
-  # The bad port goes to the machine one number down, and that one leads by then.
+  # The bad port goes to the machine one number down, and that one gets the lead if the cluster is calm.
   - {at: fault 1 + 15s, transfer: n3, unseen: 1m, if: flapping}
   - {at: fault 1 + 15s, transfer: n2, unseen: 1m, if: deaf or slow}
   - {at: fault 1 + 15s, transfer: n5, unseen: 1m, if: restless}
@@ -57,13 +57,13 @@ faults:
   - {at: fault 1 + 25s, for: 11s, cut: "* -/> n2", unseen: 8s, if: deaf}
   - {at: fault 1 + 25s, for: 11s, link: "n2 <-> *", delay: 70ms, unseen: 8s, if: slow}
   - {at: fault 1 + 25s, for: 11s, cut: "n5 | *", flap: {down: 2500ms, every: 3s}, unseen: 8s, if: restless}
-  - {at: fault 1 + 37s, transfer: n2, page: 2s, say: "New switch! The crew made n2 leader, and in 9 s they'll unplug n2 and n5 to tidy up. Three is still a majority."}
+  - {at: fault 1 + 37s, transfer: n2, page: 2s, say: "New switch! The crew wants n2 to lead, but in 9 s they'll unplug n2 and n5 to tidy up. Three is still a majority."}
   - {at: fault 1 + 39100ms, cut: n1 -/- n3, unseen: 12s, if: flapping}  # between two followers, where nothing travels
   - {at: fault 1 + 39100ms, cut: n1 -/- n4, unseen: 12s, if: deaf or slow}
   - {at: fault 1 + 39100ms, cut: n3 -/- n4, unseen: 12s, if: restless}
   - {at: fault 1 + 48s, for: 9s, crash: [n2, n5], page: 10m}  # the last page has told of it
 pages:
-  - {at: fault 1 + 16s, say: "The crew picked a leader. In 9 s they shift the cables: n1 gets n2's port, n2 gets n3's, and so on. n5 gets n1's."}
+  - {at: fault 1 + 16s, say: "The crew wants a new leader. In 9 s they shift the cables: n1 gets n2's port, n2 gets n3's, and so on. n5 gets n1's."}
   - {at: fault 1 + 29s, say: "The cables have moved, and all five lights are still green. Did that help?"}
 
 moves: {budget: 4, refill: 5s, allow: [probe, tune, transfer, drain], knobs: [pre-vote, check-quorum], from: page}

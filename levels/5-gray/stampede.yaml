@@ -30,7 +30,7 @@ seed: OWL
 
 causes:
   copies:
-    was: All four new machines came up empty and asked n1 for everything. Later, cron took 40% of n1 as well.
+    was: All four new machines came up empty and asked n1 for everything. Later, cron took 40% of the primary.
   hung:
     was: n1 hung when all four replicas reconnected. Later, cron took over half of the primary.
     third-star: 810
