@@ -78,7 +78,7 @@ PROGRAMMES += (
             "speed-of-light": "7d916899464b0182",
             "the-cart-that-came-back": "24deef7dfcb925b7",
             "somebody-elses-disk": "4d4d42f1c5046439",
-            "unfriend-then-post": "b005b66068ee8015",
+            "unfriend-then-post": "d6547cbf0624f2e5",
             "the-undead-leader": "832662ed7d8c0896",
             "tomorrows-writes": "357e8db872a2e323",
             "one-bad-port": "1777d182e4013237",

@@ -43,10 +43,10 @@ faults:
   - {at: 3s..5s, for: 6s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", say: The us-eu cable has been cut.}
   - {at: fault 1 + 16s, link: eu-door <-> eu-lists, delay: 200ms, unseen: 2m}  # its page has told of it
   - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m}  # the tape
-  - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: "c:us -/- [us-lists us-posts]", unseen: 25s, if: america, page: 1s, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: "c:eu -/- [eu-door eu-lists eu-posts]", unseen: 25s, if: door, page: 1s, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 100ms, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 100ms, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: "c:us -/- [us-lists us-posts]", unseen: 25s, if: america, page: 100ms, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, cut: "c:eu -/- [eu-door eu-lists eu-posts]", unseen: 25s, if: door, page: 100ms, say: Customers are staring at a spinner.}
   - {at: 25s, for: 25s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
   - {at: 25s, for: 25s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
   - {at: 25s, for: 25s, slow: us-lists, factor: 4, unseen: 1m, if: america}
@@ -78,7 +78,7 @@ plays:
   - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 4s served(eu, 3s) >= 99%"]}
   - name: every customer tended, and two reads in a row
     strategy: causal
-    moves: [page 3 + 1s route eu us-lists, page 5 + 0s route eu eu-door, page 5 + 0s route us eu-door]
+    moves: [page 3 + 2s route eu us-lists, page 5 + 0s route eu eu-door, page 5 + 0s route us eu-door]
     expect: [outcome is lost, counts.leak >= 1]
   - name: tempting, fresher must be safer
     strategy: causal
@@ -87,18 +87,18 @@ plays:
   - name: last night's way in
     strategy: causal
     cause: door
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 2s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
     expect: [outcome is lost, counts.leak is 0]
   - name: still abroad when the tape gives way
     strategy: causal
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 6 + 0s route eu home, page 6 + 0s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 2s route eu us-lists, page 6 + 0s route eu home, page 6 + 0s route us eu-posts]
     expect: [stars < 3]
   - name: home at last, and no waiting for what they saw abroad
     strategy: causal
-    seed: C3
+    seed: A2
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 0s route eu us-lists
+      - page 3 + 1s route eu us-lists
       - page 6 + 0s route eu home
       - page 6 + 0s route us eu-posts
       - page 6 + 0s tune dependency-wait off
@@ -106,19 +106,21 @@ plays:
   - name: home, and then abroad again
     strategy: causal
     cause: america
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, 43s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route us eu-posts, page 5 + 0s route us home, 43s route us eu-posts]
     expect: [stars is 2]
   - name: across at once, with everybody watching
     strategy: causal
     cause: posts
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 0s route us eu-posts, page 5 + 0s route us home, page 5 + 0s route eu us-lists]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route us eu-posts, page 5 + 0s route us home, page 5 + 0s route eu us-lists]
     expect: [stars is 2]
   - name: reference
     strategy: causal
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 0s route eu us-lists if lists or door
-      - page 3 + 0s route us eu-posts if posts or america
+      - page 3 + 0s probe eu-lists if lists or door
+      - page 3 + 0s probe us-lists if posts or america
+      - page 3 + 1s route eu us-lists if lists or door
+      - page 3 + 1s route us eu-posts if posts or america
       - page 4 + 0s probe us-lists
       - page 4 + 1s probe us-posts if lists or posts or door
       - 36s route eu home if lists
