@@ -9,7 +9,7 @@ from golden import hold
 from quotes import refusal
 from results import made
 
-from capgame.levels.catalogue import find_edition
+from capgame.levels.catalogue import find, find_edition
 from capgame.records import calendar as of
 from capgame.records.calendar import Kept, day_named, keep, kept, last_days, line, tonight
 from capgame.records.progress import Progress
@@ -31,6 +31,11 @@ def test_every_level_comes_once_before_one_comes_twice_and_is_there(programme):
     assert drawn == set(programme.levels)
     gone = [one for one in programme.levels if find_edition(*one) is None]
     assert not gone, "keep these editions in levels/earlier/: past dates draw them"
+
+
+def test_the_last_programme_draws_the_levels_as_they_are_today():
+    outdated = [name for name, edition in of.PROGRAMMES[-1].levels if find_edition(name, edition) != find(name)]
+    assert not outdated, "add a programme with their new editions"
 
 
 def test_a_later_programme_leaves_past_dates_alone(monkeypatch):

@@ -124,6 +124,12 @@ def test_the_far_end_of_another_node_s_bad_line_is_not_said_to_be_on_it():
     assert blamed == ["n5"]
 
 
+def test_one_bad_link_explains_a_follower_if_it_is_the_one_to_its_leader():
+    calm = watched(level("raft"), 2 * S).service.leader_named()
+    session = watched(level("raft", faults=(f"at: 2s, link: n5 <-> {calm}, delay: 400ms",)), 3 * S)
+    assert session.explain(session.service, "n5", 3 * S) == say("faults.link-bears", node="n5", at="2.0 s")
+
+
 def test_late_answers_are_told_of_where_they_outnumber_the_missing_ones():
     session = watched(find_edition("r-plus-w", "f53db9d714449452"), 26 * S, seed="WERE9", offer="two-and-two")
     seen = view(session)
