@@ -63,6 +63,7 @@ class Vitals(NamedTuple):
     newest: int = 0
     last_term: int = 0
     last: int = 0
+    share: int | None = None  # of all stocks together, where they are divided
 
 
 CLIENT = "c:"  # the endpoint of a region's customers is its name behind this

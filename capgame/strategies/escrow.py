@@ -32,7 +32,7 @@ from typing import Any, ClassVar, NamedTuple
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import NoQuorum, Part, Weights, on
-from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
+from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Vitals, Write
 from capgame.strategies.gossip import (
     INTERVAL,
     PROBES,
@@ -416,6 +416,9 @@ class Escrow(GossipStrategy):
                 return no
             answer = self.answers.get(write.identity) or no or self.perform(write)  # the await let a retry in
         return Ok(answer.value, self.name, answer.no)
+
+    def vitals(self) -> Vitals:
+        return super().vitals()._replace(share=sum(self.holdings.of_all()))
 
     def changes(self, write: Write) -> tuple[tuple[str, int], ...]:
         """What an update adds to the stock of each key, or takes from it: below 0, and from its own key only."""

@@ -5,13 +5,14 @@ from __future__ import annotations
 
 import sys
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import reduce
 from typing import TYPE_CHECKING, Any, TypeGuard
 
 from capgame.game.service import Service
 from capgame.game.session import LOOK_US, Session
 from capgame.sim.machine import Home, Queue
+from capgame.sim.monitor import Sighting
 from capgame.sim.requests import Read, Write
 from capgame.sim.workers import Worker
 from capgame.strategies.strategy import Strategy
@@ -78,6 +79,20 @@ def things(service: Service) -> Things | None:
     # Not what a copy has heard of: while they cannot hear each other, none of them knows of all sales.
     whole = getattr(service.workload.sequential, "seats", 0) * len(service.workload.stocks)
     return Things(say(title), say(remark, taken=whole - left), rows)
+
+
+def shares_as_seen(service: Service, sightings: Mapping[str, Sighting], now: int) -> Things | None:
+    """Shares, each with its age. There is no total: figures of different instants don't add up."""
+    title, _ = service.workload.words.shares
+    rows = []
+    for name in service.cluster.copies:
+        seen = sightings.get(name)
+        if seen is None or (share := seen.vitals.share) is None:
+            continue
+        text = f"{share:,}" if share >= 0 else say("things.over", amount=-share)
+        age_s = (now - seen.at) // SECOND_US
+        rows.append(Thing(name, say("things.old", figure=text, seconds=age_s) if age_s else text))
+    return Things(say(title), say("things.last-seen"), tuple(rows), of_machines=False) if title and rows else None
 
 
 def _under_way(nodes: list[Escrow]) -> int:

@@ -17,8 +17,9 @@ from capgame.game.judge import LogLine, is_stale_token
 from capgame.game.session import LOOK_US, Session
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
-from capgame.sim.monitor import FRESH_US, MonitorSeat, console_seat
-from capgame.telling.shift_view import FlightView, GroupView, NodeView
+from capgame.sim.monitor import FRESH_US, MonitorSeat, Sighting, console_seat
+from capgame.telling._things import shares_as_seen, things
+from capgame.telling.shift_view import FlightView, GroupView, NodeView, Things
 from capgame.words import known_reason, say
 
 
@@ -52,6 +53,19 @@ class Veil:
             node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
         )
         return tuple(replace(node, disk="full") if self._is_known_full(node.name) else node for node in seen)
+
+    def things(self) -> Things | None:
+        """In fog there are only shares: as each machine last told the monitor, or as a probe has just found them."""
+        session = self._session
+        if not self.fog:
+            return things(session.service)
+        seat, looks = console_seat(session.cluster), session.operator.effects.looks
+        sightings = dict(seat.sightings) if seat is not None else {}
+        for name, at in looks.items():
+            node = session.cluster.machines[name].node
+            if session.now - at < LOOK_US and node is not None:
+                sightings[name] = Sighting(session.now, node.vitals())
+        return shares_as_seen(session.service, sightings, session.now)
 
     def _is_known_full(self, name: str) -> bool:
         session = self._session

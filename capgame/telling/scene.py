@@ -30,7 +30,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
-from capgame.telling._things import held, made_of, offered, things, untold
+from capgame.telling._things import held, made_of, offered, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
     AttentionView,
@@ -205,7 +205,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         noise=_links_with(session, "link", veil),
         fog=fog,
         unseen=bool(veil.unseen),
-        things=None if fog else things(session.service),
+        things=veil.things(),
     )
 
 

@@ -147,3 +147,15 @@ def test_only_a_worker_that_has_crashed_is_called_dead(fault: str, who: str) -> 
         assert shown is not None
         told |= {id_ for id_ in ("things.dead", "things.abandoned") for row in shown.rows if say(id_) in row.text}
     assert told == {who}
+
+
+def test_in_fog_a_share_is_as_the_monitor_saw_it_last_unless_it_is_probed() -> None:
+    def rows(second, *moves):
+        return {row.name: row.text for row in view(at(find("stand-in"), second, *moves)).things.rows}
+
+    early, late, probed = rows(11), rows(15), rows(15, "probe b1")
+    figure = early["b1"].split()[0]
+    assert late["b1"] in {say("things.old", figure=figure, seconds=age) for age in (8, 9)}
+    assert int(probed["b1"].replace(",", "")) < int(figure.replace(",", ""))
+    assert int(late["n1"].replace(",", "")) < int(early["n1"].replace(",", ""))
+    assert list(late) == ["n1", "b1", "b2"]  # and no total
