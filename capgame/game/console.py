@@ -16,18 +16,17 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from capgame.errors import BadInput
-from capgame.game.service import Service
+from capgame.game.service import Service, found_at
 from capgame.game.setting import Setting, geography, workload_of
 from capgame.levels.level import opens
 from capgame.moves import HOME, VERBS, Again, Argument, Attention, Board, Duty, Move, MoveFate, Reach, Verb, check
-from capgame.nemesis.script import Active, Nemesis
-from capgame.nemesis.sentences import at_node, in_reach, of_clock
+from capgame.nemesis.script import Nemesis
 from capgame.sim.clients import Group
 from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
-from capgame.values.units import SECOND_US, TENTH_US, parse_instant, show_duration, show_seconds
+from capgame.values.units import TENTH_US, parse_instant, show_duration, show_seconds
 from capgame.words import ENGLISH, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
@@ -376,49 +375,6 @@ class Effects:
         epochs = [service.cluster.new_epoch() for service in able]
         timed = zip(able, epochs, strict=True)
         return _first([each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed])
-
-
-def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
-    """What a probe reports of a machine: whether it runs, what it is, what is wrong with it, its clock or its links,
-    and how much it can do. What the map shows already is told too: "healthy" has to be true."""
-    machine, seen = service.cluster.machines[name], service.snapshots().get(name)
-    if seen is None or machine.paused:
-        stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
-        return say("console.and-full", found=stopped) if machine.disk.full else stopped
-    severed, spoilt = at_node(faults, name, service.cluster.network.links)
-    wrong = {  # the worst first
-        say("console.is-fenced"): machine.fenced,
-        **dict.fromkeys(severed, True),
-        say("console.is-full"): machine.disk.full,
-        say("console.is-lying"): machine.disk.lies,
-        say("console.is-slow", factor=machine.slowness): machine.slowness > 1,
-        say("console.is-catching-up"): seen.catching_up,
-        say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
-    }
-    said = [what for what, is_so in wrong.items() if is_so]
-    if any(active.fault.word == "clock" and name in active.machines for active in faults):
-        own = machine.clock
-        said += of_clock(own.wall - service.timeline.now, SECOND_US / own.duration(SECOND_US), own.skew_us)
-    # Without a limit there is no rate; nor has any machine one while the cluster settles.
-    service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
-    rate = SECOND_US / service_us if service_us else 0
-    loads = (active.fault for active in faults if active.fault.word == "load" and name in active.machines)
-    taken = sum(int(load.option("rate", 0)) for load in loads) / 1000
-    if shared := 0 < taken < rate:
-        said.append(say("console.load-takes", taken=_rate(taken), rate=_rate(rate)))
-    elif taken:
-        said.append(say("console.is-loaded"))
-    said += spoilt
-    id_ = "console.seen-several" if said[1:] else "console.seen-up" if said else "console.seen-well"
-    trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
-    found = say(id_, node=name, role=term(seen.role), trouble=trouble)
-    found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
-    asked = not in_vain(service.setting, "route", name)
-    return say("console.in-reach", found=found) if asked and in_reach(faults, name) else found
-
-
-def _rate(per_second: float) -> str:
-    return f"{per_second:,.0f}" if per_second >= 10 else f"{per_second:.2g}"
 
 
 def _first(whys: Sequence[str | None]) -> str | None:

@@ -15,6 +15,8 @@ from itertools import takewhile
 from capgame.game.judge import GROUP_SPAN_US, Charge, Judge, Log, Meters
 from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
+from capgame.nemesis.script import Active
+from capgame.nemesis.sentences import at_node, in_reach, of_clock
 from capgame.sim.clients import Arrival, Clients, Counters
 from capgame.sim.cluster import Cluster, Finals, endpoint
 from capgame.sim.machine import Machine
@@ -24,7 +26,8 @@ from capgame.sim.timeline import Timeline
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Resource, Snapshot, Strategy
 from capgame.values.sequential import CAS, State
-from capgame.values.units import WHOLE_PPM
+from capgame.values.units import SECOND_US, WHOLE_PPM
+from capgame.words import say, term
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
 
@@ -207,3 +210,48 @@ class Service:
         """Whether messages go both ways between a group's customers and a node now."""
         links, client = self.cluster.network.links, endpoint(group)
         return not links[client, node].down and not links[node, client].down
+
+
+# ── What a probe finds at one of its machines.
+
+
+def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
+    """What a probe reports of a machine: whether it runs, what it is, what is wrong with it, its clock or its links,
+    and how much it can do. What the map shows already is told too: "healthy" has to be true."""
+    machine, seen = service.cluster.machines[name], service.snapshots().get(name)
+    if seen is None or machine.paused:
+        stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
+        return say("console.and-full", found=stopped) if machine.disk.full else stopped
+    severed, spoilt = at_node(faults, name, service.cluster.network.links)
+    wrong = {  # the worst first
+        say("console.is-fenced"): machine.fenced,
+        **dict.fromkeys(severed, True),
+        say("console.is-full"): machine.disk.full,
+        say("console.is-lying"): machine.disk.lies,
+        say("console.is-slow", factor=machine.slowness): machine.slowness > 1,
+        say("console.is-catching-up"): seen.catching_up,
+        say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
+    }
+    said = [what for what, is_so in wrong.items() if is_so]
+    if any(active.fault.word == "clock" and name in active.machines for active in faults):
+        own = machine.clock
+        said += of_clock(own.wall - service.timeline.now, SECOND_US / own.duration(SECOND_US), own.skew_us)
+    # Without a limit there is no rate; nor has any machine one while the cluster settles.
+    service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
+    rate = SECOND_US / service_us if service_us else 0
+    loads = (active.fault for active in faults if active.fault.word == "load" and name in active.machines)
+    taken = sum(int(load.option("rate", 0)) for load in loads) / 1000
+    if shared := 0 < taken < rate:
+        said.append(say("console.load-takes", taken=_rate(taken), rate=_rate(rate)))
+    elif taken:
+        said.append(say("console.is-loaded"))
+    said += spoilt
+    id_ = "console.seen-several" if said[1:] else "console.seen-up" if said else "console.seen-well"
+    trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
+    found = say(id_, node=name, role=term(seen.role), trouble=trouble)
+    found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
+    return say("console.in-reach", found=found) if name in service.cluster.copies and in_reach(faults, name) else found
+
+
+def _rate(per_second: float) -> str:
+    return f"{per_second:,.0f}" if per_second >= 10 else f"{per_second:.2g}"
