@@ -233,9 +233,10 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
     }
     said = [what for what, is_so in wrong.items() if is_so]
-    if any(active.fault.word == "clock" and name in active.machines for active in faults):
-        own = machine.clock
-        said += of_clock(own.wall - service.timeline.now, SECOND_US / own.duration(SECOND_US), own.skew_us)
+    if clocks := [active for active in faults if active.fault.word == "clock" and name in active.machines]:
+        own, servers = machine.clock, (active for active in clocks if active.fault.option("skew", 0))
+        others = [*dict.fromkeys(other for active in servers for other in active.machines if other != name)]
+        said += of_clock(own.wall - service.timeline.now, SECOND_US / own.duration(SECOND_US), own.skew_us, others)
     # Without a limit there is no rate; nor has any machine one while the cluster settles.
     service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
     rate = SECOND_US / service_us if service_us else 0

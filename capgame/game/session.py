@@ -33,7 +33,7 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.strategies.strategy import Strategy
-from capgame.values.units import canonical
+from capgame.values.units import canonical, clock
 from capgame.words import joined, phrase, prose, reason, say, term
 
 
@@ -554,7 +554,10 @@ class Diagnosis:
 
 
 def found(faults: Sequence[Active]) -> str:
-    return say("console.found", fault=joined(*(plainly(active.fault, active.target) for active in faults)))
+    """What the monitoring has found, and how old that is: what hurts now may be newer."""
+    said = [plainly(active.fault, active.target) for active in faults]
+    began, *others = {clock(active.began, tenths=False) for active in faults}  # only taken where there is one
+    return say("console.found", fault=joined(*said, "" if others else say("console.found-since", at=began)))
 
 
 def _kept(tally: Tally) -> Tally:

@@ -152,15 +152,16 @@ def in_reach(faults: Sequence[Active], node: str) -> bool:
     return not any(node in pair and any(end.startswith(CLIENT) for end in pair) for pair in pairs)
 
 
-def of_clock(off_us: int, pace: float, skew_us: int) -> list[str]:
+def of_clock(off_us: int, pace: float, skew_us: int, others: Sequence[str]) -> list[str]:
     """The clause about a clock that is wrong. A lease goes by its `pace`, a timestamp by how far off it is.
-    `skew_us` is its time server's error, which setting the clock doesn't mend."""
+    `skew_us` is its time server's error, which setting the clock doesn't mend; `others` follow the same server."""
     by = show_seconds(abs(off_us))
     if pace != 1:
         id_ = "console.drifts-ahead" if off_us > 0 else "console.drifts-behind"
         return [say(id_, percent=f"{100 * pace:.5g}", by=by)]
     if skew_us and off_us == skew_us:
-        return [say("console.server-ahead" if off_us > 0 else "console.server-behind", by=by)]
+        found = say("console.server-ahead" if off_us > 0 else "console.server-behind", by=by)
+        return [say("console.same-server", found=found, count=len(others), others=listed(others)) if others else found]
     return [say("console.is-ahead" if off_us > 0 else "console.is-behind", by=by)] if off_us else []
 
 

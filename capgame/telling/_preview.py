@@ -537,6 +537,7 @@ def _clock(seen: Present, args: Args) -> Fact:
         return Fact(term(seen.nodes[node].role), True, say("preview.clock-unseen", node=node))
     if abs(off_us) < MILLISECOND_US:
         return Fact(say("preview.tag-right"), False, say("preview.clock-right", node=node))
+    off_us = off_us - seen.session.cluster.machines[node].clock.skew_us or off_us  # the server's error stays
     off = show_seconds(abs(off_us))
     if off_us > 0:
         return Fact(say("preview.tag-ahead", off=off), True, say("preview.clock-back", node=node, off=off))

@@ -11,6 +11,7 @@ Rules:
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 
 from capgame.game.console import offered
@@ -20,6 +21,7 @@ from capgame.game.session import LOOK_US, Session, found
 from capgame.game.setting import Setting
 from capgame.history.operation import OK
 from capgame.moves import FREE, VERBS, Argument, MoveFate, Verb
+from capgame.nemesis.script import Active
 from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
 from capgame.telling._things import resyncs
@@ -27,7 +29,7 @@ from capgame.telling.scene import nodes_of
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import Present
 from capgame.values.units import SECOND_US
-from capgame.words import as_sentence, joined, later, phrase, say
+from capgame.words import as_sentence, joined, later, listed, phrase, say
 
 Args = tuple[str, ...]
 
@@ -88,6 +90,8 @@ def _known(session: Session, verb: str, args: Args, node: NodeView, *, harmful: 
     if verb == "route":
         way = say("evidence.distance", group=args[0], ms=session.round_trip_us(args[0], node.name) // 1000)
         return Fact(text, lately, joined(way, says), harmful=harmful, unsure=True)
+    if verb == "clock":
+        says = joined(say("preview.clock-syncs", node=node.name), says)
     if verb in OF_COPIES and node.lag < 0 and not node.own_count:
         says += " " + say("evidence.behind", count=-node.lag)
     return Fact(text, lately, says, harmful=harmful)
@@ -181,6 +185,7 @@ def _price(session: Session) -> Decimal:
 MORE = {
     "fence": later("help.more-fence"),
     "drain": later("help.more-drain"),
+    "clock": later("help.more-clock"),
     "repair": later("help.more-repair"),
     "reconcile": later("help.more-reconcile"),
     "reconfigure": later("help.more-reconfigure"),
@@ -240,7 +245,17 @@ def found_now(session: Session, lately_us: int) -> list[str]:
         return []  # a line of the pager is enough
     due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
     news = [active for active in due if not session.diagnosis.is_overtaken(active, now - lately_us)]
-    return [*reports, found(news)] if news else reports
+    return [*reports, joined(found(news), _unused(session, news))] if news else reports
+
+
+def _unused(session: Session, faults: Sequence[Active]) -> str:
+    """That nobody asks a node whose clock was found wrong. Where no node leads, it stamps only its own customers'
+    writes: so late a finding would otherwise be taken for the cause of what hurts now."""
+    if not session.service.setting.strategy.leaderless:
+        return ""
+    asked = {name for crowd in session.clients.values() for name in ((crowd.route,) if crowd.route else crowd.home)}
+    idle = [name for one in faults if one.fault.word == "clock" for name in one.machines if name not in asked]
+    return say("console.found-unused", nodes=listed([*dict.fromkeys(idle)])) if idle else ""
 
 
 def _probed(session: Session) -> list[str]:

@@ -1,0 +1,51 @@
+"""A probe, a preview and a late finding tell all that the next decision needs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from quotes import Heard, quote
+from world import level, watched
+
+from capgame.game.session import Session
+from capgame.telling.evidence import found_now, moves_told, told
+from capgame.telling.scene import view
+from capgame.words import say
+
+S = 1_000_000
+
+
+def read_out(session: Session) -> Heard:
+    return Heard(" ".join(found_now(session, S)))
+
+
+def probed(node: str, *faults: str, strategy: str = "quorum") -> Heard:
+    return read_out(watched(level(strategy, faults=faults), 3 * S, moves=[f"2s probe {node}"]))
+
+
+def test_clock_says_that_it_follows_the_time_server_in_every_act():
+    for act, id_ in ((1, "preview.clock-unseen"), (4, "preview.clock-syncs")):
+        session = watched(replace(level("quorum", faults=("at: 0s, clock: n1, jump: 9s, unseen: 9s",)), act=act), S)
+        assert quote(id_, node="n1") in Heard(told(session, "clock", ("n1",), view(session).nodes).says)
+    helps = {verb.name: text for verb, text in moves_told(session.setting)}
+    assert say("help.more-clock") in helps["clock"]
+
+
+def test_a_clock_s_preview_leaves_out_what_its_time_server_has_wrong():
+    session = watched(level("quorum", faults=("at: 0s, clock: n1, jump: 9s", "at: 0s, clock: n1, skew: 30s")), S)
+    assert told(session, "clock", ("n1",), view(session).nodes).says == quote("preview.clock-back", off="9.0 s")
+
+
+def test_a_probe_names_who_else_follows_a_bad_time_server():
+    shared = "at: 1s, clock: [n1, n3], skew: 45s, unseen: 20s"
+    assert quote("console.same-server", others="n3") in probed("n1", shared, "at: 1s, clock: n2, skew: 5s, unseen: 9s")
+    assert "n3" not in probed("n1", "at: 1s, clock: [n1, n3], jump: 45s, unseen: 20s")
+
+
+def test_a_late_finding_says_how_old_it_is_and_that_nobody_uses_that_clock():
+    faults = ("at: 1s, clock: n1, jump: -30s, unseen: 5s", "at: 3s, clock: n2, jump: 45s, unseen: 20s")
+    said = read_out(watched(level("quorum", faults=faults), 6 * S, moves=["1s route us n2"]))
+    assert say("console.found-since", at="0:01") in said
+    assert say("console.found-unused", nodes="n1") in said
+    assert "n2" not in said
+    assert quote("console.found-unused") not in read_out(watched(level("quorum", faults=faults), 6 * S))
