@@ -12,6 +12,7 @@ The future is empty but for warnings. With under five rows the middle is one row
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
@@ -22,7 +23,7 @@ from capgame.draw.look import Look, Planned
 from capgame.levels.level import Level, Region
 from capgame.nemesis.sentences import label, tag
 from capgame.nemesis.words import FAULTS, Fault
-from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView
+from capgame.telling.shift_view import FaultSpan, MoveMark, SecondView, ShiftView, in_sight
 from capgame.values.units import SECOND_US, clock, show_rate
 from capgame.words import say
 
@@ -119,6 +120,9 @@ def draw_timeline(canvas: Canvas, view: ShiftView, look: Look) -> None:
 def _faults(canvas: Canvas, view: ShiftView, head: int) -> None:
     paint, now = canvas.palette, column_of(view, canvas.width, view.now)
     canvas.put(1, 0, "·" * (canvas.width - 2), paint.faint)
+    in_order = sorted(view.faults, key=lambda f: (f.begins, f.ends or view.duration))
+    on_now = [f.label for f in in_order if f.kind != "warning" and f.begins <= view.now and _lasts(f, view.now)]
+    view = replace(view, faults=tuple(in_sight(view.faults, view.duration)))
     begun = [f for f in view.faults if f.kind != "warning" and f.begins <= view.now]
     begun.sort(key=lambda f: (f.begins, f.ends or view.duration))  # of two that begin together the longer is on top
     for place, fault in enumerate(begun):
@@ -129,17 +133,17 @@ def _faults(canvas: Canvas, view: ShiftView, head: int) -> None:
             _warning(canvas, view, fault)
     lasting = [fault for fault in begun if _lasts(fault, view.now)]
     if lasting:
-        _lasting_label(canvas, view, lasting, now)
+        _lasting_label(canvas, view, lasting, on_now, now)
 
 
-def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], now: int) -> None:
+def _lasting_label(canvas: Canvas, view: ShiftView, lasting: list[FaultSpan], labels: list[str], now: int) -> None:
     """What is on now, after the playhead: all of it, or the newest. Where the end, or a warning, leaves no room, the
     newest is named in its own piece, or not at all: over an older one it would be read as that one's name."""
     coming = [column_of(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
     room_after = min([x for x in coming if x > now], default=canvas.width - 1) - now - 3
     together = [fault for fault in view.faults if fault in lasting and fault.begins == lasting[-1].begins]
     newest = together[0]
-    label = say("words.semicolon").join(dict.fromkeys(fault.label for fault in lasting))
+    label = say("words.semicolon").join(dict.fromkeys(labels))
     over = [fault.ends for fault in view.faults if fault.ends is not None and fault.ends <= view.now]  # they have names
     room_before = now - column_of(view, canvas.width, max([newest.begins, *over])) - 2
     if width_of(label) > room_after:
@@ -381,6 +385,7 @@ def _seconds_of(report: PostmortemView, width: int, x: int) -> tuple[SecondView,
 
 def _course_faults(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) -> None:
     canvas.put(rect.x, y, "·" * rect.width, canvas.palette.faint)
+    report = replace(report, faults=tuple(in_sight(report.faults, report.duration)))
     faults = sorted(report.faults, key=lambda f: (f.begins, f.ends or report.duration))  # the longer one is on top
     for place, fault in enumerate(faults):
         following = faults[place + 1].begins if place + 1 < len(faults) else report.duration

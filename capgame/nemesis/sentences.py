@@ -141,9 +141,20 @@ def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> 
     }
     peers |= {kind: [one for one in peers[kind] if one not in found["cut-off"]] for kind in peers if kind != "cut-off"}
     spoilt = _spoilt({peer: (links[node, peer], links[peer, node]) for peer in peers.pop("link")})
-    return [
-        say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some
-    ], spoilt
+    said = {
+        kind: say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some
+    }
+    if others := _cut_off_alike(faults, node, peers["cut-off"]):
+        said["cut-off"] = say("faults.found-so-are", found=said["cut-off"], others=listed(others), count=len(others))
+    return [*said.values()], spoilt
+
+
+def _cut_off_alike(faults: Sequence[Active], node: str, peers: Sequence[str]) -> list[str]:
+    """The other machines that a node's own cuts keep from all the same peers: how wide those cuts are."""
+    cuts = (active.pairs for active in faults if active.fault.word == "cut" and not active.fault.flap)
+    pairs = dict.fromkeys(pair for cut in cuts if any(node in pair for pair in cut) for pair in cut)
+    ends = dict.fromkeys(end for end, _ in pairs if end != node and _is_told(end) and not end.startswith(CLIENT))
+    return [end for end in ends if peers and all((end, peer) in pairs and (peer, end) in pairs for peer in peers)]
 
 
 def in_reach(faults: Sequence[Active], node: str) -> bool:

@@ -40,6 +40,7 @@ from capgame.words import joined, listed, phrase, reason, say, term, together
 if TYPE_CHECKING:
     from capgame.game.result import Tally
     from capgame.game.session import Session
+    from capgame.nemesis.script import Active
 
 
 WINDOW_US = 3_000_000  # of what was asked so lately most is answered, or late
@@ -290,11 +291,14 @@ class _Scene:
         aside = self.present.nodes.keys() - {node.name for node in serving}
         faults = (one for one in reversed(self.session.nemesis.active) if not one.machines or {*one.machines} - aside)
         lasting = (one for one in faults if self.session.set_right_at(one, one.machines) is None)
-        active = next(filter(self.present.veil.shows, lasting), None)
+        shown = [one for one in lasting if self.present.veil.shows(one) and not self._is_elsewhere(one)]
+        active = next(iter(shown), None)
         if active is None or not FAULTS[active.fault.word].lasts:
             return None
         if active.began < self.session.now - PAST_US and not self._felt():
             return None
+        if active.fault.word == "link":
+            active = max((one for one in shown if one.fault.word == "link"), key=_badness)
         tag = tag_of(active.fault).upper()
         return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
 
@@ -326,6 +330,14 @@ class _Scene:
         return Headline(say("headline.tag-well"), "calm", served)
 
     # ── words
+
+    def _is_elsewhere(self, active: Active) -> bool:
+        """Whether it is a bad link, and those who suffer ask nobody on it. Behind a leader any link may be theirs."""
+        if active.fault.word != "link" or not self.present.strategy.leaderless:
+            return False
+        hurt = [group for group in self.groups if group.late or group.not_answered]
+        theirs = {end for group in hurt for end in (CLIENTS + group.name, *group.asks.split())}
+        return bool(hurt) and not any(theirs.intersection(pair) for pair in active.pairs)
 
     def _stopped(self, names: list[str], **ids: str) -> str:
         """A sentence for those in each state."""
@@ -427,6 +439,10 @@ class _Scene:
             return phrase("{}.", self.present.alone(alone[0]))
         id_ = "headline.still-few" if any(nodes[name].hears for name in alone) else "headline.still-alone"
         return say(id_, count=len(alone), nodes=listed(alone)) if alone else ""
+
+
+def _badness(link: Active) -> tuple[int, int]:
+    return int(link.fault.option("loss", 0)), int(link.fault.option("delay", 0))
 
 
 def _beyond_budget(tally: Tally, charged: Tally, at_stake: str) -> Headline:

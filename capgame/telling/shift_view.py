@@ -6,6 +6,7 @@ no widget ever holds a node, a link or a timeline. Instants and lengths are virt
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -195,6 +196,23 @@ class FaultSpan(NamedTuple):
     begins: int
     ends: int | None  # None while it lasts
     tag: str = ""  # what is left of the label where there is little room
+
+
+GRAVE, LESSER = ("cut", "crash", "pause"), ("link", "slow", "load")  # kinds of faults
+SOON_US = 5_000_000  # a lesser fault that follows a grave one so soon would leave that no room for its name
+
+
+def in_sight(faults: Sequence[FaultSpan], duration: int) -> list[FaultSpan]:
+    """As one lane shows them: a lesser fault that begins soon after a grave one shows only where that one ends."""
+    found = []
+    for fault in faults:
+        just_before = (one for one in faults if one.kind in GRAVE and 0 < fault.begins - one.begins < SOON_US)
+        covered = max((one.ends or duration for one in just_before if fault.kind in LESSER), default=0)
+        if covered <= fault.begins:
+            found.append(fault)
+        elif covered < (fault.ends or duration):
+            found.append(fault._replace(begins=covered))
+    return found
 
 
 class MoveMark(NamedTuple):

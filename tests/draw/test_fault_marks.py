@@ -60,3 +60,17 @@ def test_what_lasts_is_not_written_over_the_name_of_what_is_over() -> None:
     canvas = Canvas(80, 5, NIGHT, Ink.LINE)
     draw_timeline(canvas, replace(view, faults=faults, now=end - S), look(Ink.LINE))
     assert "n2 wiped" in canvas.text().splitlines()[0]
+
+
+@pytest.mark.parametrize(("now", "cut_ends"), [(8 * S, None), (50 * S, 20 * S)])
+def test_a_cut_keeps_its_name_when_a_link_slows_down_right_after(now: int, cut_ends: int | None) -> None:
+    far = "customers in eu cut off from eu-door, eu-lists and eu-posts"
+    slow = "slow link between eu-door and eu-lists"
+    faults = (FaultSpan(far, "cut", 4 * S, cut_ends, "cut"), FaultSpan(slow, "link", 5 * S, None, "slow link"))
+    view = replace(first_cut(), faults=faults, now=now)
+    canvas = Canvas(100, 5, NIGHT, Ink.LINE)
+    draw_timeline(canvas, view, look(Ink.LINE))
+    lane = canvas.text().splitlines()[0]
+    assert " cut " in lane
+    assert "slow link" not in lane[: column_of(view, 100, cut_ends) if cut_ends else None]
+    assert ("slow link" in lane) is bool(cut_ends)

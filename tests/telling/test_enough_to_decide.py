@@ -49,3 +49,13 @@ def test_a_late_finding_says_how_old_it_is_and_that_nobody_uses_that_clock():
     assert say("console.found-unused", nodes="n1") in said
     assert "n2" not in said
     assert quote("console.found-unused") not in read_out(watched(level("quorum", faults=faults), 6 * S))
+
+
+def test_a_probe_says_how_wide_a_cut_is():
+    eu, others = say("faults.customers", group="eu"), "n2 and n3"
+    cut_off = say("faults.found-cut-off", peers=eu, count=1)
+    wide = probed("n1", 'at: 1s, cut: "c:eu -/- [n1 n2 n3]", unseen: 20s')
+    assert say("faults.found-so-are", found=cut_off, others=others, count=2) in wide
+    apart = probed("n1", "at: 1s, cut: c:eu -/- n1, unseen: 20s", "at: 1s, cut: c:eu -/- n2, unseen: 20s")
+    assert cut_off in apart
+    assert "n2" not in apart

@@ -137,6 +137,17 @@ def test_late_answers_are_told_of_where_they_outnumber_the_missing_ones():
     assert quote("headline.more-late") in Heard(seen.headline.sentence)
 
 
+def test_of_two_slow_links_the_headline_names_the_worse():
+    links = ("at: 1s, link: n5 <-> *, delay: 190ms", "at: 1s, link: n1 <-> n2, delay: 35ms")
+    assert "n5" in head(level("quorum", faults=links), 3).sentence
+
+
+def test_a_slow_link_is_no_headline_for_those_who_suffer_elsewhere():
+    link, cut = "at: 1s, link: n4 <-> n5, delay: 100ms", 'at: 2s, cut: "c:us -/- [n1 n2 n3]", unseen: 20s'
+    assert head(level("quorum", faults=(link,)), 2.6).tag == say("faults.delay-tag").upper()
+    assert head(level("quorum", faults=(link, cut)), 2.6).tag == say("headline.tag-most-well")
+
+
 # ── what is not known is not stated
 
 GONE = "at: 1s, crash: [n4, n5], unseen: 20s"
