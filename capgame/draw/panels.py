@@ -293,15 +293,19 @@ def draw_drawer(canvas: Canvas, view: ShiftView, look: Look, *, edge_right: bool
 
 
 def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> int:
-    """Draw both at the bottom; gives the row they begin in."""
+    """Draw both at the bottom; gives the row they begin in. Copies make way for a finding that would be cut."""
     shown = _worth_a_row(view.knobs)
     copies = copies_rows(view.nodes)
     rows = copies + things_rows(view.things) + bool(shown) + bool(copies and view.things)
     while len(shown) > 1 and not shown[-1].live and canvas.height - rows - len(shown) < 8:  # a page needs that
         shown = shown[:-1]
+    answer = _rows_of_answer(view.log, width)
+    if answer and canvas.height - rows - len(shown) - bool(shown) < answer + 2:  # its head, and a gap
+        rows, copies = rows - copies - bool(copies and view.things), 0
     top = max(0, canvas.height - rows - len(shown) - bool(shown))
     y = draw_things(canvas, x, top, width, view.things)
-    y = draw_copies(canvas, x, y + bool(copies and view.things), width, view.nodes)
+    if copies:
+        y = draw_copies(canvas, x, y + bool(view.things), width, view.nodes)
     if shown:
         more = len(view.knobs) - len(shown)
         title = say("screens.knobs-of", product=view.product.upper()) if view.product else say("screens.knobs")
@@ -314,6 +318,13 @@ def _copies_and_knobs(canvas: Canvas, x: int, width: int, view: ShiftView) -> in
             new = Span(" " + say("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
             canvas.spans(x, y + 2 + place, mark, name, Span(knob.value, fg, bold=knob.live), new)
     return top
+
+
+def _rows_of_answer(log: tuple[LogLine, ...], width: int) -> int:
+    """How many the pager's newest line takes, if that answers a move: the player has paid for all of it."""
+    if not log or log[0].kind != "you":
+        return 0
+    return len(wrap(log[0].text, max(1, width - len(clock(log[0].at)) - _MARK)))
 
 
 def _worth_a_row(knobs: tuple[KnobView, ...]) -> tuple[KnobView, ...]:

@@ -236,8 +236,11 @@ class GroupWindow:
 
     @property
     def why(self) -> str:
-        """What most of them were told; nothing, if nobody was told anything."""
-        return max(self.reasons, key=lambda why: (self.reasons[why], why), default="")
+        """What most of them were told; nothing, if nobody was told anything. Stale tokens are one reason, though each
+        has other numbers: the latest speaks for them."""
+        tokens = [why for why in self.reasons if is_stale_token(why)]
+        counts = {**self.reasons, **dict.fromkeys(tokens[-1:], sum(self.reasons[why] for why in tokens))}
+        return max(counts, key=lambda why: (counts[why], why), default="")
 
     @property
     def decided(self) -> int:

@@ -25,9 +25,9 @@ from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Resource, Snapshot, Strategy
-from capgame.values.sequential import CAS, State
+from capgame.values.sequential import CAS, Held, State
 from capgame.values.units import SECOND_US, WHOLE_PPM
-from capgame.words import say, term
+from capgame.words import capital, say, term
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
 
@@ -251,7 +251,24 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
     found = say(id_, node=name, role=term(seen.role), trouble=trouble)
     found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
+    if counted := tokens_at(service, name):
+        found = say("console.and-tokens", found=found, tokens=capital(counted))
     return say("console.in-reach", found=found) if name in service.cluster.copies and in_reach(faults, name) else found
+
+
+def tokens_at(service: Service, name: str) -> str:
+    """How far the locks' tokens have come at a machine, least to most; nothing, where it knows of none. A resource that
+    checks them refuses jobs until the lock service's are as high as its own."""
+    node, workload = service.cluster.machines[name].node, service.workload
+    if not isinstance(workload, LockWorkload) or not isinstance(node, Strategy):
+        return ""
+    locks = [f"{workload.letter}{place}" for place in range(workload.demand.parameters[workload.words.keys])]
+    if isinstance(node, Resource):
+        id_, tokens = "console.tokens-seen", [node.token_seen(lock) for lock in locks]
+    else:
+        held = map(node.copy_of, locks) if name in service.cluster.copies else ()
+        id_, tokens = "console.tokens-issued", [lock.token for lock in held if isinstance(lock, Held)]
+    return say(id_, tokens="–".join(map(str, sorted({min(tokens), max(tokens)})))) if any(tokens) else ""
 
 
 def _rate(per_second: float) -> str:

@@ -401,13 +401,18 @@ class Resource(Strategy):
         lock, token = write.key, write.value
         if self.disk.get(("done", write.identity)):
             return Ok(token, self.name)
-        seen = self.disk.get(("token", lock), 0)
+        seen = self.token_seen(lock)
         if checks_tokens(self.cluster.knobs) and token < seen:
             return Refused(f"{self.name} has seen token {seen}, and refuses token {token}")
         self.disk["token", lock] = max(seen, token)
         self.disk["done", write.identity] = True
         self.disk.sync()
         return Ok(token, self.name)
+
+    def token_seen(self, lock: str) -> int:
+        """The highest; 0 before the first job."""
+        seen: int = self.disk.get(("token", lock), 0)
+        return seen
 
     def view(self) -> Snapshot:
         done = sum(type(name) is tuple and name[0] == "done" for name in self.disk)

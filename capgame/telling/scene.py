@@ -15,6 +15,7 @@ from capgame.game.conclusion import Loss, Projection
 from capgame.game.console import has_verb
 from capgame.game.judge import LogLine
 from capgame.game.result import Budget, Tally, counted_in
+from capgame.game.service import tokens_at
 from capgame.game.session import Session
 from capgame.game.setting import there_is
 from capgame.levels.acts import place_of
@@ -493,9 +494,10 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
     )
     if seen is None:
         return replace(view, hears=())
-    view = replace(view, per_second=load[-2] if session.now >= SECOND_US else load[-1], notes=seen.notes)
+    notes = tuple(filter(None, (tokens_at(session.service, name), *seen.notes)))
+    view = replace(view, per_second=load[-2] if session.now >= SECOND_US else load[-1], notes=notes)
     if view.role == "resource":
-        return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest), notes=seen.notes)
+        return replace(view, epoch_letter="", meter=say("scene.jobs", count=seen.newest))
     holds, figure = held(session.service, name)
     view = replace(view, holds=holds, holds_figure=figure, untold=untold(session.service, name))
     view = replace(view, load_parts=made_of(session, session.service, name))

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 from quotes import Heard, quote
 from world import level, watched
 
+from capgame.draw.look import Look
+from capgame.draw.panels import draw_side
+from capgame.game.judge import GroupWindow, Known
+from capgame.game.refusals import Fate
 from capgame.game.session import Session
 from capgame.telling.evidence import found_now, moves_told, told
 from capgame.telling.scene import view
-from capgame.words import say
+from capgame.words import capital, say
 
 S = 1_000_000
 
@@ -59,3 +64,35 @@ def test_a_probe_says_how_wide_a_cut_is():
     apart = probed("n1", "at: 1s, cut: c:eu -/- n1, unseen: 20s", "at: 1s, cut: c:eu -/- n2, unseen: 20s")
     assert cut_off in apart
     assert "n2" not in apart
+
+
+REBOOT = (
+    "at: 0s, lose-sync: [n1, n2, n3, n4, n5], unseen: 1m",
+    "at: 8s, for: 200ms, crash: [n1, n2, n3, n4, n5], disk: lose",
+)
+
+
+def test_a_resource_and_its_lock_service_both_tell_how_far_their_tokens_are():
+    session = watched(level("raft", "lock", faults=REBOOT), 11 * S, moves=["10s probe r1", "10s probe n1"])
+    nodes = {node.name: node for node in view(session).nodes}
+    seen, issued = nodes["r1"].notes[0], nodes["n1"].notes[0]
+    assert (seen, issued) == (quote("console.tokens-seen"), quote("console.tokens-issued"))
+    assert max(map(int, re.findall(r"\d+", issued))) < min(map(int, re.findall(r"\d+", seen)))
+    assert capital(seen) in read_out(session)
+    assert capital(issued) in read_out(session)
+
+
+def test_stale_tokens_count_as_one_reason_whatever_their_numbers():
+    window = GroupWindow()
+    stale = [f"r1 has seen token 30, and refuses token {token}" for token in range(3)]
+    for why in ("n1 hears no leader", "n1 hears no leader", *stale):
+        window.count(Known(Fate.REFUSED, why=why))
+    assert window.why == stale[-1]
+
+
+def test_the_pager_has_room_for_all_that_a_probe_has_found():
+    faults = (REBOOT[0], "at: 1s, slow: n1, factor: 3, unseen: 9s")
+    session = watched(level("raft", "lock", faults=faults), 3 * S, moves=["2s probe n1"])
+    seen, canvas = view(session), Look().canvas(39, 23)
+    draw_side(canvas, seen, Look())
+    assert "".join(seen.log[0].text.split()) in "".join(canvas.text().split())
