@@ -238,7 +238,8 @@ class Session:
         or nothing. The newest fault is the likeliest, and a link that is only bad the least."""
         for active in sorted(self.nemesis.holding(at), key=lambda one: (one.fault.word == "link", -one.began)):
             leader = service.leader_named()
-            how = _bears_on(active, node, service.cluster.members, leader)
+            led = active.fault.word != "link" or not service.setting.strategy.leaderless  # else no peer is special
+            how = _bears_on(active, node, service.cluster.members, leader if led else "")
             set_at = self.set_right_at(active, (node,))
             if how and (set_at is None or set_at > at):
                 return judged.say(f"faults.{how}-bears", node=node, leader=leader, at=judged.seconds(active.began))

@@ -148,6 +148,11 @@ def test_a_slow_link_is_no_headline_for_those_who_suffer_elsewhere():
     assert head(level("quorum", faults=(link, cut)), 2.6).tag == say("headline.tag-most-well")
 
 
+def test_where_nobody_leads_one_bad_link_of_several_explains_nothing():
+    session = watched(level("quorum", faults=("at: 1s, link: n1 <-> n2, delay: 35ms",)), 2 * S)
+    assert not session.explain(session.service, "n2", 2 * S)
+
+
 # ── what is not known is not stated
 
 GONE = "at: 1s, crash: [n4, n5], unseen: 20s"
