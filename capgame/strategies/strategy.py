@@ -43,6 +43,7 @@ class Snapshot:
     line: tuple[str, ...] = ()  # where nodes stand in a line: who does, from the head on, as far as it knows
     catching_up: bool = False  # it is taking the others' data, to come in among them
     resyncs: tuple[tuple[str, bool], ...] = ()  # copies that it is refilling, each with whether it waits for its turn
+    voters: tuple[str, ...] = ()  # where members change and stand in no line: who is one, as far as it knows
 
 
 class Scenario(NamedTuple):

@@ -133,7 +133,7 @@ class _Scene:
         found = zip(costs[worst.name], (self._wrong, self._not_answered, self._late), strict=True)
         most = max(costs[worst.name])
         told = next(tell(worst) for cost, tell in found if RARE * cost >= most)
-        told = told._replace(sentence=joined(told.sentence, self._left_behind(worst)))
+        told = told._replace(sentence=joined(told.sentence, self._left_behind(worst), self._astray(worst)))
         return told._replace(about=self.session.group_name(worst.name, self.session.service))
 
     def _left_behind(self, group: GroupView) -> str:
@@ -144,6 +144,14 @@ class _Scene:
         if heir != self.present.last_promoted() or group.asks == heir or group.asks not in before:
             return ""
         return say("headline.still-asks", group=group.name, node=group.asks, role=term(self.present.word))
+
+    def _astray(self, group: GroupView) -> str:
+        """That it asks only nodes that are no members any more."""
+        asked = group.asks.split()
+        if not all(map(self.present.is_left_out, asked)):
+            return ""
+        id_ = "headline.asks-unchained" if self.present.strategy.in_line else "headline.asks-removed"
+        return say(id_, group=group.name, nodes=listed(asked), count=len(asked))
 
     def _costs(self, group: GroupView) -> tuple[float, float, float]:
         """What was wrong, not given, and late has taken of its budget, as far as that is worth a headline."""
@@ -258,7 +266,8 @@ class _Scene:
 
     def fault(self) -> Headline | None:
         stopped = [node.name for node in self.nodes if node.state in ("down", "paused")]
-        if stopped:
+        gone = {*filter(self.present.is_left_out, stopped)}  # only asked for membership
+        if stopped := [name for name in stopped if name not in gone]:
             out = self._stopped(stopped, down="headline.out", paused="headline.paused")
             return Headline(
                 say("headline.tag-out", node=stopped[0].upper()),
@@ -279,7 +288,7 @@ class _Scene:
             said = joined(resyncing, self._felt() or say("headline.all-served"))
             return Headline(say("headline.tag-resync"), "trouble", said)
         loads = [active.machines for active in self.session.nemesis.active if active.fault.word == "load"]
-        serving = [node for node in self.nodes if not self.present.is_aside(node.name)]
+        serving = [node for node in self.nodes if node.name not in gone and not self.present.is_aside(node.name)]
         slow = [node.name for node in serving if node.state == "slow" and (node.name,) not in loads]
         if slow:
             behind = say("headline.slow", count=len(slow), nodes=listed(slow))
@@ -300,7 +309,9 @@ class _Scene:
         if active.fault.word == "link":
             active = max((one for one in shown if one.fault.word == "link"), key=_badness)
         tag = tag_of(active.fault).upper()
-        return Headline(tag, "trouble", joined(plainly(active.fault, active.target), self._felt_since(active.began)))
+        astray = (self._astray(group) for group in self.groups if {*group.asks.split()} & {*active.machines})
+        said = joined(plainly(active.fault, active.target), next(filter(None, astray), ""))
+        return Headline(tag, "trouble", joined(said, self._felt_since(active.began)))
 
     def calm(self, tally: Tally, charged: Tally, at_stake: str) -> Headline:
         if not tally.holds:
@@ -428,8 +439,9 @@ class _Scene:
         return answered and self._is_over(group) and not self.present.why_refused(group)
 
     def _lost(self, group: GroupView) -> str:
-        """What is wrong with a group's own nodes: "n3 is still alone.", or nothing."""
-        home, nodes = self.session.clients[group.name].home, self.present.nodes
+        """What is wrong with a group's own nodes, but for the one that serves it: "n3 is still alone.", or nothing."""
+        nodes, own = self.present.nodes, self.session.clients[group.name].home
+        home = [name for name in own if name != group.asks and not self.present.is_left_out(name)]
         if down := [name for name in home if nodes[name].state in ("down", "paused")]:
             return self._stopped(down, down="headline.still-down", paused="headline.still-paused")
         if silent := [name for name in home if nodes[name].seen_us_ago]:  # cut off or dead: nobody here knows

@@ -11,6 +11,7 @@ from world import level, watched
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import Level
+from capgame.telling._headline import _Scene
 from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact, Headline
@@ -151,6 +152,26 @@ def test_a_slow_link_is_no_headline_for_those_who_suffer_elsewhere():
 def test_where_nobody_leads_one_bad_link_of_several_explains_nothing():
     session = watched(level("quorum", faults=("at: 1s, link: n1 <-> n2, delay: 35ms",)), 2 * S)
     assert not session.explain(session.service, "n2", 2 * S)
+
+
+def test_customers_who_are_still_sent_to_a_node_outside_the_chain_are_said_to_be():
+    shift, astray = busy("chain", "at: 1s, disk-full: n3"), quote("headline.asks-unchained", group="b", nodes="n3")
+    assert astray in Heard(head(shift, 9, "2s reconfigure n1 n2", "2s route b n3").sentence)
+    assert astray not in Heard(head(shift, 9, "2s route b n3").sentence)
+
+
+def test_a_dead_node_is_no_headline_once_it_is_no_member():
+    shift, moves = level("raft", faults=("at: 1s, crash: n2", "at: 9s, crash: n3")), ("2s reconfigure n1 n3 n4 n5",)
+    assert head(shift, 8).tag == say("headline.tag-out", node="N2")
+    assert head(shift, 8, *moves).mood == "calm"
+    assert head(shift, 14, *moves).tag == say("headline.tag-out", node="N3")
+
+
+def test_the_node_that_serves_a_group_is_not_what_it_was_routed_around():
+    shift = level("quorum", faults=("at: 1s, cut: n4 | *",))
+    session = watched(shift, 5 * S, moves=["2s route eu n4"])
+    seen = view(session)
+    assert not _Scene(session, seen.nodes, seen.groups, seen.cuts)._lost(seen.groups[1])
 
 
 # ── what is not known is not stated

@@ -300,6 +300,7 @@ class Raft(Strategy):
             committed=log.commit,
             leader=server.leader,
             notes=tuple(filter(None, self.remarks())),
+            voters=log.members,
         )
 
     def remarks(self) -> Sequence[str]:
