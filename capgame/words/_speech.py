@@ -123,6 +123,9 @@ def reason(text: str) -> str:
     if not id_:
         return text
     shown = f"refusals.shown-{id_.partition('.')[2]}"
+    if "why" in named:  # `shown-ID-ID`, where it reads badly with that reason in it
+        both = f"{shown}-{known_reason(named['why'])[0].partition('.')[2]}"
+        shown = both if both in catalogue("refusals") else shown
     told = {name: reason(it) if name == "why" else it for name, it in named.items()}
     return say(shown if shown in catalogue("refusals") else id_, **told)
 

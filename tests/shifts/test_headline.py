@@ -460,9 +460,8 @@ def test_a_primary_that_was_replaced_is_called_the_former_one() -> None:
 
 def test_a_slow_line_is_not_called_a_cut() -> None:
     """Whoever asks for a share knows only that no answer came."""
-    late = say("refusals.shown-cannot-reach", node="n1")
     run = run_level(find_edition("stand-in", "a118f88920538d92"), seed="VINE3", until_us=32 * S)
-    assert say("refusals.shown-no-share", node="b1", why=late) in view(run.session).headline.sentence
+    assert say("refusals.shown-no-share-cannot-reach", node="b1") in view(run.session).headline.sentence
 
 
 def test_a_fault_that_nobody_feels_is_tagged_as_on_the_timeline() -> None:

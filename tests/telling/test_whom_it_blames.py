@@ -16,7 +16,7 @@ from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact, Headline
 from capgame.telling.trouble import Present, harmed
-from capgame.words import say, term
+from capgame.words import reason, say, term
 
 S = 1_000_000
 NEVER_SEEN = "at: 0s, lose-sync: n3, unseen: 1m"
@@ -172,6 +172,10 @@ def test_the_node_that_serves_a_group_is_not_what_it_was_routed_around():
     session = watched(shift, 5 * S, moves=["2s route eu n4"])
     seen = view(session)
     assert not _Scene(session, seen.nodes, seen.groups, seen.cuts)._lost(seen.groups[1])
+
+
+def test_a_share_that_ran_out_blames_no_single_one_of_the_silent_peers():
+    assert "n1" not in reason("n3 has no share left, and cannot reach n1")
 
 
 # ── what is not known is not stated

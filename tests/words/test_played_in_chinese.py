@@ -55,7 +55,7 @@ def test_a_code_is_the_same_in_every_language() -> None:
 
 def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() -> None:
     why = "n2 has no share left, and cannot reach n1"
-    shown = say("refusals.shown-no-share", node="n2", why=say("refusals.shown-cannot-reach", node="n1"))
+    shown = say("refusals.shown-no-share-cannot-reach", node="n2")
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {shown}."
     speak(ZH)
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu：{reason(why)}。"
