@@ -154,18 +154,18 @@ class Session:
             for at, text in service.cluster.news[news:]:
                 self.log.say(at, "you", phrase("{}.", reason(text)))
             for reign in service.cluster.reigns[max(1, reigns) :]:
-                word = service.setting.strategy.epoch_word()
-                self.log.say(
-                    reign.at,
-                    "info",
-                    say(
-                        "console.leads-product" if service.name else "console.leads",
-                        node=reign.node,
-                        product=service.name,
-                        word=term(word),
-                        epoch=reign.epoch,
-                    ),
+                id_, word = (
+                    "console.leads-product" if service.name else "console.leads",
+                    service.setting.strategy.epoch_word(),
                 )
+                leads = say(id_, node=reign.node, product=service.name, word=term(word), epoch=reign.epoch)
+                self.log.say(reign.at, "info", joined(leads, self._handed_to(reign.node, reign.at)))
+
+    def _handed_to(self, node: str, at: int) -> str:
+        """That a script's transfer, and not the player or an election, has just made this node lead."""
+        lately = (one for one in self.nemesis.begun if 0 <= at - one.began < SECOND_US and not one.in_vain)
+        ordered = any(one.fault.word == "transfer" and one.target == node for one in lately)
+        return say("console.handed-over") if ordered else ""
 
     async def settle(self) -> None:
         """Let the cluster come to rest, and judge what is left."""

@@ -177,13 +177,13 @@ class _Scene:
         wrong = say("headline.wrong", count=a_second(group.wrong), total=a_second(decided(group)), why=first)
         if a_second(group.wrong) == a_second(decided(group)):  # "1 of 1", or "8 of 8" by rounding
             wrong = say("headline.all-wrong" if group.wrong == decided(group) else "headline.many-wrong", why=first)
-        name = group.name.upper()
+        name = _called(group)
         tag = say(self.session.service.workload.words.past if past else "headline.tag-wrong", group=name)
         return Headline(tag, "trouble", joined(wrong, then and phrase("{}.", then)))
 
     def _not_answered(self, group: GroupView) -> Headline:
         """Refused is whoever is told no; who hears nothing is unanswered."""
-        tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=group.name.upper())
+        tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=_called(group))
         if group.shed and group.why == SHED:
             return self._shed(group)
         why = "" if group.why == SHED else self.present.why_refused(group)
@@ -197,7 +197,7 @@ class _Scene:
         shed = say("headline.shed", percent=group.shed, requests=requests(group.refused, decided(group)))
         waiting = requests(group.unanswered, decided(group))
         silent = self._crowded(group, waiting) or self._silent(group, waiting) if group.unanswered else ""
-        return Headline(say("headline.tag-shed", group=group.name.upper()), "trouble", joined(shed, silent))
+        return Headline(say("headline.tag-shed", group=_called(group)), "trouble", joined(shed, silent))
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us
@@ -223,7 +223,7 @@ class _Scene:
         sentence = (
             phrase("{}. {}.", why, late) if why else say("headline.promised", late=late, promised=listed(promised))
         )
-        return Headline(say("headline.tag-late", group=group.name.upper()), "trouble", sentence)
+        return Headline(say("headline.tag-late", group=_called(group)), "trouble", sentence)
 
     def _by_kind(self, group: GroupView) -> tuple[list[str], list[str]]:
         """The kinds of operations that mostly come too late, and the others, of the last seconds."""
@@ -262,7 +262,7 @@ class _Scene:
         where = say("headline.served-by", node=routed.asks, region=self.present.nodes[routed.asks].region)
         slower = detour(self.session, routed.name, routed.asks)
         sentence = joined(phrase("{}: {}.", where, slower) if slower else phrase("{}.", where), self._lost(routed))
-        return Headline(say("headline.tag-served", group=routed.name.upper()), "you", sentence)
+        return Headline(say("headline.tag-served", group=_called(routed)), "you", sentence)
 
     def fault(self) -> Headline | None:
         stopped = [node.name for node in self.nodes if node.state in ("down", "paused")]
@@ -451,6 +451,12 @@ class _Scene:
             return phrase("{}.", self.present.alone(alone[0]))
         id_ = "headline.still-few" if any(nodes[name].hears for name in alone) else "headline.still-alone"
         return say(id_, count=len(alone), nodes=listed(alone)) if alone else ""
+
+
+def _called(group: GroupView) -> str:
+    """In a tag. One letter alone would be read as a word: `A REFUSED`."""
+    name = group.name.upper()
+    return say("headline.tag-zone", group=name) if len(name) == 1 else name
 
 
 def _badness(link: Active) -> tuple[int, int]:

@@ -105,8 +105,8 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         why = say("game.under-half-told", who=stop.say)
         if told.mood != "trouble":
             return Headline(say("game.under-half"), "trouble", why, caps)
-        if told.about and told.about != stop.say:  # another group fares worse, and is not why it stands
-            so = "" if brief else f"\n{told.tag} · {told.sentence}"
+        if told.about and told.about != stop.say:  # another group fares badly too, and is not why it stands
+            so = "" if brief else "\n" + say("game.under-half-also", who=told.about, sentence=told.sentence)
             return Headline(say("game.under-half"), "trouble", why + so, caps)
         told = told if brief else told._replace(sentence=f"{told.sentence}\n{why}")
     return told._replace(suggestions=caps)

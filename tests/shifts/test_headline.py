@@ -82,6 +82,10 @@ def said(headline: Headline) -> str:
     return Heard(f"{headline.tag}: {re.sub(requests, 'N', headline.sentence)}")
 
 
+def zone(letter: str) -> str:
+    return say("headline.tag-zone", group=letter)
+
+
 def troubled(group: str, how: str, why: str, **named: object) -> Quote:
     """A group is `refused` or `unanswered`, for a reason of the room `trouble`."""
     because = quote("headline.failing-because", why=quote(f"trouble.{why}", **named), requests="N")
@@ -215,9 +219,12 @@ def test_all_is_well_only_when_the_last_seconds_were() -> None:
 def test_refused_is_whoever_mostly_hears_a_no_and_the_word_does_not_flicker() -> None:
     """Zone a hears n1 refuse while it is alone, and nothing once it is down; many a no comes after its deadline."""
     alone, down = heads("odd-one-out", "raft", 30, 41.75)
-    assert (alone.tag, down.tag) == (say("headline.tag-refused", group="A"), say("headline.tag-unanswered", group="A"))
+    assert (alone.tag, down.tag) == (
+        say("headline.tag-refused", group=zone("A")),
+        say("headline.tag-unanswered", group=zone("A")),
+    )
     tags = [headline.tag for headline in heads("odd-one-out", "majority", *(22 + tick / 20 for tick in range(360)))]
-    assert tags == [say("headline.tag-refused", group="A")] * 360
+    assert tags == [say("headline.tag-refused", group=zone("A"))] * 360
 
 
 def test_the_headline_does_not_swing_between_two_groups_that_fare_alike() -> None:
@@ -250,8 +257,8 @@ def test_a_detour_is_compared_with_what_the_plan_said_of_home() -> None:
     ) + ": " + say("plan.detour", time="112 ms", operation=term("read"), usual=84) + ". " + say(
         "headline.still-alone", nodes="n3", count=1
     )
-    (zone,) = heads("odd-one-out", "raft", 35, moves=("24.5s route a n3",))
-    assert said(zone) == say("headline.tag-served", group="A") + ": " + say(
+    (near,) = heads("odd-one-out", "raft", 35, moves=("24.5s route a n3",))
+    assert said(near) == say("headline.tag-served", group=zone("A")) + ": " + say(
         "headline.served-by", node="n3", region="c"
     ) + ": " + say("plan.detour", time="34 ms", operation=term("read"), usual=14) + ". " + say(
         "headline.still-alone", nodes="n1", count=1
@@ -274,7 +281,7 @@ def test_writes_that_wait_for_a_backup_name_it() -> None:
     )
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
     assert said(waits) == troubled(
-        "A", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2 and n3"
+        zone("A"), "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2 and n3"
     )
 
 
@@ -300,24 +307,26 @@ def test_what_is_over_is_not_explained_by_what_is_no_more() -> None:
 def test_a_deposed_leader_that_answers_nobody_is_no_second_leader() -> None:
     """n1 does not know yet that n2 leads; what it took was promised to no one, and its customers can be rescued."""
     (refused,) = heads("odd-one-out", "raft", 24.5)
-    assert said(refused) == troubled("A", "refused", "alone", node="n1")
+    assert said(refused) == troubled(zone("A"), "refused", "alone", node="n1")
 
 
 def test_a_zone_that_is_off_the_map_has_no_way_out() -> None:
     (refused,) = heads("odd-one-out", "raft", 65)
-    assert said(refused) == troubled("B", "refused", "alone", node="n2")
+    assert said(refused) == troubled(zone("B"), "refused", "alone", node="n2")
 
 
 def test_stale_copies_say_whom_they_cannot_hear_and_where_the_truth_is() -> None:
     """n2 and n3 hear each other, which is a majority of no use to them."""
     (wrong,) = heads("odd-one-out", "pb-async", 26)
-    assert said(wrong) == misled("B", quote("trouble.leader-unheard", node="n2", leader="n1", role=term("primary")))
+    assert said(wrong) == misled(
+        zone("B"), quote("trouble.leader-unheard", node="n2", leader="n1", role=term("primary"))
+    )
 
 
 def test_what_is_overdue_is_felt_although_its_customers_still_wait() -> None:
     """A second after the cut nobody has been told no, and half of a waits: the clock stops there, and must say why."""
     (felt,) = heads("odd-one-out", "raft", 60.9, moves=("22.3s route a n2",))  # a was refused at 21 s, too
-    assert said(felt) == troubled("A", "unanswered", "alone", node="n2")  # and nobody else leads yet
+    assert said(felt) == troubled(zone("A"), "unanswered", "alone", node="n2")  # and nobody else leads yet
 
 
 def test_a_slow_machine_that_nobody_feels_is_told_and_one_that_refuses_is_the_cause() -> None:

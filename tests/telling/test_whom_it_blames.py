@@ -91,7 +91,7 @@ def test_a_full_disk_is_no_headline_once_it_has_left_the_chain():
 def test_shedding_does_not_hide_the_queue_that_it_is_too_little_for():
     shift = busy("primary-backup", "at: 1s, load: n1, rate: 50/s, unseen: 1m", "60/s")
     told = head(shift, 5, "1s shed a 60", "1s shed b 60", "1s route b n1")
-    assert told.tag == say("headline.tag-shed", group="B")
+    assert told.tag == say("headline.tag-shed", group=say("headline.tag-zone", group="B"))
     assert quote("headline.crowded", slow=say("trouble.is-slow", who="n1")) in Heard(told.sentence)
 
 
@@ -163,7 +163,7 @@ def test_customers_who_are_still_sent_to_a_node_outside_the_chain_are_said_to_be
 def test_a_dead_node_is_no_headline_once_it_is_no_member():
     shift, moves = level("raft", faults=("at: 1s, crash: n2", "at: 9s, crash: n3")), ("2s reconfigure n1 n3 n4 n5",)
     assert head(shift, 8).tag == say("headline.tag-out", node="N2")
-    assert head(shift, 8, *moves).mood == "calm"
+    assert "n2" not in head(shift, 8, *moves).sentence
     assert head(shift, 14, *moves).tag == say("headline.tag-out", node="N3")
 
 
@@ -176,6 +176,20 @@ def test_the_node_that_serves_a_group_is_not_what_it_was_routed_around():
 
 def test_a_share_that_ran_out_blames_no_single_one_of_the_silent_peers():
     assert "n1" not in reason("n3 has no share left, and cannot reach n1")
+
+
+def test_a_zone_of_one_letter_is_not_read_as_an_article():
+    told = head(busy("raft", "at: 1s, cut: n1 | *"), 6)
+    assert say("headline.tag-zone", group="A") in told.tag
+
+
+def test_a_handover_that_the_player_did_not_order_says_so():
+    shift = level("raft", faults=("at: 3s, transfer: n4, unseen: 1m",))
+    mine, theirs = (
+        line.text for line in watched(shift, 4 * S, moves=["1s transfer n5"]).log.lines if line.kind == "info"
+    )
+    assert say("console.handed-over") not in mine
+    assert say("console.handed-over") in theirs
 
 
 # ── what is not known is not stated

@@ -140,6 +140,8 @@ def test_an_outage_is_not_told_under_the_name_of_another_group() -> None:
         run: Any = SimpleNamespace(stop=Stop("fall", session.now, fallen), session=session)
         tags.append(_stopped(seen, run, brief=False).tag)
     assert tags == [seen.headline.tag, say("game.under-half")]
+    also = say("game.under-half-also", who="eu", sentence=seen.headline.sentence)
+    assert _stopped(seen, run, brief=False).sentence == say("game.under-half-told", who="us") + "\n" + also
 
 
 def test_two_in_charge_right_before_a_page_leave_the_word_to_it() -> None:
