@@ -333,10 +333,16 @@ def _attention(paint: Palette, view: ShiftView) -> list[Span]:
 
 
 def _verb(paint: Palette, verb: VerbView, *, helps: bool) -> list[Span]:
-    """Its cap, its name and its price."""
+    """Its cap, its name and its price. One that undoes shares the cap of the one before it: `d drain ◆ / undrain`."""
     meta, name = ("verb", verb.verb), f"{verb.verb} ({verb.of})" if verb.of else verb.verb
     new = [Span(" " + say("screens.new"), paint.ok, True, paint.surface, meta)] if verb.new else []
     does = [Span(f" {verb.help} ", paint.muted, False, paint.surface, meta)] if helps else []
+    if verb.undoes:
+        return [
+            Span("/", paint.muted, False, paint.surface, meta),
+            Span(f" {name} ", paint.text, False, paint.surface, meta),
+            *does,
+        ]
     if not verb.affordable:
         return [
             Span(f" {verb.key} ", paint.muted, False, paint.panel, meta),

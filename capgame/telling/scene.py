@@ -411,7 +411,16 @@ def _verbs(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView, ...
     have = session.operator.attention.at(session.now).have
     flags = {flag for node in nodes for flag in node.flags}  # only asked for membership
     return tuple(
-        VerbView(verb.name, verb.key, verb.cost, verb.takes_us, verb.cost <= have, verb.help, _only(session, verb))
+        VerbView(
+            verb.name,
+            verb.key,
+            verb.cost,
+            verb.takes_us,
+            verb.cost <= have,
+            verb.help,
+            _only(session, verb),
+            undoes=bool(verb.undoes),
+        )
         for verb in session.board.verbs
         if not verb.undoes or verb.origin.sets in flags
     )

@@ -252,6 +252,7 @@ class VerbView(NamedTuple):
     help: str
     of: str = ""  # the one of several products that knows it, if the others do not
     new: bool = False  # this player has never had it
+    undoes: bool = False  # it takes back the one before it, by the same key
 
 
 class KnobView(NamedTuple):
