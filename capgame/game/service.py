@@ -233,6 +233,12 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
     }
     said = [what for what, is_so in wrong.items() if is_so]
+    if (
+        (queue := machine.queue)
+        and queue.strained
+        and not (queue.overloaded or seen.catching_up or machine.slowness > 1)
+    ):
+        said.append(say("console.is-behind-with-work", waiting=queue.length))
     if clocks := [active for active in faults if active.fault.word == "clock" and name in active.machines]:
         own, servers = machine.clock, (active for active in clocks if active.fault.option("skew", 0))
         others = [*dict.fromkeys(other for active in servers for other in active.machines if other != name)]

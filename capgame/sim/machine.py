@@ -156,6 +156,14 @@ class Queue:
         now = 0 if self._machine.paused else self._machine.timeline.now
         return self._ends - now + self._weight * self._service_us > self._capacity.queue_us
 
+    @property
+    def strained(self) -> bool:
+        """Whether it is over half full; for a screen. One that gets more than it can do is `overloaded` only now and
+        then: it drops what comes until there is room again."""
+        return (
+            2 * (self._weight + (self._served[0] if self._served else 0)) * self._service_us > self._capacity.queue_us
+        )
+
     def holds(self, kind: type) -> bool:
         """Whether such a message waits or is being served, by itself or as a part of a stream."""
         bodies = (item[2][2] for item in (self._served, *self._waiting) if item is not None and item[2] is not None)

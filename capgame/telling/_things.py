@@ -224,13 +224,13 @@ def resyncs(nodes: Sequence[NodeView]) -> str:
 
 
 def made_of(session: Session, service: Service, name: str) -> str:
-    """`28 new requests, 61 retries and 40 for resyncs`, of all that comes to a leader's door in a second, let in or
-    not. Nothing unless a probe has just looked at it and its machine has a limit."""
+    """`28 new requests, 61 retries and 40 for resyncs`, of all that comes in a second to the door of a leader, or
+    of a node with a backlog, let in or not. Nothing unless a probe has just looked at it and it has a limit."""
     machine, looked = service.cluster.machines[name], session.operator.effects.looks.get(name, -LOOK_US)
     limited = service.cluster.geography.capacity.service_us
     if session.now - looked >= LOOK_US or not limited or machine.queue is None or not machine.up:
         return ""
-    if not service.snapshots()[name].leads:
+    if not service.snapshots()[name].leads and not machine.queue.strained:
         return ""
     work = _knocked(machine.queue, session.now - WINDOW_S * SECOND_US, service.setting.strategy.resync_work)
     rates = {part: round(weight / WINDOW_S) for part, weight in work.items()}

@@ -259,7 +259,7 @@ def _unused(session: Session, faults: Sequence[Active]) -> str:
 
 
 def _probed(session: Session) -> list[str]:
-    """What probes report at this instant; of a leader, what its load is made of; of a replica, its resync."""
+    """What probes report at this instant; of a busy node, what its load is made of; of a replica, its resync."""
     now = session.now
     reports = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
     looks = session.operator.effects.looks

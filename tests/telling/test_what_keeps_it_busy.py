@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import re
+from dataclasses import replace
+
 from quotes import Heard, quote
-from world import watched
+from world import level, watched
 
 from capgame.draw.canvas import Rect
 from capgame.draw.inspector import draw_inspector
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
+from capgame.game.service import found_at
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import night, nights_with, rings
 from capgame.telling.scene import view
@@ -80,3 +84,32 @@ def test_a_probe_of_a_replica_tells_of_its_resync():
     assert quote("trouble.resyncing", nodes=quote("trouble.so-far", node="n2")) in found(
         PAGE + S, ["page 1 + 0s probe n2"]
     )
+
+
+def test_a_probe_calls_no_backup_healthy_that_drowns_in_replication():
+    """Its queue is full one moment and just short of it the next, so the map's mark comes and goes."""
+    said = {}
+
+    def look(session):
+        node = next(node for node in view(session).nodes if node.name == "n4")
+        said[node.state] = Heard(found_at(session.service, "n4", session.nemesis.active))
+
+    hooks = [(34 * S + step * S // 4, look) for step in range(12)]
+    session = watched(
+        COPIES,
+        37 * S,
+        seed=next(nights_with(COPIES, "hung")),
+        moves=["page 1 + 1s restart n1", "36s probe n4"],
+        hooks=hooks,
+    )
+    assert say("console.is-busy") in said["slow"]
+    assert quote("console.is-behind-with-work") in said["ok"]
+    assert quote("trouble.load-peers") in Heard(view(session).nodes[3].load_parts)
+
+
+def test_a_verb_and_its_undoing_share_one_key_on_the_bar():
+    seen = view(watched(level("raft"), 3 * S, moves=["1s drain n3"]))
+    verbs = tuple(verb for verb in seen.verbs if verb.key == "d")
+    bar = draw_shift((80, 24), replace(seen, verbs=verbs), Look()).text()
+    assert re.search(r" d  drain ◆[^/]*/ undrain", bar)
+    assert " d  undrain" not in bar
