@@ -59,7 +59,7 @@ def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() ->
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu: {shown}."
     speak(ZH)
     assert phrase("{}: {}.", "eu", reason(why)) == f"eu：{reason(why)}。"
-    assert re.fullmatch(f"n2 {HAN.pattern}+，{HAN.pattern}+ n1 {HAN.pattern}+", reason(why))
+    assert re.fullmatch(f"n2 {HAN.pattern}+，{HAN.pattern}+", reason(why))
     assert HAN.search(reason("n1 is already the primary"))  # why a script's order failed
     assert [reason(own) for own in ("my own strategy says no", "my backend is down")] == [
         "my own strategy says no",
