@@ -86,6 +86,16 @@ PROGRAMMES += (
         },
     ),
 )
+PROGRAMMES += (
+    PROGRAMMES[-1].revised(
+        date(2027, 3, 26),  # when the third has been through once
+        {
+            "unfriend-then-post": "1442b2d494a8ada4",
+            "stand-in": "f46880255a57ed7f",
+            "stampede": "73a29dda71ecf846",
+        },
+    ),
+)
 FIRST = PROGRAMMES[0].since
 
 

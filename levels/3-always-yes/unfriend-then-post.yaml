@@ -35,9 +35,11 @@ causes:
   posts:
     was: A switch split us-lists from us-posts. The bad disk was in eu-lists.
   america:
-    was: A bad route kept America's customers from their own machines. The bad disk was in us-lists.
+    was: A bad route slowed America's customers down, except on the way to us-posts. The bad disk was in eu-posts.
+    third-star: 975
   door:
-    was: A bad route kept Europe's customers from their own machines. The bad disk was in eu-posts.
+    was: A bad route slowed Europe's customers down, except on the way to eu-lists and eu-posts. The bad disk was in us-lists.
+    third-star: 975
 
 faults:
   - {at: 3s..5s, for: 6s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", say: The us-eu cable has been cut.}
@@ -45,17 +47,17 @@ faults:
   - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m}  # the tape
   - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 100ms, say: Customers are staring at a spinner.}
   - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: "c:us -/- [us-lists us-posts]", unseen: 25s, if: america, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: "c:eu -/- [eu-door eu-lists eu-posts]", unseen: 25s, if: door, page: 100ms, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, link: "c:us <-> [us-lists eu-door eu-lists eu-posts]", delay: 380ms, unseen: 25s, if: america, page: 100ms, say: Customers are staring at a spinner.}
+  - {at: fault 1 + 15s, for: 14s, link: "c:eu <-> [eu-door us-lists us-posts]", delay: 380ms, unseen: 25s, if: door, page: 100ms, say: Customers are staring at a spinner.}
   - {at: 25s, for: 25s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
   - {at: 25s, for: 25s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
-  - {at: 25s, for: 25s, slow: us-lists, factor: 4, unseen: 1m, if: america}
-  - {at: 25s, for: 25s, slow: eu-posts, factor: 4, unseen: 1m, if: door}
+  - {at: 25s, for: 25s, slow: eu-posts, factor: 4, unseen: 1m, if: america}
+  - {at: 25s, for: 25s, slow: us-lists, factor: 4, unseen: 1m, if: door}
   - {at: 48s, for: 13s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", page: 10m}  # the splice
   - {at: 50s, for: 11s, crash: us-posts, if: lists, page: 500ms, say: The crew found the bad disk and pulled the plug.}
   - {at: 50s, for: 11s, crash: eu-lists, if: posts, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 50s, for: 11s, crash: us-lists, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 50s, for: 11s, crash: eu-posts, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 50s, for: 11s, crash: eu-posts, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 50s, for: 11s, crash: us-lists, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
 pages:
   - at: fault 1 + 7s
     say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
@@ -66,11 +68,11 @@ moves: {budget: 4, refill: 6s, allow: [probe, tune, route], knobs: [get-transact
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
-  uptime: 90.5%
+  uptime: 91.5%
   truth: 99%
   prices: {leak: 15, lost-own-write: 5, went-back: 5}
   contracts: [no-leaks]
-  stars: [700, 932]
+  stars: [700, 922]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}
@@ -87,7 +89,7 @@ plays:
   - name: last night's way in
     strategy: causal
     cause: door
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 2s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
     expect: [outcome is lost, counts.leak is 0]
   - name: still abroad when the tape gives way
     strategy: causal
@@ -103,10 +105,10 @@ plays:
       - page 6 + 0s route us eu-posts
       - page 6 + 0s tune dependency-wait off
     expect: [outcome is lost, counts.leak >= 1]
-  - name: home, and then abroad again
+  - name: wait out the spinner
     strategy: causal
     cause: america
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route us eu-posts, page 5 + 0s route us home, 43s route us eu-posts]
+    moves: [page 2 + 0s tune get-transactions on, 36s route eu us-lists]
     expect: [stars is 2]
   - name: across at once, with everybody watching
     strategy: causal
@@ -117,16 +119,18 @@ plays:
     strategy: causal
     moves:
       - page 2 + 0s tune get-transactions on
-      - page 3 + 0s probe eu-lists if lists or door
+      - page 3 + 0s probe eu-door if lists or door
       - page 3 + 0s probe us-lists if posts or america
-      - page 3 + 1s route eu us-lists if lists or door
-      - page 3 + 1s route us eu-posts if posts or america
+      - page 3 + 1s route eu us-lists if lists
+      - page 3 + 1s route us eu-posts if posts
+      - page 3 + 1s route us us-posts if america
+      - page 3 + 1s route eu eu-lists if door
       - page 4 + 0s probe us-lists
-      - page 4 + 1s probe us-posts if lists or posts or door
+      - page 4 + 1s probe us-posts if lists or posts or america
       - 36s route eu home if lists
-      - 36s route us eu-posts if lists
+      - 36s route us eu-posts if lists or door
       - 36s route us home if posts
-      - 36s route eu us-lists if posts
+      - 36s route eu us-lists if posts or america
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune, route]}
 
@@ -138,9 +142,9 @@ hints:
     Customers who switch regions wait until the new one has everything they've already seen. That takes a few seconds
     while the cable is up. How long does it take when it's down? A clicking disk is a slow disk, so probe for it.
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. Send the stuck region overseas:
-    `route eu us-posts`. Then find the bad disk, and get everyone into the other region during the penalty
-    kick, when crossing costs almost nothing. Anyone who's already there should stay.
+    Choose `causal` and `tune get-transactions on` before eu-door moves. If a region's machines can't reach each other,
+    send its customers overseas: `route eu us-posts`. If it's the customers' own route, try the machine next door. Then
+    find the bad disk, and get everyone into the other region during the penalty kick, when crossing costs almost nothing.
 
 debrief:
   aha: >

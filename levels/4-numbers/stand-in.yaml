@@ -5,126 +5,128 @@ title: Market Day
 act: 4
 number: 2
 teaches: >
-  An offline machine can keep paying out if you give it a limit. That limit is the most one outage can cost, and it
-  starts over every time the line comes back.
+  An offline machine can keep paying out if you give it a limit. But every machine gets that limit, for every outage,
+  and what it pays out is someone else's share.
 story: >
-  It's market day in the valley. The co-op has 2,200 in the bank and pays cash for cattle. The ATM can hand out a
-  quarter of that on its own; for more, it calls the bank and settles up. The hill above the line looks unstable.
-  What's a cow worth?
+  It's market day. The co-op has $12,500, split among the bank in town and two ATMs, and everyone wants $10 in cash. A
+  machine that can't reach the others can pay out its share, plus your stand-in limit. The hill above the lines looks
+  unstable. How much is left, if you can't ask?
 
 cluster:
   regions:
-    hub: {nodes: n1 n2 n3, clients: 1/s}
-    valley: {nodes: b1, clients: {0s: 20/s, 14s: 34/s, 44s: 4/s}}
-  rtt: {inside: 2ms, hub~valley: 30ms}
+    town: {nodes: n1, clients: 2/s}
+    valley: {nodes: b1, clients: {0s: 3/s, 6s: 32/s, 17s: 3/s, 27s: 29/s}}
+    upland: {nodes: b2, clients: 2/s}
+  rtt: {inside: 2ms, town~valley: 30ms, town~upland: 30ms, valley~upland: 40ms}
+  monitor: {sites: [town], at: town}
+  fog: on
 
 strategies:
-  escrow: {shares: even, stand-in-limit: 0}
+  escrow: {shares: "town:80 valley:10 upland:10", stand-in-limit: 0}
   raft: {leader: n1}
 
-workload: {kind: bank, withdraw: 65%, deposit: 5%, balance: 30%, accounts: 1, opening: 2200, sums: 2..4}
+workload: {kind: bank, withdraw: 100%, accounts: 1, opening: 12500, sums: 10..10}
 deadline: {read: 150ms, write: 250ms}
 duration: 53s
 seed: BARN
 
 causes:
-  landslide:
-    was: The line was cut, and the bank still held most of the money.
-    third-star: 860
-  early:
-    was: The line was cut, and the early birds had already withdrawn a lot of the money.
-    clients: {valley: {0s: 62/s, 13s: 21/s, 44s: 4/s}}
+  auction:
+    was: The auction was in the valley. Hardly anyone went to the upland.
+  both:
+    was: The town got to its money early. Then there were two auctions, so the limit was paid out twice.
+    clients:
+      town: {0s: 30/s, 5s: 2/s}
+      valley: {0s: 3/s, 6s: 32/s, 17s: 3/s, 27s: 23/s, 43s: 8/s}
+      upland: {0s: 2/s, 27s: 23/s, 43s: 8/s}
   payday:
-    was: The line was cut on payday, and the town was drawing on the same account.
-    clients: {hub: {0s: 10/s, 44s: 1/s}, valley: {0s: 20/s, 14s: 28/s, 44s: 4/s}}
-  sagging:
-    was: The line was just slow. Money still got through, and any limit came on top of it.
-    clients: {valley: {0s: 20/s, 14s: 43/s, 44s: 4/s}}
-
+    was: The auction was in the upland, and then the town came for its wages.
+    clients:
+      town: {0s: 2/s, 41s: 33/s}
+      valley: {0s: 3/s, 6s: 32/s, 17s: 3/s}
+      upland: {0s: 2/s, 27s: 16/s}
+  flicker:
+    was: The valley's line came back for a while, and the ATM settled up and started its limit over.
+    clients:
+      valley: {0s: 3/s, 6s: 32/s, 17s: 3/s, 27s: 31/s}
 faults:
-  - at: 13s..15s
-    for: 26s
-    cut: hub | valley
-    unseen: 14s
-    if: landslide or early or payday
-    say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
-  - at: fault 1 + 0s
-    for: 26s
-    link: hub <-> valley
-    delay: 7s
-    unseen: 14s
-    if: sagging
-    say: A landslide hit the line. The valley's ATM isn't hearing back from the bank, and a crowd is forming.
-  - {at: fault 1 + 31s, cut: hub | valley, page: 4s, say: "There goes the rest of the hill, and the line with it. The crew has gone to lunch."}
+  - {at: 5s..6s, for: 14s, cut: "valley | town upland", page: 10m}  # the first page has told of it
+  - {at: 27s, cut: "valley | town | upland", if: auction or payday, page: 1500ms, say: "There goes the hill, and both lines with it. The crew has gone to lunch for the day."}
+  - {at: 27s, for: 16s, cut: "valley | town | upland", if: both, page: 1500ms, say: "There goes the hill, and both lines with it. The crew will have them back at 0:43."}
+  - {at: 27s, cut: "upland | town valley", if: flicker, page: 1500ms, say: "There goes the hill, and both lines with it. The crew has gone to lunch for the day."}
+  - {at: 27s, for: 7s, cut: "valley | town", if: flicker, page: 10m}
+  - {at: 44s, cut: "valley | town", if: flicker, page: 10m}
 pages:
-  - {at: fault 1 + 27s, say: "The road crew spliced the line. They don't like the look of the rest of the hill."}
+  - {at: 3s, say: "The hill is sliding toward the valley's line, and a crowd is heading for the ATM."}
+  - {at: fault 1 + 16s, say: "The crew spliced the line. They don't like the look of the rest of the hill, and the auction starts at 0:27."}
+  - {at: 38s, if: payday, say: "It's payday. From 0:41, the town expects 33 customers a second."}
+  - {at: 35s, if: flicker, say: "A farmer patched the valley's line with fence wire. He gives it nine seconds."}
+  - {at: 38s, if: auction or both, say: "The auctioneer wants to know if the money will last."}
 
-moves: {budget: 5, refill: 6s, allow: [probe, tune, rebalance], knobs: [stand-in-limit, ask-for], from: page}
+moves: {budget: 3, refill: 7s, allow: [probe, tune, rebalance, freeze], knobs: [stand-in-limit, ask-for], from: page}
 
 score:
-  uptime: 77.5%
+  uptime: 74.5%
   truth: 90%
-  prices: {stale-read: 0.01, overdraft: 5.5}
+  prices: {overdraft: 3}
   contracts: [money-conserved]
   stars: [700, 800]
 
 plays:
-  - {name: idle, strategy: escrow, expect: [outcome is lost, truth >= 99%, counts.overdraft is 0]}
-  - {name: ask the bank, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 20s served(valley, 10s) is 0%"]}
+  - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
+  - {name: ask the bank, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 6s served(valley, 3s) is 0%"]}
   - {name: a little, strategy: escrow, moves: [page 1 + 4s tune stand-in-limit 100], expect: [outcome is lost]}
   - {name: money from the bank, strategy: escrow, moves: [page 1 + 4s rebalance n1 b1 500], expect: [outcome is lost]}
-  - {name: wait longer for the bank, strategy: escrow, moves: [page 1 + 4s tune ask-for 5s], expect: [outcome is lost]}
   - name: tempting, whatever they ask for
     strategy: escrow
-    cause: early
     moves: [page 1 + 1s tune stand-in-limit 9000]
     expect: [outcome is lost, uptime >= 95%, counts.overdraft >= 50]
+  - name: the right limit for one ATM, paid out by two
+    strategy: escrow
+    cause: both
+    moves: [page 1 + 0s tune stand-in-limit 2000, page 3 + 0s tune stand-in-limit 5000]
+    expect: [outcome is lost, counts.overdraft >= 50]
+  - name: forget the town
+    strategy: escrow
+    cause: payday
+    moves: [page 1 + 0s tune stand-in-limit 2000, page 3 + 0s tune stand-in-limit 6000]
+    expect: [outcome is lost, counts.overdraft >= 50]
   - name: the right limit, twice
     strategy: escrow
-    moves: [page 1 + 1s tune stand-in-limit 1550]
-    expect: [stars < 3, counts.overdraft >= 15]
-  - name: taken back only after the second slide
-    strategy: escrow
-    moves: [page 1 + 1s tune stand-in-limit 1550, page 3 + 0s tune stand-in-limit 0]
-    expect: [stars is 2]
-  - {name: forget the town, strategy: escrow, cause: payday, moves: [page 1 + 1s tune stand-in-limit 1550, page 2 + 1s tune stand-in-limit 0], expect: [outcome is lost]}
-  - name: stand in for money that is on its way
-    strategy: escrow
-    cause: sagging
-    moves: [page 1 + 1s tune stand-in-limit 1550, page 2 + 1s tune stand-in-limit 0]
-    expect: [outcome is lost, counts.overdraft >= 50]
+    cause: flicker
+    moves: [page 1 + 0s tune stand-in-limit 2000, page 3 + 0s tune stand-in-limit 6000, page 4 + 0s rebalance n1 b1 9000]
+    expect: [stars < 3, counts.overdraft >= 30]
   - name: reference
     strategy: escrow
     moves:
-      - page 1 + 0s probe b1
-      - page 1 + 1s tune stand-in-limit 1550 if landslide
-      - page 1 + 1s tune stand-in-limit 550 if early
-      - page 1 + 1s tune stand-in-limit 850 if payday
-      - page 1 + 1s tune stand-in-limit 800 if sagging
-      - page 1 + 1s rebalance n1 b1 500 if sagging
-      - page 1 + 1s rebalance n2 b1 500 if sagging
-      - page 1 + 1s rebalance n3 b1 500 if sagging
-      - page 1 + 11s tune stand-in-limit 0 if sagging
-      - page 2 + 1s tune stand-in-limit 0 if landslide or early or payday
-    expect: [stars is 3, counts.overdraft < 5]
+      - page 1 + 0s tune stand-in-limit 2000
+      - page 2 + 0s rebalance n1 b2 450 if flicker
+      - page 3 + 0s tune stand-in-limit 6300 if auction or flicker or payday
+      - page 3 + 0s tune stand-in-limit 2880 if both
+      - page 4 + 0s tune stand-in-limit 2700 if payday
+      - page 4 + 0s rebalance n1 b1 9000 if flicker
+      - page 4 + 0s tune stand-in-limit 0 if flicker
+    expect: [stars is 3, counts.overdraft < 15]
 lesson: {without: [tune]}
 
 hints:
-  - The money's there, but the authority to pay it is across the landslide. Is the line cut or just slow? Try `probe b1`.
   - >
-    Add up the shares on n1 through n3, and subtract what the town will withdraw: about 50 times the hub's request rate.
-    When the line comes back, the ATM settles up. How much of the limit is used up by then, and what's left in the bank?
+    The money's there, but the authority to pay it is across the landslide. While the bank is rich, a limit costs nothing.
+    Add up the shares while the lines are up, because you won't see them afterward.
   - >
-    Line cut: `tune stand-in-limit 1550` (about 550 if the hub's shares are already low, 850 if the town is busy). Just
-    slow: 800, and `rebalance n1 b1 500` (n2 and n3 too). Once the bank's money reaches the ATM,
-    `tune stand-in-limit 0`.
+    A quiet machine won't spend its whole share, and a busy one can borrow against the rest. How many machines are busy?
+    Will the town stay quiet? And when a line comes back, that ATM settles up and its limit starts over.
+  - >
+    At the first slide, `tune stand-in-limit 3500`. At the second, take the bank's share, subtract what the quiet places
+    will withdraw, and split the rest among the busy ATMs. If the town gets busy with money that's already gone,
+    `freeze n1`. If a line comes back, `rebalance n1 b1 9000` and `tune stand-in-limit 0`.
 
 debrief:
   aha: >
-    With no allowance, the ATM won't pay out money that's there. With too much, it pays out money that isn't. So say
-    yes, up to an amount you can afford to lose. But that amount is per outage. When the line comes back, the ATM
-    settles up, which empties the account and resets its allowance. Leave the limit in place, and it spends the same
-    money twice.
+    With no allowance, an ATM won't pay out money that's there. With too much, it pays out money that isn't. A stand-in
+    limit is a bet that the other machines won't need their shares. They don't know about the bet: the bank still
+    believes in its share, and a second ATM makes the same bet with the same money. And the limit is per outage. When the
+    line comes back, the ATM settles up and can bet all over again.
   ask: Where does saying no cost you more than the mistake it prevents? Has anyone ever run the numbers?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"

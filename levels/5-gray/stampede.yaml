@@ -14,7 +14,7 @@ story: >
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 31s: 10/s, 44s: 40/s, 56s: 18/s}}
+    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 31s: 10/s, 44s: 44/s, 56s: 18/s}}
   rtt: {inside: 2ms}
   capacity: 60/s
   queue: 1s
@@ -33,13 +33,13 @@ causes:
     was: All four new machines came up empty and asked n1 for everything. Later, cron took 40% of the primary.
   hung:
     was: n1 hung when all four replicas reconnected. Later, cron took over half of the primary.
-    third-star: 810
+    third-star: 865
   hot:
     was: The robot unplugged a fan, so n1 ran at one-third speed. Later, cron took over half of the primary and of n3.
-    third-star: 870
+    third-star: 885
   rack:
     was: The robot unplugged two fans, so n1 and n2 ran at one-third speed. Later, cron took over half of the primary.
-    third-star: 870
+    third-star: 885
 
 faults:
   - at: 13s..16s
@@ -54,20 +54,28 @@ faults:
     if: hung or hot or rack
     say: All four machines are back up. The robot reports success.
   - {at: fault 1 + 0s, pause: n1, unseen: 10s, if: hung}
-  - {at: fault 1 + 0s, slow: n1, factor: 3, unseen: 10s, if: hot}
-  - {at: fault 1 + 0s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
+  - {at: fault 1 + 0s, for: 30s, slow: n1, factor: 3, unseen: 10s, if: hot}
+  - {at: fault 1 + 0s, for: 30s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
   # The month-end job stays on the machine it started on, whoever is primary afterwards.
-  - {at: 34s, load: primary, rate: 33/s, unseen: 1m, if: hung or hot or rack}
-  - {at: 34s, load: primary, rate: 24/s, unseen: 1m, if: copies}
-  - {at: 34s, load: n3, rate: 33/s, unseen: 1m, if: hot}
+  - {at: 32s, load: primary, rate: 33/s, unseen: 1m, if: hung or hot or rack}
+  - {at: 32s, load: primary, rate: 24/s, unseen: 1m, if: copies}
+  - {at: 32s, load: n3, rate: 33/s, unseen: 1m, if: hot}
+  # Whichever replica took over first, one is left that neither cron nor the robot touches.
+  - {at: 46s, for: 200ms, crash: [n2, n3, n5], disk: wipe, if: hung, page: 10m}
+  - {at: 46s, for: 200ms, crash: [n1, n3, n5], disk: wipe, if: hot, page: 10m}
+  - {at: 46s, for: 200ms, crash: [n1, n2, n4], disk: wipe, if: rack, page: 10m}
 pages:
-  - {at: 35s, say: "Marketing sent an apology email. Expect 40 requests a second from 0:44 to 0:56. And cron just started its big jobs."}
+  - {at: 28s, if: hung, say: "The robot isn't happy with n2, n3 and n5. It will start them over with blank disks at 0:46."}
+  - {at: 28s, if: hot, say: "The robot isn't happy with n1, n3 and n5. It will start them over with blank disks at 0:46."}
+  - {at: 28s, if: rack, say: "The robot isn't happy with n1, n2 and n4. It will start them over with blank disks at 0:46."}
+  - {at: 28s, if: copies, say: "The robot is happy with its work and has called it a night."}
+  - {at: 33s, say: "Marketing sent an apology email. Expect 44 requests a second from 0:44 to 0:56. And cron just started its big jobs."}
   - {at: 56s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
 
-moves: {budget: 6, refill: 4s, allow: [probe, shed, restart, drain, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 6, refill: 4s, allow: [probe, shed, restart, drain, route, tune, promote], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 56%
+  uptime: 55%
   prices: {lost-write: 8}
   contracts: [money-conserved]
   stars: [700, 800]
@@ -90,22 +98,33 @@ plays:
     moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0]
     expect: [stars < 3]
   - name: plenty of headroom, if customers were all it had to do
-    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, 43s shed dc 15, page 3 + 0s shed dc 0]
+    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, 43s shed dc 15, page 4 + 0s shed dc 0]
     expect: [outcome is won, stars < 3]
   - name: away from cron, to a replica that is still catching up
     moves:
       - page 1 + 0s shed dc 100
       - page 1 + 1s tune resync-slots 1
       - page 1 + 3s shed dc 0
-      - page 2 + 0s probe n3 if hot
-      - page 2 + 1s shed dc 100
-      - page 2 + 2s promote n2
-      - page 2 + 5s shed dc 0
+      - page 3 + 0s probe n3 if hot
+      - page 3 + 1s shed dc 100
+      - page 3 + 2s promote n2
+      - page 3 + 5s shed dc 0
     expect: [outcome is lost, contracts.money-conserved is broken]
   - name: turn customers away, with four machines idle
     cause: hung
-    moves: [page 1 + 0s shed dc 100, page 1 + 1s restart n1, page 1 + 5s shed dc 0, 43s shed dc 55, page 3 + 0s shed dc 0]
+    moves: [page 1 + 0s shed dc 100, page 1 + 1s restart n1, page 1 + 5s shed dc 0, 40s tune resync-slots 1, 43s shed dc 65, page 4 + 0s shed dc 0]
     expect: [stars is 2]
+  - name: a primary with room, and three blank disks asking for it
+    cause: hung
+    moves:
+      - page 1 + 0s shed dc 100
+      - page 1 + 1s restart n1
+      - page 1 + 5s shed dc 0
+      - page 3 + 1s shed dc 100
+      - page 3 + 2s promote n4
+      - page 3 + 5s shed dc 0
+      - page 3 + 8s route dc n4
+    expect: [stars < 3]
   - name: reference
     moves:
       - page 1 + 0s probe n1
@@ -114,25 +133,24 @@ plays:
       - page 1 + 1s restart n1 if hung
       - page 1 + 1s promote n2 if hot
       - page 1 + 1s promote n3 if rack
-      - page 1 + 1s drain n1 if hot or rack
-      - page 1 + 1s drain n2 if rack
+      - page 1 + 1s route dc n2 if hot
+      - page 1 + 1s route dc n3 if rack
       - page 1 + 3s shed dc 0 if copies
       - page 1 + 4s shed dc 0 if hot or rack
       - page 1 + 5s shed dc 0 if hung
-      - page 2 + 0s probe n1 if copies or hung
-      - page 2 + 0s probe n2 if hot
-      - page 2 + 0s probe n3 if rack
-      - page 2 + 0s probe n3 if hot
-      - page 2 + 1s shed dc 100 if hung or hot or rack
-      - page 2 + 2s promote n2 if hung
-      - page 2 + 2s promote n4 if hot or rack
-      - page 2 + 5s shed dc 0 if hung or hot or rack
-      - page 2 + 8s drain n1 if hung
-      - page 2 + 8s drain n3 if hot or rack
-      - page 2 + 8s drain n2 if hot
-      - page 2 + 1s shed dc 40 if copies
-      - page 3 + 0s shed dc 0 if copies
-    expect: [stars is 3, "page 2 + 0s served(dc, 5s) >= 90%"]
+      - page 2 + 0s tune resync-slots 1 if hung or hot or rack
+      - page 3 + 0s probe n1 if copies or hung
+      - page 3 + 0s probe n2 if hot
+      - page 3 + 0s probe n3 if rack
+      - page 3 + 1s shed dc 100 if hung or hot or rack
+      - page 3 + 2s promote n4 if hung or hot
+      - page 3 + 2s promote n5 if rack
+      - page 3 + 5s shed dc 0 if hung or hot or rack
+      - page 3 + 8s route dc n4 if hung or hot
+      - page 3 + 8s route dc n5 if rack
+      - page 3 + 3s shed dc 42 if copies
+      - page 4 + 0s shed dc 0 if copies
+    expect: [stars is 3, "page 3 + 0s served(dc, 5s) >= 90%"]
 lesson: {without: [shed, tune]}
 
 hints:
@@ -142,10 +160,12 @@ hints:
   - >-
     Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
     Before the rush, find out where cron is running. It won't move, but the primary can, if a replica has caught up.
+    And what will three blank disks ask of it?
   - >
     `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
-    `restart n1`. n1 slow: promote a fast replica and drain the slow ones. If cron is on the primary, do the same in the
-    lull before the rush, with a replica that cron left alone. If no replica has caught up, `shed dc 40` from 0:43 to 0:56.
+    `restart n1`. n1 slow: promote a fast replica and `route` everyone to it. If cron is on the primary, do the same in
+    the lull, with a replica that cron and the robot leave alone, and allow one resync at a time. If no replica has caught
+    up, `shed dc 42` from 0:43 to 0:56.
 
 debrief:
   aha: >
