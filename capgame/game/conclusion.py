@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from capgame.checkers.verdict import Kind
 from capgame.game.console import Record
-from capgame.game.judge import Charge, Judge, Second
+from capgame.game.judge import CONTRACTS, LOSSES, Charge, Judge, Second
 from capgame.game.refusals import Asked, Ceilings, Segment, causes, ceilings
 from capgame.game.result import (
     CONTEXT,
@@ -183,6 +183,11 @@ def _segments(session: Session, service: Service) -> list[Segment]:
 # The live meters know what was charged so far. A write that lives only on the side that will be thrown away is found
 # when everything has healed and every replica is read, so a copy of the run does that ahead of time (`moments/`); what
 # it finds beyond the live meters is laid on top of them.
+#
+# A write that only a hint holds is charged at the end. Until the last seconds it is told as at risk, and costs nothing:
+# hints are on their way home, and whether the final reads happen to pick them up changes from one instant to the next.
+
+LAST_CALL_US = 5 * SECOND_US
 
 
 @dataclass(frozen=True, slots=True)
@@ -227,9 +232,18 @@ async def project(session: Session) -> Projection:
     """Settle a session where it stands, and say what that found. It cannot go on from here."""
     at = session.now
     known = [_known(service, at) for service in session.services]
+    hinted = [_hinted(service) for service in session.services]
     await session.settle()
-    pairs = zip(session.services, known, strict=True)
-    return Projection(at, tuple(_ahead(service.judge, then, charges) for service, (then, charges) in pairs))
+    in_time = at < session.duration - LAST_CALL_US
+    products = (
+        _ahead(service.judge, then, charges, before | _hinted(service) if in_time else ())  # one may have been down
+        for service, (then, charges), before in zip(session.services, known, hinted, strict=True)
+    )
+    return Projection(at, tuple(products))
+
+
+def _hinted(service: Service) -> set[str]:
+    return {key for seen in service.snapshots().values() for key in seen.hinted}
 
 
 def _known(service: Service, at: int) -> tuple[Tally, int]:
@@ -241,13 +255,15 @@ def _known(service: Service, at: int) -> tuple[Tally, int]:
     return kept, len(judge.charges)
 
 
-def _ahead(judge: Judge, then: Tally, charges: int) -> Ahead:
-    tally = judge.meters.tally
+def _ahead(judge: Judge, then: Tally, charges: int, hinted: Container[str]) -> Ahead:
+    tally, new = judge.meters.tally, judge.charges[charges:]
+    due = [charge for charge in new if charge.anomaly.kind not in LOSSES or charge.anomaly.key not in hinted]
+    kinds = {charge.anomaly.kind for charge in due}  # only asked for membership
     return Ahead(
         unserved=CONTEXT.subtract(tally.uptime.spent, then.uptime.spent),
-        charged=CONTEXT.subtract(tally.truth.spent, then.truth.spent),
-        broken=tuple(name for name, kept in tally.contracts.items() if then.contracts[name] and not kept),
-        losses=_losses(judge, judge.charges[charges:]),
+        charged=sum((charge.price for charge in due), ZERO),
+        broken=tuple(name for name, kept in then.contracts.items() if kept and kinds & {*CONTRACTS[name]}),
+        losses=_losses(judge, new),
         spent=(then.uptime.spent, then.truth.spent),
     )
 

@@ -44,6 +44,7 @@ class Snapshot:
     catching_up: bool = False  # it is taking the others' data, to come in among them
     resyncs: tuple[tuple[str, bool], ...] = ()  # copies that it is refilling, each with whether it waits for its turn
     voters: tuple[str, ...] = ()  # where members change and stand in no line: who is one, as far as it knows
+    hinted: tuple[str, ...] = ()  # keys that it keeps for others, until it hands them off
 
 
 class Scenario(NamedTuple):

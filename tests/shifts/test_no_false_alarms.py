@@ -86,6 +86,20 @@ def test_replacing_a_slow_primary_risks_only_what_it_really_loses(cut: str, at: 
     assert view(live, lambda when: ahead if when >= at else None).savable is at_risk
 
 
+@pytest.mark.parametrize(("at", "savable"), [(6 * S, False), (18 * S, True)])
+def test_writes_that_wait_as_hints_are_at_risk_and_lose_the_shift_only_in_its_last_seconds(
+    at: int, savable: bool
+) -> None:
+    sloppy = "quorum: {n: 1, r: 1, w: 1, sloppy: on, handoff-every: 10m}"
+    rest = ONE % (sloppy, "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
+    shift = small("{at: 1s, for: 3s, cut: a | b}", rest, cluster="prefer: [n2]")
+    ahead = foreseen(shift, at, [])
+    seen = view(watched(shift, at), lambda _: ahead)
+    assert seen.at_risk
+    assert seen.savable is savable
+    assert (seen.stars == 0) is savable
+
+
 @pytest.mark.parametrize(("price", "hurt"), [("0.001", False), ("1", True)])
 def test_another_product_is_hurt_by_stale_reads_only_where_they_cost_something(price: str, hurt: bool) -> None:
     cart = "workload: {kind: cart, carts: 2, add: 40%, remove: 20%, view: 40%}, deadline: 400ms, share: 50%"

@@ -185,6 +185,7 @@ class Quorum(Strategy):
             own_count=partial,
             meter=hints or (keys if partial else ""),
             notes=tuple(filter(None, notes)),
+            hinted=tuple(key for _, key in kept),
         )
 
     def copy_of(self, key: str) -> State:
