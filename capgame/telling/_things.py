@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import sys
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from functools import reduce
 from typing import TYPE_CHECKING, Any, TypeGuard
 
@@ -103,6 +103,31 @@ def _under_way(nodes: list[Escrow]) -> int:
         whole = reduce(lambda one, other: one.join(other), known.values())
         found += sum(whole.held(actor, 0) - own.held(actor, 0) for actor, own in known.items())
     return found
+
+
+def stranded(session: Session, hidden: Container[str] = ()) -> str:
+    """What of a divided stock went with a disk; nothing, where none did. No answer was wrong by it, so no budget shows
+    it before the rest has run out. `hidden`: machines of which it is not to be told."""
+    for service in session.services:
+        lost = {name: amount for name, amount in _stranded(service).items() if name not in hidden}
+        if lost:
+            id_ = "things.stranded-money" if service.workload.words.money else "things.stranded"
+            return say(id_, amount=sum(lost.values()), nodes=listed(sorted(lost)), count=len(lost))
+    return ""
+
+
+def _stranded(service: Service) -> Counter[str]:
+    """By machine, the rights of names that no disk remembers any more, as far as those that run have heard."""
+    machines, found = service.cluster.machines, Counter[str]()
+    nodes = [node for name in service.cluster.copies if _divides(node := machines[name].node)]
+    for key in {key for node in nodes for key in node.holdings.keys()}:  # noqa: SIM118 (no mapping)
+        whole = reduce(lambda one, other: one.join(other), (node.stocks.stock(key).rights for node in nodes))
+        first = {f"{name}.1": share for name, share in nodes[0].stocks.began.items()}
+        for actor in {*first, *(to for (_, to), _ in whole.granted)}:
+            name = actor.rpartition(".")[0]
+            if machines[name].disk.get("actor") != actor:
+                found[name] += whole.held(actor, first.get(actor, 0))
+    return +found
 
 
 def spare(service: Service, name: str) -> int | None:

@@ -5,15 +5,16 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, Run
-from capgame.game.result import Compared, MoveMade, Result
+from capgame.game.result import Compared, MoveMade, Result, score
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, play_on, rings
 from capgame.telling.advice import matter, play_again, stem
-from capgame.telling.causes import impacts, plural
+from capgame.telling.causes import Impact, impacts, plural
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.units import SECOND_US, clock
 from capgame.words import clauses, joined, listed, phrase, prose, say
@@ -291,3 +292,39 @@ def _gain(level: Level, run: Run, instead: Mapping[MoveMade, MoveMade]) -> int:
     moves = sorted((instead.get(move, move) for move in run.result.moves_done), key=lambda move: move.at_us)
     script = [move.line for move in moves if move.at_us < run.setting.level.duration_us]
     return play_again(level, run.result, moves=script).result.score - run.result.score
+
+
+# ── what the next star takes
+
+
+def next_star(level: Level, run: Run, worst: Impact | None) -> str:
+    """How much less of the costliest impact the next star asks for."""
+    result, known = run.result, best_known(level, run.result.seed)
+    best = short_of_the_best(level, run, known) if known else ""
+    if result.stars >= 3:
+        return best or say("verdict.all-stars")
+    wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
+    if known and known.result.stars <= result.stars:
+        return say("summary.star-beyond", stars=stars, wanted=wanted, best=known.result.score)
+    if worst is None:
+        return best or say("verdict.all-stars")
+    fewer = _fewer(result, worst, wanted)
+    if fewer is None:
+        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
+    if worst.charged:
+        kind = plural(worst.kind, fewer)
+        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best)
+    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best)
+
+
+def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:
+    """How many of an impact would have to be none for that score; None where that alone does not do."""
+    spent = {half: Decimal(str(getattr(result, half).spent)) for half in ("uptime", "truth")}
+    size = {half: Decimal(str(getattr(result, half).budget)) for half in ("uptime", "truth")}
+    half = "truth" if impact.charged else "uptime"
+    each = impact.spent / impact.count
+    for fewer in range(1, impact.count + 1):
+        left = spent | {half: spent[half] - fewer * each}
+        if score(left["uptime"], size["uptime"], left["truth"], size["truth"]) >= wanted:
+            return fewer
+    return None

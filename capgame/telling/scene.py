@@ -31,7 +31,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
-from capgame.telling._things import held, made_of, offered, untold
+from capgame.telling._things import held, made_of, offered, stranded, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
     AttentionView,
@@ -181,7 +181,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         outcome=tally.outcome(session.over).value,
         uptime=uptime,
         truth=truth,
-        at_risk=told(session.service, stands.losses[session.shown]),
+        at_risk=told(session.service, stands.losses[session.shown]) or _stranded(session, veil),
         savable=savable,
         broken=promise,
         missing=missing,
@@ -208,6 +208,11 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         unseen=bool(veil.unseen),
         things=veil.things(),
     )
+
+
+def _stranded(session: Session, veil: Veil) -> str:
+    crashed = {name for active in veil.unseen if active.fault.word == "crash" for name in active.machines}
+    return "" if veil.fog else stranded(session, crashed)
 
 
 def later(seen: ShiftView, session: Session) -> ShiftView:

@@ -21,12 +21,13 @@ from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES
 from capgame.game.refusals import Fate, fate, lateness, told
-from capgame.game.result import MoveMade, Outcome, Result, score
+from capgame.game.result import MoveMade, Outcome, Result
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.levels.level import Level, rings
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
+from capgame.telling._things import stranded
 from capgame.telling.advice import (
     Reruns,
     advice,
@@ -48,11 +49,10 @@ from capgame.telling.causes import (
     costliest,
     ending,
     impacts,
-    plural,
     spared,
     worth,
 )
-from capgame.telling.comparison import best_known, short_of_the_best
+from capgame.telling.comparison import next_star
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
@@ -307,7 +307,7 @@ class _Night:
 def _first_look(played: _Night) -> tuple[Run, str]:
     """The run again, and of a win what the next star takes."""
     run = play_again(played.level, played.result)
-    return run, _next_star(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
+    return run, next_star(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
 
 
 def ready() -> None:
@@ -494,6 +494,7 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
     return joined(
         joined(*(phrase("{}.", thing) for thing in things)) or say("summary.no-cost"),
+        phrase("{}.", gone) if unserved and (gone := stranded(run.judged)) else "",
         _weighed(run, unserved),
         say("summary.makes", worth=worth(run.result)),
     )
@@ -522,7 +523,7 @@ def _together(unserved: Sequence[Impact]) -> str:
 
 def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events: int) -> str:
     if run.result.won:
-        return _next_star(level, run, worst)
+        return next_star(level, run, worst)
     if worst is None:
         return ""
     if cause.sooner:
@@ -562,36 +563,3 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
         if rest
         else phrase("{}.", then)
     )
-
-
-def _next_star(level: Level, run: Run, worst: Impact | None) -> str:
-    """How much less of the costliest impact the next star asks for."""
-    result, known = run.result, best_known(level, run.result.seed)
-    best = short_of_the_best(level, run, known) if known else ""
-    if result.stars >= 3:
-        return best or say("verdict.all-stars")
-    wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
-    if known and known.result.stars <= result.stars:
-        return say("summary.star-beyond", stars=stars, wanted=wanted, best=known.result.score)
-    if worst is None:
-        return best or say("verdict.all-stars")
-    fewer = _fewer(result, worst, wanted)
-    if fewer is None:
-        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
-    if worst.charged:
-        kind = plural(worst.kind, fewer)
-        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best)
-    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best)
-
-
-def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:
-    """How many of an impact would have to be none for that score; None where that alone does not do."""
-    spent = {half: Decimal(str(getattr(result, half).spent)) for half in ("uptime", "truth")}
-    size = {half: Decimal(str(getattr(result, half).budget)) for half in ("uptime", "truth")}
-    half = "truth" if impact.charged else "uptime"
-    each = impact.spent / impact.count
-    for fewer in range(1, impact.count + 1):
-        left = spent | {half: spent[half] - fewer * each}
-        if score(left["uptime"], size["uptime"], left["truth"], size["truth"]) >= wanted:
-            return fewer
-    return None

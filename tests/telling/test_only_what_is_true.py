@@ -18,7 +18,7 @@ from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import BudgetView
-from capgame.telling.summary import HOW
+from capgame.telling.summary import HOW, summary
 from capgame.telling.trouble import TOLD
 from capgame.words import say
 
@@ -191,3 +191,11 @@ def test_the_total_of_the_money_is_what_the_account_has_left(limit, id_):
     session = watched(load_text(BANK % limit), 9 * S)
     paid = sum(op.value for op in session.judge.history.operations if op.f == "withdraw" and op.completion is OK)
     assert things(session.service).rows[-1].text == say(id_, amount=abs(100 - paid))
+
+
+@pytest.mark.parametrize(("how", "told"), [("disk: wipe", True), ("disk: keep", False), ("disk: wipe, unseen: 9s", False)])
+def test_money_that_went_with_a_disk_is_told_as_soon_as_the_crash_is_seen(how: str, told: bool) -> None:
+    bank = load_text((BANK % 0).replace("at: 1s, cut: n1 | n2", f"at: 0s, for: 3s, crash: n1, {how}"))
+    gone = say("things.stranded-money", amount=50, nodes="n1", count=1)
+    assert view(watched(bank, 2 * S)).at_risk == (gone if told else "")
+    assert (gone in summary(bank, run_level(bank), events=1).cost) is ("wipe" in how)
