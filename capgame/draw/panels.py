@@ -2,7 +2,7 @@
 
 The eaten part of a bar wears the colour of its sin: amber for unanswered, magenta for wrong. What is lost as it stands
 is hatched: some of it may still be saved. Overspent, the bar is full of it and says so: `SPENT 140%`. While the figures
-of this moment are being worked out the last ones stay, and the screen says so.
+of this moment are being worked out the last ones stay, and the score is dimmed.
 """
 
 from __future__ import annotations
@@ -104,11 +104,11 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
     worst = min(view.products, key=lambda product: product.score).name if told else ""
-    word = say("screens.about" if look.waiting else "screens.score-now" if view.savable else "screens.score")
+    word = say("screens.score-now" if view.savable else "screens.so-far" if small else "screens.score-so-far")
     word = phrase("{} ({})", word, say("verdict.worse-product", product=worst)) if worst else word
     score = [
         Span(f"{word} ", paint.muted),
-        Span(f"{view.score}  ", paint.text, bold=True),
+        Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
         Span("★" * stars, paint.text, bold=True), Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(

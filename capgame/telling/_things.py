@@ -120,6 +120,8 @@ def _stranded(service: Service) -> Counter[str]:
     """By machine, the rights of names that no disk remembers any more, as far as those that run have heard."""
     machines, found = service.cluster.machines, Counter[str]()
     nodes = [node for name in service.cluster.copies if _divides(node := machines[name].node)]
+    if not nodes or all(machines[name].disk.get("actor") == f"{name}.1" for name in service.cluster.copies):
+        return found  # as nearly always, and a screen asks often
     for key in {key for node in nodes for key in node.holdings.keys()}:  # noqa: SIM118 (no mapping)
         whole = reduce(lambda one, other: one.join(other), (node.stocks.stock(key).rights for node in nodes))
         first = {f"{name}.1": share for name, share in nodes[0].stocks.began.items()}

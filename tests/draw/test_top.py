@@ -13,6 +13,7 @@ from capgame.draw.canvas import Canvas
 from capgame.draw.panels import draw_top
 from capgame.moments.past import OLD, Rival, Sample
 from capgame.telling.shift_view import BudgetView, ShiftView
+from capgame.words import say
 
 
 class Careful(Canvas):
@@ -42,3 +43,15 @@ def test_no_words_lie_over_others_at_any_width(view: Callable[[], ShiftView], he
         for how in (replace(look(), paused=True, stopped="EU IS REFUSED"), replace(look(), rival=beside)):
             canvas = Careful(width, height + bool(shown.products), how.palette)
             draw_top(canvas, shown, how)
+
+
+def title_row(view: ShiftView, width: int, **how: Any) -> str:
+    canvas = Canvas(width, 2, look().palette)
+    draw_top(canvas, view, replace(look(), **how))
+    return canvas.text().splitlines()[0]
+
+
+@pytest.mark.parametrize("waiting", [False, True])
+@pytest.mark.parametrize(("width", "word"), [(80, "screens.so-far"), (120, "screens.score-so-far")])
+def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(width: int, word: str, waiting: bool) -> None:
+    assert f"{say(word)} {first_cut().score}" in title_row(first_cut(), width, waiting=waiting)

@@ -193,7 +193,9 @@ def test_the_total_of_the_money_is_what_the_account_has_left(limit, id_):
     assert things(session.service).rows[-1].text == say(id_, amount=abs(100 - paid))
 
 
-@pytest.mark.parametrize(("how", "told"), [("disk: wipe", True), ("disk: keep", False), ("disk: wipe, unseen: 9s", False)])
+@pytest.mark.parametrize(
+    ("how", "told"), [("disk: wipe", True), ("disk: keep", False), ("disk: wipe, unseen: 9s", False)]
+)
 def test_money_that_went_with_a_disk_is_told_as_soon_as_the_crash_is_seen(how: str, told: bool) -> None:
     bank = load_text((BANK % 0).replace("at: 1s, cut: n1 | n2", f"at: 0s, for: 3s, crash: n1, {how}"))
     gone = say("things.stranded-money", amount=50, nodes="n1", count=1)
