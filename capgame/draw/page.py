@@ -387,6 +387,7 @@ WORDS = (
             Entry(later("help.budget-word"), later("help.budget")),
             Entry(later("help.points-word"), later("help.points")),
             Entry(later("screens.score"), later("help.score")),
+            Entry("★★?", later("help.third-star")),
             Entry(later("help.deadline-word"), later("help.deadline")),
         ),
     ),

@@ -109,7 +109,8 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     score = [
         Span(f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
-        Span("★" * stars, paint.text, bold=True), Span("☆" * (3 - stars), paint.dim),
+        Span("★" * stars, paint.text, bold=True), 
+        Span("?", paint.text, bold=True) if view.third_star else Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(
         middle, 0,
@@ -123,6 +124,9 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     end = canvas.put(end, 0, whole, paint.muted, paint.panel)
     if end + measure([*ahead, *score]) + width_of(pace) + 3 < canvas.width:
         score[:0] = ahead
+    if view.third_star:
+        takes = Span(" " + say("screens.third-star", least=view.third_star[0], most=view.third_star[1]), paint.muted)
+        score += [takes] if end + measure([*score, takes]) + width_of(pace) + 3 < canvas.width else []
     canvas.put(end, 0, pace, paint.you, paint.panel, bold=True)
     canvas.right(canvas.width - 2, 0, *score, bg=paint.panel)
 

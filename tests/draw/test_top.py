@@ -55,3 +55,9 @@ def title_row(view: ShiftView, width: int, **how: Any) -> str:
 @pytest.mark.parametrize(("width", "word"), [(80, "screens.so-far"), (120, "screens.score-so-far")])
 def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(width: int, word: str, waiting: bool) -> None:
     assert f"{say(word)} {first_cut().score}" in title_row(first_cut(), width, waiting=waiting)
+
+
+def test_an_undecided_star_is_a_question_mark_with_its_range_where_there_is_room() -> None:
+    view = replace(first_cut(), stars=2, third_star=(850, 970))
+    assert "★★?" in title_row(view, 80)
+    assert "★★? " + say("screens.third-star", least=850, most=970) in title_row(view, 120)

@@ -156,6 +156,15 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
         assert any(cap.label == "probe" for cap in told.suggestions) is hides
 
 
+@pytest.mark.parametrize("cause", ["dear", "cheap"])
+@pytest.mark.parametrize(("at", "stars", "third"), [(S, 3, None), (5 * S, 2, (850, 990)), (12 * S, 2, None)])
+def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int, third: object) -> None:
+    rest = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]")
+    causes = "causes: {dear: {was: A cable.}, cheap: {was: Nothing., third-star: 990}}"
+    seen = view(watched(as_if(small("{at: 1s, crash: n1}", rest + causes), cause), at))
+    assert (seen.stars, seen.third_star) == (stars, third)
+
+
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = watched(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
     told = [line.text for line in session.log.lines if line.kind == "you"]
