@@ -195,7 +195,8 @@ class Effects:
         """What the pager says of a move that was just carried out."""
         able = (each for each in self.services if move.verb in each.setting.strategy.verbs)
         told = (each.setting.strategy.move_outcome(each.cluster, move.verb, move.args) for each in able)
-        return next(filter(None, told), say("console.move-done", text=move.text))
+        plain = "console.repair-begun" if move.verb == "repair" else "console.move-done"  # data takes its time
+        return next(filter(None, told), say(plain, text=move.text))
 
     @property
     def _deeds(self) -> dict[str, Callable[..., str | None]]:

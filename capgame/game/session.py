@@ -34,7 +34,7 @@ from capgame.sim.timeline import SECOND_US, Timeline, Trace
 from capgame.sim.workers import Worker, Workers
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import canonical, clock
-from capgame.words import joined, phrase, prose, reason, say, term
+from capgame.words import joined, listed, phrase, prose, reason, say, term
 
 
 class Session:
@@ -310,7 +310,21 @@ class Session:
         for service in self.services:
             service.judge.history.note("move", self.now, text)
         move = next(one.move for one in reversed(self.operator.records) if one.move.text == text)
-        self.log.say(self.now, "you", self.operator.effects.report(move))
+        self.log.say(self.now, "you", self._repair_cut_off(move) or self.operator.effects.report(move))
+
+    def _repair_cut_off(self, move: Move) -> str:
+        """Whom a node that compares with all others cannot reach, by the faults that are on the map."""
+        able = [each for each in self.services if move.verb in each.setting.strategy.verbs]
+        if move.verb != "repair" or self.level.cluster.fog or not all(it.setting.strategy.leaderless for it in able):
+            return ""
+        node, unseen = move.args[0], self.diagnosis.unseen(self.now)
+        known = [one for one in self.nemesis.active if one not in unseen]
+        cut = tuple(pair for one in known if one.fault.word == "cut" and one.closed for pair in one.pairs)
+        out = [name for one in known if one.fault.word in ("crash", "pause") for name in one.machines]
+        peers = [name for name in able[0].cluster.copies if name != node]
+        far = [peer for peer in peers if peer in out or _severed(cut, node, peer)]
+        id_ = "console.repair-alone" if far == peers else "console.repair-partly"
+        return say(id_, text=move.text, node=node, far=listed(far, "or")) if far else ""
 
 
 def _due_to_end(active: Active, duration: int) -> int:

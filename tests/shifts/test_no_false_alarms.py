@@ -168,7 +168,21 @@ def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, s
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = watched(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
     told = [line.text for line in session.log.lines if line.kind == "you"]
-    assert told == [say("strategies.pb-repair-full", node="n2"), say("console.move-done", text="repair n3")]
+    assert told == [say("strategies.pb-repair-full", node="n2"), say("console.repair-begun", text="repair n3")]
+
+
+@pytest.mark.parametrize(
+    ("fault", "told"),
+    [
+        ("cut: n1 | *", "console.repair-alone"),
+        ("crash: n3", "console.repair-partly"),
+        ("cut: n1 | *, unseen: 9s", "console.repair-begun"),
+    ],
+)
+def test_a_repair_says_whom_it_is_known_not_to_reach(fault: str, told: str) -> None:
+    shift = small(f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter", "no-lost-writes"))
+    (line,) = (line for line in watched(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
+    assert quote(told) in Heard(line.text)
 
 
 @pytest.mark.parametrize("way", [[], ["1s route a n2"]])
