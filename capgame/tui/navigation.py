@@ -125,13 +125,13 @@ class Navigation:
         self.campaign, self._briefing = campaign, BriefingScreen(campaign)
         return self._briefing
 
-    def _shift(self, *, night: str = "", watch: bool = False, running: bool = False, taught: str = "") -> ShiftScreen:
+    def _shift(self, *, night: str = "", watch: bool = False, taught: str = "") -> ShiftScreen:
         campaign, self._watching, self._borrowed = self.campaign, watch, False
         seed = campaign.night(night, watch=watch)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or taught or campaign.level.is_attack), watch=watch,
-            running=running, race=None if watch else campaign.race(seed), last_night=taught,
+            race=None if watch else campaign.race(seed), last_night=taught,
         )  # fmt: skip
 
     # ── links
@@ -238,9 +238,7 @@ class Navigation:
         offer = message.offer or self.campaign.offer
         self.campaign.plan(offer, self.campaign.knobs(offer))
         self.campaign.keep_plan()
-        # The player starts the clock, unless they restart from within a shift: that key is for going on at once.
-        running = isinstance(self._app.screen, ShiftScreen)
-        await self._go(self._shift(night=message.seed, watch=message.watch, running=running, taught=message.taught))
+        await self._go(self._shift(night=message.seed, watch=message.watch, taught=message.taught))
 
     async def go_on(self, message: GoOn) -> None:
         """From a moment of a run; its night and its plan stay."""

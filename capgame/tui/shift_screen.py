@@ -424,7 +424,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         await self.orders.show(number)
 
     def action_again(self) -> None:
-        """The same shift on another night, at once."""
+        """The same shift on another night."""
         self._end(Play(self._offer))
 
     def action_hint(self) -> None:

@@ -57,11 +57,11 @@ async def test_a_pause_that_comes_a_little_after_the_page_keeps_it_on_the_screen
         assert live.running
 
 
-async def test_another_try_stands_still_like_the_first_unless_it_is_a_restart(tmp_path: Path) -> None:
+async def test_another_try_stands_still_like_the_first(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         for key in ("a", "s", "enter"):
             await player.end_with(left_alone())
             await player.press(key)
             assert not player.shift.live.running
         await player.press("ctrl+r")
-        assert player.shift.live.running
+        assert not player.shift.live.running
