@@ -157,7 +157,7 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
 
 
 @pytest.mark.parametrize("cause", ["dear", "cheap"])
-@pytest.mark.parametrize(("at", "stars", "third"), [(S, 3, None), (5 * S, 2, (850, 990)), (12 * S, 2, None)])
+@pytest.mark.parametrize(("at", "stars", "third"), [(S, 3, None), (3 * S, 2, (850, 990)), (12 * S, 2, None)])
 def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int, third: object) -> None:
     rest = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]")
     causes = "causes: {dear: {was: A cable.}, cheap: {was: Nothing., third-star: 990}}"
@@ -180,7 +180,9 @@ def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     ],
 )
 def test_a_repair_says_whom_it_is_known_not_to_reach(fault: str, told: str) -> None:
-    shift = small(f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter", "no-lost-writes"))
+    shift = small(
+        f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
+    )
     (line,) = (line for line in watched(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
     assert quote(told) in Heard(line.text)
 
