@@ -181,13 +181,25 @@ GAIN_LEAST = 10  # points; less is what the messages' luck makes
 PART = 3  # one of so many parts of the distance is worth telling
 
 
-def short_of_the_best(level: Level, run: Run, best: Run) -> str:
-    """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead."""
+def short_of_the_best(level: Level, run: Run, best: Run, *, served: bool = True) -> str:
+    """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead.
+    `served`: whether to say how many more requests it serves."""
     points = Compared(run.result, best.result).points
     if points <= 0:  # what the other run does better has won it nothing
         return say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
-    said, behind = say("verdict.behind-the-best", count=points), _behind(level, run, best)
-    return joined(said, say("verdict.the-best-has", what=clauses(behind))) if behind else said
+    far, moves = points >= GAIN_LEAST, len(run.result.moves_done) - len(best.result.moves_done)
+    behind = [
+        *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
+        *(_other_values(level, run, best) if far else ()),
+        *does_better(run.result, best.result, served=served),
+    ]
+    verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best) if run.result.stars < 3]
+    return joined(
+        say("verdict.behind-the-best", count=points),
+        say("verdict.the-best-has", what=clauses(behind)) if behind else "",
+        say("verdict.other-verbs", verbs=listed(verbs)) if verbs else "",
+        _soon_enough(level, run, best) if far else "",
+    )
 
 
 def best_known(level: Level, seed: str) -> Run | None:
@@ -202,20 +214,10 @@ def best_known(level: Level, seed: str) -> Run | None:
     return best if best.result.won else None
 
 
-def _behind(level: Level, run: Run, best: Run) -> list[str]:
-    """All in which the other run is better."""
-    runs = Compared(run.result, best.result)
-    moves, served = len(run.result.moves_done) - len(best.result.moves_done), runs.served
-    far = runs.points >= GAIN_LEAST
-    verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best)]
-    return [
-        *([say("verdict.other-verbs", verbs=listed(verbs, ""))] if verbs and run.result.stars < 3 else ()),
-        *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
-        *(_other_values(level, run, best) if far else ()),
-        *(_soon_enough(level, run, best) if far else ()),
-        *([say("verdict.more-served", count=served)] if served > 0 else ()),
-        *_fewer_wrong(run.result, best.result),
-    ]
+def does_better(own: Result, other: Result, *, served: bool = True) -> list[str]:
+    """What customers have of the other run, in clauses."""
+    more = Compared(own, other).served
+    return [*([say("verdict.more-served", count=more)] if served and more > 0 else ()), *_fewer_wrong(own, other)]
 
 
 def _fewer_wrong(own: Result, best: Result) -> list[str]:
@@ -245,19 +247,20 @@ def _deeds(run: Run) -> list[MoveMade]:
     return [made for made in run.result.moves_done if not made.move.row.in_fog]
 
 
-def _soon_enough(level: Level, run: Run, best: Run) -> list[str]:
-    """The page that the other run answered furthest ahead of this one, if that is worth points."""
+def _soon_enough(level: Level, run: Run, best: Run) -> str:
+    """The player's answer to the page that the other run answered furthest ahead, if that is worth points."""
     own, theirs = _by_page(run), _by_page(best)
     lags = {page: own[page][0].at_us - theirs[page][0].at_us for page in own if page and page in theirs}
     page = max(lags, key=lambda page: lags[page], default=0)
     seconds = lags.get(page, 0) // SECOND_US
     if seconds < 1:
-        return []
+        return ""
     sooner = {move: replace(move, at_us=move.at_us - seconds * SECOND_US) for move in own[page]}
     as_late = {move: replace(move, at_us=move.at_us + seconds * SECOND_US) for move in theirs[page]}
-    said = say("verdict.sooner", at=clock(page, tenths=False), count=seconds)
+    moves = listed([say("common.quoted", move=text) for text in dict.fromkeys(move.text for move in own[page])])
+    said = say("verdict.sooner", moves=moves, at=clock(own[page][0].at_us, tenths=False), count=seconds)
     # Moved forward, a late correction gains too. Then it is not the time: the other run could have waited as well.
-    return [said] if _gains(level, run, best, sooner) and _gain(level, best, as_late) <= -GAIN_LEAST else []
+    return said if _gains(level, run, best, sooner) and _gain(level, best, as_late) <= -GAIN_LEAST else ""
 
 
 def _other_values(level: Level, run: Run, best: Run) -> list[str]:
@@ -300,21 +303,25 @@ def _gain(level: Level, run: Run, instead: Mapping[MoveMade, MoveMade]) -> int:
 def next_star(level: Level, run: Run, worst: Impact | None) -> str:
     """How much less of the costliest impact the next star asks for."""
     result, known = run.result, best_known(level, run.result.seed)
-    best = short_of_the_best(level, run, known) if known else ""
+
+    def best(*, served: bool = True) -> str:
+        return short_of_the_best(level, run, known, served=served) if known else ""
+
     if result.stars >= 3:
-        return best or say("verdict.all-stars")
+        return best() or say("verdict.all-stars")
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
     if known and known.result.stars <= result.stars:
         return say("summary.star-beyond", stars=stars, wanted=wanted, best=known.result.score)
     if worst is None:
-        return best or say("verdict.all-stars")
+        return best() or say("verdict.all-stars")
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
-        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best)
+        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best())
     if worst.charged:
         kind = plural(worst.kind, fewer)
-        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best)
-    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best)
+        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best())
+    # One count only: the best run may get further with fewer, where those weigh more.
+    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best(served=False))
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

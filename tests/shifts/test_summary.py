@@ -21,7 +21,7 @@ from capgame.telling.advice import COULD, advice, play_again
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
-from capgame.words import capital, reason, say, term
+from capgame.words import listed, capital, reason, say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -262,6 +262,7 @@ def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None
     level = find("two-rooms")
     result = run_level(level, moves=("49s promote n2", "50s route north n2")).result
     early = so_far(level, result).next
+    assert quote("verdict.more-served") not in Heard(early)  # one count of requests is enough
     assert quote("summary.star-served", stars="★★★") in Heard(early)
     assert of_result(level, result).next == early
 
@@ -284,9 +285,10 @@ def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named(
     )
 
 
-def test_sooner_is_told_with_its_page_where_it_gains() -> None:
+def test_sooner_is_told_with_its_moves_where_it_gains() -> None:
     lines = told("two-rooms", "49s promote n2", "50s route north n2")
-    assert quote("verdict.sooner", at="0:43", count=3) in Heard(lines.next)
+    moves = listed([say("common.quoted", move=move) for move in ("promote n2", "route north n2")])
+    assert quote("verdict.sooner", moves=moves, at="0:49", count=3) in Heard(lines.next)
 
 
 def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
