@@ -28,7 +28,7 @@ from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS
 from capgame.sim.cluster import endpoint
-from capgame.telling.advice import play_again
+from capgame.telling.advice import play_again, takeovers
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds
 from capgame.words import begun, joined, listed, phrase, reason, say
@@ -221,10 +221,10 @@ class Drawer:
         until = last if charged else max(op.ended or op.at for op in ops)  # what came later did nothing to it
         faults = self._context.faults((*nodes, *(endpoint(op.group) for op in ops)), first, until, alone=not charged)
         since = min([first, *(active.began for active in faults)])
-        takeovers = self._context.takeovers(since, last)
-        others = self._context.moves((*nodes, *(op.group for op in ops)), since, last, takeovers)
+        heirs = self._context.takeovers(since, last)
+        others = self._context.moves((*nodes, *(op.group for op in ops)), since, last, heirs)
         every = sorted(
-            [*self._context.fault_steps(faults, ops), *own, *takeovers, *others], key=lambda step: step.at_us
+            [*self._context.fault_steps(faults, ops), *own, *heirs, *others], key=lambda step: step.at_us
         )  # fmt: skip
         nodes += [name for step in every for name in step.touched]
         places = {op.id: next(n for n, step in enumerate(every) if who(op) in step.touched) for op in ops}
@@ -301,7 +301,7 @@ class Context:
     def __init__(self, run: Run) -> None:
         self._run = run
         self._members = tuple(run.service.cluster.machines)
-        self._reigns = run.service.cluster.reigns[1:]
+        self._reigns = takeovers(run.service)[1:]
         self._moves = run.result.moves_done
 
     def faults(self, ends: Collection[str], first: int, last: int, *, alone: bool = False) -> list[Active]:

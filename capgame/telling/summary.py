@@ -38,6 +38,7 @@ from capgame.telling.advice import (
     right_moves,
     rival_of,
     taken_along,
+    takeovers,
     tried_against,
 )
 from capgame.telling.causes import (
@@ -370,7 +371,7 @@ def _prevented(run: Run, cause: RootCause) -> str:
     if found := spared(run, other):
         harm, own = found
         said = say("summary.against-yours", harm=harm.said, count=own) if own else phrase("{}.", harm.said)
-        story = joined(_how(other, harm) if harm.charged else "", said)
+        story = joined(_how(other, harm) if harm.charged and harm.kind not in PLAIN else "", said)
     else:  # nobody felt anything more, and a contract was broken all the same
         story = ending(other.result).sentence
     without = (
@@ -420,6 +421,7 @@ HOW = {  # what the nodes did that gave wrong answers; {by} is who
     Kind.LOST_OWN_WRITE: "harm.lost-own-write.how",
     Kind.WENT_BACK: "harm.went-back.how",
 }
+PLAIN = (Kind.STALE_READ, Kind.DOUBLE_EXECUTION)  # beside their count, that would say the same twice
 
 
 def _how(run: Run, impact: Impact) -> str:
@@ -453,7 +455,7 @@ def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
         old = _mostly([op.node for op in impact.operations if op.node and op.node != rival.node])
         return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=old, what=what)
     last = max(op.ended or op.at for op in impact.operations)
-    heir = next((reign.node for reign in service.cluster.reigns if reign.at >= last and reign.node != by), None)
+    heir = next((reign.node for reign in takeovers(service) if reign.at >= last and reign.node != by), None)
     if heir is not None:
         return say("summary.heir-lacked", heir=heir, what=what, by=by)
     return say("summary.sum-short", what=what) if only_sums(service) else say("summary.no-copy-left", by=by, what=what)

@@ -152,3 +152,37 @@ def test_wrong_answers_that_cost_next_to_nothing_are_not_counted_with_the_dear_o
     assert run.result.counts["stale-read"] > best.result.counts.get("stale-read", 0)
     fewer = quote("verdict.fewer-wrong", count=count, kind=plural("lost-add", count))
     assert fewer in Heard(short_of_the_best(level, run, best))
+
+
+BOOTS = """
+capgame: 1
+id: boots
+title: Boots
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2 n3, clients: 10/s}}
+  rtt: {inside: 2ms}
+strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
+workload: {kind: register, keys: fresh, reads: 0%}
+deadline: 250ms
+duration: 14s
+seed: OWL
+faults: [{at: 1s, for: 4s, crash: n1}, {at: 5s, cut: n2 | n1 n3}, {at: 9s, crash: n2, disk: wipe}]
+moves: {budget: 9, allow: [promote, route, clock]}
+score: {uptime: 10%, contracts: [no-lost-writes]}
+"""
+
+
+def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
+    level = load_text(BOOTS)
+    run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
+    assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
+    assert quote("summary.heir-lacked", heir="n3", by="n2") in Heard(summary(level, run, events=1).happened)
+
+
+def test_a_replay_tells_of_stale_reads_once():
+    text = CUT.replace("raft: {leader: n1}", "raft: {is: primary-backup, primary: n1, reads: nearest}")
+    level = load_text(text.replace("crash: n3", "cut: n3 | n1 n2").replace("uptime: 70%", "uptime: 50%, truth: 95%"))
+    prevented = Heard(told(level, "3s route b n1").prevented)
+    assert quote("harm.stale-read.became") in prevented
+    assert quote("harm.stale-read.how") not in prevented
