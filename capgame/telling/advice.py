@@ -25,7 +25,7 @@ from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
 from capgame.levels.acts import REFERENCE, offer_of, winning, winning_plays
 from capgame.levels.level import Level, Play, cause_on, decided, moves_for, night, play_on, rings
-from capgame.moves import Argument, Move, parse_script
+from capgame.moves import Argument, Move, MoveFate, parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
@@ -361,6 +361,25 @@ def _as_winners(level: Level, run: Run, name: Callable[[Move], str]) -> list[Mov
 def right_moves(level: Level, run: Run) -> tuple[MoveMade, ...]:
     """Those that a play which wins with the same strategy makes after the same page."""
     return tuple(_as_winners(level, run, lambda move: move.text))
+
+
+def on_cue(level: Level, run: Run) -> list[MoveMade]:
+    """The moves that a winning play makes as well, at about the same time."""
+    theirs = [move for script in _winning_scripts(level, run) for move in script]
+    return [
+        made
+        for made in run.result.moves_done
+        if any(move.text == made.text and abs((move.at or 0) - made.at_us) <= SOON_US for move in theirs)
+    ]
+
+
+def failed(run: Run) -> str:
+    """The moves that were taken on and came to nothing; of one, why."""
+    records = [record for record in run.judged.operator.records if record.fate is MoveFate.FAILED]
+    moves = [say("summary.move-at", move=it.move.text, at=clock(it.at, tenths=False)) for it in records]
+    if len(moves) > 1:
+        return say("summary.moves-failed", count=len(moves), move=moves[0], why=records[0].why)
+    return say("summary.move-failed", move=moves[0], why=records[0].why) if moves else ""
 
 
 def tried_against(level: Level, run: Run, impact: Impact) -> tuple[MoveMade, ...]:

@@ -33,6 +33,8 @@ from capgame.telling.advice import (
     advice,
     cannot_win,
     corrections,
+    failed,
+    on_cue,
     other_strategy,
     play_again,
     right_moves,
@@ -53,11 +55,11 @@ from capgame.telling.causes import (
     spared,
     worth,
 )
-from capgame.telling.comparison import next_star
+from capgame.telling.comparison import does_better, next_star
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import capital, joined, listed, phrase, say, spoken
+from capgame.words import capital, clauses, joined, listed, phrase, say, spoken
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -94,7 +96,7 @@ class RootCause:
     without: Run | None = None  # the night without it; of a win without the move that prevented most
     faults: tuple[Active, ...] = ()  # of one instant
     much: bool = False  # of what was spent, the night without it spends less by one in `MUCH` at least
-    costly: tuple[MoveMade, int] | None = None  # of a win: without it there would have been so many points more
+    costly: tuple[MoveMade, Result] | None = None  # of a win: without it the night would have come to this, and more
     sooner: bool = False  # the same moves would have won in time
 
     @property
@@ -112,7 +114,7 @@ def root_cause(level: Level, run: Run, events: int = CHEAP) -> RootCause:
         return RootCause(faults=_faults(level, run, at_its_worst(run, suffered[0]), budget) if suffered else ())
     twins = _without_each(level, run, suffered, budget)
     if run.result.won:
-        return replace(_saved_by(level, run, twins, budget), costly=_costly(run, twins))
+        return replace(_saved_by(level, run, twins, budget), costly=_costly(level, run, twins))
     found = _made_worse_by(level, run, twins, budget)
     if found.leads or not suffered:
         return found
@@ -136,9 +138,12 @@ def _without_each(level: Level, run: Run, suffered: Sequence[Impact], budget: Re
     ]
 
 
-def _costly(run: Run, twins: Twins) -> tuple[MoveMade, int] | None:
-    gain, place = max(((twin.result.score - run.result.score, place) for twin, place in twins), default=(0, 0))
-    return (run.result.moves[place], gain) if gain >= NOTICED else None
+def _costly(level: Level, run: Run, twins: Twins) -> tuple[MoveMade, Result] | None:
+    """No move that winners make just then: what cost points is something that did not follow it."""
+    moves, right = run.result.moves, on_cue(level, run)
+    others = [(moves[place], twin.result) for twin, place in twins if moves[place] not in right]
+    best = max(others, key=lambda other: other[1].score, default=None)
+    return best if best and best[1].score - run.result.score >= NOTICED else None
 
 
 def _saved_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> RootCause:
@@ -266,7 +271,7 @@ def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Su
     cause = root_cause(level, run, events)
     worst = None if not suffered else suffered[0] if run.result.won else at_its_worst(run, suffered[0])
     return Summary(
-        happened=_happened(level, run, cause, worst),
+        happened=joined(_happened(level, run, cause, worst), failed(run) if run.result.stars < 3 else ""),
         cost=_cost(run, suffered),
         next=to_try or _next(level, run, cause, worst, events),
         charged=worst is not None and worst.charged,
@@ -346,7 +351,10 @@ def _slip(level: Level, run: Run, cause: RootCause) -> str:
     if run.result.stars >= 3:
         return ""
     if cause.costly:
-        return say("summary.move-cost", move=_move(cause.costly[0]), count=cause.costly[1])
+        move, other = cause.costly
+        cost = say("summary.move-cost", move=_move(move), count=other.score - run.result.score)
+        better = does_better(run.result, other)
+        return joined(cost, say("summary.without-it", what=clauses(better)) if better else "")
     first = next(iter(corrections(level, run).items()), None)
     return say("summary.corrected", move=_move(first[0]), later=_move(first[1])) if first else ""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from quotes import Heard, quote
 from world import level as small_level
 
@@ -108,6 +109,19 @@ def test_an_earlier_trouble_is_no_part_of_the_costliest_stretch():
 def test_a_win_short_of_a_star_names_the_move_that_cost_points():
     lines = told(load_text(CUT), "3s route b n1", "12s shed a 50")
     assert quote("summary.move-cost", move=at("shed a 50", 12)) in Heard(lines.happened)
+    assert quote("verdict.more-served") in Heard(lines.happened)
+
+
+def test_a_move_that_a_winning_play_makes_just_then_is_not_said_to_cost_points():
+    level = load_text(CUT.replace("[3s route b n1]", "[3s route b n1, 12s shed a 50, 13s shed a 0]"))
+    assert quote("summary.move-cost") not in Heard(told(level, "3s route b n1", "12s shed a 50").happened)
+
+
+@pytest.mark.parametrize(("moves", "said"), [(1, "summary.move-failed"), (2, "summary.moves-failed")])
+def test_moves_that_failed_are_told_with_a_reason(moves: int, said: str):
+    level = load_text(CUT.replace("[route, shed]", "[route, transfer]"))
+    lines = told(level, *("3s transfer n3", "9s transfer n3")[:moves])
+    assert quote(said, move=at("transfer n3", 3), why=say("console.silent", node="n3")) in Heard(lines.happened)
 
 
 def test_a_move_that_had_to_be_corrected_is_not_praised():
