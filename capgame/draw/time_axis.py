@@ -423,12 +423,10 @@ def _course_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, sel
 def _course_moves(canvas: Canvas, rect: Rect, axis: int, report: PostmortemView) -> None:
     """Each move under its instant. Names that would run into each other stand side by side."""
     paint = canvas.palette
-    shown: dict[int, MoveMark] = {}
-    for move in report.moves:
-        shown.setdefault(course_column(report, rect.width, move.at), move)
-    for column in shown:
+    marks = [(course_column(report, rect.width, move.at), move) for move in report.moves]
+    for column, _ in marks:
         canvas.put(rect.x + column, axis, "▲", paint.you, bold=True)
-    for start, moves in _course_named(list(shown.items()), rect.width):
+    for start, moves in _course_named(marks, rect.width):
         names = [Span(name, paint.you, bold=True) for name in _that_fit([move.label for move in moves], rect.width)]
         spans = [span for name in names for span in (Span(APART, paint.muted), name)][1:]
         canvas.spans(rect.x + start, axis + 1, *spans)

@@ -176,7 +176,10 @@ def _overloaded(run: Run, service: Service, impact: Impact, span: Span) -> Itera
     full = sum(count for why, count in refused.items() if known_reason(why) == ("reasons.overloaded", {"node": node}))
     said_so = MANY * full >= impact.count and not any(it.fault.word == "slow" and node in it.machines for it in broken)
     if said_so or (not broken and 2 * refused.total() <= impact.count and 3 * rate >= 2 * most):
-        yield say("advice.overloaded", node=node, most=round(most), rate=round(rate))
+        since, until = (clock(instant, tenths=False) for instant in span)
+        asks = say("advice.overloaded", node=node, most=round(most), rate=round(rate), since=since, until=until)
+        busy = any(it.fault.word == "load" and node in it.machines for it in broken)
+        yield joined(asks, say("advice.other-job") if busy else "")
 
 
 def _capacity(service: Service) -> float:

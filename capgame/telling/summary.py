@@ -261,7 +261,7 @@ def _by_nearness(run: Run, at: int) -> list[tuple[Active, ...]]:
 
 # ── summarise
 
-NAMED = 3  # impacts in the second line, at most
+NAMED = 3  # kinds of wrong answers in the second line, at most
 LEAST = 20  # what is less than one of so many parts of all that was lost is not worth a word
 
 
@@ -497,9 +497,9 @@ def _mostly(nodes: Sequence[str]) -> str:
 def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     """In things, then in points."""
     whole = sum(impact.share for impact in suffered)
-    told = [*suffered[:1], *(impact for impact in suffered[1:] if LEAST * impact.share >= whole)][:NAMED]
-    things = [impact.said for impact in told if impact.charged]
-    unserved = [impact for impact in told if not impact.charged]
+    told = [*suffered[:1], *(impact for impact in suffered[1:] if LEAST * impact.share >= whole)]
+    things = [impact.said for impact in told[:NAMED] if impact.charged]
+    unserved = [impact for impact in told if not impact.charged]  # one clause: a group that is left out seems spared
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))
     return joined(

@@ -55,6 +55,13 @@ def test_faults_and_moves_are_named_whole_or_counted() -> None:
     assert rows[-1].strip() == "tune replication semi10 · tune replication semi20 · " + say("screens.more", count=2)
 
 
+def test_moves_of_one_instant_are_all_named() -> None:
+    moves = (MoveMark(10 * S, "promote n2", True), MoveMark(10 * S, "route eu n2", True))
+    canvas = LOOK.canvas(60, 8)
+    draw_course(canvas, Rect(0, 0, 60, 8), replace(view_of(won()), moves=moves), None)
+    assert words(canvas).splitlines()[-1].strip() == "promote n2 · route eu n2"
+
+
 def test_long_names_of_many_nodes_are_told_apart_in_space_time() -> None:
     nodes = tuple(f"amsterdam-west-{number}" for number in range(1, 13))
     view = SpaceTime(S, ("us",), ("us", *nodes), (), (), (), "", 0, ())

@@ -14,7 +14,7 @@ from capgame.game.headless import run_level, script_of
 from capgame.game.session import Session
 from capgame.game.setting import choose
 from capgame.levels.catalogue import find, load_text
-from capgame.levels.level import Level, as_if, may_hide, night, rings
+from capgame.levels.level import Level, as_if, may_hide, night, nights_with, rings
 from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.telling.trouble import harmed
@@ -161,7 +161,8 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
 def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int, third: object) -> None:
     rest = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]")
     causes = "causes: {dear: {was: A cable.}, cheap: {was: Nothing., third-star: 990}}"
-    seen = view(watched(as_if(small("{at: 1s, crash: n1}", rest + causes), cause), at))
+    shift = small("{at: 1s, crash: n1}", rest + causes)
+    seen = view(watched(shift, at, seed=next(nights_with(shift, cause))))
     assert (seen.stars, seen.third_star) == (stars, third)
 
 

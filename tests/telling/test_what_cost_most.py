@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import combinations
+
 import pytest
 from quotes import Heard, quote
 from world import level as small_level
@@ -88,7 +90,7 @@ def at(move: str, second: int) -> str:
 def test_a_rush_is_not_blamed_on_what_answered_an_earlier_page():
     lines = told(load_text(RUSH % "{0s: 5/s, 10s: 30/s}"), "5s route b n1", "7s route b home", "9s shed b 10")
     assert Heard(lines.happened).startswith(quote("summary.after-moves", moves=at("shed b 10", 9)))
-    assert lines.next == quote("advice.overloaded", node="n2", most=40)
+    assert lines.next == quote("advice.overloaded", node="n2", most=40, since="0:10")
 
 
 def test_nobody_is_sent_to_a_node_that_has_no_room():
@@ -200,3 +202,15 @@ def test_a_replay_tells_of_stale_reads_once():
     prevented = Heard(told(level, "3s route b n1").prevented)
     assert quote("harm.stale-read.became") in prevented
     assert quote("harm.stale-read.how") not in prevented
+
+
+def test_every_group_that_lost_much_is_named():
+    regions = "{a: {nodes: n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}}"
+    four = "{" + ", ".join(f"{name}: {{nodes: n{n}, clients: 5/s}}" for n, name in enumerate("abcd", 1)) + "}"
+    text = CUT.replace(regions, four).replace(
+        "a~b: 10ms", ", ".join(f"{a}~{b}: 4ms" for a, b in combinations("abcd", 2))
+    )
+    cost = Heard(told(load_text(text.replace("crash: n3", "crash: [n1, n3]"))).cost)
+    assert all(
+        quote("summary.of-next-group", group=g) in cost or quote("summary.of-group", group=g) in cost for g in "abcd"
+    )
