@@ -104,12 +104,12 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
     worst = min(view.products, key=lambda product: product.score).name if told else ""
-    word = say("screens.score-now" if view.savable else "screens.so-far" if small else "screens.score-so-far")
+    word = say("screens.score-now" if view.savable else "screens.so-far")
     word = phrase("{} ({})", word, say("verdict.worse-product", product=worst)) if worst else word
     score = [
         Span(f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
-        Span("★" * stars, paint.text, bold=True), 
+        Span("★" * stars, paint.text, bold=True),
         Span("?", paint.text, bold=True) if view.third_star else Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(

@@ -185,6 +185,7 @@ def gone(view: ShiftView) -> str:
 
 def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
+    caps: tuple[Suggestion, ...]
     if view.savable:
         chance = say("game.would-lose-missing" if view.missing else "game.would-lose")
         caps = (Suggestion("space", say("keys.resume")), BACK, HINT)

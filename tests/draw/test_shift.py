@@ -162,7 +162,7 @@ def test_the_words_are_those_of_the_screens_page() -> None:
         "62% " + quote("screens.of-budget-left"),
         quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"),
         quote("screens.wall-cut") + " 4.6s",
-        say("screens.score-so-far") + " 705",
+        say("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",
         say("screens.refill-in", seconds=7),
         "#418 +9",

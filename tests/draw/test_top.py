@@ -52,9 +52,8 @@ def title_row(view: ShiftView, width: int, **how: Any) -> str:
 
 
 @pytest.mark.parametrize("waiting", [False, True])
-@pytest.mark.parametrize(("width", "word"), [(80, "screens.so-far"), (120, "screens.score-so-far")])
-def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(width: int, word: str, waiting: bool) -> None:
-    assert f"{say(word)} {first_cut().score}" in title_row(first_cut(), width, waiting=waiting)
+def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(waiting: bool) -> None:
+    assert f"{say('screens.so-far')} {first_cut().score}" in title_row(first_cut(), 80, waiting=waiting)
 
 
 def test_an_undecided_star_is_a_question_mark_with_its_range_where_there_is_room() -> None:

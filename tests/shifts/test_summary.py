@@ -21,7 +21,7 @@ from capgame.telling.advice import COULD, advice, play_again
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
-from capgame.words import listed, capital, reason, say, term
+from capgame.words import capital, listed, reason, say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
