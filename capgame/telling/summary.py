@@ -271,7 +271,7 @@ def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Su
     cause = root_cause(level, run, events)
     worst = None if not suffered else suffered[0] if run.result.won else at_its_worst(run, suffered[0])
     return Summary(
-        happened=joined(_happened(level, run, cause, worst), failed(run) if run.result.stars < 3 else ""),
+        happened=joined(_happened(level, run, cause, worst), "" if run.result.won else failed(run)),
         cost=_cost(run, suffered),
         next=to_try or _next(level, run, cause, worst, events),
         charged=worst is not None and worst.charged,
@@ -313,7 +313,7 @@ class _Night:
 def _first_look(played: _Night) -> tuple[Run, str]:
     """The run again, and of a win what the next star takes."""
     run = play_again(played.level, played.result)
-    return run, next_star(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
+    return run, _to_gain(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
 
 
 def ready() -> None:
@@ -533,7 +533,7 @@ def _together(unserved: Sequence[Impact]) -> str:
 
 def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events: int) -> str:
     if run.result.won:
-        return next_star(level, run, worst)
+        return _to_gain(level, run, worst)
     if worst is None:
         return ""
     if cause.sooner:
@@ -543,6 +543,11 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
     if cause.without is not None and (cause.leads or cause.much or cause.together):
         return _without(run, cause, cause.without)
     return advice(run, worst, cause.faults) or _missing([move.text for move in right_moves(level, run)])
+
+
+def _to_gain(level: Level, run: Run, worst: Impact | None) -> str:
+    """After a win. Failed moves are told here: a small page leaves out what happened."""
+    return joined(next_star(level, run, worst), failed(run) if run.result.stars < 3 else "")
 
 
 def _missing(right: Sequence[str]) -> str:

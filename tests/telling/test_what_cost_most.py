@@ -126,6 +126,11 @@ def test_moves_that_failed_are_told_with_a_reason(moves: int, said: str):
     assert quote(said, move=at("transfer n3", 3), why=say("console.silent", node="n3")) in Heard(lines.happened)
 
 
+def test_after_a_win_a_failed_move_is_part_of_what_is_missing():
+    lines = told(load_text(CUT.replace("[route, shed]", "[route, transfer]")), "3s transfer n3", "5s route b n1")
+    assert quote("summary.move-failed", move=at("transfer n3", 3)) in Heard(lines.next)
+
+
 def test_a_move_that_had_to_be_corrected_is_not_praised():
     level = load_text(CUT)
     lines = told(level, "3s route b n2", "17s route b n1")
