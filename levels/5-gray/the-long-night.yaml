@@ -42,18 +42,18 @@ seed: OWL
 
 causes:
   europe:
-    was: n3's disk died, then its twin in n4. America cashed out, and Asia's opening share didn't last.
+    was: n3's disk died, then its twin in n4. America cashed out, and Asia's opening share was too small.
     third-star: 905
     clients: {us: {0s: 5/s, 55s: 13/s, 91s: 16/s}}
   america:
-    was: n2's disk died, then its twin in n1. Europe cashed out, and Asia's opening share didn't last.
+    was: n2's disk died, then its twin in n1. Europe cashed out, and Asia's opening share was too small.
     third-star: 905
     clients: {eu: {0s: 4/s, 55s: 12/s, 91s: 16/s}}
   asia:
-    was: n4's disk died, then its twin in n3. Asia cashed out, and its opening share didn't last.
+    was: n4's disk died, then its twin in n3. Asia cashed out, and its opening share was too small.
     clients: {ap: {0s: 4/s, 55s: 12/s}}
   single:
-    was: n1's disk died, but its twin in n2 held up. Europe cashed out, and Asia's opening share didn't last.
+    was: n1's disk died, but its twin in n2 held up. Europe cashed out, and Asia's opening share was too small.
     third-star: 905
     clients: {eu: {0s: 4/s, 55s: 12/s, 91s: 16/s}}
 
