@@ -72,7 +72,8 @@ MONITOR = "m:"  # and that of a monitor's site
 Request = Read | Write
 Reply = Ok | Refused | Unsure
 
-_FORMATS: dict[type, str] = {}
+# Only screens read a share, and recordings hold digests without it: `%.0s` takes it and writes nothing.
+_FORMATS: dict[type, str] = {Vitals: "Vitals %s %s %s %s %s %s%.0s"}
 
 
 def describe(body: tuple[Any, ...]) -> str:

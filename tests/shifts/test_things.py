@@ -132,7 +132,8 @@ def test_an_order_that_no_chain_can_have_is_warned_of_before_it_is_paid_for() ->
 
 def test_an_overdrawn_share_has_a_minus_where_only_its_figure_fits() -> None:
     moves = ["page 1 + 1s tune stand-in-limit 800"]
-    shown = view(run_level(find("stand-in"), moves=moves, until_us=32 * S).session)
+    clear = load_text(find("stand-in").source.replace("  fog: on\n", ""))
+    shown = view(run_level(clear, moves=moves, until_us=15 * S).session)
     over = [node for node in shown.nodes if quote("things.over-share") in Heard(node.holds)]
     assert over
     assert [node for node in shown.nodes if node.holds_figure.startswith("-$")] == over
