@@ -217,7 +217,7 @@ class Console:
         if move.verb != "tune" or not move.args or self.board.knobs.get(move.args[0]):
             return ""
         fact = self._tell(move.verb, move.args[:1])
-        return say("help.takes", values=fact.values) if fact is not None else ""
+        return say("help.takes", values=fact.values) if fact is not None and fact.values else ""
 
     def _tell(self, verb: str, args: tuple[str, ...]) -> Fact | None:
         try:

@@ -76,3 +76,8 @@ def test_help_names_the_words_of_rebalance():
 @pytest.mark.parametrize("text", ["", "tun", "route eu "])
 def test_other_half_typed_moves_leave_the_headline_alone(text):
     assert not typed(raft(), text)
+
+
+def test_no_empty_range_is_told_before_the_first_page():
+    on_call = replace(raft(), moves=replace(raft().moves, from_page=True))
+    assert say("help.takes", values="") not in typed(on_call, "tune election-timeout 3s")
