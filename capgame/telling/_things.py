@@ -21,6 +21,7 @@ from capgame.values.sequential import Held
 from capgame.values.units import SECOND_US, WHOLE_PPM, show_seconds
 from capgame.words import joined, listed, say, term
 from capgame.workloads.lock import LockWorkload
+from capgame.workloads.workload import Words
 
 if TYPE_CHECKING:
     from capgame.strategies.escrow import Escrow
@@ -34,14 +35,22 @@ def held(service: Service, name: str) -> tuple[str, str]:
     node, words = service.cluster.machines[name].node, service.workload.words
     if not words.held or name not in service.cluster.copies or not isinstance(node, Strategy):
         return "", ""
-    free = 0
     if _divides(node) and words.free:
-        free = sum(node.holdings.of_all())
-        id_, amount = words.free if free >= 0 else "things.over-share", abs(free)
-    else:
-        id_, amount = words.held, sum(map(_size, _copies(service, node)))
-    figure = say(words.held, amount=amount) if words.money else f"{amount:,}"
-    return say(id_, amount=amount), f"-{figure}" if free < 0 else figure
+        return share_told(words, sum(node.holdings.of_all()))
+    amount = sum(map(_size, _copies(service, node)))
+    return say(words.held, amount=amount), _figure(words, amount)
+
+
+def share_told(words: Words, share: int) -> tuple[str, str]:
+    """The same, of a share. One below zero is overdrawn."""
+    figure = _figure(words, abs(share))
+    if share < 0:
+        return say("things.over-share", amount=-share), f"-{figure}"
+    return say(words.free, amount=share), figure
+
+
+def _figure(words: Words, amount: int) -> str:
+    return say(words.held, amount=amount) if words.money else f"{amount:,}"
 
 
 def things(service: Service) -> Things | None:
@@ -92,7 +101,7 @@ def shares_as_seen(service: Service, sightings: Mapping[str, Sighting], now: int
         text = f"{share:,}" if share >= 0 else say("things.over", amount=-share)
         age_s = (now - seen.at) // SECOND_US
         rows.append(Thing(name, say("things.old", figure=text, seconds=age_s) if age_s else text))
-    return Things(say(title), say("things.last-seen"), tuple(rows), of_machines=False) if title and rows else None
+    return Things(say(title), say("things.last-seen"), tuple(rows)) if title and rows else None
 
 
 def _under_way(nodes: list[Escrow]) -> int:

@@ -18,9 +18,11 @@ from capgame.game.session import LOOK_US, Session
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.monitor import FRESH_US, MonitorSeat, Sighting, console_seat
-from capgame.telling._things import shares_as_seen, things
+from capgame.sim.node import Node
+from capgame.telling._things import share_told, shares_as_seen, things
 from capgame.telling.shift_view import FlightView, GroupView, NodeView, Things
 from capgame.words import known_reason, say
+from capgame.workloads.workload import Words
 
 
 class Veil:
@@ -49,9 +51,8 @@ class Veil:
         seat, looks = console_seat(session.cluster), session.operator.effects.looks
         ends = [sighting.vitals.last for sighting in seat.sightings.values()] if seat is not None else []
         probed = {name for name, at in looks.items() if session.now - at < LOOK_US}  # only asked for membership
-        seen = (
-            node if node.name in probed else _as_seen(node, seat, session.now, max(ends, default=0)) for node in nodes
-        )
+        words, newest = session.service.workload.words, max(ends, default=0)
+        seen = (node if node.name in probed else _as_seen(node, seat, session.now, newest, words) for node in nodes)
         return tuple(replace(node, disk="full") if self._is_known_full(node.name) else node for node in seen)
 
     def things(self) -> Things | None:
@@ -63,7 +64,7 @@ class Veil:
         sightings = dict(seat.sightings) if seat is not None else {}
         for name, at in looks.items():
             node = session.cluster.machines[name].node
-            if session.now - at < LOOK_US and node is not None:
+            if session.now - at < LOOK_US and isinstance(node, Node):
                 sightings[name] = Sighting(session.now, node.vitals())
         return shares_as_seen(session.service, sightings, session.now)
 
@@ -133,7 +134,7 @@ def _unknown(node: NodeView) -> NodeView:
     return NodeView(node.name, node.region, "", False, 0, "", None, 0, flags=node.flags)
 
 
-def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) -> NodeView:
+def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int, words: Words) -> NodeView:
     """What the seat was told last. All of it is what the node said of itself."""
     hidden = _unknown(node)
     sighting = seat.sightings.get(node.name) if seat is not None else None
@@ -141,6 +142,7 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) ->
         return replace(hidden, seen_us_ago=max(now, 1))
     told, age_us = sighting.vitals, now - sighting.at
     holds = told.role != "witness"
+    share, figure = share_told(words, told.share) if told.share is not None and words.free else ("", "")
     return replace(
         hidden,
         role=told.role or node.role if node.role == "resource" else told.role,
@@ -151,6 +153,8 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int) ->
         lag=told.last - newest if node.epoch_letter and holds else 0,
         own_count=node.own_count,
         meter="" if holds else say("scene.no-data"),
+        holds=share,
+        holds_figure=figure,
         tail_from=told.last,
         hears=tuple(peer for peer in node.hears if seat.in_sight(peer)),
         seen_us_ago=age_us if age_us > FRESH_US else 0,

@@ -160,3 +160,4 @@ def test_in_fog_a_share_is_as_the_monitor_saw_it_last_unless_it_is_probed() -> N
     assert int(probed["b1"].replace(",", "")) < int(figure.replace(",", ""))
     assert int(late["n1"].replace(",", "")) < int(early["n1"].replace(",", ""))
     assert list(late) == ["n1", "b1", "b2"]  # and no total
+    assert view(at(find("stand-in"), 15)).nodes[1].holds_figure == f"${figure}"  # where there is no room for the panel
