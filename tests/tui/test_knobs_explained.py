@@ -10,6 +10,7 @@ from quotes import Heard, quote
 from world import level, watched
 
 from capgame.game.setting import choose
+from capgame.levels.catalogue import find
 from capgame.strategies import STRATEGIES
 from capgame.telling._preview import preview
 from capgame.telling.evidence import knobs_told, moves_told
@@ -79,5 +80,6 @@ def test_other_half_typed_moves_leave_the_headline_alone(text):
 
 
 def test_no_empty_range_is_told_before_the_first_page():
-    on_call = replace(raft(), moves=replace(raft().moves, from_page=True))
-    assert say("help.takes", values="") not in typed(on_call, "tune election-timeout 3s")
+    told = typed(find("stand-in"), "tune stand-in-limit 4000")
+    assert told
+    assert say("help.takes", values="") not in told
