@@ -139,7 +139,7 @@ class Service:
 
     def settle(self) -> None:
         """Judge what is left, once every replica has been asked."""
-        promotions = [(reign.at, reign.node) for reign in self.cluster.reigns]
+        promotions = [(reign.at, reign.node) for reign in self.cluster.takeovers]
         # Where nobody leads, whoever answers does so from its own copy, and speaks for none of those that keep silent.
         headless = not self.setting.strategy.leaderless and not any(view.leads for view in self.snapshots().values())
         enough = len(self.cluster.copies) if headless else 1

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import accumulate
 from typing import Any, TypeVar
 
 from capgame.sim.machine import ANY_SPEED, Capacity, Incarnation, Machine
@@ -94,6 +95,12 @@ class Cluster:
     def address(self) -> str:
         """What stands before the names of its nodes wherever several products could be meant."""
         return f"{self.product}:" if self.product else ""
+
+    @property
+    def takeovers(self) -> list[Reign]:
+        """Who led from when on. A primary that boots believing in its old epoch has taken over from nobody."""
+        newest = accumulate((reign.epoch for reign in self.reigns), max)
+        return [reign for reign, epoch in zip(self.reigns, newest, strict=True) if reign.epoch == epoch]
 
     def attach_clients(self, group: str, clients: Endpoint) -> None:
         self.network.attach(endpoint(group), clients)

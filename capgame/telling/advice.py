@@ -11,7 +11,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import accumulate
 from typing import NamedTuple
 
 from capgame.checkers.durability import usurper
@@ -225,16 +224,9 @@ def _could(run: Run, impact: Impact) -> Ceiling | None:
 # ── while some were told what was not so
 
 
-def takeovers(service: Service) -> list[Reign]:
-    """Who led from when on. A primary that boots and still believes in its old epoch has taken over from nobody."""
-    reigns = service.cluster.reigns
-    newest = accumulate((reign.epoch for reign in reigns), max)
-    return [reign for reign, epoch in zip(reigns, newest, strict=True) if reign.epoch == epoch]
-
-
 def rival_of(service: Service, impact: Impact) -> Reign | None:
     """Who had taken over while somebody else went on acknowledging what is gone."""
-    reigns = takeovers(service)
+    reigns = service.cluster.takeovers
     instants = [(reign.at, reign.node) for reign in reigns]
     rivals = Counter(rival for op in impact.operations if (rival := usurper(op, instants)) is not None)
     if MANY * sum(rivals.values()) < impact.count:

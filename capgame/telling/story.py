@@ -28,7 +28,7 @@ from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS
 from capgame.sim.cluster import endpoint
-from capgame.telling.advice import play_again, takeovers
+from capgame.telling.advice import play_again
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.values.units import SECOND_US, show_seconds
 from capgame.words import begun, joined, listed, phrase, reason, say
@@ -301,7 +301,7 @@ class Context:
     def __init__(self, run: Run) -> None:
         self._run = run
         self._members = tuple(run.service.cluster.machines)
-        self._reigns = takeovers(run.service)[1:]
+        self._reigns = run.service.cluster.takeovers[1:]
         self._moves = run.result.moves_done
 
     def faults(self, ends: Collection[str], first: int, last: int, *, alone: bool = False) -> list[Active]:

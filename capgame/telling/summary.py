@@ -40,7 +40,6 @@ from capgame.telling.advice import (
     right_moves,
     rival_of,
     taken_along,
-    takeovers,
     tried_against,
 )
 from capgame.telling.causes import (
@@ -463,7 +462,7 @@ def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
         old = _mostly([op.node for op in impact.operations if op.node and op.node != rival.node])
         return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=old, what=what)
     last = max(op.ended or op.at for op in impact.operations)
-    heir = next((reign.node for reign in takeovers(service) if reign.at >= last and reign.node != by), None)
+    heir = next((reign.node for reign in service.cluster.takeovers if reign.at >= last and reign.node != by), None)
     if heir is not None:
         return say("summary.heir-lacked", heir=heir, what=what, by=by)
     return say("summary.sum-short", what=what) if only_sums(service) else say("summary.no-copy-left", by=by, what=what)

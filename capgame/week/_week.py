@@ -18,7 +18,7 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import NamedTuple
 
-from capgame.checkers.durability import Ending, Promotions, losses
+from capgame.checkers.durability import Ending, losses
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.errors import BadInput, Problem
 from capgame.game.console import Answer
@@ -406,11 +406,7 @@ class Week:
             return []
         operations = [op for op in orders.judge.history.operations if op.at >= dusk and op.f == WRITE]
         finals = {op.key: {node.name: node.copy_of(op.key)} for op in operations}
-        promotions: Promotions = []
-        epoch = 0
-        for reign in orders.cluster.reigns:  # but for deposed primaries, which boot believing that they lead
-            if reign.epoch > epoch:
-                promotions, epoch = [*promotions, (reign.at, reign.node)], reign.epoch
+        promotions = [(reign.at, reign.node) for reign in orders.cluster.takeovers]
         if gone := losses(Ending(operations, finals, promotions)):
             orders.judge.audit(finals, promotions)
         return gone

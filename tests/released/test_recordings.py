@@ -39,11 +39,12 @@ RESULTS = [path for folder in FOLDERS for path in folder.glob("*.json")]
 pytestmark = pytest.mark.usefixtures("replayed_once")
 STOPPED = "first-cut-stopped"  # what a run that was stopped comes to is judged otherwise since rules 5
 SLOW = "unfriend-slow-replication"
+REBOOTED = "your-monitor-is-lying-rebooted"
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
-@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, *MENDED}))
+@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, REBOOTED, *MENDED}))
 def test_what_was_played_to_its_end_verifies(name: str) -> None:
     """On the edition of the level that it was played on, as a file and as a code."""
     for samples in (REPLAYS, CODES):
@@ -113,6 +114,16 @@ def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
     assert document["moves"] == list(recorded.choices.moves)
     assert (document["outcome"], str(document["score"])) == (recorded.claims["outcome"], recorded.claims["score"])
     assert document["today"]["outcome"] == "won"
+
+
+def test_a_loss_that_has_another_price_today_is_no_forgery(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Under rules 9 a deposed primary that booted counted as promoted. The code claims only the score, which stays."""
+    path = tmp_path / "old.capreplay"
+    path.write_text(REPLAYS[REBOOTED], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["rules"], document["outcome"], len(document["moves"])) == (9, "lost", 5)
+    assert run(["replay", CODES[REBOOTED]]) == 0
 
 
 def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -201,6 +201,11 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     assert quote("summary.heir-lacked", heir="n3", by="n2") in Heard(summary(level, run, events=1).happened)
 
 
+def test_what_the_true_primary_loses_is_no_split_brain_because_an_old_one_has_booted():
+    run = run_level(load_text(BOOTS), moves=("1s promote n2", "1s route a n2", "9s promote n3"))
+    assert set(run.result.counts) == {"lost-write"}
+
+
 def test_a_replay_tells_of_stale_reads_once():
     text = CUT.replace("raft: {leader: n1}", "raft: {is: primary-backup, primary: n1, reads: nearest}")
     level = load_text(text.replace("crash: n3", "cut: n3 | n1 n2").replace("uptime: 70%", "uptime: 50%, truth: 95%"))
