@@ -264,7 +264,7 @@ def _probed(session: Session) -> list[str]:
     reports = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
     looks = session.operator.effects.looks
     nodes = [node for node in nodes_of(session) if looks.get(node.name) == now]
-    loads = (say("trouble.load", parts=node.load_parts) for node in nodes if node.load_parts)
+    loads = (say("trouble.load-of", node=node.name, parts=node.load_parts) for node in nodes if node.load_parts)
     return [*reports, *loads, *filter(None, [resyncs(nodes)])]
 
 
