@@ -34,7 +34,7 @@ causes:
   auction:
     was: The auction was in the valley. Hardly anyone went to the upland.
   both:
-    was: The town got to its money early. Then there were two auctions, so the limit was paid out twice.
+    was: The town got to its money early. Then there were two auctions, and any limit counted for both.
     clients:
       town: {0s: 30/s, 5s: 2/s}
       valley: {0s: 3/s, 6s: 32/s, 17s: 3/s, 27s: 23/s, 43s: 8/s}
@@ -46,7 +46,7 @@ causes:
       valley: {0s: 3/s, 6s: 32/s, 17s: 3/s}
       upland: {0s: 2/s, 27s: 16/s}
   flicker:
-    was: The valley's line came back for a while, and the ATM settled up and started its limit over.
+    was: The valley's line came back for ten seconds, long enough to move money and to start any limit over.
     clients:
       valley: {0s: 3/s, 6s: 32/s, 17s: 3/s, 27s: 31/s}
 faults:
@@ -58,7 +58,7 @@ faults:
   - {at: 44s, cut: "valley | town", if: flicker, page: 10m}
 pages:
   - {at: 3s, say: "The hill is sliding toward the valley's line, and a crowd is heading for the ATM."}
-  - {at: fault 1 + 16s, say: "The crew spliced the line. They don't like the look of the rest of the hill, and the auction starts at 0:27."}
+  - {at: fault 1 + 16s, say: "The crew spliced the line. The rest of the hill looks bad. The auction starts at 0:27, and nobody knows where."}
   - {at: 38s, if: payday, say: "It's payday. From 0:41, the town expects 33 customers a second."}
   - {at: 35s, if: flicker, say: "A farmer patched the valley's line with fence wire. He gives it nine seconds."}
   - {at: 38s, if: auction or both, say: "The auctioneer wants to know if the money will last."}

@@ -8,8 +8,8 @@ teaches: >
   No one strategy fits everything. Pick one per product, ignore what can wait, and move any data that exists in only one
   place while you still can.
 story: >
-  Five machines, one batch per continent, hold a store's carts and a relief fund of 6,200. The fund pays anyone, but never
-  a cent more than it has. At 0:55, one continent cashes out. You've seen all this before, just not in this order.
+  Five machines, with one batch of disks per continent, hold a store's carts and a relief fund of 6,200. The fund pays anyone,
+  but never a cent more than it has. At 0:55, one continent cashes out. You've seen all this before, just not in this order.
 
 cluster:
   regions:
