@@ -7,7 +7,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
-from capgame.checkers.verdict import Kind
+from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.console import Record
 from capgame.game.judge import CONTRACTS, LOSSES, Charge, Judge, Second
 from capgame.game.refusals import Asked, Ceilings, Segment, causes, ceilings
@@ -184,10 +184,12 @@ def _segments(session: Session, service: Service) -> list[Segment]:
 # when everything has healed and every replica is read, so a copy of the run does that ahead of time (`moments/`); what
 # it finds beyond the live meters is laid on top of them.
 #
-# A write that only a hint holds is charged at the end. Until the last seconds it is told as at risk, and costs nothing:
-# hints are on their way home, and whether the final reads happen to pick them up changes from one instant to the next.
+# A write that only a hint holds is charged at the end. While the outage that made the hint lasts it is told as at risk,
+# and costs nothing: nobody could deliver it, and whether the final reads happen to pick it up changes from one instant
+# to the next. It counts once that outage is over, and in the last seconds.
 
 LAST_CALL_US = 5 * SECOND_US
+OUTAGES = ("cut", "crash", "pause")
 
 
 @dataclass(frozen=True, slots=True)
@@ -233,10 +235,11 @@ async def project(session: Session) -> Projection:
     at = session.now
     known = [_known(service, at) for service in session.services]
     hinted = [_hinted(service) for service in session.services]
+    outages = [active.began for active in session.nemesis.active if active.fault.word in OUTAGES]
+    since = min(outages) if outages and at < session.duration - LAST_CALL_US else None
     await session.settle()
-    in_time = at < session.duration - LAST_CALL_US
     products = (
-        _ahead(service.judge, then, charges, before | _hinted(service) if in_time else ())  # one may have been down
+        _ahead(service.judge, then, charges, before | _hinted(service), since)  # a stand-in may have been down
         for service, (then, charges), before in zip(session.services, known, hinted, strict=True)
     )
     return Projection(at, tuple(products))
@@ -255,9 +258,16 @@ def _known(service: Service, at: int) -> tuple[Tally, int]:
     return kept, len(judge.charges)
 
 
-def _ahead(judge: Judge, then: Tally, charges: int, hinted: Container[str]) -> Ahead:
+def _ahead(judge: Judge, then: Tally, charges: int, hinted: Container[str], since: int | None) -> Ahead:
+    """`since`: when the outages that last began."""
+
+    def waits(wrong: Anomaly) -> bool:
+        if since is None or wrong.kind not in LOSSES or wrong.key not in hinted:
+            return False
+        return (judge.history.operations[wrong.operations[0] - 1].ended or 0) >= since
+
     tally, new = judge.meters.tally, judge.charges[charges:]
-    due = [charge for charge in new if charge.anomaly.kind not in LOSSES or charge.anomaly.key not in hinted]
+    due = [charge for charge in new if not waits(charge.anomaly)]
     kinds = {charge.anomaly.kind for charge in due}  # only asked for membership
     return Ahead(
         unserved=CONTEXT.subtract(tally.uptime.spent, then.uptime.spent),
