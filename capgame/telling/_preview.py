@@ -519,12 +519,12 @@ def _rebalance(seen: Present, args: Args) -> Fact:
         each = "preview.gives-per-account" if seen.session.service.workload.words.money else "preview.gives-of-each"
         id_ = "preview.gives" if len(seen.session.cluster.stocks) == 1 else each
         gives = say(id_, giver=args[0], taker=args[1], amount=args[2])
-        says = say("preview.gives-and-has", gives=gives, stock=_stock(giver)) if giver.holds else phrase("{}.", gives)
-        return Fact("", True, says)
+        has = say("preview.gives-and-has", gives=gives, stock=_stock(giver))
+        return Fact("", True, has if giver.holds and not giver.seen_us_ago else phrase("{}.", gives))
     node = seen.nodes[args[-1]]
     if node is not giver and not seen.fog and not seen.hear_each_other(giver.name, node.name):
         return _unreachable(say("preview.apart", giver=giver.name, taker=node.name))
-    says = say("preview.has", node=node.name, stock=_stock(node)) if node.holds else ""
+    says = say("preview.has", node=node.name, stock=_stock(node)) if node.holds and not node.seen_us_ago else ""
     return Fact(node.holds or say("preview.tag-nothing"), bool(node.holds), says)
 
 
@@ -537,11 +537,10 @@ def _clock(seen: Present, args: Args) -> Fact:
         return Fact(term(seen.nodes[node].role), True, say("preview.clock-unseen", node=node))
     if abs(off_us) < MILLISECOND_US:
         return Fact(say("preview.tag-right"), False, say("preview.clock-right", node=node))
-    off_us = off_us - seen.session.cluster.machines[node].clock.skew_us or off_us  # the server's error stays
-    off = show_seconds(abs(off_us))
-    if off_us > 0:
-        return Fact(say("preview.tag-ahead", off=off), True, say("preview.clock-back", node=node, off=off))
-    return Fact(say("preview.tag-behind", off=off), True, say("preview.clock-forward", node=node, off=off))
+    by_us = off_us - seen.session.cluster.machines[node].clock.skew_us or off_us  # the server's error stays
+    tag = say("preview.tag-ahead" if off_us > 0 else "preview.tag-behind", off=show_seconds(abs(off_us)))
+    id_ = "preview.clock-back" if by_us > 0 else "preview.clock-forward"
+    return Fact(tag, True, say(id_, node=node, off=show_seconds(abs(by_us))))
 
 
 def _probe(seen: Present, args: Args) -> Fact:

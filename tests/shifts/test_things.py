@@ -161,3 +161,10 @@ def test_in_fog_a_share_is_as_the_monitor_saw_it_last_unless_it_is_probed() -> N
     assert int(late["n1"].replace(",", "")) < int(early["n1"].replace(",", ""))
     assert list(late) == ["n1", "b1", "b2"]  # and no total
     assert view(at(find("stand-in"), 15)).nodes[1].holds_figure == f"${figure}"  # where there is no room for the panel
+
+
+def test_a_preview_does_not_tell_an_old_share_as_the_present_one() -> None:
+    session = at(find("stand-in"), 15)
+    nodes = view(session).nodes
+    assert nodes[0].holds in preview(session, "rebalance", ("n1", "b2", "100"), nodes).says
+    assert nodes[1].holds not in preview(session, "rebalance", ("b1", "n1", "100"), nodes).says
