@@ -479,7 +479,7 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
     """Stars, the best run before this one, and what the next star asks for. A shift that was left has none of these."""
     paint = canvas.palette
     if not report.counted:
-        canvas.put(x, y, say("screens.so-far"), paint.muted)
+        canvas.put(x, y, say("screens.left-so-far"), paint.muted)
         canvas.put(x, y + 1, say("screens.not-counted"), paint.muted)
         return
     canvas.spans(x, y, *star_spans(canvas, report.stars, " ", hollow=report.stars * report.went_back))

@@ -306,9 +306,10 @@ def _attention_width(view: ShiftView) -> int:
 def _flow(view: ShiftView, width: int, x: int, y: int, apart: int, *, helps: bool) -> _Plan:
     """One after the other from here on, row by row."""
     places = []
-    for verb in view.verbs:
-        cells = measure(_verb(NIGHT, verb, helps=helps))
-        if x + cells > width and x > 1:
+    widths = [measure(_verb(NIGHT, verb, helps=helps)) for verb in view.verbs]
+    for place, cells in enumerate(widths):
+        undone = any(verb.undoes for verb in view.verbs[place + 1 : place + 2])  # they share a key, so also a row
+        if x + cells + (apart + widths[place + 1] if undone else 0) > width and x > 1:
             x, y = 1, y + 1
         places.append((x, y))
         x += cells + apart

@@ -154,6 +154,8 @@ class Session:
             for at, text in service.cluster.news[news:]:
                 self.log.say(at, "you", phrase("{}.", reason(text)))
             for reign in service.cluster.reigns[max(1, reigns) :]:
+                if reign not in service.cluster.takeovers:
+                    continue
                 id_, word = (
                     "console.leads-product" if service.name else "console.leads",
                     service.setting.strategy.epoch_word(),

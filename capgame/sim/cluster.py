@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import accumulate
 from typing import Any, TypeVar
 
 from capgame.sim.machine import ANY_SPEED, Capacity, Incarnation, Machine
@@ -98,9 +97,13 @@ class Cluster:
 
     @property
     def takeovers(self) -> list[Reign]:
-        """Who led from when on. A primary that boots believing in its old epoch has taken over from nobody."""
-        newest = accumulate((reign.epoch for reign in self.reigns), max)
-        return [reign for reign, epoch in zip(self.reigns, newest, strict=True) if reign.epoch == epoch]
+        """Who led from when on. A primary that boots and goes on in its old epoch has taken over from nobody."""
+        found: list[Reign] = []
+        for reign in self.reigns:
+            last = found[-1] if found else None
+            if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
+                found.append(reign)
+        return found
 
     def attach_clients(self, group: str, clients: Endpoint) -> None:
         self.network.attach(endpoint(group), clients)

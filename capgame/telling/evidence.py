@@ -254,6 +254,7 @@ def _unused(session: Session, faults: Sequence[Active]) -> str:
     if not session.service.setting.strategy.leaderless:
         return ""
     asked = {name for crowd in session.clients.values() for name in ((crowd.route,) if crowd.route else crowd.home)}
+    asked = {name for name in asked if not session.cluster.machines[name].drained}
     idle = [name for one in faults if one.fault.word == "clock" for name in one.machines if name not in asked]
     return say("console.found-unused", nodes=listed([*dict.fromkeys(idle)])) if idle else ""
 

@@ -118,8 +118,8 @@ hints:
     Will the town stay quiet? And when a line comes back, that ATM settles up and its limit starts over.
   - >
     At the first slide, `tune stand-in-limit 3500`. At the second, take the bank's share, subtract what the quiet places
-    will withdraw, and split the rest among the busy ATMs. If the town gets busy with money that's already gone,
-    `freeze n1`. If a line comes back, `rebalance n1 b1 9000` and `tune stand-in-limit 0`.
+    will withdraw, and split the rest among the busy ATMs. On payday, subtract the wages too: about
+    `tune stand-in-limit 2200`. If a line comes back, `rebalance n1 b1 9000` and `tune stand-in-limit 0`.
 
 debrief:
   aha: >

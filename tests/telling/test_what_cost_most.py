@@ -199,6 +199,8 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
     assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
     assert quote("summary.heir-lacked", heir="n3", by="n2") in Heard(summary(level, run, events=1).happened)
+    told = [line.text for line in run.session.log.lines if quote("console.leads") in Heard(line.text)]
+    assert [text.split()[0] for text in told] == ["n2", "n3"]
 
 
 def test_what_the_true_primary_loses_is_no_split_brain_because_an_old_one_has_booted():
