@@ -140,7 +140,7 @@ class Session:
 
     async def advance(self, until: int) -> None:
         """Run to an instant of the shift, at most to its end."""
-        known = [(len(service.cluster.reigns), len(service.cluster.news)) for service in self.services]
+        known = [(len(service.cluster.takeovers), len(service.cluster.news)) for service in self.services]
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
             self.ledger.note(self.now)
@@ -153,13 +153,9 @@ class Session:
         for service, (reigns, news) in zip(self.services, known, strict=True):
             for at, text in service.cluster.news[news:]:
                 self.log.say(at, "you", phrase("{}.", reason(text)))
-            for reign in service.cluster.reigns[max(1, reigns) :]:
-                if reign not in service.cluster.takeovers:
-                    continue
-                id_, word = (
-                    "console.leads-product" if service.name else "console.leads",
-                    service.setting.strategy.epoch_word(),
-                )
+            for reign in service.cluster.takeovers[max(1, reigns) :]:
+                id_ = "console.leads-product" if service.name else "console.leads"
+                word = service.setting.strategy.epoch_word()
                 leads = say(id_, node=reign.node, product=service.name, word=term(word), epoch=reign.epoch)
                 self.log.say(reign.at, "info", joined(leads, self._handed_to(reign.node, reign.at)))
 

@@ -56,7 +56,8 @@ class Cluster:
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the object that the cluster keeps
         self.reached: Counter[str] = Counter()  # rare states that strategies say they were in; for hunts, not for runs
-        self.reigns: list[Reign] = []  # who took the lead, and when
+        self.reigns: list[Reign] = []  # who believed to take the lead, and when
+        self.takeovers: list[Reign] = []  # the first of them, and those that did take over
         self.scripted = False  # while a script gives an order, and not the operator
         self.news: list[tuple[int, str]] = []  # what came of orders that took longer than the console waits
         self.network = _wire(timeline, geography, product)
@@ -95,15 +96,12 @@ class Cluster:
         """What stands before the names of its nodes wherever several products could be meant."""
         return f"{self.product}:" if self.product else ""
 
-    @property
-    def takeovers(self) -> list[Reign]:
-        """Who led from when on. A primary that boots and goes on in its old epoch has taken over from nobody."""
-        found: list[Reign] = []
-        for reign in self.reigns:
-            last = found[-1] if found else None
-            if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
-                found.append(reign)
-        return found
+    def note_reign(self, reign: Reign) -> None:
+        """A primary that boots and goes on in its old epoch has taken over from nobody."""
+        self.reigns.append(reign)
+        last = self.takeovers[-1] if self.takeovers else None
+        if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
+            self.takeovers.append(reign)
 
     def attach_clients(self, group: str, clients: Endpoint) -> None:
         self.network.attach(endpoint(group), clients)

@@ -239,7 +239,7 @@ class Node:
         """From now on this node believes that it leads, in a term or epoch of its protocol's."""
         self.office = Office(epoch, self.now)
         self.note(f"leads {epoch}")
-        self.cluster.reigns.append(Reign(self._timeline.now, self.name, epoch))
+        self.cluster.note_reign(Reign(self._timeline.now, self.name, epoch))
 
     # ── talking
 

@@ -140,7 +140,7 @@ class _Scene:
         """That it asks whom the operator has replaced: a console knows that even in fog, where it sees no cause."""
         if not self.present.fog or not self.session.cluster.reigns:
             return ""
-        *before, heir = (reign.node for reign in self.session.cluster.reigns)
+        *before, heir = (reign.node for reign in self.session.cluster.takeovers)
         if heir != self.present.last_promoted() or group.asks == heir or group.asks not in before:
             return ""
         return say("headline.still-asks", group=group.name, node=group.asks, role=term(self.present.word))

@@ -212,7 +212,7 @@ class Drawer:
     def diagram(
         self, ops: Sequence[Operation], steps: Iterable[Step], *, charged: bool, write: Operation | None = None
     ) -> SequenceView:  # fmt: skip
-        """Of these operations, by these steps of theirs; `write` is the one whose copies are followed."""
+        """Of these operations, by these steps of ttakeovers; `write` is the one whose copies are followed."""
         own = list(steps)
         hops = {op.id: hops_of(self._trails[op.id], asked_after(op, ops)) for op in ops if not charged or op.f in TELLS}
         nodes = [node for op in ops for node in (op.node, op.asked) if node]
@@ -221,10 +221,10 @@ class Drawer:
         until = last if charged else max(op.ended or op.at for op in ops)  # what came later did nothing to it
         faults = self._context.faults((*nodes, *(endpoint(op.group) for op in ops)), first, until, alone=not charged)
         since = min([first, *(active.began for active in faults)])
-        heirs = self._context.takeovers(since, last)
-        others = self._context.moves((*nodes, *(op.group for op in ops)), since, last, heirs)
+        takeovers = self._context.takeovers(since, last)
+        others = self._context.moves((*nodes, *(op.group for op in ops)), since, last, takeovers)
         every = sorted(
-            [*self._context.fault_steps(faults, ops), *own, *heirs, *others], key=lambda step: step.at_us
+            [*self._context.fault_steps(faults, ops), *own, *takeovers, *others], key=lambda step: step.at_us
         )  # fmt: skip
         nodes += [name for step in every for name in step.touched]
         places = {op.id: next(n for n, step in enumerate(every) if who(op) in step.touched) for op in ops}

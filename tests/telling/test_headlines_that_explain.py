@@ -55,6 +55,11 @@ def test_after_a_promotion_customers_are_said_to_go_to_the_old_primary_still():
     assert quote("headline.still-asks") not in said(BLIND, 51, *moves, "47s route hall n3")
 
 
+def test_customers_are_still_said_to_go_to_the_old_primary_after_it_has_booted():
+    moves = "44s repair n3", "47s promote n3", "49s restart n1"
+    assert quote("headline.still-asks", group="hall", node="n1") in said(BLIND, 54, *moves)
+
+
 def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():
     level = find_edition("stampede", "f208480ccf27f25e")
     settled = Session(choose(level, offer="escrow"))
