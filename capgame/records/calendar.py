@@ -71,31 +71,25 @@ PROGRAMMES: tuple[Programme, ...] = (
         ),
     ),
 )  # fmt: skip
-PROGRAMMES += (
-    PROGRAMMES[-1].revised(
-        date(2027, 3, 3),  # when the second has been through once
-        {
-            "speed-of-light": "7d916899464b0182",
-            "the-cart-that-came-back": "24deef7dfcb925b7",
-            "somebody-elses-disk": "4d4d42f1c5046439",
-            "unfriend-then-post": "d6547cbf0624f2e5",
-            "the-undead-leader": "832662ed7d8c0896",
-            "tomorrows-writes": "357e8db872a2e323",
-            "one-bad-port": "1777d182e4013237",
-            "stampede": "3ee0a570a0aba9db",
-        },
-    ),
-)
-PROGRAMMES += (
-    PROGRAMMES[-1].revised(
-        date(2027, 3, 26),  # when the third has been through once
-        {
-            "unfriend-then-post": "1442b2d494a8ada4",
-            "stand-in": "f46880255a57ed7f",
-            "stampede": "73a29dda71ecf846",
-        },
-    ),
-)
+REVISIONS = {  # from these dates on: the same levels, some in a new edition
+    date(2027, 3, 3): {  # when the second has been through once
+        "speed-of-light": "7d916899464b0182",
+        "the-cart-that-came-back": "24deef7dfcb925b7",
+        "somebody-elses-disk": "4d4d42f1c5046439",
+        "unfriend-then-post": "d6547cbf0624f2e5",
+        "the-undead-leader": "832662ed7d8c0896",
+        "tomorrows-writes": "357e8db872a2e323",
+        "one-bad-port": "1777d182e4013237",
+        "stampede": "3ee0a570a0aba9db",
+    },
+    date(2027, 3, 26): {  # when the third has been through once
+        "unfriend-then-post": "1442b2d494a8ada4",
+        "stand-in": "f46880255a57ed7f",
+        "stampede": "73a29dda71ecf846",
+    },
+}
+for since, editions in REVISIONS.items():
+    PROGRAMMES += (PROGRAMMES[-1].revised(since, editions),)
 FIRST = PROGRAMMES[0].since
 
 
