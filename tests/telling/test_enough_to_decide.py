@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+import pytest
 from quotes import Heard, quote
 from world import level, watched
 
 from capgame.draw.look import Look
 from capgame.draw.panels import draw_side
+from capgame.draw.shift import draw_shift
 from capgame.game.judge import GroupWindow, Known
 from capgame.game.refusals import Fate
 from capgame.game.session import Session
@@ -41,6 +43,20 @@ def test_a_clock_s_preview_leaves_out_what_its_time_server_has_wrong():
     assert told(session, "clock", ("n1",), view(session).nodes).says == quote("preview.clock-back", off="9.0 s")
 
 
+def test_a_clock_is_tagged_by_how_it_is_off_whichever_way_it_would_be_set():
+    session = watched(level("quorum", faults=("at: 0s, clock: n1, jump: -9s", "at: 0s, clock: n1, skew: 30s")), S)
+    fact = told(session, "clock", ("n1",), view(session).nodes)
+    assert fact.text == quote("preview.tag-ahead", off="21.0 s")
+    assert fact.says == quote("preview.clock-forward", off="9.0 s")
+
+
+def test_a_drained_node_s_clock_is_said_to_be_used_by_nobody():
+    session = watched(
+        level("quorum", faults=("at: 1s, clock: n1, jump: -30s, unseen: 5s",)), 6 * S, moves=["1s drain n1"]
+    )
+    assert say("console.found-unused", nodes="n1") in read_out(session)
+
+
 def test_a_probe_names_who_else_follows_a_bad_time_server():
     shared = "at: 1s, clock: [n1, n3], skew: 45s, unseen: 20s"
     assert quote("console.same-server", others="n3") in probed("n1", shared, "at: 1s, clock: n2, skew: 5s, unseen: 9s")
@@ -54,6 +70,14 @@ def test_a_late_finding_says_how_old_it_is_and_that_nobody_uses_that_clock():
     assert say("console.found-unused", nodes="n1") in said
     assert "n2" not in said
     assert quote("console.found-unused") not in read_out(watched(level("quorum", faults=faults), 6 * S))
+
+
+@pytest.mark.parametrize("width", range(80, 130, 5))
+def test_an_undo_stays_in_the_row_of_its_key(width):
+    session = watched(level("primary-backup"), 8 * S, moves=["1s drain n3", "1s fence n4", "1s freeze n2"])
+    rows = draw_shift((width, 36), view(session), Look()).text().splitlines()
+    assert any("/ undrain" in row for row in rows)
+    assert not any(row.lstrip().startswith("/") for row in rows)
 
 
 def test_a_probe_says_how_wide_a_cut_is():
