@@ -185,8 +185,9 @@ def _segments(session: Session, service: Service) -> list[Segment]:
 # it finds beyond the live meters is laid on top of them.
 #
 # A write that only a hint holds is charged at the end. While the outage that made the hint lasts it is told as at risk,
-# and costs nothing: nobody could deliver it, and whether the final reads happen to pick it up changes from one instant
-# to the next. It counts once that outage is over, and in the last seconds.
+# and costs nothing: nobody could deliver it, and final reads that begin as the outage ends still go through
+# stand-ins, so read repair may bring it home.
+# It counts once that outage is over, and in the last seconds.
 
 LAST_CALL_US = 5 * SECOND_US
 OUTAGES = ("cut", "crash", "pause")

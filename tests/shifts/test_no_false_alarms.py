@@ -86,11 +86,19 @@ def test_replacing_a_slow_primary_risks_only_what_it_really_loses(cut: str, at: 
     assert view(live, lambda when: ahead if when >= at else None).savable is at_risk
 
 
-@pytest.mark.parametrize(("lasts", "at", "savable"), [(9, 6 * S, False), (3, 6 * S, True), (18, 18 * S, True)])
-def test_hints_lose_the_shift_once_they_could_be_delivered_or_in_its_last_seconds(lasts, at, savable) -> None:
+@pytest.mark.parametrize(
+    ("faults", "at", "savable"),
+    [
+        ("{at: 1s, for: 9s, cut: a | b}", 6 * S, False),
+        ("{at: 1s, for: 3s, cut: a | b}", 6 * S, True),
+        ("{at: 1s, for: 3s, cut: a | b}, {at: 5900ms, pause: n2}", 6 * S, True),
+        ("{at: 1s, for: 18s, cut: a | b}", 18 * S, True),
+    ],
+)
+def test_hints_lose_the_shift_once_they_could_be_delivered_or_in_its_last_seconds(faults, at, savable) -> None:
     sloppy = "quorum: {n: 1, r: 1, w: 1, sloppy: on, handoff-every: 10m}"
     rest = ONE % (sloppy, "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
-    shift = small(f"{{at: 1s, for: {lasts}s, cut: a | b}}", rest, cluster="prefer: [n2]")
+    shift = small(faults, rest, cluster="prefer: [n2]")
     ahead = foreseen(shift, at, [])
     seen = view(watched(shift, at), lambda _: ahead)
     assert seen.at_risk

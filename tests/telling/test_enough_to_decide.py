@@ -51,9 +51,8 @@ def test_a_clock_is_tagged_by_how_it_is_off_whichever_way_it_would_be_set():
 
 
 def test_a_drained_node_s_clock_is_said_to_be_used_by_nobody():
-    session = watched(
-        level("quorum", faults=("at: 1s, clock: n1, jump: -30s, unseen: 5s",)), 6 * S, moves=["1s drain n1"]
-    )
+    faults = ("at: 1s, clock: n1, jump: -30s, unseen: 5s", "at: 3s, clock: n2, jump: 45s, unseen: 20s")
+    session = watched(level("quorum", faults=faults), 6 * S, moves=["1s drain n1"])
     assert say("console.found-unused", nodes="n1") in read_out(session)
 
 

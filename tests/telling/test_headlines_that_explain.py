@@ -56,8 +56,9 @@ def test_after_a_promotion_customers_are_said_to_go_to_the_old_primary_still():
 
 
 def test_customers_are_still_said_to_go_to_the_old_primary_after_it_has_booted():
-    moves = "44s repair n3", "47s promote n3", "49s restart n1"
-    assert quote("headline.still-asks", group="hall", node="n1") in said(BLIND, 54, *moves)
+    session = watched(BLIND, 26 * S, seed="A0", moves=["page 1 + 1s promote n2", "page 1 + 4s restart n1"])
+    assert [reign.node for reign in session.cluster.reigns] == ["n1", "n2", "n1"]
+    assert quote("headline.still-asks", group="hall", node="n1") in Heard(view(session).headline.sentence)
 
 
 def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():

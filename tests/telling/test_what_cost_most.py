@@ -203,6 +203,12 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     assert [text.split()[0] for text in told] == ["n2", "n3"]
 
 
+def test_a_primary_that_only_reboots_takes_over_from_nobody():
+    cluster = run_level(load_text(BOOTS), until_us=8_000_000).session.cluster
+    assert [reign.node for reign in cluster.reigns] == ["n1", "n1"]
+    assert len(cluster.takeovers) == 1
+
+
 def test_what_the_true_primary_loses_is_no_split_brain_because_an_old_one_has_booted():
     run = run_level(load_text(BOOTS), moves=("1s promote n2", "1s route a n2", "9s promote n3"))
     assert set(run.result.counts) == {"lost-write"}
