@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.console import Record
-from capgame.game.judge import CONTRACTS, LOSSES, Charge, Judge, Second
+from capgame.game.judge import CONTRACTS, Charge, Judge, Second
 from capgame.game.refusals import Asked, Ceilings, Segment, causes, ceilings
 from capgame.game.result import (
     CONTEXT,
@@ -184,13 +184,7 @@ def _segments(session: Session, service: Service) -> list[Segment]:
 # when everything has healed and every replica is read, so a copy of the run does that ahead of time (`moments/`); what
 # it finds beyond the live meters is laid on top of them.
 #
-# A write that only a hint holds is charged at the end. While the outage that made the hint lasts it is told as at risk,
-# and costs nothing: nobody could deliver it, and final reads that begin as the outage ends still go through
-# stand-ins, so read repair may bring it home.
-# It counts once that outage is over, and in the last seconds.
-
-LAST_CALL_US = 5 * SECOND_US
-OUTAGES = ("cut", "crash", "pause")
+# A write that only a hint holds is told as at risk, and costs nothing: settling brings it home.
 
 
 @dataclass(frozen=True, slots=True)
@@ -235,19 +229,14 @@ async def project(session: Session) -> Projection:
     """Settle a session where it stands, and say what that found. It cannot go on from here."""
     at = session.now
     known = [_known(service, at) for service in session.services]
-    hinted = [_hinted(service) for service in session.services]
-    outages = [active.began for active in session.nemesis.active if active.fault.word in OUTAGES]
-    since = min(outages) if outages and at < session.duration - LAST_CALL_US else None
+    session.nemesis.end_all()  # a stand-in that is down has its hints again
+    hinted = [service.only_in_hints() for service in session.services]
     await session.settle()
     products = (
-        _ahead(service.judge, then, charges, before | _hinted(service), since)  # a stand-in may have been down
-        for service, (then, charges), before in zip(session.services, known, hinted, strict=True)
+        _ahead(service.judge, then, charges, at_risk)
+        for service, (then, charges), at_risk in zip(session.services, known, hinted, strict=True)
     )
     return Projection(at, tuple(products))
-
-
-def _hinted(service: Service) -> set[str]:
-    return {key for seen in service.snapshots().values() for key in seen.hinted}
 
 
 def _known(service: Service, at: int) -> tuple[Tally, int]:
@@ -259,33 +248,25 @@ def _known(service: Service, at: int) -> tuple[Tally, int]:
     return kept, len(judge.charges)
 
 
-def _ahead(judge: Judge, then: Tally, charges: int, hinted: Container[str], since: int | None) -> Ahead:
-    """`since`: when the outages that last began."""
-
-    def waits(wrong: Anomaly) -> bool:
-        if since is None or wrong.kind not in LOSSES or wrong.key not in hinted:
-            return False
-        return (judge.history.operations[wrong.operations[0] - 1].ended or 0) >= since
-
-    tally, new = judge.meters.tally, judge.charges[charges:]
-    due = [charge for charge in new if not waits(charge.anomaly)]
-    kinds = {charge.anomaly.kind for charge in due}  # only asked for membership
+def _ahead(judge: Judge, then: Tally, charges: int, hinted: Sequence[Anomaly]) -> Ahead:
+    tally, due = judge.meters.tally, judge.charges[charges:]
+    kinds, charged = {one.anomaly.kind for one in due}, {one.anomaly.operations for one in due}  # only for membership
+    at_risk = [(wrong, ZERO) for wrong in hinted if wrong.operations not in charged]
     return Ahead(
         unserved=CONTEXT.subtract(tally.uptime.spent, then.uptime.spent),
         charged=sum((charge.price for charge in due), ZERO),
         broken=tuple(name for name, kept in then.contracts.items() if kept and kinds & {*CONTRACTS[name]}),
-        losses=_losses(judge, new),
+        losses=_losses(judge, [*((charge.anomaly, charge.price) for charge in due), *at_risk]),
         spent=(then.uptime.spent, then.truth.spent),
     )
 
 
-def _losses(judge: Judge, charges: Sequence[Charge]) -> tuple[Loss, ...]:
-    """New charges, those of one kind, operation and node together."""
+def _losses(judge: Judge, priced: Sequence[tuple[Anomaly, Decimal]]) -> tuple[Loss, ...]:
+    """Those of one kind, operation and node together."""
     found: dict[tuple[Kind, str, tuple[str, ...]], list[Decimal]] = {}
-    for charge in charges:
-        wrong = charge.anomaly
+    for wrong, price in priced:
         first = judge.history.operations[wrong.operations[0] - 1]
-        found.setdefault((wrong.kind, first.f, wrong.nodes), []).append(charge.price)
+        found.setdefault((wrong.kind, first.f, wrong.nodes), []).append(price)
     losses = [Loss(*what, len(prices), sum(prices, ZERO)) for what, prices in found.items()]
     return tuple(sorted(losses, key=lambda loss: (-loss.price, -loss.count)))
 

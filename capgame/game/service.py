@@ -12,7 +12,9 @@ from dataclasses import replace
 from functools import partial
 from itertools import takewhile
 
-from capgame.game.judge import GROUP_SPAN_US, Charge, Judge, Log, Meters
+from capgame.checkers.durability import Ending
+from capgame.checkers.verdict import Anomaly
+from capgame.game.judge import GONE, GROUP_SPAN_US, Charge, Judge, Log, Meters
 from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
 from capgame.nemesis.script import Active
@@ -144,18 +146,31 @@ class Service:
         headless = not self.setting.strategy.leaderless and not any(view.leads for view in self.snapshots().values())
         enough = len(self.cluster.copies) if headless else 1
         unheard = (key for key, shown in self.finals.items() if len(shown) < enough)
-        salvaged = {key: found for key in unheard if (found := self._salvage(key))}
+        salvaged = {key: found for key in unheard if (found := self._held(key, lambda node, one: node.salvage(one)))}
         sequential, f = self.workload.sequential, self.workload.final
         silent = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}
         self.judge.settle({**self.finals, **salvaged}, promotions, silent)
 
-    def _salvage(self, key: str) -> dict[str, State]:
-        """What each copy could still say of a key that the cluster leaves open; nothing, if one of them cannot tell."""
+    def hinted(self) -> list[str]:
+        """The key of each hint that a node keeps for another."""
+        return [key for seen in self.snapshots().values() for key in seen.hinted]
+
+    def only_in_hints(self) -> list[Anomaly]:
+        """The losses there would be, if all hints were gone."""
+        keys = dict.fromkeys(self.hinted())
+        if not keys:
+            return []
+        copies = {key: self._held(key, lambda node, one: node.copy_of(one)) for key in keys}
+        ending = Ending(self.judge.history.operations, copies)
+        return [wrong for wrong in self.workload.finish(ending) if wrong.kind in GONE and wrong.key in keys]
+
+    def _held(self, key: str, state_of: Callable[[Strategy, str], State]) -> dict[str, State]:
+        """What each copy would say of a key without asking the others; nothing, if one of them cannot tell."""
         sequential, f = self.workload.sequential, self.workload.final
         keys, found = sequential.keys(f, key, None), {}
         for name in self.cluster.copies:
             node = self.cluster.machines[name].node
-            states = [node.salvage(one) if isinstance(node, Strategy) else None for one in keys]
+            states = [state_of(node, one) if isinstance(node, Strategy) else None for one in keys]
             if any(state is None for state in states):
                 return {}
             found[name] = sequential.step(f, None, *states)[1].value

@@ -366,6 +366,8 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 # a third node, and a round may go by in finding out what a restarted one lacks. Overtime decides what is charged, and
 # is not in the digest: replays of replicas that never agree were recorded with 30 s.
 #
+# A write that only a hint holds is not lost while its keeper has it. Overtime hands it off, however rare hand-offs are.
+#
 # A node that reads its own copy (`reads n1 stale`) may stay behind for good: it was left out of the cluster, has no
 # leader left to follow, or is home to only some of the keys. That is neither a split nor a loss, so overtime takes the
 # order back and asks once more. Then it answers for a cluster, be it a second one, or not at all. One that was left out
@@ -374,6 +376,7 @@ def _timeline(kernel: str, seed: str, trace: Trace) -> Timeline:
 
 MOST_SECONDS = 30
 ROUNDS = 4
+HAND_OFF_US = 5 * SECOND_US  # enough for the slowest round trip
 ASKS_MOST = 240  # in overtime: where rounds take minutes, replicas are not asked every second
 
 
@@ -407,6 +410,8 @@ class Settling:
         timeline = self._timeline
         before = [service.finals for service in self._services]
         for service, audit in zip(self._services, audits, strict=True):
+            if await self._hand_off(service):
+                audit.seconds_most = max(audit.seconds_most, 2 * MOST_SECONDS)
             for machine in _stale_readers(service):
                 if not _is_owed_everything(machine):
                     machine.reads, audit.seconds_most = "", max(audit.seconds_most, MOST_SECONDS + 1)
@@ -419,6 +424,19 @@ class Settling:
         # Which writes are charged goes by the order of the answers: where nothing has changed, that stays as recorded.
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
+
+    async def _hand_off(self, service: Service) -> bool:
+        """Bring hints home, for as long as they get fewer; whether there were any."""
+        hints = left = len(service.hinted())
+        while left:
+            for machine in service.cluster.machines.values():
+                if isinstance(machine.node, Strategy):
+                    machine.node.deliver_hints()
+            await self._timeline.advance(self._timeline.now + HAND_OFF_US)
+            was, left = left, len(service.hinted())
+            if left >= was:
+                break
+        return hints > 0
 
     def _unasked(self) -> set[str]:
         """Those that were left out of the cluster, read their own copy, and cannot be part of a second cluster."""

@@ -119,6 +119,9 @@ class Strategy(Node):
         """False where keys are spread: its own copy then says nothing of those that it is no home of."""
         return True
 
+    def deliver_hints(self) -> None:
+        """The shift is over: hand off what it keeps for others, without waiting for the next round."""
+
     def salvage(self, key: str) -> State:
         """The newest state of a key that could still be got from this copy, with what it does not show yet: asked where
         no replica answers at the end. None: it cannot tell, and nothing counts as lost."""

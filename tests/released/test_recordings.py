@@ -39,12 +39,13 @@ RESULTS = [path for folder in FOLDERS for path in folder.glob("*.json")]
 pytestmark = pytest.mark.usefixtures("replayed_once")
 STOPPED = "first-cut-stopped"  # what a run that was stopped comes to is judged otherwise since rules 5
 SLOW = "unfriend-slow-replication"
+HINTED = "somebody-elses-disk-hints"
 REBOOTED = "your-monitor-is-lying-rebooted"
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
-@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, REBOOTED, *MENDED}))
+@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, *MENDED}))
 def test_what_was_played_to_its_end_verifies(name: str) -> None:
     """On the edition of the level that it was played on, as a file and as a code."""
     for samples in (REPLAYS, CODES):
@@ -124,6 +125,14 @@ def test_a_loss_that_has_another_price_today_is_no_forgery(tmp_path: Path, capsy
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["outcome"], len(document["moves"])) == (9, "lost", 5)
     assert run(["replay", CODES[REBOOTED]]) == 0
+
+
+def test_hints_that_were_charged_as_lost_are_no_forgery(capsys: pytest.CaptureFixture[str]) -> None:
+    """Under rules 10 a write that only a hint held at the end counted as lost."""
+    assert run(["replay", CODES[HINTED], "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["rules"], document["score"], len(document["moves"])) == (10, 47, 2)
+    assert document["today"]["score"] == 959
 
 
 def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -86,24 +86,40 @@ def test_replacing_a_slow_primary_risks_only_what_it_really_loses(cut: str, at: 
     assert view(live, lambda when: ahead if when >= at else None).savable is at_risk
 
 
-@pytest.mark.parametrize(
-    ("faults", "at", "savable"),
-    [
-        ("{at: 1s, for: 9s, cut: a | b}", 6 * S, False),
-        ("{at: 1s, for: 3s, cut: a | b}", 6 * S, True),
-        ("{at: 1s, for: 3s, cut: a | b}, {at: 5900ms, pause: n2}", 6 * S, True),
-        ("{at: 1s, for: 18s, cut: a | b}", 18 * S, True),
-    ],
-)
-def test_hints_lose_the_shift_once_they_could_be_delivered_or_in_its_last_seconds(faults, at, savable) -> None:
-    sloppy = "quorum: {n: 1, r: 1, w: 1, sloppy: on, handoff-every: 10m}"
-    rest = ONE % (sloppy, "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
-    shift = small(faults, rest, cluster="prefer: [n2]")
-    ahead = foreseen(shift, at, [])
-    seen = view(watched(shift, at), lambda _: ahead)
+def sloppy(faults: str, knobs: str = "handoff-every: 10m") -> Level:
+    """n2 is every key's one home, across the cut; n1 stands in."""
+    offer = f"quorum: {{n: 1, r: 1, w: 1, sloppy: on, {knobs}}}"
+    rest = ONE % (offer, "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
+    return small(faults, rest, cluster="prefer: [n2]")
+
+
+@pytest.mark.parametrize("knobs", ["handoff-every: 10m", "handoff-every: 10s, read-repair: off"])
+@pytest.mark.parametrize("lasts", ["3s", "9s"])
+def test_a_write_that_a_hint_holds_is_not_lost_whenever_the_shift_ends(lasts, knobs) -> None:
+    shift = sloppy(f"{{at: 1s, for: {lasts}, cut: a | b}}", knobs)
+    assert [run_level(shift, until_us=at * S).result.counts for at in (3, 6, 12)] == [{}] * 3
+
+
+def test_a_write_that_a_hint_holds_is_lost_with_its_keepers_disk() -> None:
+    shift = sloppy("{at: 1s, for: 3s, cut: a | b}, {at: 5s, for: 1s, crash: n1, disk: wipe}")
+    risked = foreseen(shift, 4500_000, []).products[0].losses[0].count
+    assert run_level(shift).result.counts == {"lost-write": risked}
+
+
+@pytest.mark.parametrize("more", ["", ", {at: 5s, crash: n1}", ", {at: 5900ms, pause: n2}"])
+@pytest.mark.parametrize("lasts", ["3s", "9s"])
+def test_a_write_that_only_a_hint_holds_is_at_risk_and_costs_nothing_yet(lasts, more) -> None:
+    shift = sloppy(f"{{at: 1s, for: {lasts}, cut: a | b}}{more}")
+    ahead = foreseen(shift, 6 * S, [])
+    seen = view(watched(shift, 6 * S), lambda _: ahead)
     assert seen.at_risk
-    assert seen.savable is savable
-    assert (seen.stars == 0) is savable
+    assert not ahead.products[0].charged
+    assert not ahead.products[0].broken
+
+
+def test_nothing_is_at_risk_once_hints_are_home() -> None:
+    shift = sloppy("{at: 1s, for: 3s, cut: a | b}", "handoff-every: 1s")
+    assert not foreseen(shift, 7 * S, []).products[0].losses
 
 
 @pytest.mark.parametrize(("price", "hurt"), [("0.001", False), ("1", True)])

@@ -191,13 +191,15 @@ class Quorum(Strategy):
     def copy_of(self, key: str) -> State:
         return state_of(self.store.cell(key), self.sequential)
 
+    def deliver_hints(self) -> None:
+        self.handoff.hand_off()
+
     @property
     def keeps_every_key(self) -> bool:
         return not self.placement.is_partial
 
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:
-        # Not that of hand-off: a hint is no copy, and what only a hint holds at the end is charged.
         every_us = ANTI_ENTROPY_EVERY.of(knobs)
         return every_us if every_us > SOON_US else 0
 
