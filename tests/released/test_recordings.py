@@ -127,12 +127,15 @@ def test_a_loss_that_has_another_price_today_is_no_forgery(tmp_path: Path, capsy
     assert run(["replay", CODES[REBOOTED]]) == 0
 
 
-def test_hints_that_were_charged_as_lost_are_no_forgery(capsys: pytest.CaptureFixture[str]) -> None:
-    """Under rules 10 a write that only a hint held at the end counted as lost."""
-    assert run(["replay", CODES[HINTED], "--json"]) == 3
+def test_hints_that_were_charged_as_lost_are_no_forgery(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Under rules 10 a write that only a hint held counted as lost. The code is of the whole shift, which stays."""
+    path = tmp_path / "old.capreplay"
+    path.write_text(REPLAYS[HINTED], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["score"], len(document["moves"])) == (10, 47, 2)
     assert document["today"]["score"] == 959
+    assert run(["replay", CODES[HINTED]]) == 0
 
 
 def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
