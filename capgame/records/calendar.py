@@ -87,6 +87,9 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
         "stand-in": "f46880255a57ed7f",
         "stampede": "73a29dda71ecf846",
     },
+    date(2027, 4, 18): {  # when the fourth has been through once
+        "tomorrows-writes": "2ecf8fc8aa0b0892",
+    },
 }
 for since, editions in REVISIONS.items():
     PROGRAMMES += (PROGRAMMES[-1].revised(since, editions),)
