@@ -60,7 +60,7 @@ def draw_postmortem(
 
 def _large(canvas: Canvas, report: PostmortemView, place: int) -> None:
     draw_ending_large(canvas, 2, report)
-    y = 3 + BIG_ROWS
+    y = 3 + BIG_ROWS + _behind(canvas, 2, 2 + BIG_ROWS, report)
     canvas.rule(1, y, canvas.width - 2, say("report.served"), within_reach(report.ceilings))
     draw_ceilings(canvas, 1, y + 1, canvas.width - 2, report.bar, rows=2)
     left, right = _columns(canvas, y + 5, canvas.height - 2)
@@ -73,15 +73,25 @@ def _large(canvas: Canvas, report: PostmortemView, place: int) -> None:
 
 def _small(canvas: Canvas, report: PostmortemView, place: int) -> None:
     draw_ending_small(canvas, 1, report)
-    y = 1 + SMALL_ROWS
+    behind = _behind(canvas, 1, 1 + SMALL_ROWS, report)
+    y = 1 + SMALL_ROWS + behind
     draw_ceilings(canvas, 1, y, canvas.width - 2, report.bar)
     foot = canvas.height - (2 if len(report.offers) > 1 else 1)
     thought = min(thought_rows(report, canvas.width - 2), canvas.height - 16)
-    box = takeaway_rows(report, canvas.width - 2, max(2, (canvas.height - 14) // 2, thought))
+    most = max((canvas.height - 14) // 2, thought) - behind  # the first page has the thought too
+    box = takeaway_rows(report, canvas.width - 2, max(2, most))
     left, right = _columns(canvas, y + 2, foot - box)
     _lists(canvas, left, report, place)
     _frontier(canvas, right, report)
     draw_takeaway(canvas, Rect(1, foot - box, canvas.width - 2, box), report)
+
+
+def _behind(canvas: Canvas, x: int, y: int, report: PostmortemView) -> int:
+    """How far ahead the best known run is, whole; gives how many rows that took."""
+    lines = wrap(report.behind, canvas.width - 2 * x) if report.behind else []
+    for row, line in enumerate(lines, y):
+        canvas.put(x, row, line, canvas.palette.text)
+    return len(lines)
 
 
 def _columns(canvas: Canvas, top: int, bottom: int) -> tuple[Rect, Rect]:

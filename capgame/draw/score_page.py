@@ -11,7 +11,7 @@
     ...
 
 Nothing in it is ever cut: where a hint needs room, what it cost makes way for it. After one or two stars what
-the next one takes comes first, and the rest makes way for that.
+the next one takes comes first, and the rest makes way for that; after three, how far ahead the best known run is.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ def draw_summary(
     foot = canvas.height - 2 - (len(report.offers) > 1)
     width = min(COLUMNS_MOST, canvas.width - 2 * x)
     kept = report.outcome == "won" and not hints  # a thought to keep, which the lines leave room for
-    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if _lacks_a_star(report) else KEEP_MOST
+    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if _lacks_a_star(report) or report.behind else KEEP_MOST
     thought = takeaway_rows(report, width, min(most, KEEP_MOST)) + 1 if kept else 0
     room = Rect(x, top, width, foot - 1 - top - thought)
     below = _blocks(canvas, room, blocks(report, hints, waited, so_far), gap=2 if roomy else 1)
@@ -119,7 +119,8 @@ def _better(report: PostmortemView, found: str, hints: int, busy: str) -> Summar
     """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
     head = say("report.missing") if report.outcome == "won" else say("report.to-try")
     if report.stars > 2 and report.outcome == "won":
-        return SummaryLine(say("report.compared"), _to_try(report, found, hints) if report.lines else "", 8)
+        told = _to_try(report, found, hints) if report.lines or found else ""
+        return SummaryLine(say("report.compared"), told, 0 if report.behind else 8)
     rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
         return SummaryLine(head, _to_try(report, found, hints), rank)

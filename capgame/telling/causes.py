@@ -518,6 +518,7 @@ class Summary:
     kind: str = ""
     since: int = 0  # when what they blame for it began
     prevented: str = ""  # of a win: what the night came to without the move that saved it
+    behind: str = ""  # of a win: the part of `next` that says how far ahead the best known run is, if it is
 
     @property
     def headed(self) -> list[tuple[str, str]]:

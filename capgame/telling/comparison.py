@@ -12,7 +12,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import Choices, Run
 from capgame.game.result import Compared, MoveMade, Result, score
 from capgame.levels.acts import REFERENCE
-from capgame.levels.level import Level, as_if, cause_on, play_on, rings
+from capgame.levels.level import Level, as_if, cause_on, night, play_on, rings
 from capgame.telling.advice import matter, play_again, stem
 from capgame.telling.causes import Impact, impacts, plural
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
@@ -181,43 +181,53 @@ GAIN_LEAST = 10  # points; less is what the messages' luck makes
 PART = 3  # one of so many parts of the distance is worth telling
 
 
-def short_of_the_best(level: Level, run: Run, best: Run, *, served: bool = True) -> str:
+def short_of_the_best(level: Level, run: Result, best: Result, *, served: bool = True) -> str:
     """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead.
     `served`: whether to say how many more requests it serves."""
-    points = Compared(run.result, best.result).points
+    points = Compared(run, best).points
     if points <= 0:  # what the other run does better has won it nothing
         return say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
-    far, moves = points >= GAIN_LEAST, len(run.result.moves_done) - len(best.result.moves_done)
-    behind = [
-        *([say("verdict.fewer-moves", count=moves)] if moves > 0 else ()),
-        *(_other_values(level, run, best) if far else ()),
-        *does_better(run.result, best.result, served=served),
-    ]
-    verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best) if run.result.stars < 3]
+    far, moves = points >= GAIN_LEAST, len(run.moves_done) - len(best.moves_done)
+    behind = [*(_other_values(level, run, best) if far else ()), *_ahead_in(run, best, served=served)]
+    verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best) if run.stars < 3]
     return joined(
         say("verdict.behind-the-best", count=points),
-        say("verdict.the-best-has", what=clauses(behind)) if behind else "",
+        say("verdict.the-best-has", what=clauses(behind)),
         say("verdict.other-verbs", verbs=listed(verbs)) if verbs else "",
         _soon_enough(level, run, best) if far else "",
+        say("verdict.fewer-moves", count=moves) if moves > 0 else "",
     )
 
 
-def best_known(level: Level, seed: str) -> Run | None:
+def best_known(level: Level, seed: str) -> Result | None:
     """What the level's own way comes to on a night, if it wins."""
     play = next((play_on(level, play, seed) for play in level.plays if play.name == REFERENCE), None)
     if play is None:
         return None
     try:
-        best = replace(Choices.of_play(play), seed=seed).run(level, traced=False)
+        best = replace(Choices.of_play(play), seed=seed).run(level, traced=False).result
     except BadInput:  # it answers a page that does not ring on this night
         return None
-    return best if best.result.won else None
+    return best if best.won else None
 
 
-def does_better(own: Result, other: Result, *, served: bool = True) -> list[str]:
+def does_better(own: Result, other: Result) -> list[str]:
     """What customers have of the other run, in clauses."""
+    return [*_more_served(own, other), *_fewer_wrong(own, other)]
+
+
+def _ahead_in(own: Result, best: Result, *, served: bool) -> list[str]:
+    """The same, but the half in which it gains most is named also where no count tells it: it may serve fewer requests,
+    and those that weigh more."""
+    uptime, truth = _more_served(own, best) if served else [], _fewer_wrong(own, best)
+    if best.uptime.points - own.uptime.points >= best.truth.points - own.truth.points:
+        return [*(uptime or [say("verdict.better-uptime")]), *truth]
+    return [*uptime, *(truth or [say("verdict.better-truth")])]
+
+
+def _more_served(own: Result, other: Result) -> list[str]:
     more = Compared(own, other).served
-    return [*([say("verdict.more-served", count=more)] if served and more > 0 else ()), *_fewer_wrong(own, other)]
+    return [say("verdict.more-served", count=more)] if more > 0 else []
 
 
 def _fewer_wrong(own: Result, best: Result) -> list[str]:
@@ -234,7 +244,7 @@ def _fewer_wrong(own: Result, best: Result) -> list[str]:
     return [say("verdict.fewer-wrong", count=count, kind=plural(kind, count))] if count > 0 else []
 
 
-def _lacking(run: Run, best: Run) -> list[str]:
+def _lacking(run: Result, best: Result) -> list[str]:
     """The kinds of moves that only the other run has: `route`, or `route us` where this one has routed others."""
     own = [made.move for made in _deeds(run)]
     verbs, matters = {move.verb for move in own}, {matter(move) for move in own}  # only asked for membership
@@ -242,14 +252,14 @@ def _lacking(run: Run, best: Run) -> list[str]:
     return list(dict.fromkeys(matter(move) if move.verb in verbs else move.verb for move in theirs))
 
 
-def _deeds(run: Run) -> list[MoveMade]:
+def _deeds(run: Result) -> list[MoveMade]:
     """The moves that changed something: a probe wins no points."""
-    return [made for made in run.result.moves_done if not made.move.row.in_fog]
+    return [made for made in run.moves_done if not made.move.row.in_fog]
 
 
-def _soon_enough(level: Level, run: Run, best: Run) -> str:
+def _soon_enough(level: Level, run: Result, best: Result) -> str:
     """The player's answer to the page that the other run answered furthest ahead, if that is worth points."""
-    own, theirs = _by_page(run), _by_page(best)
+    own, theirs = _by_page(level, run), _by_page(level, best)
     lags = {page: own[page][0].at_us - theirs[page][0].at_us for page in own if page and page in theirs}
     page = max(lags, key=lambda page: lags[page], default=0)
     seconds = lags.get(page, 0) // SECOND_US
@@ -263,10 +273,10 @@ def _soon_enough(level: Level, run: Run, best: Run) -> str:
     return said if _gains(level, run, best, sooner) and _gain(level, best, as_late) <= -GAIN_LEAST else ""
 
 
-def _other_values(level: Level, run: Run, best: Run) -> list[str]:
+def _other_values(level: Level, run: Result, best: Result) -> list[str]:
     """Moves that the other run makes after the same page with another number at the end, if that is worth points."""
-    theirs, changed = _by_page(best), {}
-    for page, moves in _by_page(run).items():
+    theirs, changed = _by_page(level, best), {}
+    for page, moves in _by_page(level, run).items():
         for move in moves:
             own = stem(move.move)
             alike = [(abs(it.at_us - move.at_us), it.text) for it in theirs.get(page, ()) if stem(it.move) == own]
@@ -276,52 +286,66 @@ def _other_values(level: Level, run: Run, best: Run) -> list[str]:
     return [say("verdict.other-values", moves=stems)] if changed and _gains(level, run, best, changed) else []
 
 
-def _by_page(run: Run) -> dict[int, list[MoveMade]]:
+def _by_page(level: Level, run: Result) -> dict[int, list[MoveMade]]:
     """The moves that changed something, by the instant of the last page before them; 0 before the first."""
-    calls, found = [0, *rings(run.setting.level)], dict[int, list[MoveMade]]()
+    calls, found = [0, *rings(night(level, run.seed))], dict[int, list[MoveMade]]()
     for move in _deeds(run):
         found.setdefault(calls[bisect_right(calls, move.at_us) - 1], []).append(move)
     return found
 
 
-def _gains(level: Level, run: Run, best: Run, instead: Mapping[MoveMade, MoveMade]) -> bool:
+def _gains(level: Level, run: Result, best: Result, instead: Mapping[MoveMade, MoveMade]) -> bool:
     """Whether the run with these moves instead makes up a good part of what it is behind."""
     gain = _gain(level, run, instead)
-    return gain >= GAIN_LEAST and PART * gain >= best.result.score - run.result.score
+    return gain >= GAIN_LEAST and PART * gain >= best.score - run.score
 
 
-def _gain(level: Level, run: Run, instead: Mapping[MoveMade, MoveMade]) -> int:
+def _gain(level: Level, run: Result, instead: Mapping[MoveMade, MoveMade]) -> int:
     """In points, with these moves instead; one that would come after the shift is not made."""
-    moves = sorted((instead.get(move, move) for move in run.result.moves_done), key=lambda move: move.at_us)
-    script = [move.line for move in moves if move.at_us < run.setting.level.duration_us]
-    return play_again(level, run.result, moves=script).result.score - run.result.score
+    moves = sorted((instead.get(move, move) for move in run.moves_done), key=lambda move: move.at_us)
+    script = [move.line for move in moves if move.at_us < level.duration_us]
+    return play_again(level, run, moves=script).result.score - run.score
 
 
 # ── what the next star takes
 
 
-def next_star(level: Level, run: Run, worst: Impact | None) -> str:
-    """How much less of the costliest impact the next star asks for."""
+class ToGain(NamedTuple):
+    """What a win leaves to be won. `behind` is the part of `told` that says how far ahead the best known run is."""
+
+    told: str = ""
+    behind: str = ""
+
+
+def all_stars(level: Level, result: Result) -> ToGain:
+    """Only the best known run is left to beat. That takes no replay of the player's."""
+    return _beside(level, result, best_known(level, result.seed))
+
+
+def next_star(level: Level, run: Run, worst: Impact | None) -> ToGain:
+    """After one or two: how much less of the costliest impact the next one asks for."""
     result, known = run.result, best_known(level, run.result.seed)
-
-    def best(*, served: bool = True) -> str:
-        return short_of_the_best(level, run, known, served=served) if known else ""
-
-    if result.stars >= 3:
-        return best() or say("verdict.all-stars")
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
-    if known and known.result.stars <= result.stars:
-        return say("summary.star-beyond", stars=stars, wanted=wanted, best=known.result.score)
+    if known and known.stars <= result.stars:
+        beyond = say("summary.star-beyond", stars=stars, wanted=wanted, best=known.score)
+        return _beside(level, result, known if known.score > result.score else None, beyond)
     if worst is None:
-        return best() or say("verdict.all-stars")
+        return _beside(level, result, known)
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
-        return joined(say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score), best())
-    if worst.charged:
-        kind = plural(worst.kind, fewer)
-        return joined(say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=kind), best())
-    # One count only: the best run may get further with fewer, where those weigh more.
-    return joined(say("summary.star-served", stars=stars, wanted=wanted, count=fewer), best(served=False))
+        star = say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score)
+    elif worst.charged:
+        star = say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=plural(worst.kind, fewer))
+    else:  # One count only: the best run may get further with fewer, where those weigh more.
+        star = say("summary.star-served", stars=stars, wanted=wanted, count=fewer)
+    return _beside(level, result, known, star, served=fewer is None or worst.charged)
+
+
+def _beside(level: Level, result: Result, best: Result | None, star: str = "", *, served: bool = True) -> ToGain:
+    if best is None:
+        return ToGain(star or say("verdict.all-stars"))
+    compared = short_of_the_best(level, result, best, served=served)
+    return ToGain(joined(star, compared), compared if best.score > result.score else "")
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

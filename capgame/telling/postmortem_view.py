@@ -137,6 +137,7 @@ class PostmortemView:
     was: str = ""  # what was behind its pages, in a level with several causes
     other_causes: int = 0
     went_back: bool = False  # its stars are hollow
+    behind: str = ""  # of a win below the best known run: how far, and in what
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -171,11 +172,12 @@ def postmortem_view(
     result: Result, level: Level, frontier: Frontier | None, best: int | None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
+    so_far: Summary | None = None,
 ) -> PostmortemView:  # fmt: skip
     """The view of a result. `best` is the best score of an earlier win; `unlocked` names the offers (None: all)."""
     if is_open(level):
         level = night(level, result.seed)
-    end = ending(result)
+    end, known = ending(result), lines or so_far
     first_win = result.won and best is None and not watched
     offers = offer_views(level, result.offer, unlocked, fresh=first_win)
     return PostmortemView(
@@ -224,6 +226,7 @@ def postmortem_view(
         was=prose(cause_on(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         went_back=went_back,
+        behind=known.behind if known else "",
     )
 
 

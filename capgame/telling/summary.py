@@ -54,7 +54,7 @@ from capgame.telling.causes import (
     spared,
     worth,
 )
-from capgame.telling.comparison import does_better, next_star
+from capgame.telling.comparison import ToGain, all_stars, does_better, next_star
 from capgame.telling.trouble import only_sums
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock, show_duration
@@ -264,35 +264,43 @@ NAMED = 3  # kinds of wrong answers in the second line, at most
 LEAST = 20  # what is less than one of so many parts of all that was lost is not worth a word
 
 
-def summary(level: Level, run: Run, events: int = CHEAP, to_try: str = "") -> Summary:
-    """Of a run of this level; `events` bounds what is simulated to find out. `to_try`: where that is known by now."""
+def summary(level: Level, run: Run, events: int = CHEAP, gain: ToGain | None = None) -> Summary:
+    """Of a run of this level; `events` bounds what is simulated to find out. `gain`: where that is known by now."""
     suffered = impacts(run)
     cause = root_cause(level, run, events)
     worst = None if not suffered else suffered[0] if run.result.won else at_its_worst(run, suffered[0])
+    gain = gain or _to_gain(level, run)
     return Summary(
         happened=joined(_happened(level, run, cause, worst), "" if run.result.won else failed(run)),
         cost=_cost(run, suffered),
-        next=to_try or _next(level, run, cause, worst, events),
+        next=gain.told or _next(level, run, cause, worst, events),
         charged=worst is not None and worst.charged,
         kind="" if worst is None else worst.kind,
         since=cause.since,
         prevented=_prevented(run, cause) if run.result.won else "",
+        behind=gain.behind,
     )
 
 
 def of_result(level: Level, result: Result) -> Summary:
     """That of a run which is played again for it."""
-    run, to_try = _first_look(_Night.of(level, result))
-    return summary(level, run, to_try=to_try)
+    run, gain = _first_look(_Night.of(level, result))
+    return summary(level, run, gain=gain)
+
+
+def compared(level: Level, result: Result) -> Summary:
+    """What is known first of a run with all stars: how it stands beside the best known one."""
+    gain = _all_stars(_Night.of(level, result))
+    return Summary("", "", gain.told, behind=gain.behind)
 
 
 def so_far(level: Level, result: Result) -> Summary:
     """What is known before the runs that find what to blame: what it cost, and how a loss went wrong. Of a win, what
     the next star takes: that needs only the best known run."""
-    run, to_try = _first_look(_Night.of(level, result))
+    run, gain = _first_look(_Night.of(level, result))
     suffered = impacts(run)
     how = _how(run, at_its_worst(run, suffered[0])) if suffered and not result.won else ""
-    return Summary(how, _cost(run, suffered), to_try)
+    return Summary(how, _cost(run, suffered), gain.told, behind=gain.behind)
 
 
 @dataclass(frozen=True, slots=True)
@@ -309,10 +317,15 @@ class _Night:
 
 
 @lru_cache(maxsize=1)  # `of_result` follows `so_far`, and somebody waits for both
-def _first_look(played: _Night) -> tuple[Run, str]:
+def _first_look(played: _Night) -> tuple[Run, ToGain]:
     """The run again, and of a win what the next star takes."""
     run = play_again(played.level, played.result)
-    return run, _to_gain(played.level, run, next(iter(impacts(run)), None)) if played.result.won else ""
+    return run, _all_stars(played) if played.result.stars >= 3 else _to_gain(played.level, run)
+
+
+@lru_cache(maxsize=1)  # `so_far` follows `compared`
+def _all_stars(played: _Night) -> ToGain:
+    return all_stars(played.level, played.result)
 
 
 def ready() -> None:
@@ -531,8 +544,6 @@ def _together(unserved: Sequence[Impact]) -> str:
 
 
 def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events: int) -> str:
-    if run.result.won:
-        return _to_gain(level, run, worst)
     if worst is None:
         return ""
     if cause.sooner:
@@ -544,9 +555,14 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
     return advice(run, worst, cause.faults) or _missing([move.text for move in right_moves(level, run)])
 
 
-def _to_gain(level: Level, run: Run, worst: Impact | None) -> str:
-    """After a win. Failed moves are told here: a small page leaves out what happened."""
-    return joined(next_star(level, run, worst), failed(run) if run.result.stars < 3 else "")
+def _to_gain(level: Level, run: Run) -> ToGain:
+    """Nothing after a loss. Failed moves are told here: a small page leaves out what happened."""
+    if not run.result.won:
+        return ToGain()
+    if run.result.stars >= 3:
+        return all_stars(level, run.result)
+    gain = next_star(level, run, next(iter(impacts(run)), None))
+    return gain._replace(told=joined(gain.told, failed(run)))
 
 
 def _missing(right: Sequence[str]) -> str:

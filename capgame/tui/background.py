@@ -248,6 +248,12 @@ class PostmortemWorker:
         """Every offer of the level left alone on this seed."""
         return await self.about(frontier, level, seed)
 
+    async def compared(self, level: Level, result: Result) -> Summary | None:
+        """What is known of the first lines of a run with all stars after one run, the best known."""
+        from capgame.telling.summary import compared
+
+        return await self.about(compared, level, result)
+
     async def so_far(self, level: Level, result: Result) -> Summary | None:
         """What is known of them after a run or two, where all may take seven."""
         from capgame.telling.summary import so_far

@@ -103,9 +103,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
         async def sum_up() -> None:
             waiting = self.set_interval(WAITS_S, wait)
-            await self._findings.begin()
-            self.repaint()
-            await self._findings.sum_up()
+            await self._findings.sum_up(self.repaint)
             waiting.stop()
             self.repaint()
 
@@ -309,17 +307,20 @@ class Findings:
     def _view(self) -> PostmortemView:
         return postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
-            left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
+            left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back, so_far=self.so_far,
         )  # fmt: skip
 
     def retell(self) -> None:
         self._lines = self.so_far = None
         self.report = self._view()
 
-    async def begin(self) -> None:
-        self.so_far = await self._worker.so_far(self.level, self.result)
-
-    async def sum_up(self) -> None:
+    async def sum_up(self, on_news: Callable[[], None]) -> None:
+        """Every part takes runs of its own, and is shown as soon as it is known."""
+        first = (self._worker.compared,) if self.result.won and self.result.stars >= 3 else ()
+        for ask in (*first, self._worker.so_far):
+            self.so_far = await ask(self.level, self.result)
+            self.report = self._view()
+            on_news()
         self._lines = await self._worker.summary(self.level, self.result) or told_alone(self.result)
         self.report = self._view()
 

@@ -9,10 +9,12 @@ from quotes import Heard, quote
 from report_views import LEVEL, lost_by_truth, lost_by_uptime, won
 
 from capgame.draw.look import Look
+from capgame.draw.postmortem import draw_postmortem
 from capgame.draw.score_page import draw_summary
+from capgame.levels.catalogue import find, shipped_ids
 from capgame.telling.causes import Summary
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
-from capgame.words import say
+from capgame.words import clauses, joined, listed, prose, say, speaking
 
 LONG = Summary(
     "At 0:12 n3 was cut off from n1 and n2. " + "It went on, and nobody knew. " * 6,
@@ -105,3 +107,42 @@ def test_after_a_loss_what_to_try_has_its_place_from_the_start_and_keeps_it() ->
     )
     assert f"{say('report.to-try')} {say('report.waiting')}" in read(waiting, (80, 24))
     assert f"{say('report.to-try')} {LONG.next.strip()}" in read(told, (80, 24))
+
+
+# ── below the best known run
+
+
+def far_behind() -> str:
+    """All that a comparison can say at once."""
+    shed, route = (say("common.quoted", move=move) for move in ("shed dc", "route hall n3"))
+    has = [say("verdict.other-values", moves=shed), say("verdict.more-served", count=118)]
+    has.append(say("verdict.fewer-wrong", count=12, kind=say("harm.resurrected-item.name", count=12)))
+    return joined(
+        say("verdict.behind-the-best", count=48),
+        say("verdict.the-best-has", what=clauses(has)),
+        say("verdict.other-verbs", verbs=route),
+        say("verdict.sooner", moves=listed([shed, route]), at="0:41", count=4),
+        say("verdict.fewer-moves", count=3),
+    )
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+@pytest.mark.parametrize("name", shipped_ids())
+def test_how_far_the_best_run_is_ahead_is_on_both_pages_of_every_level(name: str, language: str) -> None:
+    level = find(name)
+    with speaking(language):
+        behind = far_behind()
+        lines = replace(LONG, next=behind, behind=behind, prevented=LONG.cost)
+        view = postmortem_view(won(), level, None, None, lines=lines, deeds=DEEDS, went_back=True)
+        view = replace(view, was=max((prose(cause.was) for cause in level.causes), key=len, default=""))
+        pages = [draw_summary((80, 24), replace(view, stars=stars), Look(), choices=CHOICES) for stars in (1, 2, 3)]
+        pages += [draw_postmortem(size, view, Look()) for size in ((80, 24), (100, 32))]
+        for page in pages:
+            assert "".join(behind.split()) in "".join(page.text().split())
+
+
+def test_after_three_stars_the_comparison_does_not_wait_for_the_other_lines() -> None:
+    so_far = Summary("", "", far_behind(), behind=far_behind())
+    view = postmortem_view(won(), HINTED, None, None, so_far=so_far)
+    assert far_behind() in read(view, (80, 24), so_far=so_far)
+    assert far_behind() in " ".join(draw_postmortem((80, 24), view, Look()).text().split())

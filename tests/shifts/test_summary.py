@@ -20,8 +20,8 @@ from capgame.levels.level import Level
 from capgame.telling.advice import COULD, advice, play_again
 from capgame.telling.causes import Summary, impacts
 from capgame.telling.comparison import short_of_the_best
-from capgame.telling.summary import RootCause, _prevented, of_result, so_far, summary
-from capgame.words import capital, listed, reason, say, term
+from capgame.telling.summary import RootCause, _prevented, compared, of_result, so_far, summary
+from capgame.words import capital, joined, listed, reason, say, term
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -207,14 +207,29 @@ def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
 def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
     """Moves that changed nothing are still moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
-    assert lines.next == (
-        say("verdict.behind-the-best", count=10)
-        + " "
-        + say(
-            "verdict.the-best-has",
-            what=say("verdict.fewer-moves", count=2) + " and " + say("verdict.more-served", count=6),
-        )
+    assert lines.next == joined(
+        say("verdict.behind-the-best", count=10),
+        say("verdict.the-best-has", what=say("verdict.more-served", count=6)),
+        say("verdict.fewer-moves", count=2),  # apart from what wins points
     )
+    assert lines.behind == lines.next
+
+
+@pytest.mark.parametrize("half", ["uptime", "truth"])
+def test_where_no_count_says_what_the_best_run_does_better_its_better_half_does(half: str) -> None:
+    level = small_level("raft", duration="3s")
+    best = run_level(level).result
+    own = replace(best, score=best.score - 3, **{half: replace(getattr(best, half), points=0)})
+    assert short_of_the_best(level, own, best) == joined(
+        say("verdict.behind-the-best", count=3), say("verdict.the-best-has", what=say(f"verdict.better-{half}"))
+    )
+
+
+def test_all_stars_are_compared_before_the_night_is_played_again(monkeypatch) -> None:
+    level = find("two-rooms")
+    result = run_level(level, moves=("45.5s promote n2", "46s route north n2")).result
+    monkeypatch.setattr("capgame.telling.summary.play_again", None)
+    assert compared(level, result) == Summary("", "", say("verdict.even-with-the-best"))
 
 
 CARTS = """
@@ -281,7 +296,7 @@ def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named(
     best = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     lacking = run_level(level, moves=("45.5s promote n2",))
     assert quote("verdict.other-verbs", verbs=say("common.quoted", move="route")) in Heard(
-        short_of_the_best(level, lacking, best)
+        short_of_the_best(level, lacking.result, best.result)
     )
 
 
@@ -298,7 +313,7 @@ def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
         run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",))
         for at, seats in (("32s", 140), ("35s", 100))
     )
-    said = Heard(short_of_the_best(level, run, best))
+    said = Heard(short_of_the_best(level, run.result, best.result))
     assert quote("verdict.other-values", moves=say("common.quoted", move="rebalance n3 n2")) in said
     assert quote("verdict.sooner") not in said
 
@@ -312,7 +327,7 @@ def test_sooner_is_not_told_where_the_first_answer_was_in_time_and_wrong() -> No
     best = run_level(small, moves=("2s route eu n1",))
     run = run_level(small, moves=("8s route eu n4", "15s route eu n1"))
     assert best.result.score > run.result.score + 50
-    assert quote("verdict.sooner") not in Heard(short_of_the_best(small, run, best))
+    assert quote("verdict.sooner") not in Heard(short_of_the_best(small, run.result, best.result))
 
 
 PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-rooms") for play in find(name).plays}
@@ -346,7 +361,7 @@ def test_who_has_beaten_the_reference_is_not_told_what_it_does_better() -> None:
     best = run_level(find("first-cut"), moves=("14s route eu n1",))
     fewer = replace(best.result.uptime, in_time=best.result.uptime.in_time - 7)
     ahead = replace(best, result=replace(best.result, score=best.result.score + 7, uptime=fewer))
-    assert short_of_the_best(find("first-cut"), ahead, best) == say("verdict.ahead-of-the-best", count=7)
+    assert short_of_the_best(find("first-cut"), ahead.result, best.result) == say("verdict.ahead-of-the-best", count=7)
 
 
 def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() -> None:
@@ -354,6 +369,9 @@ def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() ->
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", r"stars: [\1, 999]", level.source))
     run = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     assert summary(level, run).next == say("summary.star-beyond", wanted=999, stars="★★★", best=run.result.score)
+    late = summary(level, run_level(level, moves=("46s promote n2", "46.5s route north n2")), events=1)
+    assert Heard(late.behind).startswith(quote("verdict.behind-the-best"))
+    assert late.behind in late.next
 
 
 DISK = find_edition("somebody-elses-disk", "68fd51fe988c208d")

@@ -158,7 +158,7 @@ def test_whom_the_best_run_routes_is_named_to_one_who_routed_others():
     level = small_level("majority", faults=("at: 2s, cut: n1 n2 n3 | n4 n5",), duration="8s")
     best, run = (run_level(level, moves=(move,)) for move in ("2s route eu n1", "2s route us n2"))
     lacking = quote("verdict.other-verbs", verbs=say("common.quoted", move="route eu"))
-    assert lacking in Heard(short_of_the_best(level, run, best))
+    assert lacking in Heard(short_of_the_best(level, run.result, best.result))
 
 
 def test_what_is_found_after_the_shift_has_no_time():
@@ -172,7 +172,7 @@ def test_wrong_answers_that_cost_next_to_nothing_are_not_counted_with_the_dear_o
     count = run.result.counts["lost-add"] - best.result.counts.get("lost-add", 0)
     assert run.result.counts["stale-read"] > best.result.counts.get("stale-read", 0)
     fewer = quote("verdict.fewer-wrong", count=count, kind=plural("lost-add", count))
-    assert fewer in Heard(short_of_the_best(level, run, best))
+    assert fewer in Heard(short_of_the_best(level, run.result, best.result))
 
 
 BOOTS = """
