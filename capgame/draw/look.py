@@ -89,6 +89,7 @@ class Look:
     paused: bool = False
     speed: str = "1×"
     waiting: bool = False  # for the figures of this moment: what is shown is of the last
+    projected_at: int | None = None  # the instant of which that is; None: there was none yet
     stopped: str = ""  # why the clock stands, where it stopped by itself
     headline: Headline | None = None  # a coach's words or a question, in place of the shift's own
     focus: str = ""  # a node

@@ -2,7 +2,7 @@
 
 The eaten part of a bar wears the colour of its sin: amber for unanswered, magenta for wrong. What is lost as it stands
 is hatched: some of it may still be saved. Overspent, the bar is full of it and says so: `SPENT 140%`. While the figures
-of this moment are being worked out the last ones stay, and the score is dimmed.
+of this moment are being worked out the last ones stay, with their time, and the score is dimmed.
 """
 
 from __future__ import annotations
@@ -48,9 +48,19 @@ def draw_top(canvas: Canvas, view: ShiftView, look: Look) -> None:
         else:
             _budget_in_one_row(canvas, x, width, budget, sin, rival)
     if rows >= 4 and look.waiting:
-        canvas.right(canvas.width - 2, 3, Span(WAITING, canvas.palette.muted))
+        last = last_known(view.at_risk, look.projected_at, canvas.width - 2)
+        canvas.right(canvas.width - 2, 3, Span(last, canvas.palette.wrong if view.at_risk else canvas.palette.muted))
     elif rows >= 4 and view.at_risk:
         canvas.right(canvas.width - 2, 3, Span(phrase("{}.", view.at_risk), canvas.palette.wrong))
+
+
+def last_known(at_risk: str, at: int | None, room: int) -> str:
+    """What was at risk at an instant, while that of this moment is worked out. Its time makes way for it."""
+    if at is None:
+        return at_risk or str(WAITING)
+    what, as_of = at_risk or say("screens.nothing-at-risk"), clock(at)
+    ways = say("screens.updating", what=what, as_of=as_of), phrase("{} ({})", what, as_of)
+    return fitting(room, *ways) or what
 
 
 def percent(ppm: int) -> str:

@@ -65,7 +65,7 @@ class Copies:
     nothing more can be asked then."""
 
     def __init__(self, setting: Setting) -> None:
-        session = Session(setting, watched=True)
+        session = Session(setting, traced=False, watched=True)
         step(session.advance(0))
         self._first = first_copy(session)
         session.close()
@@ -175,7 +175,7 @@ class FromTheStart:
     def _take(self, moves: Moves, at: int) -> Session:
         before = [one for one in self._waiting if one[0].leads_to(moves, at)]
         if not before:
-            return Session(self._setting, watched=True)
+            return Session(self._setting, traced=False, watched=True)
         nearest = max(before, key=lambda one: one[0].at)
         self._waiting.remove(nearest)
         return nearest[1]

@@ -197,7 +197,7 @@ def lost(view: ShiftView) -> Headline:
 # ── What the screen shows of a run: a view, renewed as often as it is painted, and how the run stands as it is.
 #
 # How it stands is asked of a process beside the game. While the clock stands the answer comes a moment later: until
-# then the last figures stay, and are marked if it takes long.
+# then the last figures stay, and are told with their time if it takes long.
 
 PATIENT_US = 400_000  # of real time: an answer that comes sooner needs no word
 
@@ -212,6 +212,7 @@ class LiveView:
         self.race, self._viewer = Race(), Viewer()
         self._waited_us = 0  # for the answer about a clock that stands
         self._before_a_move = False
+        self.projected_at: int | None = None  # the instant of the answer that is shown
         self.view: ShiftView = self._whole(session)
 
     def keep_up(self, live: LiveRun, real_us: int) -> bool:
@@ -244,6 +245,9 @@ class LiveView:
         self.view = self._whole(session) if everything else moved_on(self.view, session)
         if everything:
             self._before_a_move = self._projector.is_before_a_move(session)
+            told_at = self.view.truth.as_of  # in fog
+            shown = self._projector.known(session, session.now if told_at is None else told_at)
+            self.projected_at = None if shown is None else shown.at
             self.race.note(self.view, tuple((r.at, r.move) for r in session.operator.records if r.done or r.pending))
 
     def _whole(self, session: Session) -> ShiftView:

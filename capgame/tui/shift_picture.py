@@ -13,7 +13,7 @@ from capgame.draw.canvas import Canvas, Rect
 from capgame.draw.cells import first_sentences, pad
 from capgame.draw.look import CommandLine, Look, Motion, Planned
 from capgame.draw.map import StillMap
-from capgame.draw.panels import draw_drawer, draw_side, draw_top
+from capgame.draw.panels import draw_drawer, draw_side, draw_top, last_known
 from capgame.draw.shift import (
     TALL,
     WIDE,
@@ -78,6 +78,7 @@ TYPING = (
     ("esc", later("keys.close")),
 )
 TYPED_LEAST = 24  # cells that the input takes
+AROUND_A_NOTE = 6  # cells of its row
 LEAVING = (("y", later("keys.leave")), ("esc", later("keys.stay")))
 BUILDING = (
     ("space", later("keys.pause")),
@@ -202,7 +203,9 @@ class ShiftPicture:
         self.parts["small"].show(canvas)
 
     def _look(self, seen: LiveView, live: LiveRun, orders: Orders, state: ScreenState, appearance: Appearance) -> Look:
-        view, console = seen.view, orders.console
+        view, console, at_risk = seen.view, orders.console, seen.view.at_risk
+        if at_risk and seen.waiting:
+            at_risk = last_known(at_risk, seen.projected_at, self.size[0] - AROUND_A_NOTE)
         return Look(
             palette=appearance.palette,
             ink=appearance.ink,
@@ -211,13 +214,14 @@ class ShiftPicture:
             speed=state.speed_name,
             stopped=_why(live.stop, view),
             waiting=seen.waiting,
+            projected_at=seen.projected_at,
             rival=seen.race.rival(view.now),
             headline=_headline(view, live, console, state, brief=self.size[1] < TALL),
             focus=state.node,
             script=state.script,
             targets=console.targets,
             ghost=console.ghost,
-            command=_command(orders, "" if self.size[1] >= TALL or state.script is not None else view.at_risk),
+            command=_command(orders, "" if self.size[1] >= TALL or state.script is not None else at_risk),
             folded=self.folded,
             drawer=state.drawer if self.folded else "",
             keys=self._keys(view, console, state, running=live.running),

@@ -60,3 +60,15 @@ def test_an_undecided_star_is_a_question_mark_with_its_range_where_there_is_room
     view = replace(first_cut(), stars=2, third_star=(850, 970))
     assert "★★?" in title_row(view, 80)
     assert "★★? " + say("screens.third-star", least=850, most=970) in title_row(view, 120)
+
+
+@pytest.mark.parametrize("at_risk", ["", "At risk: 3 writes could be lost"])
+def test_what_was_at_risk_stays_with_its_time_until_there_is_a_newer_answer(at_risk: str) -> None:
+    def last_row(at: int | None) -> str:
+        canvas = Canvas(120, 4, look().palette)
+        draw_top(canvas, replace(first_cut(), at_risk=at_risk), replace(look(), waiting=True, projected_at=at))
+        return canvas.text().splitlines()[3].strip()
+
+    what = at_risk or say("screens.nothing-at-risk")
+    assert last_row(25_100_000) == say("screens.updating", what=what, as_of="0:25.1")
+    assert last_row(None) == (at_risk or say("screens.projecting"))

@@ -109,6 +109,7 @@ def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
         step(session.advance(session.now + S))
         look()
         assert seen.waiting  # what is shown knows nothing of the move
+        assert seen.projected_at == session.now - S
 
     asyncio.run(asyncio.wait_for(main(), 30))
     assert heard == [(None, 0), (None, 0), (say("game.budget-at-risk", name=say("screens.truth")), 0), (None, 0)]
