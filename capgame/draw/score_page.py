@@ -487,7 +487,8 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
     if report.new_best:
         canvas.put(x, y + 1, say("screens.new-best"), paint.you)
     elif report.best is not None:
-        canvas.put(x, y + 1, say("screens.best-score", best=report.best), paint.muted)
+        stars = " " + "★" * report.best_stars if report.best < report.score else ""  # why that is the better one
+        canvas.put(x, y + 1, say("screens.best-score", best=report.best) + stars, paint.muted)
     canvas.put(x, y + 2, _next_star(report), paint.muted)
 
 

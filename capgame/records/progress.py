@@ -5,6 +5,7 @@ Rules:
 2. What a newer capgame wrote into it, and this one does not know, stays in it.
 3. Saving never ends a game. What goes wrong is in `warning`, for the screen to show.
 4. A level that was open once stays open, whatever opens levels today.
+5. The best run is the one with the most stars, and of those with the most points; causes ask different scores.
 """
 
 from __future__ import annotations
@@ -275,15 +276,20 @@ ONE_GO = "one_go"
 
 
 def in_one_go(entry: Entry) -> tuple[int, int]:
-    """The most stars, and the best score, without going back."""
+    """Stars and score of the best run without going back."""
     found = entry.get(ONE_GO)
     if isinstance(found, dict) and _is_count(found.get("stars")) and _is_count(found.get("score")):
         return found["stars"], found["score"]
+    return _rank(entry)
+
+
+def _rank(entry: Entry) -> tuple[int, int]:
     return entry.get("stars", 0), entry.get("score", 0)
 
 
-def _best_in_one_go(*known: tuple[int, int]) -> Entry:
-    return {"stars": max(stars for stars, _ in known), "score": max(score for _, score in known)}
+def _best_of(*known: tuple[int, int]) -> Entry:
+    stars, score = max(known)
+    return {"stars": stars, "score": score}
 
 
 # ── Two saves as one: the best that either has come to.
@@ -307,12 +313,13 @@ def join(ours: Document, theirs: Document) -> Document:
 def _entry(ours: Document, theirs: Document) -> Document:
     """What is known of a level, or of one offer of it."""
     found = {**theirs, **ours, **{name: max(ours.get(name, 0), theirs.get(name, 0)) for name in COUNTS}}
+    found |= _best_of(_rank(ours), _rank(theirs))
     if "best" in ours and "best" in theirs:
-        found["best"] = max(ours["best"], theirs["best"], key=lambda run: run["score"])
+        found["best"] = max(ours["best"], theirs["best"], key=_rank)
     if fewest := [run for run in (fewest_run(ours), fewest_run(theirs)) if run]:
         found[FEWEST] = min(fewest, key=lambda run: int(run["moves"]))
     if ONE_GO in found:
-        found[ONE_GO] = _best_in_one_go(in_one_go(ours), in_one_go(theirs))
+        found[ONE_GO] = _best_of(in_one_go(ours), in_one_go(theirs))
     if TRIES in found:
         found[TRIES] = _both(theirs.get(TRIES), ours.get(TRIES))[-TRIES_MOST:]
     if "offers" in found:
@@ -358,7 +365,7 @@ class Best:
 
 @dataclass(frozen=True, slots=True)
 class BestRun:
-    """The run that scored most in a level. `uptime` and `truth` are points."""
+    """The best run of a level. `uptime` and `truth` are points."""
 
     score: int
     stars: int
@@ -405,7 +412,7 @@ class Progress:
         return Best(*(entry.get(name, 0) for name in COUNTS))
 
     def best_run(self, level: str) -> BestRun | None:
-        """The run that scored most, if any was played to its end."""
+        """None, if no run was played to its end."""
         run = self._levels.get(level, {}).get("best")
         if run is None:
             return None
@@ -429,8 +436,9 @@ class Progress:
         return score if stars and score < self.best(level).score else None
 
     def best_went_back(self, level: str) -> bool:
-        """Whether no run in one go has come to its best score."""
-        return in_one_go(self._levels.get(level, {}))[1] < self.best(level).score
+        """Whether no run in one go was as good as its best."""
+        entry = self._levels.get(level, {})
+        return in_one_go(entry) < _rank(entry)
 
     def tries(self, level: str) -> tuple[Try, ...]:
         """The last runs of a level, the newest at the end."""
@@ -546,14 +554,13 @@ def _note(document: Document, result: Result, *, went_back: bool) -> None:
     level = document.setdefault("levels", {}).setdefault(result.level.id, {})
     note(level, result)  # first: the fewest moves may be those of the best run so far
     if went_back or ONE_GO in level:
-        level[ONE_GO] = _best_in_one_go(in_one_go(level), (0, 0) if went_back else (result.stars, result.score))
-    if result.score >= level.get("best", {}).get("score", 0):
+        level[ONE_GO] = _best_of(in_one_go(level), (0, 0) if went_back else (result.stars, result.score))
+    if (result.stars, result.score) >= _rank(level.get("best", {})):
         level["best"] = _run(result)
     for entry in (level, level.setdefault("offers", {}).setdefault(result.offer, {})):
         entry["played"] = entry.get("played", 0) + 1
         entry["won"] = entry.get("won", 0) + (result.outcome == "won")
-        entry["stars"] = max(entry.get("stars", 0), result.stars)
-        entry["score"] = max(entry.get("score", 0), result.score)
+        entry |= _best_of(_rank(entry), (result.stars, result.score))
 
 
 def _choose(document: Document, values: Document) -> None:

@@ -110,6 +110,7 @@ class PostmortemView:
     stars: int
     stars_at: tuple[int, int]
     best: int | None  # the player's best win before this run
+    best_stars: int  # of that win
     watched: bool  # left alone to be seen: nobody's run, and never a best one
     left_at: int | None  # where the player left it: this is what it would have come to
     lead: str  # how it ended, in a few words
@@ -165,16 +166,19 @@ class PostmortemView:
 
     @property
     def new_best(self) -> bool:
-        return self.outcome == "won" and not self.watched and (self.best is None or self.score > self.best)
+        """Stars count first: another cause may have asked more for the third."""
+        better = self.best is None or (self.stars, self.score) > (self.best_stars, self.best)
+        return self.outcome == "won" and not self.watched and better
 
 
 def postmortem_view(
     result: Result, level: Level, frontier: Frontier | None, best: int | None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
-    so_far: Summary | None = None,
+    so_far: Summary | None = None, best_stars: int | None = None,
 ) -> PostmortemView:  # fmt: skip
-    """The view of a result. `best` is the best score of an earlier win; `unlocked` names the offers (None: all)."""
+    """The view of a result. `best` is the score of the best earlier win, which had `best_stars` (None: as many as this
+    run); `unlocked` names the offers (None: all)."""
     if is_open(level):
         level = night(level, result.seed)
     end, known = ending(result), lines or so_far
@@ -190,6 +194,7 @@ def postmortem_view(
         stars=result.stars,
         stars_at=level.stars_at,
         best=best,
+        best_stars=result.stars if best_stars is None else best_stars,
         watched=watched,
         left_at=result.stopped_us if left else None,
         lead=end.lead,

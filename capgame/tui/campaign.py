@@ -136,9 +136,11 @@ class Campaign:
         return [part.knobs for part in theirs.parts] == [part.knobs for part in mine.parts]
 
     def keep_course(self, result: Result, course: Sequence[Sample]) -> None:
-        """How a run stood from instant to instant, if it is the best so far."""
-        known = self._best_course().get("score")
-        if not isinstance(known, int) or result.score >= known:
+        """How a run stood from instant to instant, if it is the best so far: the save says which that is."""
+        known, run = self._best_course().get("score"), self.progress.best_run(self.level.id)
+        if not isinstance(known, int) or (
+            (run.night, run.score) == (result.seed, result.score) if run else result.score >= known
+        ):
             best = {
                 "score": result.score, "course": show(course), "run": self._run_of(result.seed),
                 "moves": [[move.at_us, move.text] for move in result.moves_done],

@@ -340,7 +340,7 @@ class Navigation:
 
         campaign, outcome = self.campaign, message.result
         before = campaign.progress.best(campaign.level.id)
-        best = before.score if before.won else None
+        run = campaign.progress.best_run(campaign.level.id) or before  # an older save may have no run
         deeds: tuple[Deed, ...] = ()
         if not (message.watched or message.left or self._borrowed):
             course = None if message.played is None else message.played.race.course
@@ -348,8 +348,9 @@ class Navigation:
             self._warn()
         following = campaign.following()
         findings = Findings(
-            self._postmortems, campaign.level, outcome, best=best, unlocked=campaign.unlocked,
-            watched=message.watched, left=message.left, deeds=deeds, went_back=message.went_back,
+            self._postmortems, campaign.level, outcome, best=run.score if before.won else None, best_stars=run.stars,
+            unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=deeds,
+            went_back=message.went_back,
         )  # fmt: skip
         on = following.id if following else ""
         await self._go(PostmortemScreen(findings, following=on, planned=self._briefed, played=message.played))

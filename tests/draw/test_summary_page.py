@@ -146,3 +146,12 @@ def test_after_three_stars_the_comparison_does_not_wait_for_the_other_lines() ->
     view = postmortem_view(won(), HINTED, None, None, so_far=so_far)
     assert far_behind() in read(view, (80, 24), so_far=so_far)
     assert far_behind() in " ".join(draw_postmortem((80, 24), view, Look()).text().split())
+
+
+def test_best_and_new_best_go_by_stars_before_points() -> None:
+    def shown(stars: int, score: int, best_stars: int, best: int) -> str:
+        result = replace(won(), stars=stars, score=score)
+        return read(postmortem_view(result, LEVEL, None, best, best_stars=best_stars), (120, 40))
+
+    assert say("screens.new-best") in shown(3, 943, 2, 974)
+    assert say("screens.best-score", best=943) + " ★★★" in shown(2, 974, 3, 943)

@@ -336,3 +336,19 @@ def test_a_saves_folder_that_is_none_is_refused(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(BadInput, match="--saves"):
         saves_folder(str(tmp_path / "file"))
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_more_stars_are_better_than_more_points(tmp_path: Path, step: int) -> None:
+    """In either order, and where two saves are joined."""
+    runs = [ending("won", 2, 974), ending("won", 3, 943, seed="MOSS")][::step]
+    both, one, other = (Progress(tmp_path / name) for name in ("both", "one", "other"))
+    for run, apart in zip(runs, (one, other), strict=True):
+        for progress in (both, apart):
+            progress.record(run, went_back=run.stars == 3)
+    one.take_in(json.loads((other.folder / FILE).read_text("utf-8")))
+    for progress in (both, one):
+        best = progress.best("first-cut")
+        assert (best.stars, best.score) == (3, 943)
+        assert progress.best_run("first-cut") == BestRun(943, 3, "raft", 1, 770, 1000, "MOSS")
+        assert progress.best_went_back("first-cut")

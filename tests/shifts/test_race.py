@@ -192,3 +192,10 @@ def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> 
             new=say("comparison.no-move"),
         ),
     )
+
+
+def test_the_run_that_is_kept_to_be_played_again_is_the_one_with_most_stars(tmp_path: Path) -> None:
+    campaign, result = Campaign(SETTING.level, Progress(tmp_path), tuple), run_level(SETTING.level).result
+    for stars, score in ((2, 974), (3, 943), (2, 960)):
+        campaign.keep(replace(result, outcome="won", stars=stars, score=score), course_of(result))
+    assert campaign.best_run.score == 943
