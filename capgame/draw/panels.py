@@ -109,7 +109,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     paint, small = canvas.palette, canvas.width < 100
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
     middle = _what_is_played(canvas, view, small=small)
-    stars = max(0, min(3, view.stars))
+    stars, (least, most) = max(0, min(3, view.stars)), view.third_star or (0, 0)
     ahead = [] if small else _ahead(view, look)
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
@@ -120,7 +120,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
         Span(f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
         Span("★" * stars, paint.text, bold=True),
-        Span("?", paint.text, bold=True) if view.third_star else Span("☆" * (3 - stars), paint.dim),
+        Span("?", paint.text, bold=True) if least < most else Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(
         middle, 0,
@@ -135,7 +135,8 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     if end + measure([*ahead, *score]) + width_of(pace) + 3 < canvas.width:
         score[:0] = ahead
     if view.third_star:
-        takes = Span(" " + say("screens.third-star", least=view.third_star[0], most=view.third_star[1]), paint.muted)
+        bar = say("screens.third-star", least=least, most=most) if least < most else say("screens.third-at", score=most)
+        takes = Span(f" {bar}", paint.muted)
         score += [takes] if end + measure([*score, takes]) + width_of(pace) + 3 < canvas.width else []
     canvas.put(end, 0, pace, paint.you, paint.panel, bold=True)
     canvas.right(canvas.width - 2, 0, *score, bg=paint.panel)

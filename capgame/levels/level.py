@@ -6,7 +6,7 @@ lengths are virtual microseconds, shares are ppm, rates are operations per 1,000
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Annotated
@@ -555,8 +555,12 @@ class Level:
     @property
     def stars_on_any_night(self) -> tuple[int, ...]:
         """The second star's score, then each that a third may take. It does not tell which cause this night has."""
-        two, three = self.score.stars
-        return two, *sorted({one.third_star or three for one in self.causes} or {three})
+        return self.score.stars[0], *self.third_stars({one.name for one in self.causes})
+
+    def third_stars(self, causes: Container[str]) -> list[int]:
+        """The scores that the third star takes with these causes, the least first."""
+        three = self.score.stars[1]
+        return sorted({one.third_star or three for one in self.causes if one.name in causes} or {three})
 
     @property
     def timeout_us(self) -> dict[str, int]:

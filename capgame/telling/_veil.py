@@ -7,15 +7,25 @@ Rules:
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
    that arrive. A machine that it has stopped is silent, whether it is down or paused. That a resource turns a token
    away is a symptom too: it names no fault, and nothing else would tell of it.
+3. The score that the third star takes would tell the night's cause. So it is a range over all causes that the player
+   can't rule out. Only a page that was read, or a fault that is on the timeline, rules one out: never that something
+   has not happened, nor when it did or how long it will last.
 """
 
 from __future__ import annotations
 
+import re
+from collections.abc import Sequence
 from dataclasses import replace
+from functools import lru_cache
 
 from capgame.game.judge import LogLine, is_stale_token
+from capgame.game.result import Tally
 from capgame.game.session import LOOK_US, Session
+from capgame.nemesis.cuts import NAME, RESERVED
 from capgame.nemesis.script import Active
+from capgame.nemesis.sentences import label, labels
+from capgame.nemesis.words import Fault
 from capgame.sim.clients import SHED
 from capgame.sim.monitor import FRESH_US, MonitorSeat, Sighting, console_seat
 from capgame.sim.node import Node
@@ -111,6 +121,47 @@ class Veil:
             return line._replace(anomaly=replace(line.anomaly, because=""))
         return None if line.kind == "late" and not is_stale_token(line.why) else line
 
+    def stars(self, tallies: Sequence[Tally]) -> tuple[int, tuple[int, int] | None]:
+        """Those that are certain with every cause that is left. And the least and the most that the third may take,
+        while the score lies between, or once the briefing's range has come down to one score."""
+        session, stars = self._session, min(each.stars for each in tallies)
+        levels = [service.level for service in session.services]
+        if session.over or stars < 2 or all(len(level.stars_on_any_night) == 2 for level in levels):
+            return stars, None
+        causes = self.causes_left()
+        thirds = [level.third_stars(causes) for level in levels]
+        bars = [(each.score, third[0], third[-1]) for each, third in zip(tallies, thirds, strict=True)]
+        if all(least == most for _, least, most in bars):
+            return stars, min(bars, key=lambda bar: bar[0] - bar[1])[1:]
+        if any(score < least for score, least, _ in bars):
+            return 2, None
+        undecided = next(((least, most) for score, least, most in bars if score < most), None)
+        return 2 if undecided else 3, undecided
+
+    def causes_left(self) -> set[str]:
+        """Those that have every page and every fault that the player has been shown."""
+        session = self._session
+        left, written = {cause.name for cause in session.level.causes}, session.level.written
+        if written is None:
+            return left
+        telling = [(one.say, one.causes) for one in written.pages] + [(one.say, one.causes) for one in written.faults]
+        read = (line for page in session.pages_between(-1, session.now) for line in page.says)
+        clues = [[causes for says, causes in telling if says == line] for line in read]
+        for seen in self._named():
+            clues.append([one.causes for one in written.faults if _may_be(one, seen.fault, seen.target)])
+        for sources in clues:
+            if sources and all(sources):  # what names no cause belongs to all
+                left &= {name for causes in sources for name in causes}
+        return left
+
+    def _named(self) -> list[Active]:
+        """The faults of some causes only that the timeline calls by their own names."""
+        session = self._session
+        shown = [one for one in session.nemesis.begun if self.shows(one)]
+        names = labels([(one.fault, one.target) for one in shown], session.nemesis.topology)
+        own = (one for one, name in zip(shown, names, strict=True) if name == label(one.fault, one.target))
+        return [one for one in own if one.fault.causes and session.diagnosis.was_found(one, session.now + 1)]
+
     def _by_symptoms(self, node: NodeView) -> NodeView:
         session = self._session
         faults = {active.fault.word: active for active in self.unseen if node.name in active.machines}
@@ -127,6 +178,15 @@ class Veil:
                 peer for peer in session.cluster.members if peer in node.hears or (peer, node.name) in self._cut
             ),
         )
+
+
+@lru_cache(maxsize=1024)  # a screen asks of every pair, several times a second
+def _may_be(fault: Fault, seen: Fault, target: str) -> bool:
+    """Whether a line of a script could read as one that befell `target` does. One that leaves its own open could."""
+    if fault.word != seen.word:
+        return False
+    is_open = (fault.chance and fault.chance.targets) or {*re.findall(NAME, fault.target)} & {*RESERVED}
+    return bool(is_open) or label(fault) in (label(seen), label(seen, target))
 
 
 def _unknown(node: NodeView) -> NodeView:

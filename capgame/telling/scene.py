@@ -170,7 +170,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
     tallies = stands.tallies if savable else stands.live
     promise, missing = ("", False) if fog else broken(session, tallies, stands.losses)
     at_stake = joined(promise, say("game.would-lose-missing")) if missing else ""
-    stars, third_star = _stars(session, stands.tallies)
+    stars, third_star = veil.stars(stands.tallies)
     return ShiftView(
         level=level.id,
         title=prose(level.title),
@@ -210,20 +210,6 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         unseen=bool(veil.unseen),
         things=veil.things(),
     )
-
-
-def _stars(session: Session, tallies: tuple[Tally, ...]) -> tuple[int, tuple[int, int] | None]:
-    """Those that are certain whatever the cause, and what the third may take where only the cause decides it: tonight's
-    figure would tell which that is."""
-    stars = min(each.stars for each in tallies)
-    if session.over or stars < 2:
-        return stars, None
-    thirds = [service.level.stars_on_any_night[1:] for service in session.services]
-    pairs = [(each.score, third[0], third[-1]) for each, third in zip(tallies, thirds, strict=True)]
-    if any(score < least for score, least, _ in pairs):
-        return 2, None
-    undecided = next(((least, most) for score, least, most in pairs if score < most), None)
-    return 2 if undecided else 3, undecided
 
 
 def _stranded(session: Session, veil: Veil) -> str:

@@ -333,7 +333,7 @@ class ShiftView:
     fog: bool = False  # the nodes are shown as the monitor last saw them
     unseen: bool = False  # something is wrong that is not on the map yet
     things: Things | None = None
-    third_star: tuple[int, int] | None = None  # the least and the most that it takes, while the score lies between
+    third_star: tuple[int, int] | None = None  # the least and the most that it takes, where causes differ in that
 
     @property
     def unknown(self) -> str:

@@ -72,3 +72,9 @@ def test_what_was_at_risk_stays_with_its_time_until_there_is_a_newer_answer(at_r
     what = at_risk or say("screens.nothing-at-risk")
     assert last_row(25_100_000) == say("screens.updating", what=what, as_of="0:25.1")
     assert last_row(None) == (at_risk or say("screens.projecting"))
+
+
+@pytest.mark.parametrize(("stars", "shown"), [(2, "★★☆"), (3, "★★★")])
+def test_a_third_star_of_one_score_is_no_question(stars: int, shown: str) -> None:
+    view = replace(first_cut(), stars=stars, third_star=(970, 970))
+    assert f"{shown} {say('screens.third-at', score=970)}" in title_row(view, 120)

@@ -16,6 +16,7 @@ from capgame.game.setting import choose
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level, as_if, may_hide, night, nights_with, rings
 from capgame.sim.stepped import step
+from capgame.telling._veil import Veil
 from capgame.telling.scene import view
 from capgame.telling.trouble import harmed
 from capgame.tui.clock import Stops
@@ -186,6 +187,36 @@ def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, s
     shift = small("{at: 1s, crash: n1}", rest + causes)
     seen = view(watched(shift, at, seed=next(nights_with(shift, cause))))
     assert (seen.stars, seen.third_star) == (stars, third)
+
+
+THREE_BARS = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]") + (
+    "causes: {a: {was: A.}, b: {was: B., third-star: 900}, c: {was: C., third-star: 990}}\n"
+)
+HIDDEN = "{at: 1s, cut: n2 | n3, unseen: 5s, if: b}"
+FOG = "monitor: {sites: [a], at: a}\n  fog: on"
+
+
+@pytest.mark.parametrize(
+    ("faults", "more", "cluster", "moves", "third"),
+    [
+        (HIDDEN, "", "", (), (850, 990)),
+        (HIDDEN, "", "", ("1500ms probe n2",), (900, 900)),
+        (HIDDEN, "", "", ("1500ms probe n1",), (850, 990)),
+        (HIDDEN.replace("5s", "1s"), "", "", (), (900, 900)),
+        ("{at: 1s, cut: n2 | n3, if: b}, {at: 2s, for: 9s, cut: n2 | n3, if: c}", "", "", (), (900, 990)),
+        ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: primary, if: c}", "", "", (), (900, 990)),
+        ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: n2, if: c}", "", "", (), (900, 900)),
+        (HIDDEN, "pages: [{at: 2s, if: b or c, say: Smoke.}]", "", (), (900, 990)),
+        (HIDDEN, "pages: [{at: 2s, if: b, say: Smoke.}, {at: 2s, if: c, say: Smoke.}]", "", (), (900, 990)),
+        (HIDDEN, "pages: [{at: 4s, if: b, say: Smoke.}]", "", (), (850, 990)),
+        ("{at: 1s, cut: n2 | n3, page: 1m, if: b}", "", FOG, (), (850, 990)),
+    ],
+)
+def test_the_third_star_narrows_by_what_the_player_was_shown_and_by_nothing_else(faults, more, cluster, moves, third):
+    shift = small(faults, THREE_BARS + more, cluster)
+    session = watched(shift, 3 * S, seed=next(nights_with(shift, "b")), moves=moves)
+    tally = SimpleNamespace(stars=3, score=950)
+    assert Veil(session).stars([tally])[1] == third
 
 
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
