@@ -23,6 +23,7 @@ from capgame.words import around, later, phrase, say
 WAITING = later("screens.projecting")
 _ROOM_FOR_COUNTS = 76  # cells of half a screen
 _STRATEGY_LEAST = 8  # cells: less of its name says nothing
+_ALL_POINTS = 1_000  # with which every run begins
 _SOON_US = 15_000_000  # when "gone in 9s" appears
 
 
@@ -166,8 +167,8 @@ def _what_is_played(canvas: Canvas, view: ShiftView, *, small: bool) -> int:
 
 
 def _ahead(view: ShiftView, look: Look) -> list[Span]:
-    """By how many points this run is ahead of another one, or behind."""
-    if look.rival is None:
+    """By how many points this run is ahead of another one, or behind; nothing, until one of them has lost any."""
+    if look.rival is None or view.score == look.rival.sample.score == _ALL_POINTS:
         return []
     points = view.score - look.rival.sample.score
     if not points:

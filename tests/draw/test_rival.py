@@ -47,3 +47,8 @@ def test_of_several_products_only_points_are_compared() -> None:
         "screens.ahead-of", points=quote("screens.count-points", count=40), name=quote("console.old-run")
     ) in Heard(title)
     assert not any("│" in row for row in rows)
+
+
+@pytest.mark.parametrize(("score", "tied"), [(1000, False), (999, True)])
+def test_runs_are_not_called_tied_before_either_has_lost_a_point(score: int, tied: bool) -> None:
+    assert (say("screens.even-with", name=OLD) in top(replace(first_cut(), score=score), 0)[0]) is tied
