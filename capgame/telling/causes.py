@@ -15,6 +15,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import accumulate
 from typing import NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
@@ -354,6 +355,7 @@ def _whom(nodes: Iterable[str]) -> str:
 # 2. Nobody is scolded: the subject is an answer, a request or a promise.
 
 LULL_S = 1  # so long without a loss does not end a stretch
+TRICKLE = 5  # a second between two that cost so many times as much is as good as none
 FULL = 990  # points of a half that lost next to nothing
 
 
@@ -433,14 +435,25 @@ def _most_charged(result: Result) -> str:
 
 
 def _stretch(costs: Mapping[int, float]) -> tuple[int, int]:
-    """The first and the last of those seconds in a row that cost most together."""
+    """The first and the last of those seconds in a row that cost most together. A trickle between two troubles does
+    not make them one, unless it cost more than either."""
+    whole = _dearest(costs, sorted(second for second, cost in costs.items() if cost))
+    each = [costs[second] for second in whole]
+    peaks = map(min, accumulate(each, max), reversed([*accumulate(reversed(each), max)]))  # the lower one beside it
+    trickle = [second for second, peak in zip(whole, peaks, strict=True) if TRICKLE * costs[second] < peak]
+    part = _dearest(costs, [second for second in whole if second not in trickle])
+    worst = part if sum(costs[second] for second in part) > sum(costs[second] for second in trickle) else whole
+    return (worst[0], worst[-1]) if worst else (0, 0)
+
+
+def _dearest(costs: Mapping[int, float], seconds: Sequence[int]) -> list[int]:
+    """Those of these seconds in a row that cost most together."""
     runs: list[list[int]] = []
-    for second in sorted(second for second, cost in costs.items() if cost):
+    for second in seconds:
         if not runs or second - runs[-1][-1] > LULL_S + 1:
             runs.append([])
         runs[-1].append(second)
-    worst = max(runs, key=lambda run: sum(costs[second] for second in run), default=[0])
-    return worst[0], worst[-1]
+    return max(runs, key=lambda run: sum(costs[second] for second in run), default=[])
 
 
 def _when(first: int, last: int) -> str:

@@ -6,6 +6,7 @@ from itertools import combinations
 
 import pytest
 from quotes import Heard, quote
+from results import made
 from world import level as small_level
 
 from capgame.game.headless import run_level
@@ -106,6 +107,18 @@ def test_an_earlier_trouble_is_no_part_of_the_costliest_stretch():
     run = run_level(load_text(RUSH % "5/s"))
     whole = impacts(run)[0]
     assert whole.instants[0] < 6 * S < 10 * S <= at_its_worst(run, whole).instants[0]
+
+
+@pytest.mark.parametrize(("between", "until"), [(2, "0:05"), (7, "0:27"), (20, "0:27")])
+def test_a_trickle_does_not_make_two_troubles_one_unless_it_cost_more(between: int, until: str):
+    missed = [0, 0, 40, 40, 40, *[between] * 20, 40, 40]
+    rows = [
+        {"second": second, "offered": 50, "in_time": 50 - n, "late": 0, "refused": n, "unanswered": 0, "wrong": 0}
+        for second, n in enumerate(missed)
+    ]
+    result = made(timeline=rows, refusals=[{"first_us": 2 * S, "last_us": 4 * S}])
+    when = say("causes.from-to", since="0:02", until=until)
+    assert costliest(result) == say("causes.most-unserved", when=when, group="eu")
 
 
 def test_a_win_short_of_a_star_names_the_move_that_cost_points():
