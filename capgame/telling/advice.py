@@ -176,9 +176,13 @@ def _overloaded(run: Run, service: Service, impact: Impact, span: Span) -> Itera
     said_so = MANY * full >= impact.count and not any(it.fault.word == "slow" and node in it.machines for it in broken)
     if said_so or (not broken and 2 * refused.total() <= impact.count and 3 * rate >= 2 * most):
         since, until = (clock(instant, tenths=False) for instant in span)
-        asks = say("advice.overloaded", node=node, most=round(most), rate=round(rate), since=since, until=until)
+        asks = say("advice.overloaded", node=node, rate=round(rate), since=since, until=until)
+        rest = round(most) - round(rate)
+        can = (
+            say("advice.the-rest", most=round(most), rest=rest) if rest > 0 else say("advice.can-do", most=round(most))
+        )
         busy = any(it.fault.word == "load" and node in it.machines for it in broken)
-        yield joined(asks, say("advice.other-job") if busy else "")
+        yield joined(asks, can, say("advice.other-job") if busy else "")
 
 
 def _capacity(service: Service) -> float:

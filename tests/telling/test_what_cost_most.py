@@ -91,7 +91,14 @@ def at(move: str, second: int) -> str:
 def test_a_rush_is_not_blamed_on_what_answered_an_earlier_page():
     lines = told(load_text(RUSH % "{0s: 5/s, 10s: 30/s}"), "5s route b n1", "7s route b home", "9s shed b 10")
     assert Heard(lines.happened).startswith(quote("summary.after-moves", moves=at("shed b 10", 9)))
-    assert lines.next == quote("advice.overloaded", node="n2", most=40, since="0:10")
+    assert Heard(lines.next).startswith(quote("advice.overloaded", node="n2", since="0:10"))
+    assert lines.next.endswith(say("advice.can-do", most=40))
+
+
+def test_a_node_that_drowned_below_its_capacity_is_told_with_what_needed_the_rest():
+    text = (RUSH % "20/s").replace("70/s", "30/s").replace("95%", "50%").replace("factor: 40", "factor: 2")
+    run = run_level(load_text(text))
+    assert quote("advice.the-rest", most=40) in Heard(advice(run, at_its_worst(run, impacts(run)[0])))
 
 
 def test_nobody_is_sent_to_a_node_that_has_no_room():
