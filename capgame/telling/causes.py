@@ -435,25 +435,30 @@ def _most_charged(result: Result) -> str:
 
 
 def _stretch(costs: Mapping[int, float]) -> tuple[int, int]:
-    """The first and the last of those seconds in a row that cost most together. A trickle between two troubles does
-    not make them one, unless it cost more than either."""
-    whole = _dearest(costs, sorted(second for second, cost in costs.items() if cost))
-    each = [costs[second] for second in whole]
-    peaks = map(min, accumulate(each, max), reversed([*accumulate(reversed(each), max)]))  # the lower one beside it
-    trickle = [second for second, peak in zip(whole, peaks, strict=True) if TRICKLE * costs[second] < peak]
-    part = _dearest(costs, [second for second in whole if second not in trickle])
-    worst = part if sum(costs[second] for second in part) > sum(costs[second] for second in trickle) else whole
-    return (worst[0], worst[-1]) if worst else (0, 0)
+    """The first and the last of those seconds in a row that cost most together."""
+    runs = _in_a_row(sorted(second for second, cost in costs.items() if cost))
+    troubles = (trouble for run in runs for trouble in _troubles(costs, run))
+    worst = max(troubles, key=lambda run: sum(costs[second] for second in run), default=[0])
+    return worst[0], worst[-1]
 
 
-def _dearest(costs: Mapping[int, float], seconds: Sequence[int]) -> list[int]:
-    """Those of these seconds in a row that cost most together."""
+def _in_a_row(seconds: Iterable[int]) -> list[list[int]]:
     runs: list[list[int]] = []
     for second in seconds:
         if not runs or second - runs[-1][-1] > LULL_S + 1:
             runs.append([])
         runs[-1].append(second)
-    return max(runs, key=lambda run: sum(costs[second] for second in run), default=[])
+    return runs
+
+
+def _troubles(costs: Mapping[int, float], run: list[int]) -> list[list[int]]:
+    """A trickle between two troubles does not make them one, unless it cost more than either."""
+    each = [costs[second] for second in run]
+    peaks = map(min, accumulate(each, max), reversed([*accumulate(reversed(each), max)]))  # the lower one beside it
+    trickle = [second for second, peak in zip(run, peaks, strict=True) if TRICKLE * costs[second] < peak]
+    parts = _in_a_row(second for second in run if second not in trickle)
+    most = max(sum(costs[second] for second in part) for part in parts)
+    return parts if most > sum(costs[second] for second in trickle) else [run]
 
 
 def _when(first: int, last: int) -> str:

@@ -116,15 +116,17 @@ def test_an_earlier_trouble_is_no_part_of_the_costliest_stretch():
     assert whole.instants[0] < 6 * S < 10 * S <= at_its_worst(run, whole).instants[0]
 
 
-@pytest.mark.parametrize(("between", "until"), [(2, "0:05"), (7, "0:27"), (20, "0:27")])
-def test_a_trickle_does_not_make_two_troubles_one_unless_it_cost_more(between: int, until: str):
-    missed = [0, 0, 40, 40, 40, *[between] * 20, 40, 40]
+@pytest.mark.parametrize(
+    ("between", "last", "since", "until"), [(2, 0, 2, 5), (2, 45, 30, 33), (7, 0, 2, 27), (20, 0, 2, 27)]
+)
+def test_a_trickle_does_not_make_two_troubles_one_unless_it_cost_more(between: int, last: int, since: int, until: int):
+    missed = [0, 0, 40, 40, 40, *[between] * 20, 40, 40, 0, 0, 0, *[last] * 3]
     rows = [
         {"second": second, "offered": 50, "in_time": 50 - n, "late": 0, "refused": n, "unanswered": 0, "wrong": 0}
         for second, n in enumerate(missed)
     ]
     result = made(timeline=rows, refusals=[{"first_us": 2 * S, "last_us": 4 * S}])
-    when = say("causes.from-to", since="0:02", until=until)
+    when = say("causes.from-to", since=f"0:{since:02}", until=f"0:{until:02}")
     assert costliest(result) == say("causes.most-unserved", when=when, group="eu")
 
 
