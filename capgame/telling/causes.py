@@ -41,6 +41,7 @@ from capgame.words import capital, joined, listed, phrase, say, term
 # Of copies: a disagreement at the end, which no single operation is charged with.
 STAY_APART = "harm.apart.became"
 STANDS_OUT = 3  # a stretch does that cost one of so many parts of all
+TRIFLE = 10  # a wrong answer is one, if so many cost no more than one request
 FATES = {
     Fate.REFUSED: "causes.refused",
     Fate.UNANSWERED: "causes.unanswered",
@@ -64,6 +65,13 @@ class Impact:
     @property
     def count(self) -> int:
         return len(self.anomalies if self.charged else self.operations)
+
+    @property
+    def played_down(self) -> str:
+        """`said`, but many wrong answers that cost next to nothing with what they took: the count alone alarms."""
+        if not self.charged or TRIFLE * self.spent > self.count or 4 * self.share > 1:
+            return self.said
+        return say("causes.took-little", harm=self.said, percent=max(1, round(100 * self.share)))
 
     def instant(self, tenths: int) -> int:
         """When so many tenths of it had been done."""

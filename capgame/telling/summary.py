@@ -510,7 +510,7 @@ def _cost(run: Run, suffered: Sequence[Impact]) -> str:
     """In things, then in points."""
     whole = sum(impact.share for impact in suffered)
     told = [*suffered[:1], *(impact for impact in suffered[1:] if LEAST * impact.share >= whole)]
-    things = [impact.said for impact in told[:NAMED] if impact.charged]
+    things = [impact.played_down if run.result.won else impact.said for impact in told[:NAMED] if impact.charged]
     unserved = [impact for impact in told if not impact.charged]  # one clause: a group that is left out seems spared
     if unserved:
         things.insert(0 if told[0] is unserved[0] else len(things), _together(unserved))

@@ -197,6 +197,14 @@ def test_wrong_answers_that_cost_next_to_nothing_are_not_counted_with_the_dear_o
     assert fewer in Heard(short_of_the_best(level, run.result, best.result))
 
 
+@pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])
+def test_many_wrong_answers_that_cost_next_to_nothing_are_told_with_what_they_took(price: str, little: bool):
+    text = LIKES.replace("0.001", price).replace(", {at: 7s, for: 200ms, crash: n2, disk: wipe}", "")
+    cost = Heard(told(load_text(text)).cost)
+    assert quote("harm.stale-read.became") in cost
+    assert (quote("causes.took-little") in cost) is little
+
+
 BOOTS = """
 capgame: 1
 id: boots
