@@ -13,7 +13,7 @@ from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
-from capgame.telling._things import things
+from capgame.telling._things import spare, things
 from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
@@ -201,3 +201,17 @@ def test_money_that_went_with_a_disk_is_told_as_soon_as_the_crash_is_seen(how: s
     gone = say("things.stranded-money", amount=50, nodes="n1", count=1)
     assert view(watched(bank, 2 * S)).at_risk == (gone if told else "")
     assert (gone in summary(bank, run_level(bank), events=1).cost) is ("wipe" in how)
+
+
+@pytest.mark.parametrize("fog", ["off", "on"])
+def test_stranded_money_is_told_as_an_upper_bound(fog: str) -> None:
+    """n2 pays out behind a cut, and nobody ever hears of that. In fog only the postmortem tells of it."""
+    text = (BANK % 0).replace("opening: 100", "opening: 400").replace("20ms}", f"20ms}}\n  fog: {fog}")
+    text = text.replace("  fog:", "  monitor: {sites: [a], at: a}\n  fog:")
+    bank = load_text(text.replace("n1 | n2}", "n1 | n2}, {at: 3s, for: 3s, crash: n2, disk: wipe}"))
+    heard_of = 180  # what n1 last knew of n2's share
+    assert 0 < spare(watched(bank, 3 * S - 1).service, "n2") < heard_of
+    gone = say("things.stranded-money", amount=heard_of, nodes="n2", count=1)
+    assert gone.startswith(f"Up to ${heard_of}")  # the words are the point
+    assert view(watched(bank, 4 * S)).at_risk == ("" if fog == "on" else gone)
+    assert gone in summary(bank, run_level(bank), events=1).cost
