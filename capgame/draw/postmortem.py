@@ -18,6 +18,7 @@ from capgame.draw.regions import mix_cells
 from capgame.draw.score_page import (
     BIG_ROWS,
     SMALL_ROWS,
+    behind_the_best,
     draw_ending_large,
     draw_ending_small,
     draw_offer_row,
@@ -29,7 +30,7 @@ from capgame.draw.score_page import (
 from capgame.draw.shift import TALL, WIDE, draw_footer, draw_too_small, too_small
 from capgame.draw.time_axis import ROWS_LEAST, draw_course
 from capgame.game.refusals import Ceiling, Fate
-from capgame.telling.causes import COULD, CauseView
+from capgame.telling.causes import COULD, CauseView, Summary
 from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, HalfView, PointKind, PostmortemView
 from capgame.values.units import clock, show_amount, show_share
 from capgame.words import around, listed, say, term
@@ -40,7 +41,8 @@ FRONTIER_ROWS_LEAST = 10
 
 
 def draw_postmortem(
-    size: tuple[int, int], report: PostmortemView, look: Look, selected: int | None = None
+    size: tuple[int, int], report: PostmortemView, look: Look, selected: int | None = None,
+    so_far: Summary | None = None,
 ) -> Canvas:  # fmt: skip
     """The whole screen on one canvas. `selected` is the place of a cause in `report.causes`; None: the worst."""
     canvas = look.canvas(*size)
@@ -50,17 +52,17 @@ def draw_postmortem(
     place = report.worst if selected is None else max(0, min(selected, len(report.causes) - 1))
     draw_title(canvas, report)
     if canvas.width >= WIDE and canvas.height >= TALL:
-        _large(canvas, report, place)
+        _large(canvas, report, place, behind_the_best(report, so_far))
     else:
-        _small(canvas, report, place)
+        _small(canvas, report, place, behind_the_best(report, so_far))
     draw_offer_row(canvas, 1, canvas.height - 2, say("report.again-with"), report.offers)
     draw_footer(canvas, look)
     return canvas
 
 
-def _large(canvas: Canvas, report: PostmortemView, place: int) -> None:
+def _large(canvas: Canvas, report: PostmortemView, place: int, behind: str) -> None:
     draw_ending_large(canvas, 2, report)
-    y = 3 + BIG_ROWS + _behind(canvas, 2, 2 + BIG_ROWS, report)
+    y = 3 + BIG_ROWS + _behind(canvas, 2, 2 + BIG_ROWS, behind)
     canvas.rule(1, y, canvas.width - 2, say("report.served"), within_reach(report.ceilings))
     draw_ceilings(canvas, 1, y + 1, canvas.width - 2, report.bar, rows=2)
     left, right = _columns(canvas, y + 5, canvas.height - 2)
@@ -71,14 +73,14 @@ def _large(canvas: Canvas, report: PostmortemView, place: int) -> None:
     draw_takeaway(canvas, Rect(right.x, right.bottom - box, right.width, box), report)
 
 
-def _small(canvas: Canvas, report: PostmortemView, place: int) -> None:
+def _small(canvas: Canvas, report: PostmortemView, place: int, behind: str) -> None:
     draw_ending_small(canvas, 1, report)
-    behind = _behind(canvas, 1, 1 + SMALL_ROWS, report)
-    y = 1 + SMALL_ROWS + behind
+    taken = _behind(canvas, 1, 1 + SMALL_ROWS, behind)
+    y = 1 + SMALL_ROWS + taken
     draw_ceilings(canvas, 1, y, canvas.width - 2, report.bar)
     foot = canvas.height - (2 if len(report.offers) > 1 else 1)
     thought = min(thought_rows(report, canvas.width - 2), canvas.height - 16)
-    most = max((canvas.height - 14) // 2, thought) - behind  # the first page has the thought too
+    most = max((canvas.height - 14) // 2, thought) - taken  # the first page has the thought too
     box = takeaway_rows(report, canvas.width - 2, max(2, most))
     left, right = _columns(canvas, y + 2, foot - box)
     _lists(canvas, left, report, place)
@@ -86,9 +88,9 @@ def _small(canvas: Canvas, report: PostmortemView, place: int) -> None:
     draw_takeaway(canvas, Rect(1, foot - box, canvas.width - 2, box), report)
 
 
-def _behind(canvas: Canvas, x: int, y: int, report: PostmortemView) -> int:
+def _behind(canvas: Canvas, x: int, y: int, behind: str) -> int:
     """How far ahead the best known run is, whole; gives how many rows that took."""
-    lines = wrap(report.behind, canvas.width - 2 * x) if report.behind else []
+    lines = wrap(behind, canvas.width - 2 * x) if behind else []
     for row, line in enumerate(lines, y):
         canvas.put(x, row, line, canvas.palette.text)
     return len(lines)

@@ -72,7 +72,8 @@ def draw_summary(
     foot = canvas.height - 2 - (len(report.offers) > 1)
     width = min(COLUMNS_MOST, canvas.width - 2 * x)
     kept = report.outcome == "won" and not hints  # a thought to keep, which the lines leave room for
-    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if _lacks_a_star(report) or report.behind else KEEP_MOST
+    beaten = _lacks_a_star(report) or behind_the_best(report, so_far)
+    most = max(KEEP_LEAST + 1, thought_rows(report, width)) if beaten else KEEP_MOST
     thought = takeaway_rows(report, width, min(most, KEEP_MOST)) + 1 if kept else 0
     room = Rect(x, top, width, foot - 1 - top - thought)
     below = _blocks(canvas, room, blocks(report, hints, waited, so_far), gap=2 if roomy else 1)
@@ -103,7 +104,7 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
     if report.was:
         was = joined(report.was, say("verdict.other-causes", count=report.other_causes))
         found.insert(0, SummaryLine(say("verdict.really-was"), was, 3))
-    better = _better(report, known.next, hints, busy)
+    better = _better(report, known, hints, busy)
     found.insert(0 if short else len(found) - (report.outcome != "won"), better)
     if report.deeds:
         found.append(SummaryLine(DEED, _deeds(report.deeds), 4, own=True))
@@ -115,16 +116,22 @@ def blocks(report: PostmortemView, hints: int = 0, waited: int = 0, so_far: Summ
     return [block for block in found if block.text or block.busy]
 
 
-def _better(report: PostmortemView, found: str, hints: int, busy: str) -> SummaryLine:
+def _better(report: PostmortemView, known: Summary, hints: int, busy: str) -> SummaryLine:
     """What would do better next time. Few wait for it, so it has its place, and what is known of it, from the start."""
-    head = say("report.missing") if report.outcome == "won" else say("report.to-try")
+    head, found = say("report.missing") if report.outcome == "won" else say("report.to-try"), known.next
     if report.stars > 2 and report.outcome == "won":
         told = _to_try(report, found, hints) if report.lines or found else ""
-        return SummaryLine(say("report.compared"), told, 0 if report.behind else 8)
+        return SummaryLine(say("report.compared"), told, 0 if known.behind else 8)
     rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
         return SummaryLine(head, _to_try(report, found, hints), rank)
     return SummaryLine(head, _points_short(report) if _lacks_a_star(report) else "", rank, busy=busy)
+
+
+def behind_the_best(report: PostmortemView, so_far: Summary | None) -> str:
+    """How far ahead of a win the best known run is, and in what; nothing, if it is not, or that is not known yet."""
+    known = report.lines or so_far
+    return known.behind if known else ""
 
 
 def _lacks_a_star(report: PostmortemView) -> bool:
@@ -487,8 +494,8 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
     if report.new_best:
         canvas.put(x, y + 1, say("screens.new-best"), paint.you)
     elif report.best is not None:
-        stars = " " + "★" * report.best_stars if report.best < report.score else ""  # why that is the better one
-        canvas.put(x, y + 1, say("screens.best-score", best=report.best) + stars, paint.muted)
+        stars = " " + "★" * report.best.stars if report.best.score < report.score else ""  # why that is the better one
+        canvas.put(x, y + 1, say("screens.best-score", best=report.best.score) + stars, paint.muted)
     canvas.put(x, y + 2, _next_star(report), paint.muted)
 
 

@@ -147,8 +147,7 @@ class Veil:
         telling = [(one.say, one.causes) for one in written.pages] + [(one.say, one.causes) for one in written.faults]
         read = (line for page in session.pages_between(-1, session.now) for line in page.says)
         clues = [[causes for says, causes in telling if says == line] for line in read]
-        for seen in self._named():
-            clues.append([one.causes for one in written.faults if _may_be(one, seen.fault, seen.target)])
+        clues += [[one.causes for one in written.faults if _may_be(one, it.fault, it.target)] for it in self._named()]
         for sources in clues:
             if sources and all(sources):  # what names no cause belongs to all
                 left &= {name for causes in sources for name in causes}

@@ -91,6 +91,13 @@ class FrontierPoint:
     kind: PointKind
 
 
+class Win(NamedTuple):
+    """The greater is the better. Stars count first: another cause may have asked more for the third."""
+
+    stars: int
+    score: int
+
+
 class LessonView(NamedTuple):
     """What a level ends with."""
 
@@ -109,8 +116,7 @@ class PostmortemView:
     score: int
     stars: int
     stars_at: tuple[int, int]
-    best: int | None  # the player's best win before this run
-    best_stars: int  # of that win
+    best: Win | None  # the player's best before this run
     watched: bool  # left alone to be seen: nobody's run, and never a best one
     left_at: int | None  # where the player left it: this is what it would have come to
     lead: str  # how it ended, in a few words
@@ -138,7 +144,6 @@ class PostmortemView:
     was: str = ""  # what was behind its pages, in a level with several causes
     other_causes: int = 0
     went_back: bool = False  # its stars are hollow
-    behind: str = ""  # of a win below the best known run: how far, and in what
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -166,8 +171,7 @@ class PostmortemView:
 
     @property
     def new_best(self) -> bool:
-        """Stars count first: another cause may have asked more for the third."""
-        better = self.best is None or (self.stars, self.score) > (self.best_stars, self.best)
+        better = self.best is None or Win(self.stars, self.score) > self.best
         return self.outcome == "won" and not self.watched and better
 
 
@@ -175,13 +179,13 @@ def postmortem_view(
     result: Result, level: Level, frontier: Frontier | None, best: int | None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
-    so_far: Summary | None = None, best_stars: int | None = None,
+    best_stars: int | None = None,
 ) -> PostmortemView:  # fmt: skip
     """The view of a result. `best` is the score of the best earlier win, which had `best_stars` (None: as many as this
     run); `unlocked` names the offers (None: all)."""
     if is_open(level):
         level = night(level, result.seed)
-    end, known = ending(result), lines or so_far
+    end = ending(result)
     first_win = result.won and best is None and not watched
     offers = offer_views(level, result.offer, unlocked, fresh=first_win)
     return PostmortemView(
@@ -193,8 +197,7 @@ def postmortem_view(
         score=result.score,
         stars=result.stars,
         stars_at=level.stars_at,
-        best=best,
-        best_stars=result.stars if best_stars is None else best_stars,
+        best=None if best is None else Win(result.stars if best_stars is None else best_stars, best),
         watched=watched,
         left_at=result.stopped_us if left else None,
         lead=end.lead,
@@ -231,7 +234,6 @@ def postmortem_view(
         was=prose(cause_on(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         went_back=went_back,
-        behind=known.behind if known else "",
     )
 
 

@@ -116,7 +116,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
     def paint(self, size: Size) -> Canvas:
         if self.details:
-            return draw_postmortem(size, self.report, self.look((*self._choices()[:2], *DETAILS_KEYS)), self._selected)
+            look = self.look((*self._choices()[:2], *DETAILS_KEYS))
+            return draw_postmortem(size, self.report, look, self._selected, self._findings.so_far)
         keys = tuple(key for key in (BUILD_KEYS if self._builds else SUMMARY_KEYS) if key[0] != "h" or self._hints_left)
         if self._race.old is not None:
             keys = (BOTH_KEY, *keys)
@@ -308,7 +309,7 @@ class Findings:
     def _view(self) -> PostmortemView:
         return postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
-            left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back, so_far=self.so_far,
+            left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
             best_stars=self._best_stars,
         )  # fmt: skip
 
@@ -321,7 +322,6 @@ class Findings:
         first = (self._worker.compared,) if self.result.won and self.result.stars >= 3 else ()
         for ask in (*first, self._worker.so_far):
             self.so_far = await ask(self.level, self.result)
-            self.report = self._view()
             on_news()
         self._lines = await self._worker.summary(self.level, self.result) or told_alone(self.result)
         self.report = self._view()

@@ -143,9 +143,9 @@ def test_how_far_the_best_run_is_ahead_is_on_both_pages_of_every_level(name: str
 
 def test_after_three_stars_the_comparison_does_not_wait_for_the_other_lines() -> None:
     so_far = Summary("", "", far_behind(), behind=far_behind())
-    view = postmortem_view(won(), HINTED, None, None, so_far=so_far)
+    view = postmortem_view(won(), HINTED, None, None)
     assert far_behind() in read(view, (80, 24), so_far=so_far)
-    assert far_behind() in " ".join(draw_postmortem((80, 24), view, Look()).text().split())
+    assert far_behind() in " ".join(draw_postmortem((80, 24), view, Look(), so_far=so_far).text().split())
 
 
 def test_best_and_new_best_go_by_stars_before_points() -> None:
