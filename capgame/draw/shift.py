@@ -20,11 +20,12 @@ from capgame.draw.panels import draw_drawer, draw_side, draw_top
 from capgame.draw.time_axis import draw_timeline
 from capgame.moves import FREE
 from capgame.nemesis.words import FAULTS
-from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView
+from capgame.telling.shift_view import PARAGRAPH, AttentionView, Headline, ShiftView, Suggestion, VerbView
 from capgame.words import later, say
 
 LEAST_WIDTH, LEAST_HEIGHT = 80, 24
 WIDE, TALL = 100, 32
+LEAST_MAP = 8  # rows: in fewer, chips are drawn over customers
 SIDE_WIDTH, DRAWER_WIDTH = 39, 34  # a drawer leaves the gutter free, and so the wall
 
 
@@ -61,7 +62,10 @@ def shift_parts(width: int, height: int, view: ShiftView, look: Look) -> ShiftPa
     # A page stands for as long as it is read, and the map makes room. Under a hand that picks, the map must not move.
     map_top = top + (said if look.headline is not None and look.headline.mood == "trouble" else headline)
     breaks = int(look.script is not None)
-    rows = max(0, height - map_top - timeline - breaks - moves - command - 1)
+    map_bottom = height - timeline - breaks - moves - command - 1
+    if look.headline is not None and look.headline.makes_room:
+        map_top = max(map_top, min(top + said, map_bottom - LEAST_MAP))
+    rows = max(0, map_bottom - map_top)
     y = map_top + rows
     map_width = width - SIDE_WIDTH if wide else width
     area = Rect(0, map_top, map_width, rows)
@@ -201,10 +205,11 @@ def _tag(headline: Headline, width: int) -> str:
 
 
 def _lines(headline: Headline, width: int) -> list[_Line]:
-    """The sentence beside the tag; what comes behind a line break has the whole width, and a row if one will do."""
+    """Its paragraphs beside the tag; what comes behind a line break has the whole width, and a row if one will do."""
     x = 1 + width_of(_tag(headline, width)) + 1
-    first, *more = str(headline.sentence).split("\n")
-    lines = [_Line(x, line) for line in wrap(first, max(1, width - x - 2)) or [""]]
+    *before, last = str(headline.sentence).split(PARAGRAPH)
+    first, *more = last.split("\n")
+    lines = [_Line(x, line) for part in (*before, first) for line in wrap(part, max(1, width - x - 2)) or [""]]
     return lines + [_Line(1, line) for part in more for line in wrap(first_sentences(part, width - 2), width - 2)]
 
 

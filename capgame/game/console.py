@@ -16,7 +16,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from capgame.errors import BadInput
-from capgame.game.service import Service, found_at
+from capgame.game.service import Service
 from capgame.game.setting import Setting, geography, workload_of
 from capgame.levels.level import opens
 from capgame.moves import HOME, VERBS, Again, Argument, Attention, Board, Duty, Move, MoveFate, Reach, Verb, check
@@ -342,11 +342,9 @@ class Effects:
 
     def _look(self, node: str) -> None:
         """From another seat: for a while the node is seen as it is, and what is found there is told."""
-        now = self.services[0].timeline.now
-        self.looks[node] = now
+        self.looks[node] = self.services[0].timeline.now
         for service in self.services:
-            whose = f"{service.name}: " if service.name else ""
-            service.cluster.news.append((now, whose + found_at(service, node, self.nemesis.active)))
+            service.probe(node, self.nemesis.active)
 
     def _answer_reads(self, node: str, manner: str) -> None:
         for machine in self._usual_reads(node):

@@ -17,6 +17,7 @@ from capgame.checkers.verdict import Anomaly
 from capgame.game.judge import GONE, GROUP_SPAN_US, Charge, Judge, Log, Meters
 from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
+from capgame.levels.level import may_happen
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import at_node, in_reach, of_clock
 from capgame.sim.clients import Arrival, Clients, Counters
@@ -29,7 +30,7 @@ from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Resource, Snapshot, Strategy
 from capgame.values.sequential import CAS, Held, State
 from capgame.values.units import SECOND_US, WHOLE_PPM
-from capgame.words import capital, say, term
+from capgame.words import capital, phrase, say, term
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
 
@@ -63,6 +64,8 @@ class Service:
         self.cluster.stocks = self.workload.stocks
         self.finals: Finals = {}  # what each replica answered at the end
         self.flights: deque[Flight] = deque(maxlen=FLIGHTS)
+        self.findings: dict[str, str] = {}  # what the last probe of each machine reported
+        self.measured: set[tuple[int, str]] = set()  # what probes have read off links between machines
         self.arrivals = self._draw_arrivals()
         self.judge = self._seat_judge(log.of(self.name) if self.name else log, partial(explain, self))
         self.clients = self._invite_clients()
@@ -185,6 +188,15 @@ class Service:
 
     # ── what is known about it
 
+    def probe(self, name: str, faults: Sequence[Active]) -> None:
+        """Look at a machine, and tell the console what is found there."""
+        found = found_at(self, name, faults)
+        self.findings[name] = phrase("{}: {}", self.name, found) if self.name else found
+        self.cluster.news.append((self.timeline.now, self.findings[name]))
+        if self.cluster.machines[name].up:
+            _, spoilt = at_node(faults, name, self.cluster.network.links)
+            self.measured.update(links.reading for links in spoilt if not links.to_customers)
+
     def snapshots(self) -> dict[str, Snapshot]:
         """Every node that has power, as its strategy sees it."""
         machines = self.cluster.machines
@@ -232,7 +244,8 @@ class Service:
 
 def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     """What a probe reports of a machine: whether it runs, what it is, what is wrong with it, its clock or its links,
-    and how much it can do. What the map shows already is told too: "healthy" has to be true."""
+    and how much it can do. What the map shows already is told too: "healthy" has to be true. Links that an
+    earlier probe has measured come after all that is new."""
     machine, seen = service.cluster.machines[name], service.snapshots().get(name)
     if seen is None or machine.paused:
         stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
@@ -267,14 +280,18 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         said.append(say("console.load-takes", taken=_rate(taken), rate=_rate(rate)))
     elif taken:
         said.append(say("console.is-loaded"))
-    said += spoilt
-    id_ = "console.seen-several" if said[1:] else "console.seen-up" if said else "console.seen-well"
-    trouble = say("words.semicolon").join(said)  # each has names of its own: with commas the lists would run together
-    found = say(id_, node=name, role=term(seen.role), trouble=trouble)
+    said += [links.said for links in spoilt if links.reading not in service.measured]
+    old = [links.briefly for links in spoilt if links.reading in service.measured]
+    id_ = "console.seen-up" if said else "console.seen-running" if old else "console.seen-well"
+    semicolon = say("words.semicolon")  # each has names of its own: with commas the lists would run together
+    found = say(id_, node=name, role=term(seen.role), trouble=semicolon.join(said))
+    found = say("console.as-measured", found=found, trouble=semicolon.join(old)) if old else found
     found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
     if counted := tokens_at(service, name):
         found = say("console.and-tokens", found=found, tokens=capital(counted))
-    return say("console.in-reach", found=found) if name in service.cluster.copies and in_reach(faults, name) else found
+    in_doubt = may_happen(service.level, "cut") and not any(links.to_customers for links in spoilt)
+    reached = in_doubt and name in service.cluster.copies and in_reach(faults, name)
+    return say("console.in-reach", found=found) if reached else found
 
 
 def tokens_at(service: Service, name: str) -> str:

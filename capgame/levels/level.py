@@ -215,6 +215,11 @@ def may_hide(level: Level, at: int) -> bool:
     return any(begins - NOTICE_US <= at < begins + for_us for begins, for_us in hidden)
 
 
+def may_happen(level: Level, word: str) -> bool:
+    """Whether a fault of this kind happens with any of the level's causes."""
+    return any(fault.word == word for fault in _whole(level).faults)
+
+
 def opens(level: Level) -> int:
     """From when on the console takes moves: in a level that says so, nobody is at it before the first page."""
     calls = pages(level) if level.moves.from_page else ()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from itertools import permutations
 from math import ceil
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.nemesis.cuts import (
     ALL,
@@ -120,16 +120,26 @@ def labels(faults: Sequence[tuple[Fault, str]], topology: Topology) -> list[str]
 SEVERED = ("cut-off", "unheard", "deaf", "flapping")  # the worst first
 
 
-def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> tuple[list[str], list[str]]:
+class BadLinks(NamedTuple):
+    """Links of one machine that suffer alike, as a clause with figures and one without."""
+
+    said: str
+    briefly: str
+    reading: tuple[int, str]  # since when it is so, and the figures: a probe that gets the same has no news
+    to_customers: bool
+
+
+def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> tuple[list[str], list[BadLinks]]:
     """What faults of links are to one machine, in clauses: "nothing from n1 and n2 reaches it". Those of links that are
     cut, and those of links that are only bad; of one that is cut off there is no more to say."""
     found: dict[str, dict[str, None]] = {kind: {} for kind in (*SEVERED, "link")}
+    began: dict[str, int] = {}
     for active in faults:
         unheard = [source for source, target in active.pairs if target == node]
         deaf = [target for source, target in active.pairs if source == node]
         for peer in filter(_is_told, unheard + deaf):
             if active.fault.word == "link":
-                kind = "link"
+                kind, began[peer] = "link", max(active.began, began.get(peer, 0))
             elif peer in unheard and peer in deaf:
                 kind = "flapping" if active.fault.flap else "cut-off"
             else:
@@ -140,7 +150,7 @@ def at_node(faults: Sequence[Active], node: str, links: Mapping[Pair, Link]) -> 
         for kind, some in found.items()
     }
     peers |= {kind: [one for one in peers[kind] if one not in found["cut-off"]] for kind in peers if kind != "cut-off"}
-    spoilt = _spoilt({peer: (links[node, peer], links[peer, node]) for peer in peers.pop("link")})
+    spoilt = _spoilt({peer: (links[node, peer], links[peer, node]) for peer in peers.pop("link")}, began)
     said = {
         kind: say(f"faults.found-{kind}", peers=_ends(some), count=len(some)) for kind, some in peers.items() if some
     }
@@ -176,21 +186,27 @@ def of_clock(off_us: int, pace: float, skew_us: int, others: Sequence[str]) -> l
     return [say("console.is-ahead" if off_us > 0 else "console.is-behind", by=by)] if off_us else []
 
 
-def _spoilt(ways: Mapping[str, tuple[Link, Link]]) -> list[str]:
-    """A clause for the peers whose links suffer alike, with what a probe measures on its way there and back."""
+def _spoilt(ways: Mapping[str, tuple[Link, Link]], began: Mapping[str, int]) -> list[BadLinks]:
+    """The peers whose links suffer alike, with what a probe measures on its way there and back. Links to customers come
+    first, then the newest trouble."""
     alike: dict[Trouble, dict[str, int]] = {}
     for peer, (there, back) in ways.items():
         both = there.trouble.join(back.trouble)
         alike.setdefault(both, {})[peer] = there.one_way_us + back.one_way_us + both.delay_us
-    return [
-        say(
-            "faults.found-slow-link" if trouble.delay_us else "faults.found-bad-link",
-            peers=_ends([*trips]),
-            count=len(trips),
-            figures=_figures(trouble, min(trips.values()), max(trips.values())),
+    found = []
+    for trouble, trips in alike.items():
+        id_ = "faults.found-slow-link" if trouble.delay_us else "faults.found-bad-link"
+        again = "faults.found-slow-link-again" if trouble.delay_us else "faults.found-bad-link-again"
+        peers, figures = _ends([*trips]), _figures(trouble, min(trips.values()), max(trips.values()))
+        found.append(
+            BadLinks(
+                said=say(id_, peers=peers, count=len(trips), figures=figures),
+                briefly=say(again, peers=peers, count=len(trips)),
+                reading=(max(began[peer] for peer in trips), figures),
+                to_customers=any(peer.startswith(CLIENT) for peer in trips),
+            )
         )
-        for trouble, trips in alike.items()
-    ]
+    return sorted(found, key=lambda links: (links.to_customers, links.reading[0]), reverse=True)
 
 
 def _figures(trouble: Trouble, least_us: int, most_us: int) -> str:

@@ -260,13 +260,12 @@ def _unused(session: Session, faults: Sequence[Active]) -> str:
 
 
 def _probed(session: Session) -> list[str]:
-    """What probes report at this instant; of a busy node, what its load is made of; of a replica, its resync."""
-    now = session.now
-    reports = [phrase("{}.", text) for at, text in session.cluster.news if at == now]
-    looks = session.operator.effects.looks
-    nodes = [node for node in nodes_of(session) if looks.get(node.name) == now]
-    loads = (say("trouble.load-of", node=node.name, parts=node.load_parts) for node in nodes if node.load_parts)
-    return [*reports, *loads, *filter(None, [resyncs(nodes)])]
+    """What probes report at this instant, one for each node: also what its load is made of, and its resync."""
+    looks, reports = session.operator.effects.looks, []
+    for node in (node for node in nodes_of(session) if looks.get(node.name) == session.now):
+        load = say("trouble.load-of", node=node.name, parts=node.load_parts) if node.load_parts else ""
+        reports.append(joined(phrase("{}.", session.service.findings[node.name]), load, resyncs([node])))
+    return reports
 
 
 def failed(session: Session, since: int) -> str:

@@ -166,6 +166,9 @@ class Suggestion(NamedTuple):
     label: str  # "route eu"
 
 
+PARAGRAPH = "\n\n"  # in a headline's sentence: what follows begins a row of its own, and is read whole
+
+
 class Headline(NamedTuple):
     """The worst thing now: a tag and one sentence; where it asks something, the answers."""
 
@@ -176,6 +179,7 @@ class Headline(NamedTuple):
     urgent: bool = False  # every second makes it worse: worth a stop of the clock
     hopeless: bool = False  # nothing wins this shift any more
     about: str = ""  # the group whose trouble it tells, `eu (prices)` where there are several products
+    makes_room: bool = False  # it is read beside the map, which moves down for it
 
 
 class SecondView(NamedTuple):

@@ -30,7 +30,7 @@ from capgame.game.session import Session
 from capgame.levels.level import may_hide
 from capgame.sim.stepped import SteppedTimeline, step
 from capgame.telling.evidence import failed, found_now
-from capgame.telling.shift_view import FlightView, ShiftView
+from capgame.telling.shift_view import PARAGRAPH, FlightView, ShiftView
 from capgame.tui.settings import Options
 from capgame.values.units import clock
 from capgame.words import joined, say
@@ -484,7 +484,8 @@ class Stops:
         says = [says for page in pages for says in session.read(page)]
         if pages and may_hide(session.level, session.now):
             says.append(say("game.not-on-the-map"))
-        return self._stop(session, Stop("page" if pages else "found", session.now, joined(*says, *findings)))
+        said = PARAGRAPH.join(filter(None, (joined(*says), *findings)))
+        return self._stop(session, Stop("page" if pages else "found", session.now, said))
 
     def stop_for_failure(self, session: Session, since: int) -> Stop | None:
         """A move has come to nothing in the frame that began then."""

@@ -98,7 +98,7 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
         return Headline(say("game.page"), "trouble", stop.say + so, caps)
     if stop is not None and stop.kind == "found":
-        return Headline(say("game.found"), "you", stop.say, caps)
+        return Headline(say("game.found"), "you", stop.say, caps, makes_room=True)
     if stop is not None and stop.kind == "failed":
         return Headline(say("game.move-failed"), "trouble", stop.say, caps)
     if stop is not None and stop.kind == "fall":

@@ -101,7 +101,7 @@ def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
     loss = say("faults.figure-loss", percent=15)
     bad = say("faults.found-bad-link", peers=say("faults.customers", group="b"), count=1, figures=loss)
     role = term(view(at(5, faults)).nodes[0].role)
-    assert said.startswith(say("console.seen-several", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
+    assert said.startswith(say("console.seen-up", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
 
 
 def test_a_probe_tells_links_apart_by_what_it_measures_on_them():
