@@ -26,7 +26,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.timeline import MOVE, Timeline
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch, parse_knob
 from capgame.values.sequential import Tickets
-from capgame.values.units import TENTH_US, parse_instant, show_duration, show_seconds
+from capgame.values.units import SECOND_US, TENTH_US, parse_instant, show_duration, show_ms, show_seconds
 from capgame.words import ENGLISH, each, later, listed, reason, say, speaking, term
 
 # ── What a level and its strategies let an operator do: the names that are legal, and the verbs that mean something.
@@ -181,6 +181,7 @@ class Effects:
     services: Sequence[Service]
     nemesis: Nemesis
     looks: dict[str, int] = field(default_factory=dict)  # nodes that were probed, and when
+    set_by: dict[str, int] = field(default_factory=dict)  # clocks that were set, and how far forward
 
     def carry_out(self, move: Move) -> str | None:
         if why := self.out_of_reach(move) or self.moot(move):
@@ -193,6 +194,10 @@ class Effects:
 
     def report(self, move: Move) -> str:
         """What the pager says of a move that was just carried out."""
+        if move.verb == "clock":
+            by_us = self.set_by[move.args[0]]
+            by = show_seconds(abs(by_us)) if abs(by_us) >= SECOND_US else show_ms(abs(by_us))
+            return say("console.clock-set-forward" if by_us > 0 else "console.clock-set-back", text=move.text, by=by)
         able = (each for each in self.services if move.verb in each.setting.strategy.verbs)
         told = (each.setting.strategy.move_outcome(each.cluster, move.verb, move.args) for each in able)
         plain = "console.repair-begun" if move.verb == "repair" else "console.move-done"  # data takes its time
@@ -335,7 +340,10 @@ class Effects:
                     crowd.send_to(None)
 
     def _set_clock(self, node: str) -> None:
-        self._machine(node).clock.set_right()
+        clock = self._machine(node).clock
+        before = clock.wall
+        clock.set_right()
+        self.set_by[node] = clock.wall - before
 
     def _mend(self, one: str, other: str) -> str | None:
         return None if self.nemesis.mend(one, other) else say("console.nothing-to-mend", one=one, other=other)
@@ -373,7 +381,11 @@ class Effects:
             return say("console.fenced", count=len(fenced), nodes=listed(fenced))
         epochs = [service.cluster.new_epoch() for service in able]
         timed = zip(able, epochs, strict=True)
-        return _first([each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed])
+        whys = [each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed]
+        for service, why in zip(able, whys, strict=True):
+            if why is None:
+                service.follow(Move(verb, args))
+        return _first(whys)
 
 
 def _first(whys: Sequence[str | None]) -> str | None:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
+from typing import NamedTuple
 
 from capgame.checkers.durability import Ending
 from capgame.checkers.verdict import Anomaly
@@ -18,6 +19,7 @@ from capgame.game.judge import GONE, GROUP_SPAN_US, Charge, Judge, Log, Meters
 from capgame.game.result import Tally, amounts, offered_value
 from capgame.game.setting import Setting, geography, habits_of, workload_of
 from capgame.levels.level import may_happen
+from capgame.moves import Move
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import at_node, in_reach, of_clock
 from capgame.sim.clients import Arrival, Clients, Counters
@@ -29,15 +31,26 @@ from capgame.sim.timeline import Timeline
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Resource, Snapshot, Strategy
 from capgame.values.sequential import CAS, Held, State
-from capgame.values.units import SECOND_US, WHOLE_PPM
+from capgame.values.units import SECOND_US, WHOLE_PPM, clock
 from capgame.words import capital, phrase, say, term
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.workload import arrivals
 
 FLIGHTS = 300  # messages between nodes that a watched service remembers
 BEARABLE = 0.5  # of the truth budget
+LONG_S = 5  # that a move is not through after so long is news
+CHAIN = ""  # no node's name
 
 Explain = Callable[["Service", str, int], str]  # why a node may have answered its customers wrongly at an instant
+
+
+class _UnderWay(NamedTuple):
+    """A move that takes longer than the console waits, and what is told when it is through."""
+
+    text: str
+    since: int
+    is_through: Callable[[], bool]
+    done: str
 
 
 class Service:
@@ -66,6 +79,8 @@ class Service:
         self.flights: deque[Flight] = deque(maxlen=FLIGHTS)
         self.findings: dict[str, str] = {}  # what the last probe of each machine reported
         self.measured: set[tuple[int, str]] = set()  # what probes have read off links between machines
+        self._under_way: dict[str, _UnderWay] = {}  # by the node that is repaired, or CHAIN
+        timeline.onlookers.append(self._tell_ends)
         self.arrivals = self._draw_arrivals()
         self.judge = self._seat_judge(log.of(self.name) if self.name else log, partial(explain, self))
         self.clients = self._invite_clients()
@@ -190,12 +205,43 @@ class Service:
 
     def probe(self, name: str, faults: Sequence[Active]) -> None:
         """Look at a machine, and tell the console what is found there."""
-        found = found_at(self, name, faults)
-        self.findings[name] = phrase("{}: {}", self.name, found) if self.name else found
-        self.cluster.news.append((self.timeline.now, self.findings[name]))
+        self.findings[name] = self._tell(found_at(self, name, faults))
         if self.cluster.machines[name].up:
             _, spoilt = at_node(faults, name, self.cluster.network.links)
             self.measured.update(links.reading for links in spoilt if not links.to_customers)
+
+    def follow(self, move: Move) -> None:
+        """Have the console told when a move that has only begun with its effect is through."""
+        strategy, node = self.setting.strategy, move.args[0]
+        if move.verb == "repair" and (goal := strategy.repair_goal(self.cluster, node)):
+            id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
+            done = say(id_, text=move.text, node=node, at=clock(self.timeline.now))
+            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done)
+        elif strategy.in_line and move.verb in ("reconfigure", "force"):
+            self._under_way.pop(CHAIN, None)  # the newer order counts
+            if strategy.move_outcome(self.cluster, move.verb, move.args):
+                done = say("console.move-finished", text=move.text)
+                self._under_way[CHAIN] = _UnderWay(
+                    move.text, self.timeline.now, partial(self._is_line, move.args), done
+                )
+
+    def _is_line(self, names: tuple[str, ...]) -> bool:
+        seen = self.snapshots()
+        return all(name in seen and {*seen[name].line} == {*names} and not seen[name].catching_up for name in names)
+
+    def _tell_ends(self) -> None:
+        """Once a second: which moves are through, and which are still not after a long time."""
+        now = self.timeline.now
+        for about, move in [*self._under_way.items()]:
+            if move.is_through():
+                self._tell(self._under_way.pop(about).done)
+            elif (now - move.since) // SECOND_US == LONG_S:
+                self._tell(say("console.move-unfinished", text=move.text, seconds=LONG_S))
+
+    def _tell(self, text: str) -> str:
+        told = phrase("{}: {}", self.name, text) if self.name else text
+        self.cluster.news.append((self.timeline.now, told))
+        return told
 
     def snapshots(self) -> dict[str, Snapshot]:
         """Every node that has power, as its strategy sees it."""

@@ -112,6 +112,7 @@ class Timeline(ABC):
         self.world = Owner("world")  # the script, the network, the clients: always there
         self.current: Task | None = None
         self.heap: list[tuple[int, int, int, Owner, Action, Any]] = []
+        self.onlookers: list[Callable[[], None]] = []  # called once a second; they change nothing, and are no entries
         self._ready: deque[Task] = deque()
         self._failure: tuple[Owner, Exception] | None = None
         self._sealed: tuple[int, int] | None = None  # `recorded`, once nothing more is
@@ -141,6 +142,8 @@ class Timeline(ABC):
 
     def _second(self, _: None) -> None:
         self.trace.second(self.events)
+        for look in self.onlookers:
+            look()
         self.at(self.now + SECOND_US, SECOND, self.world, self._second, None)
 
     # ── tasks

@@ -5,7 +5,7 @@ A strategy is a file or a folder beside this one, and one line in the registry.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from types import MappingProxyType
 from typing import Any, ClassVar, NamedTuple, overload
@@ -176,6 +176,14 @@ class Strategy(Node):
         It changes nothing itself.
         """
         return ""
+
+    @classmethod
+    def repair_goal(cls, cluster: Cluster, name: str) -> Callable[[], bool] | None:
+        """A test of whether the repair that has just begun at a node is through; None, if there is no telling.
+
+        It is for the pager, and changes nothing. What is written from now on is no part of it.
+        """
+        return None
 
     @classmethod
     def stale_plan(cls, cluster: Cluster, since: int) -> str | None:

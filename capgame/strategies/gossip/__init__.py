@@ -34,7 +34,7 @@ First comes the log (what a replica has learned, on its disk), then the gossiper
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple, Self
 
 from capgame.sim.cluster import Cluster, Geography
@@ -508,6 +508,22 @@ class GossipStrategy(Strategy):
         for other in nodes.values():
             other.gossip.help_up(name)
         return None
+
+    @classmethod
+    def repair_goal(cls, cluster: Cluster, name: str) -> Callable[[], bool]:
+        """It has heard each peer's log, and each peer its own, as far as they go now."""
+
+        def logs() -> dict[str, DeltaLog]:
+            return {node.name: node.gossip.log for node in cluster.nodes if isinstance(node, GossipStrategy)}
+
+        ends = {teller: (log.actor, len(log)) for teller, log in logs().items()}
+        ways = [way for peer in ends if peer != name for way in ((name, peer), (peer, name))]
+
+        def is_reached() -> bool:
+            now = logs()
+            return all(to in now and now[to].heard(ends[teller][0]) >= ends[teller][1] for teller, to in ways)
+
+        return is_reached
 
     # ── before any run: whoever is asked answers, from what it has heard
 

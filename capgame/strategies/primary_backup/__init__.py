@@ -39,7 +39,7 @@ gives them out.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, ClassVar
 
@@ -126,6 +126,15 @@ def move_outcome(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
     """A repair is carried out, and a full disk drops all that it brings."""
     in_vain = verb == "repair" and cluster.machines[args[0]].disk.full
     return say("strategies.pb-repair-full", node=args[0]) if in_vain else ""
+
+
+def repair_goal(cluster: Cluster, name: str) -> Callable[[], bool] | None:
+    """The primary has the backup's word that it holds the log as far as that goes now."""
+    primary = serving(cluster)
+    if primary is None or cluster.machines[name].disk.full:  # that it is in vain has been told
+        return None
+    shipping, last = primary.shipping, primary.log.entries.last
+    return lambda: shipping.held[name] >= last
 
 
 def copies_up(cluster: Cluster) -> dict[str, Copy]:
@@ -424,6 +433,7 @@ class PrimaryBackup(Strategy):
     moot = staticmethod(moot)
     operate = staticmethod(operate)
     move_outcome = staticmethod(move_outcome)
+    repair_goal = staticmethod(repair_goal)
     stale_plan = staticmethod(stale_plan)
     debts = staticmethod(debts)
 

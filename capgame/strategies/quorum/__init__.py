@@ -40,6 +40,7 @@ nothing fills it, unless an operator repairs it: replacing one home after the ot
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from itertools import count
 from typing import Any, ClassVar
 
@@ -227,6 +228,10 @@ class Quorum(Strategy):
             return say("strategies.quorum-done-clocks-apart", text=" ".join((verb, *args)))
         return ""
 
+    @classmethod
+    def repair_goal(cls, cluster: Cluster, name: str) -> Callable[[], bool]:
+        return partial(_have_arrived, cluster, name, _owed(cluster, name))
+
     # ── before any run
 
     @classmethod
@@ -311,6 +316,33 @@ def repair(cluster: Cluster, name: str) -> str | None:
     coordinator.replica.handoff.hand_off()
     node.broadcast(Want())
     return None
+
+
+def _replicas(cluster: Cluster) -> dict[str, Quorum]:
+    return {node.name: node for node in cluster.nodes if isinstance(node, Quorum)}
+
+
+def _owed(cluster: Cluster, name: str) -> list[tuple[str, str, Cell]]:
+    """What a repair has to bring where: home, key and cell. Of the keys that a node shares with another, and hints."""
+    replicas, owed = _replicas(cluster), []
+    for teller, replica in replicas.items():
+        for key in replica.store.held():
+            homes = [home for home in replica.placement.homes(key) if home in replicas]
+            owed += [
+                (home, key, replica.store.cell(key)) for home in homes if teller in homes and name in (teller, home)
+            ]
+        owed += [(home, key, cell) for (home, key), cell in replica.handoff.hints.items() if name in (teller, home)]
+    return owed
+
+
+def _have_arrived(cluster: Cluster, name: str, owed: list[tuple[str, str, Cell]]) -> bool:
+    """Whether each home has these versions, or what has replaced them; both sides of a cut may have, without a word."""
+    stores = {home: replica.store for home, replica in _replicas(cluster).items()}
+    ways = (way for peer in stores if peer != name for way in ((name, peer), (peer, name)))
+    return not any(cluster.network.links[way].down for way in ways) and all(
+        home in stores and stores[home].merge((own := stores[home].cell(key), cell)).versions == own.versions
+        for home, key, cell in owed
+    )
 
 
 def reconcile(cluster: Cluster, key: str, way: str) -> str | None:

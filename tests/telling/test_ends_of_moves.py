@@ -1,0 +1,57 @@
+"""The pager tells when a move that takes its time is through, and by how much a clock was set."""
+
+from __future__ import annotations
+
+import pytest
+from quotes import Heard, Quote, quote
+from world import level, watched
+
+from capgame.game.session import Session
+from capgame.telling.scene import view
+
+S = 1_000_000
+CUT = "at: 1s, for: 3s, cut: n5 | *"
+SWAPPED, UNFINISHED = quote("console.repair-swapped", node="n5"), quote("console.move-unfinished")
+
+
+def when(session: Session, said: Quote) -> list[int]:
+    return [line.at for line in view(session).log if said in Heard(line.text)]
+
+
+@pytest.mark.parametrize(
+    ("strategy", "workload", "end"),
+    [
+        ("quorum", "register", SWAPPED),
+        ("crdt", "cart", SWAPPED),
+        ("escrow", "tickets", SWAPPED),
+        ("causal", "register", SWAPPED),
+        ("primary-backup", "register", quote("console.repair-caught-up", node="n5")),
+    ],
+)
+def test_a_repair_is_told_finished_once_although_writes_go_on(strategy, workload, end):
+    session = watched(level(strategy, workload, faults=(CUT,)), 13 * S, moves=["4s repair n5"])
+    (begun,), (ended,) = when(session, quote("console.repair-begun")), when(session, end)
+    assert begun <= ended <= begun + 2 * S
+    assert not when(session, UNFINISHED)
+
+
+@pytest.mark.parametrize(("strategy", "workload"), [("quorum", "register"), ("crdt", "cart")])
+def test_a_repair_that_cannot_get_through_is_told_unfinished(strategy, workload):
+    apart = level(strategy, workload, faults=("at: 1s, cut: n1 n2 n3 | n4 n5",))
+    session = watched(apart, 13 * S, moves=["4s repair n1"])
+    assert not when(session, quote("console.repair-swapped"))
+    assert len(when(session, UNFINISHED)) == 1
+
+
+def test_a_node_that_rejoins_a_chain_is_told_once_it_has_caught_up():
+    moves = ["1s reconfigure n1 n2 n3 n4", "6s reconfigure n1 n2 n3 n4 n5"]
+    session = watched(level("chain"), 14 * S, moves=moves)
+    (ended,) = when(session, quote("console.move-finished"))
+    assert ended >= when(session, quote("console.move-begun"))[0]
+    assert view(watched(level("chain"), ended, moves=moves)).nodes[4].place == 5
+
+
+@pytest.mark.parametrize(("jump", "id_"), [("30s", "console.clock-set-back"), ("-30s", "console.clock-set-forward")])
+def test_setting_a_clock_tells_how_far_it_was_moved(jump, id_):
+    session = watched(level("quorum", faults=(f"at: 1s, clock: n2, jump: {jump}",)), 4 * S, moves=["2s clock n2"])
+    assert when(session, quote(id_, text="clock n2", by="30.0 s"))
