@@ -154,6 +154,14 @@ def untold(service: Service, name: str) -> int:
     return node.gossip.unheard if _gossips(node) and not of_stock else 0
 
 
+def overtaken(service: Service) -> dict[str, int]:
+    """By replica, the writes that it missed and will never be sent, because it has those that replaced them."""
+    stores = {node.name: node.store for node in service.cluster.nodes if _keeps_siblings(node)}
+    fullest = max(stores, key=lambda name: stores[name].known, default="")
+    most = stores[fullest].known if stores else 0
+    return {name: min(it.overtaken(stores[fullest]), most - it.known) for name, it in stores.items() if it.known < most}
+
+
 def _divides(node: object) -> TypeGuard[Escrow]:
     return _is(node, "escrow", "Escrow")
 

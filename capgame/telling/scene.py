@@ -31,7 +31,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
-from capgame.telling._things import held, made_of, offered, stranded, untold
+from capgame.telling._things import held, made_of, offered, overtaken, stranded, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
     AttentionView,
@@ -477,8 +477,9 @@ def _aligned(session: Session) -> dict[str, Snapshot]:
     seen = session.service.snapshots()
     if not session.service.setting.strategy.leaderless:
         return seen
+    moot = overtaken(session.service)
     return {
-        name: replace(one, epoch=0, log_from=0 if one.own_count else one.log_from or one.newest)
+        name: replace(one, epoch=0, log_from=0 if one.own_count else (one.log_from or one.newest) + moot.get(name, 0))
         for name, one in seen.items()
     }
 

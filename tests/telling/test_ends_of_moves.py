@@ -7,6 +7,7 @@ from quotes import Heard, Quote, quote
 from world import level, watched
 
 from capgame.game.session import Session
+from capgame.levels.catalogue import load_text
 from capgame.telling.scene import view
 
 S = 1_000_000
@@ -55,3 +56,14 @@ def test_a_node_that_rejoins_a_chain_is_told_once_it_has_caught_up():
 def test_setting_a_clock_tells_how_far_it_was_moved(jump, id_):
     session = watched(level("quorum", faults=(f"at: 1s, clock: n2, jump: {jump}",)), 4 * S, moves=["2s clock n2"])
     assert when(session, quote(id_, text="clock n2", by="30.0 s"))
+
+
+def test_a_repaired_replica_is_not_shown_behind_by_writes_that_were_overwritten():
+    down = load_text(
+        level("quorum", faults=("at: 1s, for: 8s, crash: n1",)).source.replace("is: quorum", "is: quorum, n: 5")
+    )
+    lags = []
+    hooks = [(at * S, lambda session: lags.append(view(session).nodes[0].lag)) for at in (9, 12)]
+    watched(down, 12 * S, moves=["10s repair n1"], hooks=hooks)
+    assert lags[0] < -20
+    assert lags[1] > -3

@@ -131,6 +131,11 @@ class Store(Part):
             whole = cell if alone else merge(whole, cell, by_clock)
         return whole
 
+    def overtaken(self, other: Store) -> int:
+        """How many more writes another knows of, of keys whose versions both agree on: none of those is lacking."""
+        cells = ((self.cell(key), other.cell(key)) for key in self.held())
+        return sum(total(its.context) - total(own.context) for own, its in cells if own.versions == its.versions)
+
     # ── what it is told
 
     def take_write(self, key: str, cell: Cell) -> None:
