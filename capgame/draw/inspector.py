@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.draw.canvas import Canvas, Rect, Span
 from capgame.draw.cells import clip_middle, width_of, wrap
 from capgame.draw.regions import glyph_of, hue_of, spark
-from capgame.telling.shift_view import NodeView, ShiftView
+from capgame.telling.shift_view import NodeView, Resync, ShiftView
 from capgame.values.log import parting
 from capgame.values.units import MILLISECOND_US, show_seconds
 from capgame.words import later, listed, say, term
@@ -70,9 +70,7 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
         state = "catching-up" if node.catching_up else node.state
         facts.append((say("screens.state"), [Span(term(state), hue_of(canvas, node), bold=True)]))
     if node.resync:
-        far = say("screens.resync-going", percent=node.resync.percent)
-        waits = [_Clause(say("screens.resync-waits"), paint.unanswered)] if node.resync.waits else []
-        facts.append((say("screens.resync"), [Span(far, paint.text), *waits]))
+        facts += _resync(canvas, node.resync)
     if node.flags:
         flags = listed([_flag(flag) for flag in node.flags], "")
         facts.append((say("screens.you-set"), [Span(flags, paint.unanswered)]))
@@ -80,6 +78,17 @@ def _facts(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, l
     if held or (node.newest and not node.tail):  # without a log, how much it has heard of
         holds = ", ".join(held) or say("screens.updates", count=node.newest)
         facts.append((say("screens.holds"), [Span(holds, paint.text)]))
+    return facts
+
+
+def _resync(canvas: Canvas, resync: Resync) -> list[tuple[str, list[Span]]]:
+    """How far it is, and below that how fast it goes."""
+    paint = canvas.palette
+    waits = [_Clause(say("screens.resync-waits"), paint.unanswered)] if resync.waits else []
+    facts = [(say("screens.resync"), [Span(say("screens.resync-going", percent=resync.percent), paint.text), *waits])]
+    if resync.pace:
+        pace = say("screens.resync-pace", copied=resync.pace[0], added=resync.pace[1])
+        facts.append(("", [Span(pace, paint.unanswered if resync.loses_ground else paint.muted)]))
     return facts
 
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
+from math import ceil
 from typing import NamedTuple
 
 from capgame.checkers.durability import Ending
@@ -25,6 +26,7 @@ from capgame.nemesis.sentences import at_node, in_reach, of_clock
 from capgame.sim.clients import Arrival, Clients, Counters
 from capgame.sim.cluster import Cluster, Finals, endpoint
 from capgame.sim.machine import Machine
+from capgame.sim.monitor import console_seat
 from capgame.sim.network import Flight
 from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
@@ -39,6 +41,7 @@ from capgame.workloads.workload import arrivals
 FLIGHTS = 300  # messages between nodes that a watched service remembers
 BEARABLE = 0.5  # of the truth budget
 LONG_S = 5  # that a move is not through after so long is news
+PACE_S = 2  # over so long it is measured how fast a log grows
 CHAIN = ""  # no node's name
 
 Explain = Callable[["Service", str, int], str]  # why a node may have answered its customers wrongly at an instant
@@ -80,7 +83,10 @@ class Service:
         self.findings: dict[str, str] = {}  # what the last probe of each machine reported
         self.measured: set[tuple[int, str]] = set()  # what probes have read off links between machines
         self._under_way: dict[str, _UnderWay] = {}  # by the node that is repaired, or CHAIN
+        self._log_ends: deque[tuple[int, dict[str, int]]] = deque(maxlen=PACE_S + 1)  # of the last seconds
         timeline.onlookers.append(self._tell_ends)
+        if setting.strategy.has_primary():
+            timeline.onlookers.append(lambda: self._log_ends.append((timeline.now, self._ends_as_seen())))
         self.arrivals = self._draw_arrivals()
         self.judge = self._seat_judge(log.of(self.name) if self.name else log, partial(explain, self))
         self.clients = self._invite_clients()
@@ -242,6 +248,21 @@ class Service:
         told = phrase("{}: {}", self.name, text) if self.name else text
         self.cluster.news.append((self.timeline.now, told))
         return told
+
+    def growth(self, name: str, seconds: int = PACE_S) -> int | None:
+        """How many entries a second a copy's log has lately gained, as far as the console saw; None, if it didn't."""
+        now, end = self.timeline.now, self._ends_as_seen().get(name)
+        before = [(at, ends.get(name)) for at, ends in self._log_ends if now - at >= seconds * SECOND_US]
+        at, was = before[-1] if before else (now, None)
+        if end is None or was is None or end < was:
+            return None
+        return ceil((end - was) * SECOND_US / (now - at))
+
+    def _ends_as_seen(self) -> dict[str, int]:
+        if not self.level.cluster.fog:
+            return {name: seen.log_from + len(seen.log_tail) for name, seen in self.snapshots().items()}
+        seat = console_seat(self.cluster)
+        return {name: it.vitals.last for name, it in seat.sightings.items() if seat.in_sight(name)} if seat else {}
 
     def snapshots(self) -> dict[str, Snapshot]:
         """Every node that has power, as its strategy sees it."""

@@ -193,11 +193,15 @@ class _Scene:
         return Headline(tag, "trouble", sentence)
 
     def _shed(self, group: GroupView) -> Headline:
-        """Those whom the operator turns away, and beside them those who wait in vain."""
-        shed = say("headline.shed", percent=group.shed, requests=requests(group.refused, decided(group)))
+        """Those whom the operator turns away, and beside them those who wait in vain, or whom a node refuses. No count
+        is given of the first: chance would keep it from agreeing with the percentage."""
+        shed = say("headline.shed", percent=group.shed, rate=group.per_second)
+        reasons = self.session.judge.meters.group_window(group.name, self.session.now).reasons
+        others = a_second(group.refused - reasons[SHED])
+        refused = say("headline.shed-and-refused", count=others) if others > 0 else ""
         waiting = requests(group.unanswered, decided(group))
         silent = self._crowded(group, waiting) or self._silent(group, waiting) if group.unanswered else ""
-        return Headline(say("headline.tag-shed", group=_called(group)), "trouble", joined(shed, silent))
+        return Headline(say("headline.tag-shed", group=_called(group)), "trouble", joined(shed, refused, silent))
 
     def _late(self, group: GroupView) -> Headline:
         deadlines = self.session.service.level.deadline_us

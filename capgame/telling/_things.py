@@ -16,7 +16,7 @@ from capgame.sim.monitor import Sighting
 from capgame.sim.requests import Read, Write
 from capgame.sim.workers import Worker
 from capgame.strategies.strategy import Strategy
-from capgame.telling.shift_view import NodeView, Thing, Things
+from capgame.telling.shift_view import NodeView, Resync, Thing, Things
 from capgame.values.sequential import Held
 from capgame.values.units import SECOND_US, WHOLE_PPM, show_seconds
 from capgame.words import joined, listed, say, term
@@ -256,13 +256,30 @@ def left_of(session: Session, group: str, percent: int) -> str:
     return say("preview.shed-leaves", group=group, rate=round(rate, 1), left=round(rate * (100 - percent) / 100, 1))
 
 
-def resyncs(nodes: Sequence[NodeView]) -> str:
-    """`n2 (43%) is resyncing. n3 and n4 are waiting for a resync slot.`; nothing, where none of them is."""
+def paced(service: Service, name: str, resync: Resync) -> Resync:
+    """With how fast it goes, where that has been seen."""
+    copied, added = service.growth(name), service.growth(service.leader_named())
+    return resync if copied is None or added is None else resync._replace(pace=(copied, added))
+
+
+def pace_of(name: str, resync: Resync) -> str:
+    """Why its percentage crawls, or falls: it is of a log that grows."""
+    if resync.pace is None:
+        return ""
+    id_ = "trouble.resync-outrun" if resync.loses_ground else "trouble.resync-pace"
+    return say(id_, node=name, copied=resync.pace[0], added=resync.pace[1])
+
+
+def resyncs(nodes: Sequence[NodeView], *, pace: bool = False) -> str:
+    """`n2 (43%) is resyncing. n3 and n4 are waiting for a resync slot.`; nothing, where none of them is. How fast the
+    first goes is told if that is too slow, or `pace` asks for it."""
     behind = {node.name: node.resync for node in nodes if node.resync}
     going = [say("trouble.so-far", node=name, percent=one.percent) for name, one in behind.items() if not one.waits]
     waiting = [name for name, one in behind.items() if one.waits]
+    paces = (pace_of(name, one) for name, one in behind.items() if not one.waits and (pace or one.loses_ground))
     return joined(
         say("trouble.resyncing", count=len(going), nodes=listed(going)) if going else "",
+        next(paces, ""),
         say("trouble.resync-waiting", count=len(waiting), nodes=listed(waiting)) if waiting else "",
     )
 

@@ -264,7 +264,7 @@ def _probed(session: Session) -> list[str]:
     looks, reports = session.operator.effects.looks, []
     for node in (node for node in nodes_of(session) if looks.get(node.name) == session.now):
         load = say("trouble.load-of", node=node.name, parts=node.load_parts) if node.load_parts else ""
-        reports.append(joined(phrase("{}.", session.service.findings[node.name]), load, resyncs([node])))
+        reports.append(joined(phrase("{}.", session.service.findings[node.name]), load, resyncs([node], pace=True)))
     return reports
 
 

@@ -31,7 +31,7 @@ from capgame.sim.timeline import SECOND_US
 from capgame.sim.workers import Workers
 from capgame.strategies.strategy import Snapshot
 from capgame.telling._headline import headline
-from capgame.telling._things import held, made_of, offered, overtaken, stranded, untold
+from capgame.telling._things import held, made_of, offered, overtaken, paced, stranded, untold
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import (
     AttentionView,
@@ -520,7 +520,8 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
     view = replace(view, load_parts=made_of(session, session.service, name))
     if seen.catching_up and view.state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full:
         view = replace(view, catching_up=True)
-    return _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
+    view = _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
+    return replace(view, resync=paced(session.service, name, view.resync)) if view.resync else view
 
 
 def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: bool) -> NodeView:

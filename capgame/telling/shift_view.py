@@ -19,6 +19,11 @@ class Resync(NamedTuple):
 
     percent: int  # of the primary's log that it has
     waits: bool  # others have all the slots
+    pace: tuple[int, int] | None = None  # entries a second that it has lately copied, and that the primary has added
+
+    @property
+    def loses_ground(self) -> bool:
+        return self.pace is not None and self.pace[0] < self.pace[1]
 
 
 @dataclass(frozen=True, slots=True)

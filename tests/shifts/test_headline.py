@@ -378,7 +378,7 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
     (full,) = heads(level("chain", faults=("at: 5s, disk-full: n2",)), "it", 12)
     assert said(full) == troubled("US", "refused", "disk-full", node="n2")
     (shed,) = heads(level("raft"), "it", 8, moves=("4s shed eu 50",))
-    assert said(shed) == say("headline.tag-shed", group="EU") + ": " + say("headline.shed", percent=50, requests="N")
+    assert said(shed) == say("headline.tag-shed", group="EU") + ": " + say("headline.shed", percent=50, rate=10)
 
 
 def test_a_chain_that_waits_names_its_slow_member() -> None:

@@ -113,3 +113,15 @@ def test_a_verb_and_its_undoing_share_one_key_on_the_bar():
     bar = draw_shift((80, 24), replace(seen, verbs=verbs), Look()).text()
     assert re.search(r" d  drain ◆[^/]*/ undrain", bar)
     assert " d  undrain" not in bar
+
+
+def test_a_resync_that_new_writes_outrun_says_so_in_headline_probe_and_inspector():
+    session = watched(COPIES, PAGE + 10 * S, moves=RECOVERY)
+    seen = view(session)
+    (going,) = (node for node in seen.nodes if node.resync and not node.resync.waits)
+    copied, added = going.resync.pace
+    assert 0 < copied < added
+    outrun = quote("trouble.resync-outrun", node=going.name, copied=copied, added=added)
+    assert outrun in Heard(seen.headline.sentence)
+    assert outrun in found(PAGE + 10 * S, [*RECOVERY, f"page 1 + 9s probe {going.name}"])
+    assert quote("screens.resync-pace", copied=copied, added=added) in inspected(seen, going.name)
