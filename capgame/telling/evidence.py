@@ -28,7 +28,7 @@ from capgame.telling._things import resyncs
 from capgame.telling.scene import nodes_of
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import Present
-from capgame.values.units import SECOND_US
+from capgame.values.units import SECOND_US, show_duration
 from capgame.words import as_sentence, joined, later, listed, phrase, say
 
 Args = tuple[str, ...]
@@ -51,12 +51,15 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         if repaired:  # how much it will have copied by then, nobody knows
             warning = joined(say("evidence.being-repaired", node=args[0], count=lost), _stake(session))
         elif session.level.cluster.fog:  # what is true of the old leader is not known here
-            warning = joined(_cost(session, lost), say("evidence.as-last-seen"))
+            moving = _moving(session, args[0]) if verb == "promote" else ""
+            warning = joined(moving, _cost(session, lost), "" if moving else say("evidence.as-last-seen"))
         else:
             warning = joined(_cost(session, lost), fact.says if fact.harmful else "").strip()
         fact = fact._replace(harmful=True, says=warning if whole or repaired else fact.says)
     elif whole and fact.harmful and verb in FOR_GOOD and session.level.cluster.fog:
         fact = fact._replace(says=joined(fact.says, _stake(session)))
+    if whole and fact.harmful and verb == "promote" and session.level.cluster.fog:
+        fact = fact._replace(says=joined(fact.says, _left_behind(Present(session, nodes), args[0])))
     node = by_name.get(args[-1])
     undoes = node is not None and VERBS[verb].sets in node.flags
     if session.level.act == 1 or (whole and fact.harmful) or undoes or _would_fail(fact):
@@ -152,6 +155,24 @@ def _lost(session: Session, verb: str, args: Args, nodes: dict[str, NodeView]) -
     if heir.leads or (handed_over and not hindered):
         return 0
     return session.service.setting.strategy.debts(cluster).get(heir.name, 0)
+
+
+def _moving(session: Session, name: str) -> str:
+    """Whether a copy that is behind is still being sent what it lacks; nothing, if the monitor has lost sight of it."""
+    rate = session.service.growth(name, 1)
+    if rate is None:
+        return ""
+    takes = show_duration(VERBS["promote"].takes_us)
+    return (
+        say("evidence.log-moves", node=name, rate=rate, takes=takes) if rate else say("evidence.log-stands", node=name)
+    )
+
+
+def _left_behind(seen: Present, heir: str) -> str:
+    """Who goes on asking the primary that is to be replaced, as far as the console knows which that is."""
+    old = seen.last_promoted() or next((name for name, node in seen.nodes.items() if node.leads), "")
+    groups = seen.asked_by(old) if old != heir else []
+    return say("evidence.stay-behind", groups=listed(groups), old=old) if groups else ""
 
 
 def _cost(session: Session, lost: int) -> str:

@@ -16,7 +16,7 @@ from capgame.moments.past import Race
 from capgame.moves import HOME, VERBS, Argument, Move
 from capgame.telling.scene import Viewer
 from capgame.telling.scene import later as moved_on
-from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion
+from capgame.telling.shift_view import PARAGRAPH, AttentionView, Headline, ShiftView, Suggestion
 from capgame.tui.background import Projector
 from capgame.tui.clock import LiveRun
 from capgame.tui.picking import Console, Doing, Picking
@@ -120,7 +120,7 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
     if picking.argument is None:
         asked = joined(say("game.go-ahead"), say("game.this-costs", cost=picking.verb.cost))
         caps = (Suggestion("↵", say("game.do-it")), Suggestion("esc", say("keys.take-back")))
-        return Headline(tag, "you", asked + _follows(console), caps)
+        return Headline(tag, "you", asked + _follows(console, whole=True), caps)
     question = _question(picking, console)
     if not picking.args and not brief:
         question = joined(as_sentence(picking.meant.help), question)
@@ -138,10 +138,12 @@ def _spelt(move: Move, console: Console) -> Headline:
     return Headline(move.text.upper(), "you", (console.takes(move) or as_sentence(move.row.help)) + _follows(console))
 
 
-def _follows(console: Console) -> str:
-    """In a row of its own."""
+def _follows(console: Console, *, whole: bool = False) -> str:
+    """In a row of its own; the last warning before a harmful move may take as many as it needs to be read `whole`."""
     fact = console.follows
-    return f"\n{fact.says}" if fact is not None and fact.says else ""
+    if fact is None or not fact.says:
+        return ""
+    return (PARAGRAPH if whole and fact.harmful else "\n") + fact.says
 
 
 def _caps(picking: Picking, console: Console, *, brief: bool) -> tuple[Suggestion, ...]:

@@ -47,3 +47,11 @@ async def test_the_inspector_gives_no_load_and_no_links_that_only_a_probe_could_
         await player.press("i")
         await player.until(lambda: quote("screens.probe-to-see") in player.text)
         assert " 0/s" not in player.text
+
+
+async def test_the_last_warning_before_a_promotion_is_read_whole_on_the_least_screen(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=load_text(FOGGED), at_once=True, size=(80, 24)) as player:
+        await player.press("enter")
+        await until(player, 2)
+        await player.press(VERBS["promote"].key, "2")
+        assert quote("evidence.stay-behind") in player.text, player.text

@@ -15,6 +15,7 @@ from capgame.draw.shift import draw_shift
 from capgame.game.judge import GroupWindow, Known
 from capgame.game.refusals import Fate
 from capgame.game.session import Session
+from capgame.levels.catalogue import load_text
 from capgame.telling.evidence import found_now, moves_told, told
 from capgame.telling.scene import view
 from capgame.words import capital, say
@@ -119,3 +120,13 @@ def test_the_pager_has_room_for_all_that_a_probe_has_found():
     seen, canvas = view(session), Look().canvas(39, 23)
     draw_side(canvas, seen, Look())
     assert "".join(seen.log[0].text.split()) in "".join(canvas.text().split())
+
+
+@pytest.mark.parametrize(("full", "id_"), [("n1", "evidence.log-moves"), ("[n1, n5]", "evidence.log-stands")])
+def test_in_fog_a_promotion_s_warning_tells_whether_the_log_moves_and_who_stays_behind(full, id_):
+    source = level("primary-backup", faults=(f"at: 5s, disk-full: {full}",)).source
+    foggy = load_text(source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}\n  lag: {n5: 4s}"))
+    session = watched(foggy, 7_500_000)
+    warning = Heard(told(session, "promote", ("n5",), view(session).nodes, whole=True).says)
+    assert warning.startswith(quote(id_, node="n5"))
+    assert quote("evidence.stay-behind", groups="us", old="n1") in warning
