@@ -318,11 +318,12 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
         stopped = say("console.seen-down" if seen is None else "console.seen-paused", node=name)
         return say("console.and-full", found=stopped) if machine.disk.full else stopped
     severed, spoilt = at_node(faults, name, service.cluster.network.links)
+    disk = machine.disk
     wrong = {  # the worst first
         say("console.is-fenced"): machine.fenced,
         **dict.fromkeys(severed, True),
-        say("console.is-full"): machine.disk.full,
-        say("console.is-lying"): machine.disk.lies,
+        say("console.is-full"): disk.full,
+        say("console.is-lying"): disk.lies,
         say("console.is-slow", factor=machine.slowness): machine.slowness > 1,
         say("console.is-catching-up"): seen.catching_up,
         say("console.is-busy"): machine.queue is not None and machine.queue.overloaded and not seen.catching_up,
@@ -354,11 +355,21 @@ def found_at(service: Service, name: str, faults: Sequence[Active]) -> str:
     found = say(id_, node=name, role=term(seen.role), trouble=semicolon.join(said))
     found = say("console.as-measured", found=found, trouble=semicolon.join(old)) if old else found
     found = say("console.can-do", found=found, rate=_rate(rate)) if rate and not shared else found
-    if counted := tokens_at(service, name):
-        found = say("console.and-tokens", found=found, tokens=capital(counted))
+    if may_happen(service.level, "lose-sync") and name in service.cluster.copies and not (disk.lies or disk.full):
+        found = say("console.disk-honest", found=found)
+    found = _with_locks(service, name, found)
     in_doubt = may_happen(service.level, "cut") and not any(links.to_customers for links in spoilt)
     reached = in_doubt and name in service.cluster.copies and in_reach(faults, name)
     return say("console.in-reach", found=found) if reached else found
+
+
+def _with_locks(service: Service, name: str, found: str) -> str:
+    """A finding, with how far the tokens have come, and which of the silent workers may still wake up."""
+    if counted := tokens_at(service, name):
+        found = say("console.and-tokens", found=found, tokens=capital(counted))
+    owners = [worker.owner for crew in service.crews for worker in crew.everybody.values()]
+    paused, dead = sum(one.alive and one.paused for one in owners), sum(not one.alive for one in owners)
+    return say("console.workers-out", found=found, paused=paused, dead=dead) if paused or dead else found
 
 
 def tokens_at(service: Service, name: str) -> str:

@@ -73,3 +73,16 @@ def test_the_newest_bad_link_is_told_first():
 
 def test_that_customers_reach_a_node_is_not_told_where_nothing_is_ever_cut():
     assert findings(probed("n1", TAPE))[0] != quote("console.in-reach") + "…"
+
+
+def test_where_a_disk_may_lie_a_probe_says_that_an_honest_one_is_fine():
+    honest, lying = findings(probed("n1 n2", "at: 1s, lose-sync: n2, unseen: 1m"))
+    assert quote("console.disk-honest") in honest
+    assert quote("console.disk-honest") not in lying
+    assert quote("console.disk-honest") not in findings(probed("n1", TAPE))[0]
+
+
+def test_a_probe_tells_paused_workers_from_dead_ones():
+    faults = ("at: 2s, crash: holder, unseen: 1m", "at: 2500ms, for: 9s, pause: holder, unseen: 1m")
+    (found,) = findings(watched(level("raft", "lock", faults=faults), 4 * S, moves=["3s probe r1"]))
+    assert quote("console.workers-out", paused=1, dead=1) in found
