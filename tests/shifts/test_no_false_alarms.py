@@ -222,7 +222,8 @@ def test_the_third_star_narrows_by_what_the_player_was_shown_and_by_nothing_else
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = watched(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
     told = [line.text for line in session.log.lines if line.kind == "you"]
-    assert told == [say("strategies.pb-repair-full", node="n2"), say("console.repair-begun", text="repair n3")]
+    begun, ended = say("console.repair-begun", text="repair n3"), quote("console.repair-caught-up", node="n3")
+    assert told == [say("strategies.pb-repair-full", node="n2"), begun, ended]
 
 
 @pytest.mark.parametrize(
@@ -237,7 +238,7 @@ def test_a_repair_says_whom_it_is_known_not_to_reach(fault: str, told: str) -> N
     shift = small(
         f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
     )
-    (line,) = (line for line in watched(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
+    line = next(line for line in watched(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
     assert quote(told) in Heard(line.text)
 
 
