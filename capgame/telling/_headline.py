@@ -11,7 +11,7 @@ Rules:
 
 from __future__ import annotations
 
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
 from capgame.checkers.verdict import Kind
@@ -49,6 +49,8 @@ ALIKE = 5  # times: the first group in the level's order is told, unless another
 WHOLLY = 2  # times: so much worse is it to have no right answer at all
 RARE = 6  # times: wrong answers are told before missing ones, and those before late ones, unless they are so much rarer
 PAST_US = 10_000_000  # what has lasted for so long, and nobody feels, is no news
+HANDFUL = 5  # requests: fewer say nothing of a group that sends several times as many in a window
+FRINGE = 50  # that a group is not served is no headline if it sends less than one request in so many
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
 
 
@@ -163,11 +165,21 @@ class _Scene:
             if past or group.wrong == group.old
             else charged_lately(self.present, group) / float(tally.truth.size or 1)
         )
+        if self._is_too_few(group):
+            return wrong, 0, 0
         return (
             wrong,
             group.not_answered * request if self._is_hurt(group) else 0,
             group.late * request if group.late > group.ok // 4 else 0,
         )
+
+    def _is_too_few(self, group: GroupView) -> bool:
+        """Whether its window is too little to go by: it is of hardly anybody, or of the very first of a crowd, with no
+        cause in sight."""
+        if decided(group) >= HANDFUL or self.present.why_refused(group):
+            return False
+        fringe = FRINGE * group.per_second < sum(other.per_second for other in self.groups)
+        return fringe or WINDOW_S * group.per_second > HANDFUL * HANDFUL
 
     def _wrong(self, group: GroupView) -> Headline:
         why = why_wrong(self.present, group)
@@ -304,14 +316,15 @@ class _Scene:
         aside = self.present.nodes.keys() - {node.name for node in serving}
         faults = (one for one in reversed(self.session.nemesis.active) if not one.machines or {*one.machines} - aside)
         lasting = (one for one in faults if self.session.set_right_at(one, one.machines) is None)
-        shown = [one for one in lasting if self.present.veil.shows(one) and not self._is_elsewhere(one)]
+        shown = [one for one in lasting if self.present.veil.shows(one) and self._may_blame(one)]
         active = next(iter(shown), None)
         if active is None or not FAULTS[active.fault.word].lasts:
             return None
         if active.began < self.session.now - PAST_US and not self._felt():
             return None
         if active.fault.word == "link":
-            active = max((one for one in shown if one.fault.word == "link"), key=_badness)
+            links = (one for one in shown if one.fault.word == "link")
+            active = max(links, key=lambda one: (self._is_on_their_way(one), _badness(one)))
         tag = tag_of(active.fault).upper()
         astray = (self._astray(group) for group in self.groups if {*group.asks.split()} & {*active.machines})
         said = joined(plainly(active.fault, active.target), next(filter(None, astray), ""))
@@ -345,6 +358,19 @@ class _Scene:
         return Headline(say("headline.tag-well"), "calm", served)
 
     # ── words
+
+    def _may_blame(self, active: Active) -> bool:
+        """Whether a fault may stand beside the count of those who suffer, where it is read as the cause. One of a node
+        that is no member any more, or one that is older than an unseen fault, has to be right on their way."""
+        left_out = active.machines and all(map(self.present.is_left_out, active.machines))
+        outdone = self._felt() and any(one.began > active.began for one in self.present.veil.unseen)
+        return self._is_on_their_way(active) if left_out or outdone else not self._is_elsewhere(active)
+
+    def _is_on_their_way(self, active: Active) -> bool:
+        """Whether it is at a node that the group which suffers most asks, or on a link of those customers."""
+        worst = max(self.groups, key=lambda group: group.late + group.not_answered)
+        theirs = {*worst.asks.split()} & {*active.machines} or CLIENTS + worst.name in chain(*active.pairs)
+        return bool(theirs) and worst.late + worst.not_answered > 0
 
     def _is_elsewhere(self, active: Active) -> bool:
         """Whether it is a bad link, and those who suffer ask nobody on it. Behind a leader any link may be theirs."""
@@ -394,7 +420,21 @@ class _Scene:
         if group.silence:
             return self._silent(group, count)
         said = say("headline.said-no", nodes=listed(self._met(group, Fate.REFUSED)), requests=count)
-        return joined(said, say("headline.why-unseen") if self.present.fog else "")
+        return joined(said, say("headline.why-unseen") if self.present.fog else self._known_of(group))
+
+    def _known_of(self, group: GroupView) -> str:
+        """While an unseen fault keeps the reason back: what the map shows of those whom it asks, or that it doesn't."""
+        asked, veil = group.asks.split(), self.present.veil
+        if not veil.unseen:
+            return ""
+        if stopped := self._stopped(asked, down="headline.out", paused="headline.paused"):
+            return stopped
+        ends = all if self.present.strategy.leaderless else any  # behind a leader any link may be theirs
+        for cut in self.cuts:
+            if not cut.open and any(ends(end in asked for end in link) for link in cut.links):
+                return phrase("{}.", cut_in_words(cut))
+        shown = filter(veil.shows, self.session.nemesis.active)
+        return "" if any({*asked} & {*active.machines} for active in shown) else say("headline.why-not-found")
 
     def _crowded(self, group: GroupView, count: str) -> str:
         crowded = max((self.present.nodes[name] for name in group.asks.split()), key=lambda node: node.waiting)
