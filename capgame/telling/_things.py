@@ -162,6 +162,14 @@ def overtaken(service: Service) -> dict[str, int]:
     return {name: min(it.overtaken(stores[fullest]), most - it.known) for name, it in stores.items() if it.known < most}
 
 
+def wiped(service: Service) -> list[str]:
+    """The copies that have lost their disk, where whatever any disk still has gets to all others by itself."""
+    nodes = service.cluster.nodes
+    if not nodes or not all(_gossips(node) and node.gossip.states.passes_on for node in nodes):
+        return []
+    return [name for name in service.cluster.copies if service.cluster.machines[name].disk.get("actor") != f"{name}.1"]
+
+
 def _divides(node: object) -> TypeGuard[Escrow]:
     return _is(node, "escrow", "Escrow")
 

@@ -18,6 +18,7 @@ from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.strategies.knob import NodeName, Sin
+from capgame.telling._things import wiped
 from capgame.telling._veil import Veil
 from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values import sequential
@@ -500,8 +501,19 @@ MANY = 3  # names of nodes in a sentence
 BOOKS = (Kind.MONEY_LOST, Kind.MONEY_MADE)  # a deposit that is gone, or a withdrawal: to a reader both are payments
 
 
-def told(service: Service, losses: Sequence[Loss]) -> str:
-    """What is lost as it stands, in one sentence; nothing, where nothing is. The dearest kind speaks for all."""
+def _is_wiped(session: Session, service: Service, losses: Sequence[Loss]) -> bool:
+    """Whether all of it went with a disk, as far as the console knows of that. Totals don't tell whose it was."""
+    veil = Veil(session)
+    disks = [] if veil.fog or any(one.fault.word == "crash" for one in veil.unseen) else wiped(service)
+    return bool(disks) and all(
+        loss.kind in BOOKS or (loss.kind is Kind.LOST_ADD and (only_sums(service) or {*loss.nodes[:1]} <= {*disks}))
+        for loss in losses
+    )
+
+
+def told(service: Service, losses: Sequence[Loss], session: Session | None = None) -> str:
+    """What is lost as it stands, in one sentence; nothing, where nothing is. The dearest kind speaks for all. With the
+    `session` it is told what cannot come back."""
     if not losses:
         return ""
     first = losses[0]
@@ -509,6 +521,8 @@ def told(service: Service, losses: Sequence[Loss]) -> str:
     count, nodes = sum(loss.count for loss in alike), list(dict.fromkeys(loss.nodes[0] for loss in alike if loss.nodes))
     whom = listed(sorted(nodes)) if len(nodes) <= MANY else say("common.nodes", count=len(nodes))
     what = term(first.f) if count == 1 else service.workload.plural(first.f)
+    if session is not None and _is_wiped(session, service, alike):
+        return say("harm.books.wiped" if first.kind in BOOKS else "harm.lost-write.wiped", count=count, what=what)
     if first.kind is Kind.LOST_ADD and only_sums(service):
         return say("harm.sum-short.will", count=count, what=what)
     return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
@@ -521,15 +535,18 @@ def _fate(loss: Loss) -> str:
     return TOLD[loss.kind].will or "harm.other.will"
 
 
-def broken(session: Session, tallies: Sequence[Tally], losses: Sequence[Sequence[Loss]]) -> tuple[str, bool]:
+def broken(session: Session, tallies: Sequence[Tally], losses: Sequence[Sequence[Loss]]) -> tuple[str, str]:
     """`You promised “no leaks”, and that no longer holds. A customer in eu saw what was not meant for them (el).`; or
-    what would break it, where nobody has met that yet. And whether that is data which is missing."""
+    what would break it, where nobody has met that yet. And, if that is missing data, whether it may come back."""
     for service, tally, ahead in zip(session.services, tallies, losses, strict=True):
         for name in (name for name, kept in tally.contracts.items() if not kept):
             contract, kinds = term(name.replace("-", " ")), CONTRACTS[name]
             first = next((charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in kinds), None)
             if first is None and (coming := [loss for loss in ahead if loss.kind in kinds]):
-                said = joined(phrase("{}.", told(service, coming)), say("scene.would-break", contract=contract))
-                return said, all(loss.kind in (*LOSSES, *BOOKS) for loss in coming)
-            return joined(say("scene.promised", contract=contract), harmed(service, first) if first else ""), False
-    return "", False
+                said = joined(
+                    phrase("{}.", told(service, coming, session)), say("scene.would-break", contract=contract)
+                )
+                hope = "game.would-lose-wiped" if _is_wiped(session, service, coming) else "game.would-lose-missing"
+                return said, say(hope) if all(loss.kind in (*LOSSES, *BOOKS) for loss in coming) else ""
+            return joined(say("scene.promised", contract=contract), harmed(service, first) if first else ""), ""
+    return "", ""

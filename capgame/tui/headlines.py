@@ -189,7 +189,7 @@ def lost(view: ShiftView) -> Headline:
     """Read out when the clock has stopped for it."""
     caps: tuple[Suggestion, ...]
     if view.savable:
-        chance = say("game.would-lose-missing" if view.missing else "game.would-lose")
+        chance = view.missing or say("game.would-lose")
         caps = (Suggestion("space", say("keys.resume")), BACK, HINT)
     else:
         chance, caps = say("game.cannot-win"), (BACK, AGAIN, HINT, Suggestion("space", say("game.watch-on")))

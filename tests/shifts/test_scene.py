@@ -244,6 +244,7 @@ def test_of_a_counter_that_is_short_nobody_is_named() -> None:
     assert {loss.nodes[0] for loss in losses} == {"n1", "n3"}
     count = sum(loss.count for loss in losses)
     assert told(session.service, losses) == say("harm.sum-short.will", count=count, what=term("adds"))
+    assert told(session.service, losses, session) == say("harm.lost-write.wiped", count=count, what=term("adds"))
 
 
 def test_a_ledger_that_turns_every_token_away_says_so_while_a_fault_is_unseen() -> None:

@@ -61,15 +61,15 @@ def test_customers_are_still_said_to_go_to_the_old_primary_after_it_has_booted()
     assert quote("headline.still-asks", group="hall", node="n1") in Heard(view(session).headline.sentence)
 
 
-def test_a_contract_at_risk_says_what_is_gone_and_what_would_undo_that():
+def test_a_contract_at_risk_says_what_went_with_a_disk_and_promises_no_return():
     level = find_edition("stampede", "f208480ccf27f25e")
     settled = Session(choose(level, offer="escrow"))
     step(settled.advance(20 * S))
     projection = step(project(settled))
     seen = view(watched(level, 20 * S, offer="escrow"), lambda _: projection)
-    assert Heard(seen.broken).startswith(quote("harm.books.will", count=6))
+    assert Heard(seen.broken).startswith(quote("harm.books.wiped", count=6))
     assert quote("scene.promised") not in Heard(seen.broken)
-    assert lost(seen).sentence == say("game.would-lose-missing")
+    assert lost(seen).sentence == say("game.would-lose-wiped")
 
 
 def test_wrong_answers_are_not_counted_as_so_many_of_as_many():
