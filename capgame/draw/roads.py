@@ -215,10 +215,12 @@ def _cells(corners: Sequence[Point]) -> Iterable[Point]:
 # 2. A node cut off alone has the wall round its chip; a single link has `╳╳╳` at its middle; a link that is cut one way
 #    has `▸▸╳`, pointing where nothing arrives.
 # 3. A label says CUT or FLAP and the age, never what is left. While a flapping cut is open its wall is dashed.
-#    Where messages get through and suffer there is no wall: only the label, LINK, or `≈≈≈` on a single link.
+#    Where messages get through and suffer there is no wall: `≈≈≈` on each link that isn't cut, or the label LINK for
+#    many. A piece of wall has one label, that of its oldest cut.
 # 4. A wall grows from its middle.
 
 Cell = tuple[int, int]
+_FEW_LINKS = 3  # so many bad links are marked one by one
 Piece = list[Cell]  # the cells of one straight wall, in order
 
 
@@ -233,21 +235,28 @@ def draw_walls(canvas: Canvas, view: ShiftView, look: Look, where: Places) -> No
 
 
 def draw_labels(canvas: Canvas, view: ShiftView, where: Places) -> None:
-    """One label a cut, at the middle of its longest piece or on its ring; links get their marks."""
-    paint, rows = canvas.palette, set[int]()
+    """One label a cut, at the middle of its longest piece that has none yet or on its ring; links get their marks."""
+    paint, taken = canvas.palette, set[Cell]()
     labels: list[Rect] = []
     marks: list[tuple[CutView, str, str]] = []
     for cut in view.cuts:
-        if (spot := _label_spot(where, cut, rows)) is not None:
+        spots = _label_spots(where, cut)
+        if spot := next((spot for spot in spots if spot not in taken), None):
             word = say("screens.wall-flap") if cut.flapping else say("screens.wall-cut")
             labels.append(_label(canvas, spot, cut, word, paint.fault))
-        elif cut.kind != "ring" and not cut.open:
+            taken.add(spot)
+        elif not spots and cut.kind != "ring" and not cut.open:
             marks.append((cut, "╳", paint.fault))
+    down = {link for cut in view.cuts if not cut.open for link in cut.links}  # only asked for membership
     for noise in view.noise:
-        if (spot := _label_spot(where, noise, rows)) is not None:
-            labels.append(_label(canvas, spot, noise, say("screens.wall-link"), paint.unanswered, timed=False))
-        else:
-            marks.append((noise, "≈", paint.unanswered))
+        passable = noise._replace(links=tuple(link for link in noise.links if link not in down))
+        few = noise.kind != "ring" and len({frozenset(link) for link in passable.links}) <= _FEW_LINKS
+        spots = [] if few or not passable.links else _label_spots(where, noise)
+        if spots and spots[0] not in taken:
+            labels.append(_label(canvas, spots[0], noise, say("screens.wall-link"), paint.unanswered, timed=False))
+            taken.add(spots[0])
+        elif not spots:
+            marks.append((passable, "≈", paint.unanswered))
     for cut, sign, hue in marks:
         _link_marks(canvas, where, cut, sign, hue, labels)
 
@@ -344,20 +353,13 @@ def alone(where: Places, cut: CutView) -> str | None:
     return next((side[0] for side in cut.sides if len(side) == 1 and side[0] in where.chips), None)
 
 
-def _label_spot(where: Places, cut: CutView, taken: set[int]) -> Cell | None:
-    """Where the label's middle goes; a row is used by one upright label only."""
+def _label_spots(where: Places, cut: CutView) -> list[Cell]:
+    """Where the label's middle may go, the best first."""
     if cut.kind == "ring":
         node = alone(where, cut)
-        return (where.chips[node].x + where.chips[node].width // 2, where.chips[node].y - 1) if node else None
-    standing = pieces(where, cut)
-    if not standing:
-        return None
-    longest = max(standing, key=lambda piece: (piece[0][0] == piece[-1][0], len(piece)))
-    x, y = longest[len(longest) // 2]
-    while y in taken and y < where.height - 1:
-        y += 1
-    taken.add(y)
-    return x, y
+        return [(where.chips[node].x + where.chips[node].width // 2, where.chips[node].y - 1)] if node else []
+    standing = sorted(pieces(where, cut), key=lambda piece: (piece[0][0] == piece[-1][0], len(piece)), reverse=True)
+    return [piece[len(piece) // 2] for piece in standing]
 
 
 def _label(canvas: Canvas, middle: Cell, cut: CutView, word: str, hue: str, *, timed: bool = True) -> Rect:

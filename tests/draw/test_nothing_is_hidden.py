@@ -35,7 +35,9 @@ def test_the_mark_of_a_bad_link_keeps_off_the_label_of_a_cut(size):
     one, other = (region.nodes for region in seen.regions)
     links = tuple(link for a in one for b in other for link in ((a, b), (b, a)))
     cut = CutView("us | eu", "regions", (one, other), links, 1_200_000)
-    screen = draw_shift(size, replace(seen, cuts=(cut,), noise=(cut._replace(kind="links"),)), Look()).text()
+    screen = draw_shift(
+        size, replace(seen, cuts=(cut._replace(links=links[:2]),), noise=(cut._replace(kind="links"),)), Look()
+    ).text()
     assert f" {say('screens.wall-cut')} 1.2s " in screen
     assert "≈≈≈" in screen
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import pytest
 from quotes import Heard, Quote, quote
-from world import level
+from world import level, watched
 
 from capgame.draw.canvas import Ink
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
 from capgame.game.headless import run_level
 from capgame.game.session import Session
+from capgame.levels.catalogue import find_edition
 from capgame.telling.scene import view
 from capgame.words import say, term
 
@@ -68,3 +69,26 @@ def test_a_fault_is_on_the_map_and_in_the_headline(fault: str) -> None:
     on_map, said = SHOWN[fault]
     assert on_map in Heard(screens[0]), screens[0]
     assert said in Heard(screens[0]), screens[0]
+
+
+def screen_with(*faults: str) -> Heard:
+    session = watched(level("raft", faults=tuple(f"at: 1s, {fault}" for fault in faults)), 2_000_000)
+    return Heard(draw_shift((120, 40), view(session), Look(ink=Ink.LINE)).text())
+
+
+def test_two_faults_on_one_wall_have_one_label():
+    assert screen_with("cut: us | eu", "cut: n1 n2 n3 | n4 n5").count(quote("screens.wall-cut")) == 1
+    assert (
+        screen_with("link: us <-> eu, delay: 5ms", "link: us <-> eu, loss: 1%").count(quote("screens.wall-link")) == 1
+    )
+
+
+def test_a_link_that_is_cut_is_not_marked_as_slow_too():
+    assert quote("screens.wall-link") not in screen_with("cut: us | eu", "link: us <-> eu, delay: 5ms")
+
+
+def test_a_few_bad_links_between_regions_are_marked_where_they_run():
+    lunch = find_edition("odd-one-out", "f74dcfe0054347a8")
+    screen = draw_shift((120, 40), view(watched(lunch, 56_500_000, offer="raft", seed="PEACH")), Look()).text()
+    assert screen.count("≈≈≈") == 2
+    assert say("screens.wall-link") not in screen
