@@ -20,7 +20,7 @@ from capgame.draw.panels import draw_drawer, draw_side, draw_top
 from capgame.draw.time_axis import draw_timeline
 from capgame.moves import FREE
 from capgame.nemesis.words import FAULTS
-from capgame.telling.shift_view import PARAGRAPH, AttentionView, Headline, ShiftView, Suggestion, VerbView
+from capgame.telling.shift_view import AttentionView, Headline, ShiftView, Suggestion, VerbView
 from capgame.words import later, say
 
 LEAST_WIDTH, LEAST_HEIGHT = 80, 24
@@ -207,10 +207,15 @@ def _tag(headline: Headline, width: int) -> str:
 def _lines(headline: Headline, width: int) -> list[_Line]:
     """Its paragraphs beside the tag; what comes behind a line break has the whole width, and a row if one will do."""
     x = 1 + width_of(_tag(headline, width)) + 1
-    *before, last = str(headline.sentence).split(PARAGRAPH)
-    first, *more = last.split("\n")
-    lines = [_Line(x, line) for part in (*before, first) for line in wrap(part, max(1, width - x - 2)) or [""]]
-    return lines + [_Line(1, line) for part in more for line in wrap(first_sentences(part, width - 2), width - 2)]
+    first, *more = str(headline.sentence).split("\n")
+    beside = max(1, width - x - 2)
+    lines = [_Line(x, line) for line in wrap(first, beside) or [""]]
+    for place, part in enumerate(more):
+        if place and not more[place - 1]:  # a PARAGRAPH
+            lines += [_Line(x, line) for line in wrap(part, beside)]
+        elif part:
+            lines += [_Line(1, line) for line in wrap(first_sentences(part, width - 2), width - 2)]
+    return lines
 
 
 def _beside(headline: Headline, width: int) -> int | None:

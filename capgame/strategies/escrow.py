@@ -360,6 +360,13 @@ KNOBS = declare(SHARES, STAND_IN_LIMIT, ASK_FOR, INTERVAL)
 # ── A replica, and its shares: what it declares, how it serves customers, and what an operator moves.
 
 
+def _apart(cluster: Cluster, source: str, to: str) -> str:
+    """Why nothing can be given from one node to another, if their link is down."""
+    links = cluster.network.links
+    down = any(links[way].down for way in ((source, to), (to, source)))
+    return say("strategies.no-contact", source=source, to=to) if down else ""
+
+
 class Escrow(GossipStrategy):
     id = "escrow"
     title = "Escrow"
@@ -490,18 +497,11 @@ class Escrow(GossipStrategy):
     def moot(cls, cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | None:
         if verb != "rebalance":
             return None
-        if why := cls.apart(cluster, args[0], args[1]):
+        if why := _apart(cluster, args[0], args[1]):
             return why
         giver = cls.serving(cluster).get(args[0])
         shares = giver.holdings.of_all() if giver is not None else []
         return say("strategies.nothing-to-give", node=args[0]) if shares and max(shares) <= 0 else None
-
-    @staticmethod
-    def apart(cluster: Cluster, source: str, to: str) -> str:
-        """Why nothing can be given from one node to another, if their link is down."""
-        links = cluster.network.links
-        down = any(links[way].down for way in ((source, to), (to, source)))
-        return say("strategies.no-contact", source=source, to=to) if down else ""
 
     @classmethod
     def operate(cls, cluster: Cluster, verb: str, args: tuple[str, ...], epoch: int) -> str | None:
@@ -512,7 +512,7 @@ class Escrow(GossipStrategy):
         for name in (source, to):
             if name not in nodes:
                 return say("strategies.no-answer", name=name)
-        return cls.apart(cluster, source, to) or nodes[source].rebalance(nodes[to], int(n))
+        return _apart(cluster, source, to) or nodes[source].rebalance(nodes[to], int(n))
 
     def rebalance(self, to: Escrow, n: int) -> str | None:
         """Move so much of every stock, as far as it is held."""
