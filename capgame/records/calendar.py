@@ -89,6 +89,7 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
     },
     date(2027, 4, 18): {  # when the fourth has been through once
         "tomorrows-writes": "2ecf8fc8aa0b0892",
+        "stampede": "dde57d273fbf664d",
     },
 }
 for since, editions in REVISIONS.items():

@@ -7,173 +7,176 @@ number: 3
 teaches: >
   Recovery is load. If the trigger is gone and the system is still down, something is keeping it down.
 story: >
-  One machine holds the money, and four are replicas. A coworker would rather give each one a share to spread the load.
-  Tonight the upgrade robot is replacing n2 through n5, all at once. Each is rated for 60 requests a second. It's the end
-  of the month, so accounting has gone to bed and left the rest to cron. The runbook has one line: "Stop the traffic
-  before you promote."
+  One machine holds the money, and four are replicas. Each handles 120 operations a second, and the app retries three
+  times. A coworker would rather give each machine a share. Tonight the upgrade robot is reinstalling all five, and some
+  of its new disks are duds. The runbook has one line: "Stop the traffic before you promote."
 
 cluster:
   regions:
-    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 30/s, 31s: 10/s, 44s: 44/s, 56s: 18/s}}
+    dc: {nodes: n1 n2 n3 n4 n5, clients: {0s: 92/s, 10s: 82/s, 33s: 12/s, 44s: 140/s}}
   rtt: {inside: 2ms}
-  capacity: 60/s
+  capacity: 120/s  # enough for a healthy backup to keep the pace of a resync
   queue: 1s
 
 strategies:
   pb-async: {is: primary-backup, primary: n1, replication: async}
   escrow: {shares: even}
 
-workload: {kind: bank, deposit: 40%, withdraw: 30%, balance: 30%, accounts: 50, retry: 3}
+workload: {kind: bank, deposit: 17%, withdraw: 11%, balance: 72%, accounts: 50, retry: 3}
 deadline: 500ms
-duration: 65s
+duration: 52s
 seed: OWL
 
 causes:
-  copies:
-    was: All four new machines came up empty and asked n1 for everything. Later, cron took 40% of the primary.
+  blip:
+    was: n1 only stalled for a moment, and retries did the rest. Later n2, first in line to resync, had a dud disk.
+    third-star: 825
   hung:
-    was: n1 hung when all four replicas reconnected. Later, cron took over half of the primary.
-    third-star: 865
-  hot:
-    was: The robot unplugged a fan, so n1 ran at one-third speed. Later, cron took over half of the primary and of n3.
-    third-star: 885
-  rack:
-    was: The robot unplugged two fans, so n1 and n2 ran at one-third speed. Later, cron took over half of the primary.
-    third-star: 885
+    was: n1 hung for good. Later n3 and n2, first in line to resync, both had dud disks.
+  duds:
+    was: n1 only stalled for a moment, and retries did the rest. Later n4 and n3, first in line to resync, had dud disks.
+    third-star: 825
+  cron:
+    was: n1 hung for good. Later cron left it room for only one resync, and n5, first in line, had a dud disk.
 
 faults:
-  - at: 13s..16s
-    for: 200ms
-    crash: [n2, n3, n4, n5]
-    disk: wipe
-    if: copies
-    say: All four machines are back up. The robot reports success.
-  - at: fault 1 + 0s
-    for: 200ms
-    crash: [n2, n3, n4, n5]
-    if: hung or hot or rack
-    say: All four machines are back up. The robot reports success.
-  - {at: fault 1 + 0s, pause: n1, unseen: 10s, if: hung}
-  - {at: fault 1 + 0s, for: 30s, slow: n1, factor: 3, unseen: 10s, if: hot}
-  - {at: fault 1 + 0s, for: 30s, slow: [n1, n2], factor: 3, unseen: 10s, if: rack}
-  # The month-end job stays on the machine it started on, whoever is primary afterwards.
-  - {at: 32s, load: primary, rate: 33/s, unseen: 1m, if: hung or hot or rack}
-  - {at: 32s, load: primary, rate: 24/s, unseen: 1m, if: copies}
-  - {at: 32s, load: n3, rate: 33/s, unseen: 1m, if: hot}
-  # Whichever replica took over first, one is left that neither cron nor the robot touches.
-  - {at: 46s, for: 200ms, crash: [n2, n3, n5], disk: wipe, if: hung, page: 10m}
-  - {at: 46s, for: 200ms, crash: [n1, n3, n5], disk: wipe, if: hot, page: 10m}
-  - {at: 46s, for: 200ms, crash: [n1, n2, n4], disk: wipe, if: rack, page: 10m}
+  - {at: 2s..3s, for: 1200ms, pause: n1, unseen: 10s, page: 700ms, if: blip or duds, say: "Everything is timing out, and customers are hammering the retry button."}
+  - {at: fault 1 + 0s, pause: n1, unseen: 10s, page: 700ms, if: hung or cron, say: "Everything is timing out, and customers are hammering the retry button."}
+  # The order in which they boot is the order in which they get a slot. The pages tell of the wipes.
+  - {at: 20s, for: 200ms, crash: n2, disk: wipe, page: 10m, if: blip}
+  - {at: 20s, for: 500ms, crash: [n3, n4, n5], disk: wipe, page: 10m, if: blip}
+  - {at: 20s, for: 200ms, crash: [n2, n3], disk: wipe, page: 10m, if: hung}
+  - {at: 20s, for: 500ms, crash: [n4, n5], disk: wipe, page: 10m, if: hung}
+  - {at: 20s, for: 200ms, crash: [n3, n4], disk: wipe, page: 10m, if: duds}
+  - {at: 20s, for: 500ms, crash: [n2, n5], disk: wipe, page: 10m, if: duds}
+  - {at: 20s, for: 200ms, crash: n5, disk: wipe, page: 10m, if: cron}
+  - {at: 20s, for: 500ms, crash: [n2, n3, n4], disk: wipe, page: 10m, if: cron}
+  - {at: 20s, slow: n2, factor: 4, unseen: 1m, if: blip or hung}
+  - {at: 20s, slow: n3, factor: 4, unseen: 1m, if: hung or duds}
+  - {at: 20s, slow: n4, factor: 4, unseen: 1m, if: duds}
+  - {at: 20s, slow: n5, factor: 4, unseen: 1m, if: cron}
+  - {at: 12s, for: 30s, load: n1, rate: 14/s, unseen: 1m, if: cron}
+  - {at: 42s, for: 200ms, crash: n1, disk: wipe, page: 10m}
 pages:
-  - {at: 28s, if: hung, say: "The robot isn't happy with n2, n3 and n5. It will start them over with blank disks at 0:46."}
-  - {at: 28s, if: hot, say: "The robot isn't happy with n1, n3 and n5. It will start them over with blank disks at 0:46."}
-  - {at: 28s, if: rack, say: "The robot isn't happy with n1, n2 and n4. It will start them over with blank disks at 0:46."}
-  - {at: 28s, if: copies, say: "The robot is happy with its work and has called it a night."}
-  - {at: 33s, say: "Marketing sent an apology email. Expect 44 requests a second from 0:44 to 0:56. And cron just started its big jobs."}
-  - {at: 56s, say: "The rush is over. Support wants to know if the outage is over too, for every customer."}
+  - {at: 11s, say: "Robot: I'll wipe n2 through n5 at 0:20. I'll wipe n1 at 0:42, whether or not anyone has caught up by then."}
+  - {at: 25s, say: "Robot: Four down, n1 to go. Marketing: It'll be quiet from 0:33. Then our coupon brings 140 requests a second at 0:44."}
 
-moves: {budget: 6, refill: 4s, allow: [probe, shed, restart, drain, route, tune, promote], knobs: [resync-slots, replication], from: page}
+moves: {budget: 5, refill: 3s, allow: [probe, shed, restart, route, tune, promote, repair], knobs: [resync-slots, replication], from: page}
 
 score:
-  uptime: 55%
+  uptime: 60%
   prices: {lost-write: 8}
   contracts: [money-conserved]
   stars: [700, 800]
 
 plays:
-  - {name: idle, expect: [outcome is lost, "page 1 + 34s served(dc, 10s) < 50%"]}
+  - {name: idle, expect: [outcome is lost, "page 1 + 7s served(dc, 4s) < 20%"]}
   - name: tempting, a part for everybody
     strategy: escrow
     expect: [outcome is lost, uptime >= 70%, contracts.money-conserved is broken]
-  - {name: "tempting, off and on again", moves: [page 1 + 4s restart n1], expect: [outcome is lost]}
-  - {name: only fewer customers, moves: [page 1 + 4s shed dc 80, page 1 + 10s shed dc 0], expect: [outcome is lost]}
-  - {name: only one copy at a time, moves: [page 1 + 4s tune resync-slots 1], expect: [outcome is lost]}
-  - {name: and forgotten, moves: [page 1 + 4s tune resync-slots 1, page 1 + 5s shed dc 80], expect: [outcome is lost]}
-  - {name: promote an empty copy, moves: [page 1 + 4s promote n2], expect: [outcome is lost]}
-  - name: shed while the cause is still there
-    cause: hot
-    moves: [page 1 + 4s tune resync-slots 1, page 1 + 5s shed dc 80, page 1 + 10s shed dc 0]
-    expect: [outcome is lost]
-  - name: let the rush in
-    moves: [page 1 + 2s tune resync-slots 1, page 1 + 2s shed dc 100, page 1 + 5s shed dc 0]
-    expect: [stars < 3]
-  - name: plenty of headroom, if customers were all it had to do
-    moves: [page 1 + 1s tune resync-slots 1, page 1 + 1s shed dc 100, page 1 + 4s shed dc 0, 43s shed dc 15, page 4 + 0s shed dc 0]
-    expect: [outcome is won, stars < 3]
-  - name: away from cron, to a replica that is still catching up
+  - name: wait for the retries to stop
     moves:
-      - page 1 + 0s shed dc 100
-      - page 1 + 1s tune resync-slots 1
-      - page 1 + 3s shed dc 0
-      - page 3 + 0s probe n3 if hot
-      - page 3 + 1s shed dc 100
-      - page 3 + 2s promote n2
-      - page 3 + 5s shed dc 0
-    expect: [outcome is lost, contracts.money-conserved is broken]
-  - name: turn customers away, with four machines idle
-    cause: hung
-    moves: [page 1 + 0s shed dc 100, page 1 + 1s restart n1, page 1 + 5s shed dc 0, 40s tune resync-slots 1, 43s shed dc 65, page 4 + 0s shed dc 0]
+      - 19s tune resync-slots 1
+      - 22s repair n3
+      - 34s shed dc 100
+      - 34s promote n3
+      - 36s shed dc 0
+      - 37s route dc n3
+      - 43s shed dc 22
     expect: [stars is 2]
-  - name: a primary with room, and three blank disks asking for it
+  - name: shed while the cause is still there
     cause: hung
     moves:
       - page 1 + 0s shed dc 100
-      - page 1 + 1s restart n1
-      - page 1 + 5s shed dc 0
-      - page 3 + 1s shed dc 100
-      - page 3 + 2s promote n4
-      - page 3 + 5s shed dc 0
-      - page 3 + 8s route dc n4
-    expect: [stars < 3]
+      - page 1 + 2500ms shed dc 0
+      - 19s tune resync-slots 1
+      - 22s repair n3
+      - 34s shed dc 100
+      - 34s promote n3
+      - 36s shed dc 0
+      - 37s route dc n3
+      - 43s shed dc 22
+    expect: [outcome is lost]
+  - name: everybody resyncs at once
+    moves:
+      - page 1 + 0s shed dc 100
+      - page 1 + 2500ms shed dc 0
+      - 34s shed dc 100
+      - 34s promote n3
+      - 36s shed dc 0
+      - 37s route dc n3
+      - 43s shed dc 22
+    expect: [stars < 3, "30s served(dc, 4s) < 50%"]
+  - name: one at a time, behind a dud
+    moves:
+      - page 1 + 0s shed dc 100
+      - page 1 + 2500ms shed dc 0
+      - 19s tune resync-slots 1
+      - 34s shed dc 100
+      - 34s promote n3
+      - 36s shed dc 0
+      - 37s route dc n3
+      - 43s shed dc 22
+    expect: [outcome is lost, contracts.money-conserved is broken]
+  - name: let the rush in
+    moves:
+      - page 1 + 0s shed dc 100
+      - page 1 + 2500ms shed dc 0
+      - 19s tune resync-slots 1
+      - 22s repair n3
+      - 34s shed dc 100
+      - 34s promote n3
+      - 36s shed dc 0
+      - 37s route dc n3
+    expect: [stars is 2]
   - name: reference
     moves:
       - page 1 + 0s probe n1
       - page 1 + 0s shed dc 100
-      - page 1 + 1s tune resync-slots 1 if copies
-      - page 1 + 1s restart n1 if hung
-      - page 1 + 1s promote n2 if hot
-      - page 1 + 1s promote n3 if rack
-      - page 1 + 1s route dc n2 if hot
-      - page 1 + 1s route dc n3 if rack
-      - page 1 + 3s shed dc 0 if copies
-      - page 1 + 4s shed dc 0 if hot or rack
-      - page 1 + 5s shed dc 0 if hung
-      - page 2 + 0s tune resync-slots 1 if hung or hot or rack
-      - page 3 + 0s probe n1 if copies or hung
-      - page 3 + 0s probe n2 if hot
-      - page 3 + 0s probe n3 if rack
-      - page 3 + 1s shed dc 100 if hung or hot or rack
-      - page 3 + 2s promote n4 if hung or hot
-      - page 3 + 2s promote n5 if rack
-      - page 3 + 5s shed dc 0 if hung or hot or rack
-      - page 3 + 8s route dc n4 if hung or hot
-      - page 3 + 8s route dc n5 if rack
-      - page 3 + 3s shed dc 42 if copies
-      - page 4 + 0s shed dc 0 if copies
-    expect: [stars is 3, "page 3 + 0s served(dc, 5s) >= 90%"]
+      - page 1 + 1s restart n1 if hung or cron
+      - page 1 + 2500ms shed dc 0 if blip or duds
+      - page 1 + 4s shed dc 0 if hung or cron
+      - 19s tune resync-slots 1
+      - 21s probe n3 if blip
+      - 21s probe n4 if hung
+      - 21s probe n5 if duds
+      - 21s probe n2 if cron
+      - 22s repair n3 if blip
+      - 22s repair n4 if hung
+      - 22s repair n5 if duds
+      - 22s repair n2 if cron
+      - 34s shed dc 100
+      - 34s promote n3 if blip
+      - 34s promote n4 if hung
+      - 34s promote n5 if duds
+      - 34s promote n2 if cron
+      - 36s shed dc 0
+      - 37s route dc n3 if blip
+      - 37s route dc n4 if hung
+      - 37s route dc n5 if duds
+      - 37s route dc n2 if cron
+      - 43s shed dc 22
+    expect: [stars is 3]
 lesson: {without: [shed, tune]}
 
 hints:
   - >
-    Before the shift: you can rebuild a replica, but what about a share that exists nowhere else? During it: is
-    something still wrong with n1, or is it just swamped?
+    Before the shift: you can rebuild a replica, but what about a share that exists nowhere else? At the first page: is
+    something still wrong with n1, or is it just swamped by retries?
   - >-
-    Probe n1, and inspect the replicas with `i`. Every empty replica that has a resync slot asks n1 for everything.
-    Before the rush, find out where cron is running. It won't move, but the primary can, if a replica has caught up.
-    And what will three blank disks ask of it?
+    Each resync costs the primary about 15 operations a second, and takes 10 s on a good disk. A dud never finishes, and
+    it keeps its slot. You only need one good replica by 0:42.
   - >
-    `shed dc 100` for the 3 to 5 s the fix takes, then `shed dc 0`. Empty replicas: `tune resync-slots 1`. n1 hung:
-    `restart n1`. n1 slow: promote a fast replica and `route` everyone to it. If cron is on the primary, do the same in
-    the lull, with a replica that cron and the robot leave alone, and allow one resync at a time. If no replica has caught
-    up, `shed dc 42` from 0:43 to 0:56.
+    `shed dc 100` until the queue is empty, then `shed dc 0`. If n1 hung, `restart n1` in between. Before 0:20,
+    `tune resync-slots 1`. Then probe for a good replica and move it to the front: `repair n3`. In the lull, shed
+    everything, promote it and `route` everyone to it. For the rush, `shed dc 22`.
 
 debrief:
   aha: >
-    The robot finished in no time. The outage didn't. If the cause is still there, fix it. If it's gone, retries and
-    resyncs are keeping the system down: cut back on both, then let the traffic back in. And a rating isn't headroom.
-    Cron and resyncs come out of the same 60 requests a second, and no one notices while traffic is light. That's the
-    time to move the primary, when stopping the traffic costs almost nothing. Shedding through a rush is for nights when
-    there's nowhere to go.
+    The trigger lasted a second. The outage didn't, because retries kept it going. When the cause is gone, shed everything
+    for a moment. When demand really is too high, shed a little the whole time. Recovery is load too: four resyncs at once
+    take the primary down, but one at a time means everyone waits behind the slowest. Limit the concurrency, then choose
+    who goes first.
   ask: What does your system do when everyone comes back at once? Have you ever tested it?
   sources:
     - "Bronson et al. 2021: Metastable failures in distributed systems"
