@@ -88,6 +88,8 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
         "stampede": "73a29dda71ecf846",
     },
     date(2027, 4, 18): {  # when the fourth has been through once
+        "speed-of-light": "dffa1b529f5f8116",
+        "the-cart-that-came-back": "16443063f8270eb2",
         "tomorrows-writes": "2ecf8fc8aa0b0892",
         "stampede": "dde57d273fbf664d",
     },
