@@ -63,7 +63,7 @@ def test_what_is_lost_for_good_is_told_in_terms_of_the_budget_only_when_it_is_ab
 
 @pytest.mark.parametrize(("second", "loses"), [(10, False), (19, True)], ids=["up to date", "refilling"])
 def test_a_primary_that_is_up_does_not_make_it_safe_to_promote_a_copy_that_is_far_behind(second, loses):
-    level = find("stampede")
+    level = find_edition("stampede", "73a29dda71ecf846")
     level = replace(level, moves=replace(level.moves, from_page=False))
     assert fact(level, "promote n2", whole=True, second=second).harmful is loses
     result = run_level(level, moves=[f"{second}s promote n2"], until_us=(second + 3) * S).result

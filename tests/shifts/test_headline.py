@@ -462,8 +462,9 @@ def test_a_frozen_reason_is_shown_in_plainer_words() -> None:
 def test_a_primary_that_was_replaced_is_called_the_former_one() -> None:
     """It is still slow, and customers still ask it."""
     former = say("trouble.with-former-role", node="n1", role=term("primary"))
+    level = find_edition("stampede", "73a29dda71ecf846")
     for seconds, who in ((22, "n1"), (24, former)):
-        run = run_level(find("stampede"), seed="TASI8", moves=["21s promote n2"], until_us=seconds * S)
+        run = run_level(level, seed="TASI8", moves=["21s promote n2"], until_us=seconds * S)
         assert view(run.session).headline.sentence.startswith(say("trouble.is-slow", who=who))
 
 

@@ -380,7 +380,7 @@ LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is a
 
 def test_a_write_that_nobody_wrote_over_did_not_lose_to_a_timestamp() -> None:
     """Every key is written once here. Nor is the knob that wins the level one to change."""
-    run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=40_000_000)
+    run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=50_000_000)
     lines = summary(DISK, run, 0)
     assert quote("summary.no-copy-left", by="n5") in Heard(lines.happened)
     assert quote("advice.knob") not in Heard(lines.next)

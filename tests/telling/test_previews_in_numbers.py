@@ -7,7 +7,7 @@ from world import watched
 
 from capgame.draw.look import Look, Target
 from capgame.draw.shift import draw_shift
-from capgame.levels.catalogue import find
+from capgame.levels.catalogue import find, find_edition
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
 
@@ -20,7 +20,7 @@ def fact(session, move):
 
 
 def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
-    session = watched(find("stampede"), 23 * S, moves=["22s shed dc 100"])
+    session = watched(find_edition("stampede", "73a29dda71ecf846"), 23 * S, moves=["22s shed dc 100"])
     assert quote("preview.shed-leaves", group="dc", rate=30, left=12) in Heard(fact(session, "shed dc 60").says)
     assert quote("preview.shed-all-pass", rate=30) in Heard(fact(session, "shed dc 0").says)
 
