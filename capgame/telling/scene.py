@@ -529,10 +529,12 @@ def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: 
     lag, forked = (0, False) if witness else _lag(seen, reference)
     newest = seen.newest - lag if forked else seen.newest
     waits = dict(reference.resyncs).get(view.name) if lag < 0 else None
+    # Raft's leader just stops talking to a node that it has removed, so that one may never hear of it.
+    removed = reference.leads and reference.voters and view.name not in reference.voters
     return replace(
         view,
         resync=None if waits is None else Resync(100 * _end(seen) // _end(reference), waits),
-        role=seen.role,
+        role="outside" if removed and seen.epoch == reference.epoch and not seen.leads else seen.role,
         leads=seen.leads,
         epoch=seen.epoch,
         newest=None if witness else newest,

@@ -255,3 +255,10 @@ def test_a_ledger_that_turns_every_token_away_says_so_while_a_fault_is_unseen() 
     assert quote("refusals.shown-token", node="r1") in Heard(now.headline.sentence)
     lines = [line for line in now.log if line.at > rebooted and quote("refusals.shown-token") in Heard(line.text)]
     assert 1 <= len(lines) <= 3
+
+
+@pytest.mark.parametrize(("second", "outside"), [(8, []), (13, ["n2", "n4"]), (19, [])])
+def test_a_node_that_raft_has_removed_is_shown_outside_though_it_never_heard_of_it(second, outside) -> None:
+    moves = ["9s reconfigure n1 n3 n5", "14s reconfigure n1 n2 n3 n4 n5"]
+    run = run_level(find("speed-of-light"), moves=moves, until_us=second * S)
+    assert [node.name for node in view(run.session).nodes if node.role == "outside"] == outside
