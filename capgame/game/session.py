@@ -9,6 +9,7 @@ there: whoever wants to know that of a run that does goes on with another sessio
 
 from __future__ import annotations
 
+import sys
 from collections import ChainMap, deque
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -409,8 +410,9 @@ class Settling:
     async def _overtime(self, audits: Sequence[Audit]) -> None:
         timeline = self._timeline
         before = [service.finals for service in self._services]
+        await self._hand_off()
         for service, audit in zip(self._services, audits, strict=True):
-            if await self._hand_off(service):
+            if audit.before_hand_off:
                 audit.seconds_most = max(audit.seconds_most, 2 * MOST_SECONDS)
             for machine in _stale_readers(service):
                 if not _is_owed_everything(machine):
@@ -425,18 +427,15 @@ class Settling:
         for service, was in zip(self._services, before, strict=True):
             service.finals = {key: was[key] if was.get(key) == now else now for key, now in service.finals.items()}
 
-    async def _hand_off(self, service: Service) -> bool:
-        """Bring hints home, for as long as they get fewer; whether there were any."""
-        hints = left = len(service.hinted())
-        while left:
-            for machine in service.cluster.machines.values():
+    async def _hand_off(self) -> None:
+        """Bring hints home, for as long as they get fewer."""
+        before = sys.maxsize
+        while 0 < (left := sum(len(service.hinted()) for service in self._services)) < before:
+            for machine in (one for service in self._services for one in service.cluster.machines.values()):
                 if isinstance(machine.node, Strategy):
                     machine.node.deliver_hints()
             await self._timeline.advance(self._timeline.now + HAND_OFF_US)
-            was, left = left, len(service.hinted())
-            if left >= was:
-                break
-        return hints > 0
+            before = left
 
     def _unasked(self) -> set[str]:
         """Those that were left out of the cluster, read their own copy, and cannot be part of a second cluster."""
@@ -474,12 +473,14 @@ class Audit:
         self._keys = sorted(asked)
         cluster = service.cluster
         self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced and name not in unasked]
+        self.before_hand_off = False  # the last round began while there were hints
         self._alike = 0  # so many rounds running gave the same answers, from everybody
         self.seconds_most = ROUNDS * service.setting.strategy.round_us(cluster.knobs) // SECOND_US
 
     def begin(self) -> bool:
         """Ask everybody again; whether nothing was under way before."""
         quiet = not any(clients.open for clients in self._service.clients.values())
+        self.before_hand_off = bool(self._service.hinted())
         self._auditor.ask(self._keys, self._nodes)
         return quiet
 

@@ -101,6 +101,18 @@ def test_a_write_that_a_hint_holds_is_not_lost_whenever_the_shift_ends(lasts, kn
     assert [run_level(shift, until_us=at * S).result.counts for at in (3, 6, 12)] == [{}] * 3
 
 
+def test_hints_that_go_home_during_the_final_reads_are_not_lost() -> None:
+    shift = sloppy("{at: 1s, for: 3s, cut: a | b}", "handoff-every: 10s")
+    assert not any(run_level(shift, until_us=at).result.counts for at in range(9 * S, 11 * S, S // 5))
+
+
+def test_hints_that_go_home_while_another_product_hands_off_are_not_lost() -> None:
+    product = "{share: 50%, strategies: {quorum: {n: 1, r: 1, w: 1}}, deadline: 400ms, score: {uptime: 50%}"
+    product += ", workload: {kind: register, keys: fresh, reads: 0%}}"
+    text = TEXT % ("prefer: [n2]", "{at: 1s, for: 3s, cut: a | b}") + f"products:\n  x: {product}\n  y: {product}\n"
+    assert [one.counts for one in run_level(load_text(text), until_us=7 * S).result.products] == [{}, {}]
+
+
 def test_a_write_that_a_hint_holds_is_lost_with_its_keepers_disk() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}, {at: 5s, for: 1s, crash: n1, disk: wipe}")
     risked = foreseen(shift, 4500_000, []).products[0].losses[0].count
