@@ -219,7 +219,8 @@ class Service:
     def follow(self, move: Move) -> None:
         """Have the console told when a move that has only begun with its effect is through."""
         strategy, node = self.setting.strategy, move.args[0]
-        if move.verb == "repair" and (goal := strategy.repair_goal(self.cluster, node)):
+        alone = not any(machine.up for name, machine in self.cluster.machines.items() if name != node)
+        if move.verb == "repair" and not alone and (goal := strategy.repair_goal(self.cluster, node)):
             id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
             done = say(id_, text=move.text, node=node, at=clock(self.timeline.now))
             self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done)

@@ -14,7 +14,7 @@ from capgame.game.conclusion import project
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.setting import choose
-from capgame.levels.catalogue import find, find_edition, load_text
+from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import Level, as_if, rings
 from capgame.sim.stepped import step
 from capgame.telling._headline import _Scene, cut_in_words, requests

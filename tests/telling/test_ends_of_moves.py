@@ -7,7 +7,7 @@ from quotes import Heard, Quote, quote
 from world import level, watched
 
 from capgame.game.session import Session
-from capgame.levels.catalogue import load_text
+from capgame.levels.catalogue import find, load_text
 from capgame.telling.scene import view
 
 S = 1_000_000
@@ -42,6 +42,18 @@ def test_a_repair_that_cannot_get_through_is_told_unfinished(strategy, workload)
     session = watched(apart, 13 * S, moves=["4s repair n1"])
     assert not when(session, quote("console.repair-swapped"))
     assert len(when(session, UNFINISHED)) == 1
+
+
+@pytest.mark.parametrize(("strategy", "workload"), [("quorum", "register"), ("crdt", "cart")])
+def test_a_repair_with_nobody_to_swap_with_is_not_told_finished(strategy, workload):
+    session = watched(level(strategy, workload, faults=("at: 1s, crash: n1 n2 n3 n4",)), 8 * S, moves=["4s repair n5"])
+    assert not when(session, SWAPPED)
+
+
+def test_a_repair_is_not_told_finished_while_the_resync_goes_on():
+    moves = ["3s shed dc 100", "6s shed dc 0", "19s tune resync-slots 1", "22s repair n3"]
+    (ended,) = when(watched(find("stampede"), 34 * S, moves=moves), quote("console.repair-caught-up", node="n3"))
+    assert view(watched(find("stampede"), ended, moves=moves)).nodes[2].lag > -10
 
 
 def test_a_node_that_rejoins_a_chain_is_told_once_it_has_caught_up():

@@ -129,12 +129,12 @@ def move_outcome(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str:
 
 
 def repair_goal(cluster: Cluster, name: str) -> Callable[[], bool] | None:
-    """The primary has the backup's word that it holds the log as far as that goes now."""
+    """The primary has the backup's word that it holds the log as far as that goes now, and its resync is over."""
     primary = serving(cluster)
     if primary is None or cluster.machines[name].disk.full:  # that it is in vain has been told
         return None
     shipping, last = primary.shipping, primary.log.entries.last
-    return lambda: shipping.held[name] >= last
+    return lambda: shipping.held[name] >= last and name not in shipping.behind
 
 
 def copies_up(cluster: Cluster) -> dict[str, Copy]:
