@@ -555,7 +555,9 @@ def _note(document: Document, result: Result, *, went_back: bool) -> None:
     note(level, result)  # first: the fewest moves may be those of the best run so far
     if went_back or ONE_GO in level:
         level[ONE_GO] = _best_of(in_one_go(level), (0, 0) if went_back else (result.stars, result.score))
-    if (result.stars, result.score) >= _rank(level.get("best", {})):
+    if (result.stars, result.score) >= (kept := _rank(level.get("best", {}))):
+        if kept[0] < result.stars and kept[1] == level.get("score"):  # an older save has stars and points of two runs
+            level["score"] = result.score
         level["best"] = _run(result)
     for entry in (level, level.setdefault("offers", {}).setdefault(result.offer, {})):
         entry["played"] = entry.get("played", 0) + 1
