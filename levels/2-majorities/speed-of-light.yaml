@@ -130,7 +130,7 @@ lesson: {without: [transfer]}
 
 hints:
   - >
-    Only customers near the leader get their reads in time, and its writes need a good line overseas. At each page,
+    Only customers near the leader get their reads in time, and its writes need a good line overseas. Each time it moves,
     find the cheap line: `probe` a node, or see whose log is behind. Then `transfer` to a good node near the biggest crowd.
   - >
     The other crowd can read from its own follower: `reads n1 stale`. On a good line, only a few of those reads are

@@ -70,7 +70,7 @@ pages:
   - {at: 22s, if: early, say: "IT: Forgot to mention, they all need a reboot. n2 is down 0:31-0:37, n3 0:37-0:43, and n1 0:45-0:48."}
   - {at: 22s, if: late, say: "IT: Forgot to mention, they all need a reboot. n1 is down 0:31-0:37, n3 0:37-0:43, and n2 0:45-0:48."}
   - {at: 44300ms, say: "IT: Two down, one to go. The last machine reboots in a second."}
-  - {at: 53s, say: "IT: All done! Every clock was just set to the right time. Any complaints?"}
+  - {at: 53s, say: "IT: All done! The time servers are all back to the right time. Any complaints?"}
 
 moves: {budget: 4, refill: 4s, allow: [probe, clock, reconcile, repair, fence, route, tune], knobs: [r, w], from: page, refund: off}
 

@@ -173,7 +173,7 @@ hints:
 
 debrief:
   aha: >
-    The trigger lasted a second. The outage didn't, because retries kept it going. When the cause is gone, shed everything
+    An outage can outlast its trigger, because retries keep it going. When the cause is gone, shed everything
     for a moment. When demand really is too high, shed a little the whole time. Recovery is load too: four resyncs at once
     take the primary down, but one at a time means everyone waits behind the slowest. Limit the concurrency, then choose
     who goes first.
