@@ -82,7 +82,7 @@ plays:
       - 34s promote n3
       - 36s shed dc 0
       - 37s route dc n3
-      - 43s shed dc 22
+      - 43s shed dc 27
     expect: [stars is 2]
   - name: shed while the cause is still there
     cause: hung
@@ -95,7 +95,7 @@ plays:
       - 34s promote n3
       - 36s shed dc 0
       - 37s route dc n3
-      - 43s shed dc 22
+      - 43s shed dc 27
     expect: [outcome is lost]
   - name: everybody resyncs at once
     moves:
@@ -105,7 +105,7 @@ plays:
       - 34s promote n3
       - 36s shed dc 0
       - 37s route dc n3
-      - 43s shed dc 22
+      - 43s shed dc 27
     expect: [stars < 3, "30s served(dc, 4s) < 50%"]
   - name: one at a time, behind a dud
     moves:
@@ -116,7 +116,7 @@ plays:
       - 34s promote n3
       - 36s shed dc 0
       - 37s route dc n3
-      - 43s shed dc 22
+      - 43s shed dc 27
     expect: [outcome is lost, contracts.money-conserved is broken]
   - name: let the rush in
     moves:
@@ -155,7 +155,7 @@ plays:
       - 37s route dc n4 if hung
       - 37s route dc n5 if duds
       - 37s route dc n2 if cron
-      - 43s shed dc 22
+      - 43s shed dc 27
     expect: [stars is 3]
 lesson: {without: [shed, tune]}
 
@@ -169,7 +169,7 @@ hints:
   - >
     `shed dc 100` until the queue is empty, then `shed dc 0`. If n1 hung, `restart n1` in between. Before 0:20,
     `tune resync-slots 1`. Then probe for a good replica and move it to the front: `repair n3`. In the lull, shed
-    everything, promote it and `route` everyone to it. For the rush, `shed dc 22`.
+    everything, promote it and `route` everyone to it. For the rush, `shed dc 27`.
 
 debrief:
   aha: >
