@@ -50,6 +50,8 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
         repaired = verb == "promote" and Present(session, nodes).ordered("repair", args[0])
         if repaired:  # how much it will have copied by then, nobody knows
             warning = joined(say("evidence.being-repaired", node=args[0], count=lost), _stake(session))
+        elif verb == "force" and _lacks_no_commit(args, by_name):
+            warning = joined(say("evidence.in-doubt", count=lost), _stake(session))
         elif session.level.cluster.fog:  # what is true of the old leader is not known here
             moving = _moving(session, args[0]) if verb == "promote" else ""
             warning = joined(moving, _cost(session, lost), "" if moving else say("evidence.as-last-seen"))
@@ -155,6 +157,12 @@ def _lost(session: Session, verb: str, args: Args, nodes: dict[str, NodeView]) -
     if heir.leads or (handed_over and not hindered):
         return 0
     return session.service.setting.strategy.debts(cluster).get(heir.name, 0)
+
+
+def _lacks_no_commit(args: Args, nodes: dict[str, NodeView]) -> bool:
+    """Whether the survivors have all that anybody knows to be committed; of what follows only the dead could tell."""
+    newest = max(nodes[name].newest or 0 for name in args if name in nodes)
+    return 0 < max(node.committed for node in nodes.values()) <= newest
 
 
 def _moving(session: Session, name: str) -> str:

@@ -251,3 +251,9 @@ async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp
         speed = player.shift.live.speed
         assert say("game.quiet", times=speed) in player.text
         assert f"▸▸ {speed:g}×" in player.text
+
+
+def test_forcing_out_an_entry_that_nobody_knows_to_be_committed_is_told_as_a_doubt():
+    asked = fact(find("the-leap"), "force c5", seed="MIWO2", whole=True, second=26)
+    assert asked.harmful
+    assert quote("evidence.in-doubt", count=1) in Heard(asked.says)
