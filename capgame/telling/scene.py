@@ -521,7 +521,15 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
     if seen.catching_up and view.state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full:
         view = replace(view, catching_up=True)
     view = _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
+    if reference and reference.voters and name not in reference.voters and _is_removed(session, name):
+        view = replace(view, role="outside")
     return replace(view, resync=paced(session.service, name, view.resync)) if view.resync else view
+
+
+def _is_removed(session: Session, name: str) -> bool:
+    """Whether no leader counts it as a member. Raft's just stops talking to it, so it may never hear of that."""
+    leaders = {leader: seen for leader, seen in session.service.snapshots().items() if seen.leads}
+    return bool(leaders) and not any(name in (leader, *seen.voters) for leader, seen in leaders.items())
 
 
 def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: bool) -> NodeView:
@@ -529,12 +537,10 @@ def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: 
     lag, forked = (0, False) if witness else _lag(seen, reference)
     newest = seen.newest - lag if forked else seen.newest
     waits = dict(reference.resyncs).get(view.name) if lag < 0 else None
-    # Raft's leader just stops talking to a node that it has removed, so that one may never hear of it.
-    removed = reference.leads and reference.voters and view.name not in reference.voters
     return replace(
         view,
         resync=None if waits is None else Resync(100 * _end(seen) // _end(reference), waits),
-        role="outside" if removed and seen.epoch == reference.epoch and not seen.leads else seen.role,
+        role=seen.role,
         leads=seen.leads,
         epoch=seen.epoch,
         newest=None if witness else newest,

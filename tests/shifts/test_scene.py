@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from quotes import Heard, quote
-from world import watched
+from world import level, watched
 
 from capgame.draw.panels import end_of, find_fork
 from capgame.errors import plain
@@ -262,3 +262,10 @@ def test_a_node_that_raft_has_removed_is_shown_outside_though_it_never_heard_of_
     moves = ["9s reconfigure n1 n3 n5", "14s reconfigure n1 n2 n3 n4 n5"]
     run = run_level(find("speed-of-light"), moves=moves, until_us=second * S)
     assert [node.name for node in view(run.session).nodes if node.role == "outside"] == outside
+
+
+@pytest.mark.parametrize("second", [6, 10])
+def test_the_followers_of_two_clusters_in_one_term_all_stay_followers(second) -> None:
+    apart = level("raft", faults=("at: 1s, cut: n1 n2 n3 | n4 n5",))
+    nodes = view(watched(apart, second * S + S // 2, moves=["1s force n4 n5"])).nodes
+    assert sorted(node.role for node in nodes) == ["follower"] * 3 + ["leader"] * 2
