@@ -431,9 +431,9 @@ class Progress:
         return max(0, self.best(level).stars - in_one_go(self._levels.get(level, {}))[0])
 
     def best_in_one_go(self, level: str) -> int | None:
-        """The best score of a win without going back, where a run that went back has more."""
+        """The best score of a win without going back, where a run that went back was better."""
         stars, score = in_one_go(self._levels.get(level, {}))
-        return score if stars and score < self.best(level).score else None
+        return score if stars and self.best_went_back(level) else None
 
     def best_went_back(self, level: str) -> bool:
         """Whether no run in one go was as good as its best."""

@@ -352,6 +352,7 @@ def test_more_stars_are_better_than_more_points(tmp_path: Path, step: int) -> No
         assert (best.stars, best.score) == (3, 943)
         assert progress.best_run("first-cut") == BestRun(943, 3, "raft", 1, 770, 1000, "MOSS")
         assert progress.best_went_back("first-cut")
+        assert progress.best_in_one_go("first-cut") == 974
 
 
 def test_an_older_save_with_stars_and_points_of_two_runs_comes_to_agree_with_its_best_run(tmp_path: Path) -> None:
@@ -362,3 +363,13 @@ def test_an_older_save_with_stars_and_points_of_two_runs_comes_to_agree_with_its
     progress = Progress(tmp_path)
     progress.record(ending("won", 3, 820))
     assert (progress.best("first-cut").score, progress.best_run("first-cut").score) == (820, 820)
+
+
+def test_an_older_save_that_kept_no_run_keeps_its_score(tmp_path: Path) -> None:
+    Progress(tmp_path).record(ending("won", 3, 900))
+    document = json.loads((tmp_path / FILE).read_text("utf-8"))
+    del document["levels"]["first-cut"]["best"]
+    (tmp_path / FILE).write_text(json.dumps(document), "utf-8")
+    progress = Progress(tmp_path)
+    progress.record(ending("won", 3, 820))
+    assert progress.best("first-cut").score == 900
