@@ -10,6 +10,7 @@ import pytest
 from players import playing
 from quotes import Heard, quote
 from results import made
+from world import level
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find, find_edition, load_text
@@ -257,3 +258,9 @@ def test_forcing_out_an_entry_that_nobody_knows_to_be_committed_is_told_as_a_dou
     asked = fact(find("the-leap"), "force c5", seed="MIWO2", whole=True, second=26)
     assert asked.harmful
     assert quote("evidence.in-doubt", count=1) in Heard(asked.says)
+
+
+def test_forcing_out_committed_entries_is_told_as_a_loss():
+    asked = fact(level("raft", faults=("at: 1s, cut: n5 | *",)), "force n5", whole=True, second=5)
+    assert asked.harmful
+    assert quote("evidence.in-doubt") not in Heard(asked.says)

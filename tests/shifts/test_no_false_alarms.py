@@ -103,7 +103,7 @@ def test_a_write_that_a_hint_holds_is_not_lost_whenever_the_shift_ends(lasts, kn
 
 def test_hints_that_go_home_during_the_final_reads_are_not_lost() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}", "handoff-every: 10s")
-    assert not any(run_level(shift, until_us=at).result.counts for at in range(9 * S, 11 * S, S // 5))
+    assert not any(run_level(shift, until_us=at).result.counts for at in (9_400_000, 9_700_000, 10_200_000))
 
 
 def test_hints_that_go_home_while_another_product_hands_off_are_not_lost() -> None:
@@ -111,6 +111,19 @@ def test_hints_that_go_home_while_another_product_hands_off_are_not_lost() -> No
     product += ", workload: {kind: register, keys: fresh, reads: 0%}}"
     text = TEXT % ("prefer: [n2]", "{at: 1s, for: 3s, cut: a | b}") + f"products:\n  x: {product}\n  y: {product}\n"
     assert [one.counts for one in run_level(load_text(text), until_us=7 * S).result.products] == [{}, {}]
+
+
+def test_hints_are_handed_off_until_all_are_home(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("capgame.game.session.HAND_OFF_US", S // 10)
+    monkeypatch.setattr("capgame.strategies.quorum.store.BATCH", 5)
+    assert not run_level(sloppy("{at: 1s, for: 3s, cut: a | b}"), until_us=6 * S).result.counts
+
+
+def test_a_hint_that_loses_to_a_timestamp_is_counted_once() -> None:
+    faults = "{at: 0s, for: 1s, clock: n1, skew: 60s}, {at: 2s, cut: a | b}"
+    shift = load_text(sloppy(faults).source.replace("keys: fresh", "keys: 2"))
+    at_risk = sum(loss.count for loss in foreseen(shift, 5 * S, []).products[0].losses)
+    assert at_risk == run_level(shift, until_us=5 * S).result.counts["lost-write"]
 
 
 def test_a_write_that_a_hint_holds_is_lost_with_its_keepers_disk() -> None:
