@@ -43,7 +43,7 @@ TWINS = {
     "stale-leader": ("raft.py", f"-w lin-kv {RAFT}", "without hearing from any other node."),
     "offset-twice": ("log.py", LOG, quote("nodes.offset-twice")),
 }
-SLOW = ("from-memory", "stale-leader")
+SLOW = ("from-memory", "stale-leader", "no-retry", "offset-twice")
 
 
 @pytest.mark.parametrize("mistake", [pytest.param(it, marks=[pytest.mark.soak] * (it in SLOW)) for it in TWINS])
