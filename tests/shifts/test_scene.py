@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from quotes import Heard, quote
-from world import level, watched
+from world import watched
 
 from capgame.draw.panels import end_of, find_fork
 from capgame.errors import plain
@@ -264,8 +264,25 @@ def test_a_node_that_raft_has_removed_is_shown_outside_though_it_never_heard_of_
     assert [node.name for node in view(run.session).nodes if node.role == "outside"] == outside
 
 
-@pytest.mark.parametrize("second", [6, 10])
-def test_the_followers_of_two_clusters_in_one_term_all_stay_followers(second) -> None:
-    apart = level("raft", faults=("at: 1s, cut: n1 n2 n3 | n4 n5",))
-    nodes = view(watched(apart, second * S + S // 2, moves=["1s force n4 n5"])).nodes
+def test_the_followers_of_two_clusters_in_one_term_all_stay_followers() -> None:
+    """The forced one has the customers, and so the history that counts."""
+    apart = load_text("""
+capgame: 1
+id: apart
+title: Apart
+act: 2
+cluster:
+  regions: {a: {nodes: n1 n2 n3}, b: {nodes: n4 n5, clients: 20/s}}
+  rtt: {inside: 2ms, a~b: 20ms}
+strategies: {raft: {}}
+workload: {kind: register, keys: 4, reads: 50%}
+deadline: 400ms
+duration: 20s
+seed: A
+faults: [{at: 0s, cut: a | b}]
+moves: {budget: 3, allow: [force]}
+score: {uptime: 50%}
+""")
+    nodes = view(watched(apart, 10 * S, moves=["1s force n4 n5"])).nodes
+    assert [node.epoch for node in nodes] == [1] * 5
     assert sorted(node.role for node in nodes) == ["follower"] * 3 + ["leader"] * 2
