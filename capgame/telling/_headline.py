@@ -7,6 +7,8 @@ Rules:
 2. Of two groups, or troubles, that are about as bad the first is told, so the headline does not swing between them.
 3. It is derived from the present alone, so it stays until it ends or worse comes. `trouble.py` knows why.
 4. To name a node is to blame it: none is named that is out of service, or that was merely asked like all the others.
+5. Beside a count of misses a fault is read as their cause. One that can't account for them doesn't stand there, and a
+   refusal that explains itself is quoted.
 """
 
 from __future__ import annotations
@@ -35,7 +37,7 @@ from capgame.telling.trouble import (
     wrongly,
 )
 from capgame.values.units import show_ms
-from capgame.words import joined, listed, phrase, reason, say, term, together
+from capgame.words import joined, known_reason, listed, phrase, reason, say, term, together
 
 if TYPE_CHECKING:
     from capgame.game.result import Tally
@@ -51,6 +53,7 @@ RARE = 6  # times: wrong answers are told before missing ones, and those before 
 PAST_US = 10_000_000  # what has lasted for so long, and nobody feels, is no news
 HANDFUL = 5  # requests: fewer say nothing of a group that sends several times as many in a window
 FRINGE = 50  # that a group is not served is no headline if it sends less than one request in so many
+PLAIN_REFUSALS = ("reasons.shed", "reasons.frozen", "reasons.fenced", "reasons.token", "reasons.no-share")
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
 
 
@@ -360,15 +363,20 @@ class _Scene:
     # ── words
 
     def _may_blame(self, active: Active) -> bool:
-        """Whether a fault may stand beside the count of those who suffer, where it is read as the cause. One of a node
-        that is no member any more, or one that is older than an unseen fault, has to be right on their way."""
+        """Whether a fault may stand beside the count of those who suffer. One of a node that is no member any more, or
+        one that is older than an unseen fault, has to be right on their way."""
+        if self._felt() and not self.present.can_delay(active, self._worst()):
+            return False
         left_out = active.machines and all(map(self.present.is_left_out, active.machines))
         outdone = self._felt() and any(one.began > active.began for one in self.present.veil.unseen)
         return self._is_on_their_way(active) if left_out or outdone else not self._is_elsewhere(active)
 
+    def _worst(self) -> GroupView:
+        return max(self.groups, key=lambda group: group.late + group.not_answered)
+
     def _is_on_their_way(self, active: Active) -> bool:
         """Whether it is at a node that the group which suffers most asks, or on a link of those customers."""
-        worst = max(self.groups, key=lambda group: group.late + group.not_answered)
+        worst = self._worst()
         theirs = {*worst.asks.split()} & {*active.machines} or CLIENTS + worst.name in chain(*active.pairs)
         return bool(theirs) and worst.late + worst.not_answered > 0
 
@@ -388,7 +396,12 @@ class _Scene:
     def _felt(self) -> str:
         """How many are not served, though it is no headline of its own; nothing, if there are none."""
         felt = sum(group.late + group.not_answered for group in self.groups)
-        return say("headline.felt", requests=requests(felt, sum(map(decided, self.groups)))) if felt else ""
+        if not felt:
+            return ""
+        count, worst = requests(felt, sum(map(decided, self.groups))), self._worst()
+        if 2 * worst.refused > worst.late + worst.not_answered and known_reason(worst.why)[0] in PLAIN_REFUSALS:
+            return say("headline.felt-because", requests=count, why=reason(worst.why))
+        return say("headline.felt", requests=count)
 
     def _felt_since(self, began: int) -> str:
         """The same, of a fault that began at an instant: what it did before is not forgotten."""

@@ -24,10 +24,11 @@ from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values import sequential
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
-from capgame.words import each, joined, listed, phrase, say, term
+from capgame.words import each, joined, known_reason, listed, phrase, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
+    from capgame.nemesis.script import Active
 
 
 CLOCK = "clock"
@@ -172,6 +173,7 @@ STOPPED = {
 AGAIN_US = 10_000_000  # so many new leaders in so long are a trouble of their own
 OFTEN = 3
 PATIENCE_US = 1_000_000  # what was asked while a lock was held may still be waited for
+BY_THE_CLOCK = ("reasons.clock-ahead", "reasons.lease-over", "reasons.unsure-tail")
 CROWD = 10  # so many in a queue are worth a word
 
 
@@ -203,6 +205,19 @@ class Present:
             return say("trouble.no-leader")  # whatever ails some of those who are asked
         found = Counter(filter(None, causes)).most_common(1)
         return found[0][0] if found else self._lock_at_fault(group)
+
+    def can_delay(self, active: Active, group: GroupView) -> bool:
+        """Whether a fault, as it bears now, could keep a group from being served on time."""
+        match active.fault.word:
+            case "lose-sync":  # it loses data, and keeps nobody waiting
+                return False
+            case "clock":  # only where leases or timestamps decide who is served
+                return bool(group.workers) or known_reason(group.why)[0] in BY_THE_CLOCK
+            case "load":  # only by the queue that it makes
+                deadline_us = min(self.session.service.level.deadline_us.values())
+                queues = (self.session.cluster.machines[name].queue for name in active.machines)
+                return any(it and (it.strained or 2 * it.length * it.service_us > deadline_us) for it in queues)
+        return True
 
     def _cause(self, group: GroupView, name: str) -> str:
         """What keeps a node from answering. Who waits for a leader that drowns is slow because of that."""

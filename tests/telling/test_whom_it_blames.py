@@ -149,6 +149,26 @@ def test_a_slow_link_is_no_headline_for_those_who_suffer_elsewhere():
     assert head(level("quorum", faults=(link, cut)), 2.6).tag == say("headline.tag-most-well")
 
 
+@pytest.mark.parametrize("fault", ["clock: n1, jump: 30s", "lose-sync: n1", "load: n1, rate: 5/s"])
+def test_a_fault_that_keeps_nobody_waiting_is_not_told_beside_misses(fault):
+    shift = busy("crdt", f"at: 1s, {fault}")
+    assert head(shift, 4).mood == "trouble"
+    told = head(shift, 4, "1s shed a 15")
+    assert (told.tag, told.sentence) == (say("headline.tag-most-well"), quote("headline.felt-because"))
+
+
+def test_other_work_is_told_beside_misses_while_it_makes_a_queue():
+    session = watched(busy("crdt", "at: 1s, load: n1, rate: 60/s"), 4 * S)
+    seen = view(session)
+    assert Present(session, seen.nodes).can_delay(session.nemesis.active[0], seen.groups[0])
+
+
+def test_refusals_that_explain_themselves_are_not_left_to_a_node_that_is_down():
+    told = head(level("raft", faults=("at: 1s, crash: n5",)), 6, "1s drain n5", "2s shed us 10")
+    assert told.tag == say("headline.tag-out", node="N5")
+    assert quote("headline.felt-because", why=reason("shed by the operator")) in Heard(told.sentence)
+
+
 def test_where_nobody_leads_one_bad_link_of_several_explains_nothing():
     session = watched(level("quorum", faults=("at: 1s, link: n1 <-> n2, delay: 35ms",)), 2 * S)
     assert not session.explain(session.service, "n2", 2 * S)
