@@ -118,7 +118,7 @@ def _picking(picking: Picking, console: Console, view: ShiftView, *, brief: bool
     whose = f"{product}: " if product else ""
     tag = f"{whose}{' '.join((picking.meant.name, *picking.args))}".upper()
     if picking.argument is None:
-        asked = joined(say("game.go-ahead"), say("game.this-costs", cost=picking.verb.cost))
+        asked = console.note or joined(say("game.go-ahead"), say("game.this-costs", cost=picking.verb.cost))
         caps = (Suggestion("↵", say("game.do-it")), Suggestion("esc", say("keys.take-back")))
         return Headline(tag, "you", asked + _follows(console, whole=True), caps)
     question = _question(picking, console)

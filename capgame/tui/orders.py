@@ -29,6 +29,7 @@ from capgame.values.units import SECOND_US, show_seconds
 from capgame.words import later, say
 
 NOTE_US = 5_000_000  # of real time that an answer stays
+REPEAT_US = 150_000  # a key that comes again sooner is held down
 TARGETS = {Argument.GROUP: {"group", "region"}, Argument.PLACE: {"node", "region"}}  # what is clicked; else a node
 
 
@@ -79,6 +80,9 @@ class Orders:
     async def press(self, key: str, character: str) -> bool:
         """A key while a target is picked; whether it meant one. Whoever types `p 2 ↵` at once has read no warning."""
         if key == "enter" and self._asked_us < READ_US and self._warns:
+            self._asked_us = min(self._asked_us, READ_US - REPEAT_US)
+            self.say(say("game.too-fast"))
+            self._changed()
             return True
         picking = self.console.picking
         if character == ":" and picking is not None and not picking.typed:
@@ -149,6 +153,10 @@ class Orders:
         unanswered, self._unanswered = self._unanswered, None
         self.shut()  # before the answer: what is typed meanwhile is another move
         self.line.remember(text)
+        if unanswered is not None and self._crowds_out(spelt(text, self.console.board), unanswered):
+            self._ask(unanswered, say("game.answer-first", move=text))
+            self.hold()
+            return
         try:
             await self.give(parse_now(text))
         except BadInput as bad:
@@ -159,8 +167,14 @@ class Orders:
             self.say(why, refused=True, advice=advice)
             self._unanswered = unanswered
         elif unanswered is not None and self.console.doing is Doing.NOTHING and text.split()[0] != unanswered.verb:
-            self._ask(unanswered)
+            self._ask(unanswered, say("game.still-asked", move=text))
         self.hold()
+
+    def _crowds_out(self, typed: Move | None, asked: Move) -> bool:
+        """Whether a move would spend the attention that another one needs, which still waits for its answer."""
+        if typed is None or typed.verb == asked.verb:
+            return False
+        return asked.cost <= self._seen.view.attention.have < asked.cost + typed.cost
 
     def shut(self) -> None:
         """A question that the line has interrupted is asked again."""
@@ -191,10 +205,11 @@ class Orders:
         self._ask(move)
         self.hold()
 
-    def _ask(self, move: Move) -> None:
+    def _ask(self, move: Move, note: str = "") -> None:
         self._attempt.live.session.show_for(move.verb)  # a move in between may have been for another product
         self._changed()
         self.console.ask(move, self._seen.view)
+        self.say(note)
         self._asked_us, self._unanswered = 0, None
 
     async def submit(self, move: Move) -> None:

@@ -316,6 +316,7 @@ class Console:
 
     def _go_on(self, picking: Picking) -> None:
         self.doing, self.picking = Doing.PICKING, picking
+        self.say("")
         keys = picking.keys
         self._facts = {name: self._tell(picking.verb.name, (*picking.args, name)) for name in picking.names}
         self.targets = {
@@ -342,7 +343,8 @@ class Console:
         """What stands on the command line now; what was refused is being mended."""
         self.spelt = spelt(text, self.board) if self.doing is Doing.TYPING else None
         self.begun = _begun(text, self.board) if self.doing is Doing.TYPING and self.spelt is None else None
-        self.say("")
+        if self.doing is not Doing.PICKING:  # the last keys of a line may be heard after it was run
+            self.say("")
 
     def ask_to_leave(self) -> None:
         self.clear()

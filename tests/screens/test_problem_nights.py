@@ -15,6 +15,7 @@ from world import level
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import nights_with
+from capgame.moves import VERBS
 from capgame.records.progress import Progress, join
 from capgame.records.sharing import told as in_a_chat
 from capgame.records.verification import recordings, verify
@@ -105,6 +106,27 @@ async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
         await player.press("enter")
         assert [record.move.text for record in records] == ["promote n2"]
         assert quote("evidence.accepted-standing") in player.text
+
+
+async def test_a_question_gives_way_to_no_held_key_and_no_move_that_would_leave_it_unaffordable(tmp_path):
+    poor = replace(LAGGING, moves=replace(LAGGING.moves, budget=VERBS["promote"].cost))
+    async with playing(tmp_path, level=poor, won=True, at_once=True, seed="OWL", size=(80, 24)) as player:
+        await player.press("enter", "space")
+        while not player.shift.live.stop or player.shift.live.stop.kind != "page":
+            await player.frames(1, S)
+        records = player.shift.live.session.operator.records
+        await player.burst(":promote n2\r")
+        for _ in range(5):
+            await player.frames(1, READ_US // 4)
+            await player.press("enter")
+        assert quote("game.too-fast") in player.text
+        await player.burst(":route north n2\r")
+        assert quote("game.answer-first", move="route north n2") in player.text
+        assert quote("evidence.costs-times") in player.text
+        assert not records
+        await player.frames(1, READ_US)
+        await player.press("enter")
+        assert [record.move.text for record in records] == ["promote n2"]
 
 
 async def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(tmp_path):

@@ -255,6 +255,7 @@ async def test_a_move_typed_into_a_question_is_made_and_the_question_is_asked_ag
         await player.burst(":route hall n3\r")
         await player.until(lambda: moves(player) and question in player.text)
         assert moves(player) == ["route hall n3"]
+        assert quote("game.still-asked", move="route hall n3") in player.text
         await player.frames(1, real_us=S)
         await player.press("enter")
         await player.until(lambda: moves(player) == ["route hall n3", "promote n3"])
