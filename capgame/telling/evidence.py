@@ -49,9 +49,9 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
     if lost := _lost(session, verb, args, by_name):
         repaired = verb == "promote" and Present(session, nodes).ordered("repair", args[0])
         if repaired:  # how much it will have copied by then, nobody knows
-            warning = joined(say("evidence.being-repaired", node=args[0], count=lost), _stake(session))
+            warning = joined(say("evidence.being-repaired", node=args[0], count=lost), _stake(session, args))
         elif verb == "force" and _lacks_no_commit(args, by_name):
-            warning = joined(say("evidence.in-doubt", count=lost), _stake(session))
+            warning = joined(say("evidence.in-doubt", count=lost), _stake(session, args))
         elif session.level.cluster.fog:  # what is true of the old leader is not known here
             moving = _moving(session, args[0]) if verb == "promote" else ""
             warning = joined(moving, _cost(session, lost), "" if moving else say("evidence.as-last-seen"))
@@ -59,7 +59,7 @@ def told(session: Session, verb: str, args: Args, nodes: tuple[NodeView, ...], *
             warning = joined(_cost(session, lost), fact.says if fact.harmful else "").strip()
         fact = fact._replace(harmful=True, says=warning if whole or repaired else fact.says)
     elif whole and fact.harmful and verb in FOR_GOOD and session.level.cluster.fog:
-        fact = fact._replace(says=joined(fact.says, _stake(session)))
+        fact = fact._replace(says=joined(fact.says, _stake(session, args)))
     if whole and fact.harmful and verb == "promote" and session.level.cluster.fog:
         fact = fact._replace(says=joined(fact.says, _left_behind(Present(session, nodes), args[0])))
     node = by_name.get(args[-1])
@@ -195,12 +195,12 @@ def _cost(session: Session, lost: int) -> str:
     return say("evidence.costs-part", count=lost, percent=max(1, round(100 * lost * price / left)))
 
 
-def _stake(session: Session) -> str:
+def _stake(session: Session, heirs: Args) -> str:
     """Where nobody can tell how many would be lost: how many may be."""
     bears = session.judge.meters.tally.truth.affords(_price(session))
     if not bears or NEVER in session.service.level.score.contracts:
-        return say("evidence.stake-none")
-    return say("evidence.stake", count=bears)
+        return say("evidence.stake-none", nodes=listed(heirs))
+    return say("evidence.stake", nodes=listed(heirs), count=bears)
 
 
 def _price(session: Session) -> Decimal:

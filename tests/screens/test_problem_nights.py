@@ -79,9 +79,9 @@ def test_a_target_says_whose_customer_it_answered():
 
 def test_in_fog_a_promotion_tells_what_the_budget_can_bear_where_the_monitor_saw_no_lag():
     foggy = replace(LEVEL, cluster=replace(LEVEL.cluster, fog=True))
-    assert quote("evidence.stake") in Heard(fact(foggy, "promote n2", whole=True).says)
+    assert quote("evidence.stake", nodes="n2") in Heard(fact(foggy, "promote n2", whole=True).says)
     strict = replace(foggy, score=replace(foggy.score, contracts=("no-lost-writes",)))
-    assert fact(strict, "promote n2", whole=True).says.endswith(say("evidence.stake-none"))
+    assert fact(strict, "promote n2", whole=True).says.endswith(say("evidence.stake-none", nodes="n2"))
     assert quote("evidence.stake-none") not in Heard(fact(strict, "promote n2").says)
 
 
