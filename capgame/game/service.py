@@ -54,6 +54,7 @@ class _UnderWay(NamedTuple):
     since: int
     is_through: Callable[[], bool]
     done: str
+    left: Callable[[], int] | None = None  # of a repair: the node's updates that no other has, until that is none
 
 
 class Service:
@@ -223,7 +224,8 @@ class Service:
         if move.verb == "repair" and not alone and (goal := strategy.repair_goal(self.cluster, node)):
             id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
             done = say(id_, text=move.text, node=node, at=clock(self.timeline.now))
-            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done)
+            left = None if self.level.cluster.fog else strategy.repair_left(self.cluster, node)
+            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done, left)
         elif strategy.in_line and move.verb in ("reconfigure", "force"):
             self._under_way.pop(CHAIN, None)  # the newer order counts
             if strategy.move_outcome(self.cluster, move.verb, move.args):
@@ -242,8 +244,21 @@ class Service:
         for about, move in [*self._under_way.items()]:
             if move.is_through():
                 self._tell(self._under_way.pop(about).done)
-            elif (now - move.since) // SECOND_US == LONG_S:
-                self._tell(say("console.move-unfinished", text=move.text, seconds=LONG_S))
+            elif (seconds := (now - move.since) // SECOND_US) >= LONG_S:
+                self._tell_unfinished(about, move, seconds)
+
+    def _tell_unfinished(self, about: str, move: _UnderWay, seconds: int) -> None:
+        """Once, and once more when all that a repaired node had taken is on another one."""
+        left = None if move.left is None else move.left()
+        if seconds > LONG_S and left != 0:
+            return
+        said = say("console.move-unfinished", text=move.text, seconds=seconds)
+        if left:
+            said = say("console.repair-not-out", unfinished=said, count=left, node=about, at=clock(move.since))
+        elif left is not None:
+            said = say("console.repair-out", unfinished=said, node=about, at=clock(move.since))
+            self._under_way[about] = move._replace(left=None)
+        self._tell(said)
 
     def _tell(self, text: str) -> str:
         told = phrase("{}: {}", self.name, text) if self.name else text

@@ -186,6 +186,11 @@ class Strategy(Node):
         return None
 
     @classmethod
+    def repair_left(cls, cluster: Cluster, name: str) -> Callable[[], int] | None:
+        """The same for how many of the updates that this node has taken no other one is known to have."""
+        return None
+
+    @classmethod
     def stale_plan(cls, cluster: Cluster, since: int) -> str | None:
         """A robot that stood still since an instant carries out what it had decided then; why that changes nothing.
 

@@ -44,6 +44,13 @@ def test_a_repair_that_cannot_get_through_is_told_unfinished(strategy, workload)
     assert len(when(session, UNFINISHED)) == 1
 
 
+def test_an_unfinished_repair_tells_what_has_not_got_out_and_then_that_it_has():
+    cuts = ("at: 1s, for: 8s, cut: n4 | n1 n2 n3 n5", "at: 1s, cut: n1 | n2 n3 n4 n5")
+    session = watched(level("crdt", "cart", faults=cuts), 13 * S, moves=["2s repair n4"])
+    (held,), (out,) = (when(session, quote(f"console.repair-{how}", node="n4")) for how in ("not-out", "out"))
+    assert held < 9 * S < out
+
+
 @pytest.mark.parametrize(("strategy", "workload"), [("quorum", "register"), ("crdt", "cart")])
 def test_a_repair_with_nobody_to_swap_with_is_not_told_finished(strategy, workload):
     session = watched(level(strategy, workload, faults=("at: 1s, crash: n1 n2 n3 n4",)), 8 * S, moves=["4s repair n5"])

@@ -525,6 +525,19 @@ class GossipStrategy(Strategy):
 
         return is_reached
 
+    @classmethod
+    def repair_left(cls, cluster: Cluster, name: str) -> Callable[[], int]:
+        """Its own entries, beyond the furthest that a peer has heard its log."""
+        log = cls.serving(cluster)[name].gossip.log
+        own = [place for place, entry in enumerate(log.entries) if not entry.source]
+
+        def left() -> int:
+            peers = (node for node in cluster.nodes if isinstance(node, GossipStrategy) and node.name != name)
+            heard = max((peer.gossip.log.heard(log.actor) for peer in peers), default=0)
+            return sum(place >= heard for place in own)
+
+        return left
+
     # ── before any run: whoever is asked answers, from what it has heard
 
     @classmethod
