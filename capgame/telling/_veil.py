@@ -84,13 +84,13 @@ class Veil:
         return any(self.shows(one) or session.operator.done_at("probe", (name,), one.began) for one in fills)
 
     def _is_known(self, why: str) -> bool:
-        """Whether the console has what customers are told. Whom the operator sheds is the operator's own doing."""
+        """Whether the console has what customers are told. A shed, a freeze and a fence are its own doing."""
         id_, named = known_reason(why)
         if id_ == "reasons.disk-full":
             return self._is_known_full(named["node"])
         if id_ == "reasons.overloaded" and self.fog:
             return True
-        return why == SHED or (not self.fog and is_stale_token(why))
+        return why == SHED or id_ in ("reasons.frozen", "reasons.fenced") or (not self.fog and is_stale_token(why))
 
     def probed_primary(self) -> str:
         """Who was last seen to lead, if nobody else was, a probe has just looked at it, and it has not stepped down."""
@@ -194,7 +194,7 @@ def _unknown(node: NodeView) -> NodeView:
 
 
 def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int, words: Words) -> NodeView:
-    """What the seat was told last. All of it is what the node said of itself."""
+    """What the seat was told last. All of it is what the node said of itself, or the operator has set there."""
     hidden = _unknown(node)
     sighting = seat.sightings.get(node.name) if seat is not None else None
     if seat is None or sighting is None:
@@ -205,6 +205,7 @@ def _as_seen(node: NodeView, seat: MonitorSeat | None, now: int, newest: int, wo
     return replace(
         hidden,
         role=told.role or node.role if node.role == "resource" else told.role,
+        state=next((flag for flag in ("fenced", "frozen") if flag in node.flags), "ok"),
         leads=told.leads,
         epoch=told.epoch,
         epoch_letter=node.epoch_letter,

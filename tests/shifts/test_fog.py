@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from quotes import refusal
 from world import watched
 
@@ -16,6 +17,7 @@ from capgame.sim.stepped import step
 from capgame.telling.scene import view
 from capgame.telling.shift_view import NodeView, ShiftView
 from capgame.values.units import SECOND_US
+from capgame.words import reason
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")
@@ -85,3 +87,11 @@ def test_fog_needs_eyes() -> None:
     blind = "\n".join(line for line in FOGGED.splitlines() if not line.startswith("  monitor:"))
     with refusal("loader.no-monitor"):
         load_text(blind)
+
+
+@pytest.mark.parametrize(("verb", "state"), [("freeze", "frozen"), ("fence", "fenced")])
+def test_what_the_player_has_done_to_a_node_is_seen_through_fog(verb: str, state: str) -> None:
+    fogged = load_text(FOGGED.replace("allow: [probe,", f"allow: [{verb}, probe,"))
+    seen = view(watched(fogged, 5 * SECOND_US, moves=[f"1s {verb} n1"]))
+    assert node(seen, "n1").state == state
+    assert reason(f"n1 is {state}") in seen.headline.sentence
