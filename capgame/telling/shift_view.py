@@ -338,7 +338,7 @@ class ShiftView:
     at_risk: str = ""  # what is lost as it stands, in one sentence
     savable: bool = False  # it is lost as it stands, but by nothing that has been charged: it may still be won
     broken: str = ""  # the promise that no score buys back, and who found out
-    missing: str = ""  # it would be broken by data that is gone: whether that may come back, in a sentence
+    missing: str = ""  # it would be lost by data that is gone: whether that may still change, in a sentence
     fog: bool = False  # the nodes are shown as the monitor last saw them
     unseen: bool = False  # something is wrong that is not on the map yet
     things: Things | None = None

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from math import ceil
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.checkers.verdict import Anomaly, Kind
@@ -141,8 +142,11 @@ def only_sums(service: Service) -> bool:
 
 def _old(service: Service) -> str:
     """An old answer; where every write has a key of its own, what is old is that nothing is there."""
-    fresh = service.workload.demand.parameters[service.workload.words.keys] is None
-    return "trouble.did-not-find" if fresh else "trouble.did-old"
+    return "trouble.did-not-find" if _is_fresh(service) else "trouble.did-old"
+
+
+def _is_fresh(service: Service) -> bool:
+    return service.workload.demand.parameters[service.workload.words.keys] is None
 
 
 def _where(service: Service, operation: Operation) -> str:
@@ -513,6 +517,7 @@ def there_us(session: Session, group: str, node: str, f: str) -> int:
 # ── What is lost as it stands, and which promise that breaks, in words.
 
 MANY = 3  # names of nodes in a sentence
+APART = "harm.apart.will"
 BOOKS = (Kind.MONEY_LOST, Kind.MONEY_MADE)  # a deposit that is gone, or a withdrawal: to a reader both are payments
 
 
@@ -540,19 +545,23 @@ def told(service: Service, losses: Sequence[Loss], session: Session | None = Non
         return say("harm.books.wiped" if first.kind in BOOKS else "harm.lost-write.wiped", count=count, what=what)
     if first.kind is Kind.LOST_ADD and only_sums(service):
         return say("harm.sum-short.will", count=count, what=what)
+    tally = service.judge.meters.tally
+    if _fate(first) == APART and tally.truth.size and not any(first.kind in CONTRACTS[it] for it in tally.contracts):
+        percent = ceil(100 * sum(loss.price for loss in alike) / tally.truth.size)
+        return say("harm.apart.costs", count=count, percent=percent)
     return say(_fate(first), count=count, what=what, whom=whom or say("scene.somebody"))
 
 
 def _fate(loss: Loss) -> str:
     """The id of what becomes of it."""
     if loss.kind is Kind.DIVERGED_WRITE and len(loss.nodes) > 1:
-        return "harm.apart.will"
+        return APART
     return TOLD[loss.kind].will or "harm.other.will"
 
 
 def broken(session: Session, tallies: Sequence[Tally], losses: Sequence[Sequence[Loss]]) -> tuple[str, str]:
     """`You promised “no leaks”, and that no longer holds. A customer in eu saw what was not meant for them (el).`; or
-    what would break it, where nobody has met that yet. And, if that is missing data, whether it may come back."""
+    what would break it, where nobody has met that yet. And whether data that is missing may yet not count."""
     for service, tally, ahead in zip(session.services, tallies, losses, strict=True):
         for name in (name for name, kept in tally.contracts.items() if not kept):
             contract, kinds = term(name.replace("-", " ")), CONTRACTS[name]
@@ -564,4 +573,6 @@ def broken(session: Session, tallies: Sequence[Tally], losses: Sequence[Sequence
                 hope = "game.would-lose-wiped" if _is_wiped(session, service, coming) else "game.would-lose-missing"
                 return said, say(hope) if all(loss.kind in (*LOSSES, *BOOKS) for loss in coming) else ""
             return joined(say("scene.promised", contract=contract), harmed(service, first) if first else ""), ""
-    return "", ""
+    tally, ahead = tallies[session.shown], losses[session.shown]
+    overwritten = ahead and (ahead[0].kind, ahead[0].f) == (Kind.LOST_WRITE, WRITE) and not _is_fresh(session.service)
+    return "", say("game.would-lose-writes") if overwritten and tally.uptime.kept and not tally.truth.kept else ""

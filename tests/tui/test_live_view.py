@@ -76,6 +76,20 @@ seed: OWL
 score: {uptime: 50%%, truth: 90%%, contracts: [no-lost-writes]}
 """
 
+LOSSY = """
+capgame: 1
+id: lossy
+title: Lossy
+act: 3
+cluster: {regions: {a: {nodes: n1 n2 n3, clients: 10/s}}, rtt: {inside: 2ms}}
+strategies: {quorum: {conflict: lww}}
+workload: {kind: register, keys: %s, reads: 50%%}
+deadline: 200ms
+duration: 20s
+seed: OWL
+score: {uptime: 50%%, truth: 90%%}
+"""
+
 
 def seen_with(found, fog="off"):
     """The view at 0:08, where `found` has what the projections of some seconds would charge, and break."""
@@ -100,6 +114,24 @@ def test_a_budget_that_may_be_saved_is_not_called_spent():
     seen = seen_with({8: (500, ())})
     assert gone(seen) == say("game.budget-at-risk", name=say("screens.truth"))
     assert left_text(seen.truth) == quote("screens.budget-at-risk")
+
+
+def test_writes_that_would_lose_the_shift_are_said_to_stop_counting_only_where_they_can_be_overwritten():
+    def seen(keys):
+        session = Session(choose(load_text(LOSSY % keys)))
+        losses = (Loss(Kind.LOST_WRITE, "write", ("n1",), 500, Decimal(500)),)
+        return view(session, lambda at: Projection(at, (Ahead(Decimal(0), Decimal(500), (), losses),)))
+
+    assert lost(seen(4)).sentence == seen(4).headline.sentence == say("game.would-lose-writes")
+    assert lost(seen("fresh")).sentence == say("game.would-lose")
+
+
+def test_replicas_that_differ_are_told_with_what_that_would_cost():
+    session = Session(choose(load_text(LOSSY % 4)))
+    price = session.judge.meters.tally.truth.size / 50
+    losses = (Loss(Kind.DIVERGED_WRITE, "write", ("n1", "n2"), 3, price),)
+    seen = view(session, lambda at: Projection(at, (Ahead(Decimal(0), price, (), losses),)))
+    assert seen.at_risk == say("harm.apart.costs", count=3, percent=2)
 
 
 def test_what_has_been_charged_is_lost_for_good_whatever_else_is_at_risk():
