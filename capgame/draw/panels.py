@@ -398,12 +398,13 @@ def draw_copies(canvas: Canvas, x: int, y: int, width: int, nodes: tuple[NodeVie
     canvas.rule(x, y, width, say("screens.copies"), say("screens.who-holds"))
     fork = find_fork(nodes)
     names = min(8, max(3, *(width_of(node.name) for node in nodes)))
-    start, scale = _window(nodes, fork, max(1, width - names - 6))
+    epochs = max(2, *(width_of(_epoch(node)) for node in nodes)) + 1
+    start, scale = _window(nodes, fork, max(1, width - names - epochs - 3))
     by_name = {node.name: node for node in nodes}
     for node in nodes:
         y += 1
         canvas.spans(x, y, *_label(canvas, node, names))
-        canvas.spans(x + names + 5, y, *_log(canvas, node, by_name, fork, start, scale))
+        canvas.spans(x + names + 2 + epochs, y, *_log(canvas, node, by_name, fork, start, scale))
     if fork is not None:
         y += 1
         caption = _caption(canvas, nodes, by_name, fork)
@@ -445,14 +446,17 @@ def _window(nodes: tuple[NodeView, ...], fork: Fork | None, width: int) -> tuple
     return oldest, max(1, -(-(newest - oldest) // width))
 
 
+def _epoch(node: NodeView) -> str:
+    return f"{node.epoch_letter}{node.epoch}" if node.epoch_letter and node.state != "down" else ""
+
+
 def _label(canvas: Canvas, node: NodeView, width: int) -> list[Span]:
     paint = canvas.palette
-    epoch = f"{node.epoch_letter}{node.epoch}" if node.epoch_letter and node.state != "down" else ""
     mark = STATES.get(node.state) or ("♛" if node.leads else "?" if node.role == "candidate" else " ")
     return [
         Span(pad(clip_middle(node.name, width), width), paint.text, bold=True),
         Span(f"{mark} ", hue_of(canvas, node)),
-        Span(pad(clip(epoch, 3), 3), paint.muted),
+        Span(_epoch(node), paint.muted),
     ]
 
 

@@ -342,7 +342,9 @@ def _word(node: NodeView, *, small: bool) -> str:
 
 
 def _was_set(node: NodeView) -> str:
-    return next((flag for flag in SET if flag in node.flags), "")
+    """A leader's copy isn't stale: it only reads without asking the others."""
+    flag = next((flag for flag in SET if flag in node.flags), "")
+    return "local" if flag == "stale" and node.leads else flag
 
 
 def _resync(resync: Resync) -> str:

@@ -13,6 +13,7 @@ Rules:
 
 from __future__ import annotations
 
+from dataclasses import replace
 from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
@@ -53,8 +54,10 @@ RARE = 6  # times: wrong answers are told before missing ones, and those before 
 PAST_US = 10_000_000  # what has lasted for so long, and nobody feels, is no news
 HANDFUL = 5  # requests: fewer say nothing of a group that sends several times as many in a window
 FRINGE = 50  # that a group is not served is no headline if it sends less than one request in so many
-PLAIN_REFUSALS = ("reasons.shed", "reasons.frozen", "reasons.fenced", "reasons.token", "reasons.no-share")
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
+BURST = 1.5  # times its usual rate: what a window counts beyond that would look like another group's
+AT_ONCE = ("reasons.frozen", "reasons.fenced", "reasons.token")  # refusals that nobody waits for
+PLAIN_REFUSALS = (*AT_ONCE, "reasons.shed", "reasons.no-share")  # they explain themselves
 
 
 def headline(
@@ -198,6 +201,8 @@ class _Scene:
 
     def _not_answered(self, group: GroupView) -> Headline:
         """Refused is whoever is told no; who hears nothing is unanswered."""
+        if group.silence and known_reason(group.why)[0] in AT_ONCE:  # that is no reason for a timeout
+            group = replace(group, silence=False) if 2 * group.refused >= group.unanswered else replace(group, why="")
         tag = say("headline.tag-unanswered" if group.silence else "headline.tag-refused", group=_called(group))
         if group.shed and group.why == SHED:
             return self._shed(group)
@@ -562,7 +567,10 @@ def _names(side: Side) -> list[str]:
 
 def unserved(group: GroupView) -> str:
     """How many are refused, or unanswered, whichever most of them are."""
-    return requests(group.unanswered if group.silence else group.refused, decided(group))
+    count, total = group.unanswered if group.silence else group.refused, decided(group)
+    if total > HANDFUL and a_second(total) > BURST * group.per_second:
+        return say("headline.percent-of-requests", percent=max(1, 100 * count // total))
+    return requests(count, total)
 
 
 def requests(count: int, total: int) -> str:

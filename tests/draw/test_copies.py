@@ -41,3 +41,7 @@ def test_committed_entries_stay_although_their_leader_is_gone() -> None:
 def test_long_names_can_be_told_apart() -> None:
     rows = drawn(replace(OLD, name="us-lists"), replace(NEW, name="us-posts"))
     assert [row[:8] for row in rows[1:3]] == ["us-lists", "us-posts"]
+
+
+def test_a_long_term_is_whole_and_keeps_clear_of_its_log() -> None:
+    assert [row[:11] for row in drawn(OLD, replace(NEW, epoch=100))[1:3]] == ["n1   t1   █", "n2 ♛ t100 █"]

@@ -11,10 +11,10 @@ from world import level, watched
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import Level
-from capgame.telling._headline import _Scene
+from capgame.telling._headline import _Scene, unserved
 from capgame.telling._preview import preview
 from capgame.telling.scene import view
-from capgame.telling.shift_view import Fact, Headline
+from capgame.telling.shift_view import Fact, GroupView, Headline
 from capgame.telling.trouble import Present, harmed
 from capgame.words import reason, say, term
 
@@ -58,6 +58,22 @@ def locks(*faults: str) -> Level:
 def test_jobs_that_time_out_blame_no_lock_server():
     told = head(locks("at: 3s, pause: r1, unseen: 20s"), 8)
     assert told.sentence == quote("headline.timing-out")
+
+
+@pytest.mark.parametrize(("refused", "tag", "is_quoted"), [(7, "refused", True), (1, "unanswered", False)])
+def test_a_rejected_token_never_stands_under_the_heading_of_timeouts(refused, tag, is_quoted):
+    seen = view(session := watched(locks(), S))
+    why = "r1 has seen token 23, and refuses token 1"
+    group = replace(seen.groups[0], refused=refused, unanswered=8, silence=True, why=why)
+    told = _Scene(session, seen.nodes, (group,), seen.cuts)._not_answered(group)
+    assert told.tag == say(f"headline.tag-{tag}", group="US")
+    assert (reason(why) in told.sentence) is is_quoted
+
+
+def test_a_burst_is_not_told_as_a_rate_that_the_group_does_not_have():
+    group = GroupView("us", "us", 9, "n1", False, ok=2, refused=28)
+    assert unserved(group) == say("headline.percent-of-requests", percent=93)
+    assert unserved(replace(group, per_second=14)) == say("headline.requests", count=14, total=15)
 
 
 def test_a_resource_that_was_found_paused_is_named_while_another_fault_is_unseen():
