@@ -493,12 +493,11 @@ def _repair(seen: Present, args: Args) -> Fact:
     good = bool(untold or node.meter) or node.lag < 0
     if seen.strategy.leaderless:
         return Fact(text, good, say("preview.exchange", node=node.name))
-    says = (
-        say("preview.is-sent-entries", node=node.name, lag=-node.lag)
-        if node.lag < 0
-        else say("preview.is-sent", node=node.name)
-    )
-    return Fact(text, good, says)
+    if node.resync and node.resync.waits:
+        return Fact(text, good, say("preview.jumps-queue", node=node.name))
+    if node.lag < 0:
+        return Fact(text, good, say("preview.is-sent-entries", node=node.name, lag=-node.lag))
+    return Fact(text, good, say("preview.is-sent", node=node.name))
 
 
 MERGED = {"lww": "preview.merged-lww", "merge": "preview.merged-all", "replay": "preview.replayed"}

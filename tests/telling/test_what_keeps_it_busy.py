@@ -15,6 +15,7 @@ from capgame.draw.shift import draw_shift
 from capgame.game.service import found_at
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import night, nights_with, rings
+from capgame.telling.evidence import told
 from capgame.telling.scene import view
 from capgame.tui.clock import Stops
 from capgame.tui.settings import Options
@@ -43,6 +44,16 @@ def test_a_replica_shows_how_far_its_resync_is_or_that_it_waits_for_a_slot():
         assert screen.count(say("screens.resync-chip-waits")) == len(waiting) == 3
     assert quote("screens.resync-going", percent=going.resync.percent) in inspected(seen, going.name)
     assert quote("screens.resync-waits") in inspected(seen, waiting[0])
+
+
+def test_a_repair_says_that_it_jumps_the_resync_queue_and_does():
+    session = watched(COPIES, PAGE + 4 * S, moves=RECOVERY)
+    nodes = view(session).nodes
+    last = [node.name for node in nodes if node.resync and node.resync.waits][-1]
+    assert told(session, "repair", (last,), nodes).says == say("preview.jumps-queue", node=last)
+    assert session.service.setting.strategy.operate(session.cluster, "repair", (last,), 0) is None
+    after = view(session).nodes
+    assert [node.name for node in after if node.resync and not node.resync.waits] == [last]
 
 
 def test_the_headline_names_the_resync_where_it_said_slow():
