@@ -293,6 +293,15 @@ class Service:
             return next(name for epoch, name in leading if epoch == highest)
         return self.cluster.reigns[-1].node if self.cluster.reigns else self.cluster.members[0]
 
+    def left_out(self) -> list[str]:
+        """The nodes that whoever leads counts no more; Raft's leader just stops talking to them, so they may never hear
+        of it. Of a line only the newest counts, but after a `force` each leader has voters of its own."""
+        named = self.leader_named()
+        leaders = {name: it for name, it in self.snapshots().items() if name == named or (it.leads and it.voters)}
+        members = {member for it in leaders.values() for member in it.line or it.voters}  # only asked for membership
+        leading = {name for name, it in leaders.items() if it.leads}
+        return [name for name in self.cluster.members if members and name not in members | leading]
+
     @property
     def hurt(self) -> bool:
         """Whether many of its customers are not answered in time, or wrongly beyond what is bearable, which in fog

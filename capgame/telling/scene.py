@@ -521,15 +521,9 @@ def _node(session: Session, name: str, seen: Snapshot | None, reference: Snapsho
     if seen.catching_up and view.state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full:
         view = replace(view, catching_up=True)
     view = _with_copy(view, seen, reference or seen, witness=name in session.cluster.geography.witnesses)
-    if reference and reference.voters and name not in reference.voters and _is_removed(session, name):
+    if reference and reference.voters and name not in reference.voters and name in session.service.left_out():
         view = replace(view, role="outside")
     return replace(view, resync=paced(session.service, name, view.resync)) if view.resync else view
-
-
-def _is_removed(session: Session, name: str) -> bool:
-    """Whether no leader counts it as a member. Raft's just stops talking to it, so it may never hear of that."""
-    leaders = {leader: seen for leader, seen in session.service.snapshots().items() if seen.leads}
-    return bool(leaders) and not any(name in (leader, *seen.voters) for leader, seen in leaders.items())
 
 
 def _with_copy(view: NodeView, seen: Snapshot, reference: Snapshot, *, witness: bool) -> NodeView:

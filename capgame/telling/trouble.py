@@ -385,10 +385,7 @@ class Present:
 
     def is_left_out(self, name: str) -> bool:
         """Whether a node is no member any more, by the word of whoever leads. In fog nobody knows."""
-        leader = self._seen.get(self.session.service.leader_named())
-        members = (leader.line or leader.voters) if leader is not None else ()
-        was_one = name in self.session.cluster.members and not self.nodes[name].catching_up
-        return bool(members) and was_one and name not in members
+        return not self.fog and name in self.session.service.left_out() and not self.nodes[name].catching_up
 
     def is_last(self, name: str) -> bool:
         """Whether it hears nobody because nobody else runs."""

@@ -228,6 +228,7 @@ FOG = "monitor: {sites: [a], at: a}\n  fog: on"
         (HIDDEN, "", "", ("1500ms probe n2",), (900, 900)),
         (HIDDEN, "", "", ("1500ms probe n1",), (850, 990)),
         (HIDDEN.replace("5s", "1s"), "", "", (), (900, 900)),
+        (HIDDEN.replace("cut:", "for: 1s, cut:"), "", "", (), (850, 990)),  # over, and still not found
         ("{at: 1s, cut: n2 | n3, if: b}, {at: 2s, for: 9s, cut: n2 | n3, if: c}", "", "", (), (900, 990)),
         ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: primary, if: c}", "", "", (), (900, 990)),
         ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: n2, if: c}", "", "", (), (900, 900)),
