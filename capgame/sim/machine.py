@@ -27,7 +27,7 @@ from capgame.sim.timeline import TIMER, Draw, Owner, Timeline, exponential_us
 # ── What a machine can do in a second: one bounded queue at its door, first in, first out, one operation at a time.
 #
 # Rules:
-# 1. A customer's request weighs 1, a replicated write what its strategy declares (`Node.weights`), all else nothing.
+# 1. A message weighs what its strategy declares (`Node.weights`), a customer's request at least 1, all else nothing.
 #    What weighs nothing does not wait: heartbeats get through to a machine that drowns, and so nobody notices that it
 #    does.
 # 2. The queue holds a length of work (500 ms). Whoever would wait longer than that is turned away: a request is
@@ -179,11 +179,12 @@ class Queue:
             if request in self._heard or node.has_heard(request):
                 return
             self._heard.add(request)
-            self._note(home, body, 1)
+            weight = max(1, node.weighs(body))
+            self._note(home, body, weight)
             if why := node.turned_away(kind) or self._no_room(home, kind):
                 node.answer(source, call_id, why)
             else:
-                self._let_in((1, home, envelope))
+                self._let_in((weight, home, envelope))
             return
         weight = node.weighs(body) if call_id >= 0 else 0
         if not weight:

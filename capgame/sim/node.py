@@ -119,7 +119,7 @@ class Node:
     """One incarnation of a replica. Names of other nodes are what `members` lists."""
 
     handlers: ClassVar[Handlers] = {}
-    weights: ClassVar[Weights] = {}  # replicated writes: what one costs its receiver
+    weights: ClassVar[Weights] = {}  # what a message costs its receiver, such as a replicated write
 
     def __init_subclass__(cls) -> None:
         cls.handlers = handlers_of(cls)
@@ -385,7 +385,7 @@ class Node:
         return request in self._requests
 
     def weighs(self, body: Any) -> int:
-        """What a peer's message costs this machine, in operations."""
+        """What a message costs this machine, in operations."""
         body = body.body if type(body) is Segment else body
         weight = self.weights.get(type(body))
         return weight(body) if weight is not None else 0

@@ -246,8 +246,15 @@ def _holder(worker: Worker | None, left_us: int) -> str:
 # ── What keeps machines busy, in words: what customers send, who is resyncing, what a leader's load is made of.
 
 WINDOW_S = 2  # the door remembers longer, so that a retry is known by its first attempt
-PARTS = ("trouble.load-new", "trouble.load-retries", "trouble.load-resyncs", "trouble.load-peers", "trouble.load-other")
-NEW, RETRIES, RESYNCS, PEERS, OTHER = PARTS
+PARTS = (
+    "trouble.load-new",
+    "trouble.load-retries",
+    "trouble.load-dependencies",
+    "trouble.load-resyncs",
+    "trouble.load-peers",
+    "trouble.load-other",
+)
+NEW, RETRIES, DEPENDENCIES, RESYNCS, PEERS, OTHER = PARTS
 
 
 def offered(session: Session, group: str) -> float:
@@ -315,9 +322,9 @@ def _knocked(queue: Queue, since: int, resync_work: tuple[type, ...]) -> Counter
     asked: set[tuple[Home, int]] = set()  # only asked for membership
     for at, home, body, weight in queue.knocks:
         if isinstance(body, Read | Write):
-            part = RETRIES if (home, body.identity) in asked else NEW
+            work[RETRIES if (home, body.identity) in asked else NEW] += at > since
+            work[DEPENDENCIES] += (weight - 1) * (at > since)
             asked.add((home, body.identity))
         else:
-            part = RESYNCS if isinstance(body, resync_work) else PEERS
-        work[part] += weight * (at > since)
+            work[RESYNCS if isinstance(body, resync_work) else PEERS] += weight * (at > since)
     return work

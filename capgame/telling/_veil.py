@@ -5,8 +5,8 @@ Rules:
    that a probe has found full stays known, and so does that it is why customers are refused. That a node
    turns them away as overloaded is known too: it names no fault.
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
-   that arrive. A machine that it has stopped is silent, whether it is down or paused. That a resource turns a token
-   away is a symptom too: it names no fault, and nothing else would tell of it.
+   that arrive. A machine that it has stopped is silent, whether it is down or paused. That a node is overloaded, or a
+   resource turns a token away, is a symptom too: it names no fault, and nothing else would tell of it.
 3. The score that the third star takes would tell the night's cause. So it is a range over all causes that the player
    can't rule out. Only a page that was read, or a fault that is on the timeline, rules one out: never that something
    has not happened, nor when it did or how long it will last.
@@ -88,9 +88,8 @@ class Veil:
         id_, named = known_reason(why)
         if id_ == "reasons.disk-full":
             return self._is_known_full(named["node"])
-        if id_ == "reasons.overloaded" and self.fog:
-            return True
-        return why == SHED or id_ in ("reasons.frozen", "reasons.fenced") or (not self.fog and is_stale_token(why))
+        always = ("reasons.frozen", "reasons.fenced", "reasons.overloaded")
+        return why == SHED or id_ in always or (not self.fog and is_stale_token(why))
 
     def probed_primary(self) -> str:
         """Who was last seen to lead, if nobody else was, a probe has just looked at it, and it has not stepped down."""

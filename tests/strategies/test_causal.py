@@ -287,6 +287,17 @@ def test_transactions_can_be_turned_on_in_the_middle_of_it() -> None:
     assert read_while(lab, "u0", lambda: write(lab, ("post", 2, "u0"), ("set-acl", 3, "u0"))) == (2, 3)
 
 
+def test_a_node_that_is_in_no_shard_is_a_gateway() -> None:
+    def gateways(**more: Any) -> set[str]:
+        lab = Lab("causal", nodes=FRONT, **more)
+        lab.advance(1 * MS)
+        return {name for name in FRONT if lab.node(name).view().role == "gateway"}
+
+    assert gateways(shards=HALVES, sequential=Feed()) == {"ef"}
+    assert not gateways(shards={"acl": HALVES["acl"]}, sequential=Feed())
+    assert not gateways(shards=HALVES)
+
+
 # ── sessions
 
 

@@ -13,7 +13,7 @@ from capgame.draw.inspector import draw_inspector
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
 from capgame.game.service import found_at
-from capgame.levels.catalogue import find_edition
+from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import night, nights_with, rings
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
@@ -136,3 +136,39 @@ def test_a_resync_that_new_writes_outrun_says_so_in_headline_probe_and_inspector
     assert outrun in Heard(seen.headline.sentence)
     assert outrun in found(PAGE + 10 * S, [*RECOVERY, f"page 1 + 9s probe {going.name}"])
     assert quote("screens.resync-pace", copied=copied, added=added) in inspected(seen, going.name)
+
+
+SNAPSHOTS = """
+capgame: 1
+id: snapshots
+title: Snapshots
+act: 9
+cluster:
+  regions: {a: {nodes: n1, clients: 32/s}, b: {nodes: n2, clients: 1/s}}
+  rtt: {inside: 2ms, a~b: 20ms}
+  capacity: 40/s
+strategies: {causal: {get-transactions: %s, transaction-cost: %d}}
+workload: {kind: feed, users: 2, read: 80%%, post: 10%%, set-acl: 10%%}
+deadline: 1s
+duration: 10s
+seed: OWL
+faults: [{at: 1s, link: n1 <-> n2, delay: 5ms, unseen: 1m, page: 1s}]
+moves: {budget: 3, allow: [probe]}
+score: {uptime: 10%%}
+"""
+
+
+def busy(transactions, cost):
+    return view(watched(load_text(SNAPSHOTS % (transactions, cost)), 5_200_000, moves=["4s probe n1"]))
+
+
+def test_get_transactions_cost_what_the_level_says_and_a_probe_tells_that_from_requests():
+    assert [busy(*how).groups[0].refused > 0 for how in (("off", 2), ("on", 1), ("on", 2))] == [False, False, True]
+    parts = busy("on", 2).nodes[0].load_parts
+    requests = int(re.match(r"\d+", parts)[0])
+    assert 25 < requests < 40
+    assert say("trouble.load-dependencies", count=requests) in parts
+
+
+def test_an_overload_is_named_while_a_fault_is_unseen():
+    assert "overloaded" in busy("on", 2).groups[0].why

@@ -17,7 +17,8 @@ Rules:
 7. Who reads several keys gets one after the other, and what is written in between shows in the later ones alone: no
    order of two gets is safe. With `get-transactions` (COPS-GT) every version names all that came
    before it, the latest of each key, and where one value needs a later version of another key, that one is fetched by
-   its version: two rounds at most.
+   its version: two rounds at most. Keeping those names is work, which is why COPS-GT has less throughput than COPS
+   (the paper's section 6): a request then weighs `transaction-cost` operations.
 
 Read in this order (the store, replication and sessions are the paper's section 4, part by part):
 
@@ -51,6 +52,7 @@ from capgame.strategies.causal.store import (
     LOCAL_US,
     NOTHING,
     REPLICATION,
+    TRANSACTION_COST,
     Clocks,
     Context,
     DependencyChecks,
@@ -123,6 +125,11 @@ class Causal(GossipStrategy):
         self.spawn(self.clocks.compare)
         await super().main()
 
+    def weighs(self, body: Any) -> int:
+        if type(body) in (Read, Write) and self.knob(GET_TRANSACTIONS):
+            return self.knob(TRANSACTION_COST)
+        return super().weighs(body)
+
     def copy_of(self, key: str) -> State:
         return self.store.stored(key).value
 
@@ -132,13 +139,14 @@ class Causal(GossipStrategy):
         clock = say("strategies.causal-clock-ahead") if self.clocks.own_is_wrong else ""
         pending = len(self.gossip.pending)
         waiting = say("strategies.causal-pending", count=pending) if pending else ""
+        owns = "" if self.placement.owns_nothing else say("strategies.causal-owns", region=self.placement.region)
         return Snapshot(
-            role="owner",
+            role="owner" if owns else "gateway",
             leads=False,
             epoch=len(self.log),
             newest=self.store.versions,
             own_count=True,
-            notes=tuple(filter(None, (say("strategies.causal-owns", region=self.placement.region), waiting, clock))),
+            notes=tuple(filter(None, (owns, waiting, clock))),
         )
 
     @classmethod

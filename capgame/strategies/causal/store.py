@@ -10,9 +10,10 @@ from typing import Any, NamedTuple
 
 from capgame.sim.node import NoQuorum, Part, on
 from capgame.strategies.gossip import Delta, DeltaLog, Entry, Gossip, Gossiper, States, Whole
-from capgame.strategies.knob import ANY, OFF, Duration, Interval, Risk, Sin, Switch, declare
+from capgame.strategies.knob import ANY, OFF, Count, Duration, Interval, Risk, Sin, Switch, declare
 from capgame.strategies.strategy import Strategy
 from capgame.values.quorum import place
+from capgame.values.sequential import ACL, POSTS, Feed
 from capgame.values.version import BEFORE_ALL, Stamp
 from capgame.words import later
 
@@ -217,6 +218,13 @@ class Placement:
     def here(self, key: str) -> str:
         return self.owner_in(key, self.region)
 
+    @property
+    def owns_nothing(self) -> bool:
+        """Only a feed's keys are known to be of these kinds; any other key may fall to any node."""
+        shards, name = self.node.cluster.geography.shards, self.node.name
+        elsewhere = all(name not in shards.get(kind, (name,)) for kind in (ACL, POSTS))
+        return elsewhere and isinstance(self.node.sequential, Feed)
+
 
 # ── Causes before effects: whether this region shows what a version, or a session, depends on.
 #
@@ -413,6 +421,15 @@ GET_TRANSACTIONS = Switch(
         "on": Risk(later("strategies.causal-gets-on")),
     },
 )
+TRANSACTION_COST = Count(
+    name="transaction-cost",
+    default="1",
+    low=1,
+    high=4,
+    live=False,
+    help=later("strategies.causal-transaction-cost"),
+    risks={ANY: Risk(later("strategies.causal-transaction-cost-risk"))},
+)
 REPLICATION = Duration(
     name="replication",
     default="50ms",
@@ -429,4 +446,4 @@ CLOCK_BOUND = Duration(
     help=later("strategies.causal-skew"),
     risks={ANY: Risk(later("strategies.causal-skew-risk"), Sin.UNANSWERED)},
 )
-KNOBS = declare(DEPENDENCY_WAIT, GET_TRANSACTIONS, REPLICATION, CLOCK_BOUND)
+KNOBS = declare(DEPENDENCY_WAIT, GET_TRANSACTIONS, TRANSACTION_COST, REPLICATION, CLOCK_BOUND)
