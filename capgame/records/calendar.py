@@ -93,6 +93,9 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
         "tomorrows-writes": "2ecf8fc8aa0b0892",
         "stampede": "dde57d273fbf664d",
     },
+    date(2027, 5, 11): {  # when the fifth has been through once
+        "unfriend-then-post": "91fc72a91612f490",
+    },
 }
 for since, editions in REVISIONS.items():
     PROGRAMMES += (PROGRAMMES[-1].revised(since, editions),)

@@ -5,152 +5,132 @@ title: Unfriend, Then Post
 act: 3
 number: 5
 teaches: >-
-  People notice bad ordering before they notice stale data. And reading two things in order isn't the same as reading
-  them together.
+  Reading two things in order isn't the same as reading them together. And reading them together costs throughput.
 story: >
-  Alice unfriends her boss and posts what she really thinks of him. Later she deletes the post and friends him again.
-  Friend lists and posts cross the ocean separately, so one can overtake the other. What does the boss see? At 0:36,
-  nothing: the whole world is watching a penalty kick.
+  Alice unfriends her boss and posts what she thinks of him. Later she deletes the post and friends him again. To show
+  her feed, any machine can fetch the post, then the friend list. That takes 2 ms, so what could happen in between? A
+  machine serves 80 requests a second, or 40 with get-transactions on. The two web machines store nothing, and tonight
+  they're moving.
 
 cluster:
   regions:
-    us: {nodes: us-lists us-posts, clients: {0s: 20/s, 31s: 45/s, 36s: 2/s, 42s: 30/s}}
-    eu: {nodes: eu-door eu-lists eu-posts, clients: {0s: 24/s, 31s: 50/s, 36s: 2/s, 42s: 34/s}}
+    us: {nodes: us-lists us-posts, clients: {0s: 20/s, 20s: 104/s, 27s: 20/s, 33s: 80/s, 40s: 30/s}}
+    eu: {nodes: eu-web1 eu-web2 eu-lists eu-posts, clients: {0s: 30/s, 7s: 96/s, 14s: 30/s, 33s: 96/s, 40s: 40/s}}
   rtt: {inside: 2ms, us~eu: 80ms}
   shards: {acl: [us-lists, eu-lists], posts: [us-posts, eu-posts]}
+  capacity: 80/s
 
 strategies:
   dynamo-lww: {is: quorum, n: 2, r: 1, w: 1}
-  causal: {replication: 200ms, dependency-wait: 1s}
+  causal: {replication: 400ms, dependency-wait: 1s, transaction-cost: 2}
   raft: {leader: us-lists}
 
-workload: {kind: feed, users: 2, own: on, read: 52%, post: 24%, set-acl: 24%}
-deadline: {read: 700ms, write: 700ms}
-duration: 62s
+workload: {kind: feed, users: 2, own: on, read: 76%, post: 12%, set-acl: 12%}
+deadline: 1500ms
+duration: 55s
 seed: FEED
 
 causes:
-  lists:
-    was: A switch cut eu-lists off from its neighbors. The bad disk was in us-posts.
-  posts:
-    was: A switch split us-lists from us-posts. The bad disk was in eu-lists.
-  america:
-    was: A bad route slowed America's customers down, except on the way to us-posts. The bad disk was in eu-posts.
-    third-star: 975
-  door:
-    was: A bad route slowed Europe's customers down, except on the way to eu-lists and eu-posts. The bad disk was in us-lists.
-    third-star: 975
+  done:
+    was: Europe was busy first. The web machines came back on time. Then eu-lists was shut down.
+    third-star: 960
+  late:
+    was: Europe was busy first. The web machines never came back. Then us-posts was shut down.
+  early:
+    was: America was busy first. The web machines came back on time. Then us-lists was shut down.
+    third-star: 960
+    clients:
+      us: {0s: 20/s, 7s: 104/s, 14s: 20/s, 33s: 80/s, 40s: 30/s}
+      eu: {0s: 30/s, 20s: 96/s, 27s: 30/s, 33s: 96/s, 40s: 40/s}
+  stuck:
+    was: America was busy first. The web machines never came back. Then eu-posts was shut down.
+    clients:
+      us: {0s: 20/s, 7s: 104/s, 14s: 20/s, 33s: 80/s, 40s: 30/s}
+      eu: {0s: 30/s, 20s: 96/s, 27s: 30/s, 33s: 96/s, 40s: 40/s}
 
 faults:
-  - {at: 3s..5s, for: 6s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", say: The us-eu cable has been cut.}
-  - {at: fault 1 + 16s, link: eu-door <-> eu-lists, delay: 200ms, unseen: 2m}  # its page has told of it
-  - {at: fault 1 + 7s, link: "[us-lists us-posts] <-> [eu-lists eu-posts]", delay: 2500ms, unseen: 2m}  # the tape
-  - {at: fault 1 + 15s, for: 14s, cut: "eu-lists -/- [eu-door eu-posts]", unseen: 25s, if: lists, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, cut: us-lists -/- us-posts, unseen: 25s, if: posts, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, link: "c:us <-> [us-lists eu-door eu-lists eu-posts]", delay: 380ms, unseen: 25s, if: america, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: fault 1 + 15s, for: 14s, link: "c:eu <-> [eu-door us-lists us-posts]", delay: 380ms, unseen: 25s, if: door, page: 100ms, say: Customers are staring at a spinner.}
-  - {at: 25s, for: 25s, slow: us-posts, factor: 4, unseen: 1m, if: lists}
-  - {at: 25s, for: 25s, slow: eu-lists, factor: 4, unseen: 1m, if: posts}
-  - {at: 25s, for: 25s, slow: eu-posts, factor: 4, unseen: 1m, if: america}
-  - {at: 25s, for: 25s, slow: us-lists, factor: 4, unseen: 1m, if: door}
-  - {at: 48s, for: 13s, cut: "us-lists us-posts | eu-door eu-lists eu-posts", page: 10m}  # the splice
-  - {at: 50s, for: 11s, crash: us-posts, if: lists, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 50s, for: 11s, crash: eu-lists, if: posts, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 50s, for: 11s, crash: eu-posts, if: america, page: 500ms, say: The crew found the bad disk and pulled the plug.}
-  - {at: 50s, for: 11s, crash: us-lists, if: door, page: 500ms, say: The crew found the bad disk and pulled the plug.}
+  - {at: 6s, for: 21s, link: eu-web1 eu-web2 <-> eu-lists eu-posts, delay: 150ms, unseen: 2m, if: done or early}
+  - {at: 6s, link: eu-web1 eu-web2 <-> eu-lists eu-posts, delay: 150ms, unseen: 2m, if: late or stuck}
+  - {at: 47s, cut: "us-lists us-posts | eu-web1 eu-web2 eu-lists eu-posts", page: 10m}
+  - {at: 48s, crash: eu-lists, if: done, page: 10m}
+  - {at: 48s, crash: us-posts, if: late, page: 10m}
+  - {at: 48s, crash: us-lists, if: early, page: 10m}
+  - {at: 48s, crash: eu-posts, if: stuck, page: 10m}
 pages:
-  - at: fault 1 + 7s
-    say: The cable is back, held together with tape. The eu front end is moving, so lists will load later than posts.
-  - {at: 27s, say: "One of the four disks is clicking and slow. The crew will shut down its machine from 0:50 to 1:01."}
-  - {at: fault 1 + 29s, say: "The spinner is fixed. Next, the tape: the cable will be down from 0:48. Customers can still cross, but data can't."}
+  - {at: 2s..3s, if: done or late, say: "From 0:06, the web machines will be 150 ms from the data. At 0:07, Europe jumps to 96 requests a second."}
+  - {at: 2s..3s, if: early or stuck, say: "From 0:06, the web machines will be 150 ms from the data. At 0:07, America jumps to 104 requests a second."}
+  - {at: 15s, if: done or late, say: "Europe is back down to 30. At 0:20, America jumps to 104 requests a second. The web machines are still away."}
+  - {at: 15s, if: early or stuck, say: "America is back down to 20. At 0:20, Europe jumps to 96 requests a second. The web machines are still away."}
+  - {at: 28s, say: "The movers have closed their ticket. At 0:33, everyone shows up: 96 requests a second in Europe, 80 in America."}
+  - {at: 41s, if: done, say: "Planned work: the cable goes down at 0:47, and eu-lists at 0:48. Customers can still cross, but data can't."}
+  - {at: 41s, if: late, say: "Planned work: the cable goes down at 0:47, and us-posts at 0:48. Customers can still cross, but data can't."}
+  - {at: 41s, if: early, say: "Planned work: the cable goes down at 0:47, and us-lists at 0:48. Customers can still cross, but data can't."}
+  - {at: 41s, if: stuck, say: "Planned work: the cable goes down at 0:47, and eu-posts at 0:48. Customers can still cross, but data can't."}
 
-moves: {budget: 4, refill: 6s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait, replication], from: page}
+moves: {budget: 3, refill: 5s, allow: [probe, tune, route], knobs: [get-transactions, dependency-wait], from: page}
 
 score:
   model: transactional-causal  # a reader is told post and list in one answer
-  uptime: 91.5%
+  uptime: 92%
   truth: 99%
-  prices: {leak: 15, lost-own-write: 5, went-back: 5}
-  contracts: [no-leaks]
-  stars: [700, 922]
+  prices: {leak: 6, lost-own-write: 1, went-back: 1}
+  stars: [700, 860]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}
-  - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%, "page 1 + 3s served(us, 2s) is 0%"]}
-  - {name: idle, strategy: causal, expect: [outcome is lost, "page 1 + 4s served(eu, 3s) >= 99%"]}
-  - name: every customer tended, and two reads in a row
+  - {name: one order for all, strategy: raft, expect: [outcome is lost, truth is 100%]}
+  - {name: idle, strategy: causal, expect: [outcome is lost, counts.leak >= 1]}
+  - name: tempting, snapshots all night
     strategy: causal
-    moves: [page 3 + 2s route eu us-lists, page 5 + 0s route eu eu-door, page 5 + 0s route us eu-door]
-    expect: [outcome is lost, counts.leak >= 1]
-  - name: tempting, fresher must be safer
-    strategy: causal
-    moves: [page 2 + 0s tune replication 50ms]
-    expect: [outcome is lost, counts.leak >= 1]
-  - name: last night's way in
-    strategy: causal
-    cause: door
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route eu us-lists, page 5 + 0s route eu home, page 5 + 0s route us eu-posts]
+    moves: [page 1 + 0s tune get-transactions on, page 4 + 0s route eu us-lists]
     expect: [outcome is lost, counts.leak is 0]
-  - name: still abroad when the tape gives way
+  - name: take the movers' word for it
     strategy: causal
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 2s route eu us-lists, page 6 + 0s route eu home, page 6 + 0s route us eu-posts]
-    expect: [stars < 3]
-  - name: home at last, and no waiting for what they saw abroad
+    cause: stuck
+    moves: [page 1 + 0s route eu eu-posts, page 2 + 0s tune get-transactions on, page 2 + 1s route eu home, page 3 + 0s tune get-transactions off, page 4 + 0s route eu us-lists]
+    expect: [stars < 3, counts.leak >= 1]
+  - name: cross when the cable is down
     strategy: causal
-    seed: A2
-    moves:
-      - page 2 + 0s tune get-transactions on
-      - page 3 + 1s route eu us-lists
-      - page 6 + 0s route eu home
-      - page 6 + 0s route us eu-posts
-      - page 6 + 0s tune dependency-wait off
-    expect: [outcome is lost, counts.leak >= 1]
-  - name: wait out the spinner
-    strategy: causal
-    cause: america
-    moves: [page 2 + 0s tune get-transactions on, 36s route eu us-lists]
-    expect: [stars is 2]
-  - name: across at once, with everybody watching
-    strategy: causal
-    cause: posts
-    moves: [page 2 + 0s tune get-transactions on, page 3 + 1s route us eu-posts, page 5 + 0s route us home, page 5 + 0s route eu us-lists]
+    moves: [page 1 + 0s tune get-transactions on, page 2 + 0s route eu eu-posts, page 2 + 1s tune get-transactions off, page 3 + 0s route eu home, 48s route eu us-lists]
     expect: [stars is 2]
   - name: reference
     strategy: causal
     moves:
-      - page 2 + 0s tune get-transactions on
-      - page 3 + 0s probe eu-door if lists or door
-      - page 3 + 0s probe us-lists if posts or america
-      - page 3 + 1s route eu us-lists if lists
-      - page 3 + 1s route us eu-posts if posts
-      - page 3 + 1s route us us-posts if america
-      - page 3 + 1s route eu eu-lists if door
-      - page 4 + 0s probe us-lists
-      - page 4 + 1s probe us-posts if lists or posts or america
-      - 36s route eu home if lists
-      - 36s route us eu-posts if lists or door
-      - 36s route us home if posts
-      - 36s route eu us-lists if posts or america
+      - page 1 + 0s tune get-transactions on if done or late
+      - page 1 + 0s route eu eu-posts if early or stuck
+      - page 2 + 0s route eu eu-posts if done or late
+      - page 2 + 1s tune get-transactions off if done or late
+      - page 2 + 0s tune get-transactions on if early or stuck
+      - page 2 + 1s route eu home if early or stuck
+      - page 3 + 0s probe eu-web1
+      - page 3 + 1s tune get-transactions on if late
+      - page 3 + 1s tune get-transactions off if early
+      - page 3 + 2s route eu home if done or late
+      - page 4 + 0s route eu us-lists if done or stuck
+      - page 4 + 0s route us eu-lists if late or early
+      - page 4 + 1s route eu eu-posts if late
+      - page 4 + 3s tune get-transactions off if late or stuck
     expect: [stars is 3, counts.leak is 0]
 lesson: {without: [tune, route]}
 
 hints:
   - >
-    While the cable is cut, one strategy rejects requests and another loses track of their order. Afterward, a reader
-    fetches the post, then fetches the list a fifth of a second later. What could Alice do in between?
+    A web machine fetches the post, then fetches the list a third of a second later. What could Alice do in between? And
+    how long is that gap on a machine that sits right next to the data?
   - >
-    Customers who switch regions wait until the new one has everything they've already seen. That takes a few seconds
-    while the cable is up. How long does it take when it's down? A clicking disk is a slow disk, so probe for it.
+    There are two ways to stop the leak. One halves what every machine can serve, in both regions. The other sends all of
+    Europe to one machine. Which can you afford in the next rush? A closed ticket proves nothing, but a probe does.
   - >
-    Choose `causal` and `tune get-transactions on` before eu-door moves. If a region's machines can't reach each other,
-    send its customers overseas: `route eu us-posts`. If it's the customers' own route, try the machine next door. Then
-    find the bad disk, and get everyone into the other region during the penalty kick, when crossing costs almost nothing.
+    Choose `causal`. When Europe is busy, `tune get-transactions on`. When America is busy, turn it off and `route eu
+    eu-posts`. When both are, send Europe home, and keep it on only if `probe eu-web1` shows it's still far away. At the
+    end, turn it off and move the region that loses a machine across before the cable goes down.
 
 debrief:
   aha: >
-    Causal ordering can still leak: Alice can re-add her boss between two reads, so take both from one snapshot. And it
-    only rides out a partition for customers who stay put. Anyone who crosses has seen data the other region lacks, so it
-    must refuse them or serve stale data. Move them while the cable is up, and only if you have to.
+    Causal ordering can still leak: Alice can re-add her boss between two reads. Shrinking the gap makes that rare. Only
+    a snapshot makes it impossible, and you pay for that in throughput. Causal consistency also rides out a partition
+    only for customers who stay put. Anyone who crosses has seen data the other region lacks, so move them while the
+    cable is up.
   ask: Where does your code read a permission and the data it protects in two steps? What could happen in between?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, on COPS and the get transactions of COPS-GT"

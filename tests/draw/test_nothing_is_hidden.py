@@ -25,7 +25,7 @@ def calm(level):
 
 def test_customers_of_nodes_with_long_names_count_them():
     screen = draw_shift((120, 40), calm("unfriend-then-post"), Look()).text()
-    assert f"{say('screens.asks')} {say('common.nodes', count=3)}" in screen
+    assert f"{say('screens.asks')} {say('common.nodes', count=4)}" in screen
     assert not [row for row in screen.splitlines() if say("screens.asks") in row and "…" in row]
 
 
