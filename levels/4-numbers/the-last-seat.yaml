@@ -46,7 +46,7 @@ causes:
     clients: {us: {0s: 0.5/s, 20s: 2/s, 57s: 20/s}, eu: {0s: 0.5/s, 57s: 20/s}, ap: {0s: 0.5/s, 20s: 39/s, 40s: 0.5/s, 57s: 20/s}}
 
 pages:
-  - {at: 5s..7s, say: "One cable snapped. The other two are slow and go down at 0:18. Wherever the rush hits is back at 0:23, the rest at 0:42."}
+  - {at: 5s..7s, say: "One cable snapped. The other two are slow and go down at 0:18. At 0:23, the crew reconnects only the busy continent."}
   - {at: 23s, say: "The rush is on. That continent's cable is back, until 0:37. The crew gets to the other cable at 0:42."}
   - {at: 42s, say: "The other cable is up until 0:51. After that, nothing until 0:56."}
   - {at: 56s, say: "The cables are back, and the whole world wants the last few seats."}

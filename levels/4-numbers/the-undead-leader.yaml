@@ -87,7 +87,7 @@ pages:
   - {at: fault 1 + 6100ms, if: hung, say: "The robot just woke up. Every nap will be that long for now. Some robots die instead."}
   - {at: fault 1 + 9100ms, if: leader, say: "The robot just woke up. Every nap will be that long for now. Some robots die instead."}
   - {at: fault 1 + 11100ms, if: successor, say: "The robot just woke up. Every nap will be that long for now. Some robots die instead."}
-  - {at: 44s, say: "Robot patch at 0:50: more deaths, and naps of any length. The lock service has been counting up since its reboot."}
+  - {at: 44s, say: "The lock service has been counting up since its reboot. Robot patch at 0:50: more deaths, and naps of any length."}
 
 moves: {budget: 4, refill: 5s, allow: [probe, tune, fence, transfer, restart, drain], knobs: [ttl, fencing, lock-delay], from: page}
 
