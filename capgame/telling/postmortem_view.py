@@ -176,13 +176,11 @@ class PostmortemView:
 
 
 def postmortem_view(
-    result: Result, level: Level, frontier: Frontier | None, best: int | None,
+    result: Result, level: Level, frontier: Frontier | None, best: Win | None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     lines: Summary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
-    best_stars: int | None = None,
 ) -> PostmortemView:  # fmt: skip
-    """The view of a result. `best` is the score of the best earlier win, which had `best_stars` (None: as many as this
-    run); `unlocked` names the offers (None: all)."""
+    """The view of a result. `best` is the best earlier win; `unlocked` names the offers (None: all)."""
     if is_open(level):
         level = night(level, result.seed)
     end = ending(result)
@@ -197,7 +195,7 @@ def postmortem_view(
         score=result.score,
         stars=result.stars,
         stars_at=level.stars_at,
-        best=None if best is None else Win(result.stars if best_stars is None else best_stars, best),
+        best=best,
         watched=watched,
         left_at=result.stopped_us if left else None,
         lead=end.lead,

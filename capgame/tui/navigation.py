@@ -336,6 +336,7 @@ class Navigation:
             self._app.install_screen(message.desk, "desk")
 
     async def shift_over(self, message: ShiftOver) -> None:
+        from capgame.telling.postmortem_view import Win
         from capgame.tui.postmortem_screen import Findings, PostmortemScreen
 
         campaign, outcome = self.campaign, message.result
@@ -348,7 +349,7 @@ class Navigation:
             self._warn()
         following = campaign.following()
         findings = Findings(
-            self._postmortems, campaign.level, outcome, best=run.score if before.won else None, best_stars=run.stars,
+            self._postmortems, campaign.level, outcome, best=Win(run.stars, run.score) if before.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=deeds,
             went_back=message.went_back,
         )  # fmt: skip

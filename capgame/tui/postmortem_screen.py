@@ -22,7 +22,7 @@ from capgame.moments.past import Moment, Race
 from capgame.telling.causes import told_alone
 from capgame.telling.comparison import BothView, WithCause, with_each_cause
 from capgame.telling.diagram import SequencesView, SequenceView
-from capgame.telling.postmortem_view import PostmortemView, postmortem_view
+from capgame.telling.postmortem_view import PostmortemView, Win, postmortem_view
 from capgame.tui.background import PostmortemWorker
 from capgame.tui.events import Brief, GoHome, GoOn, Play
 from capgame.tui.game_screen import LongPageScreen, PageScreen, Size
@@ -289,18 +289,17 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
 
 class Findings:
-    """`report` is what can be shown by now. `best` and `best_stars` are of the best earlier win, `unlocked` names the
-    offers to show. Of a run that was `left` the result is what it would have come to."""
+    """`report` is what can be shown by now. `best` is the best earlier win, `unlocked` names the offers to show. Of a
+    run that was `left` the result is what it would have come to."""
 
     def __init__(
-        self, worker: PostmortemWorker, level: Level, result: Result, *, best: int | None, unlocked: Collection[str],
+        self, worker: PostmortemWorker, level: Level, result: Result, *, best: Win | None, unlocked: Collection[str],
         watched: bool = False, left: bool = False, deeds: Sequence[Deed] = (), went_back: bool = False,
-        best_stars: int | None = None,
     ) -> None:  # fmt: skip
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._deeds = tuple((deed.name, deed.told) for deed in deeds)
-        self._went_back, self._best_stars = went_back, best_stars
+        self._went_back = went_back
         self._frontier: Frontier | None = None
         self._lines: Summary | None = None
         self.so_far: Summary | None = None  # what is known of those lines until they are there
@@ -310,7 +309,6 @@ class Findings:
         return postmortem_view(
             self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
             left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
-            best_stars=self._best_stars,
         )  # fmt: skip
 
     def retell(self) -> None:

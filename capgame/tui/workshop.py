@@ -28,6 +28,7 @@ from capgame.playground.cluster_form import NAME, changed, faults_of, form_of, l
 from capgame.playground.drafts import Drafts, Stage, only_adds, remember, sees_from
 from capgame.playground.promises import finished, name_of, proven
 from capgame.pool import Pool
+from capgame.telling.postmortem_view import Win
 from capgame.telling.shift_view import Headline, Suggestion
 from capgame.tui import playground_forms as says
 from capgame.tui.attempt import Rewind, Start, approach
@@ -583,7 +584,6 @@ def night_over(game: Game, stage: Stage, result: Result) -> PostmortemScreen:
     nobody had a hand in is told as such, and nothing is the best of anything."""
     built = stage.level
     level = load_text(finished(stage, built.id, built.title, built.story, built.teaches), NAME)
-    findings = Findings(
-        game.postmortems, level, result, best=result.score, unlocked=[result.offer], watched=not result.moves_done
-    )  # fmt: skip
+    same, alone = Win(result.stars, result.score), not result.moves_done
+    findings = Findings(game.postmortems, level, result, best=same, unlocked=[result.offer], watched=alone)
     return PostmortemScreen(findings, builds=True)

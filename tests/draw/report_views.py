@@ -20,7 +20,7 @@ from capgame.levels.acts import Career
 from capgame.levels.level import Cluster, Debrief, RateStep, Region, ScoreRules
 from capgame.nemesis.words import Fault
 from capgame.telling.home_view import HomeView, LevelRecord, home_view
-from capgame.telling.postmortem_view import PostmortemView, postmortem_view
+from capgame.telling.postmortem_view import PostmortemView, Win, postmortem_view
 from capgame.tui.game_screen import KEYS as HELP_KEYS
 
 S = 1_000_000
@@ -145,7 +145,7 @@ def frontier() -> Frontier:
 
 
 def report(of: Result, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> PostmortemView:
-    return postmortem_view(of, LEVEL, frontier(), best, unlocked)
+    return postmortem_view(of, LEVEL, frontier(), None if best is None else Win(of.stars, best), unlocked)
 
 
 TITLES = (

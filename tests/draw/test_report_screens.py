@@ -36,7 +36,7 @@ from capgame.draw.postmortem import draw_ceilings, draw_frontier, draw_postmorte
 from capgame.draw.score_page import DIGITS, draw_digits
 from capgame.game.result import CeilingShares, MoveMade
 from capgame.telling.causes import COULD
-from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, OfferView, PointKind, postmortem_view
+from capgame.telling.postmortem_view import CeilingPart, FrontierPoint, OfferView, PointKind, Win, postmortem_view
 from capgame.words import say, term
 
 HALF = st.integers(0, 1000)  # points
@@ -309,5 +309,5 @@ def test_a_run_that_was_watched_is_nobody_s_best() -> None:
         text = draw_postmortem((120, 40), seen, Look()).text()
         assert "best" not in text
         assert "you, raft" not in text
-        again = postmortem_view(run, LEVEL, frontier(), 700, watched=True)
+        again = postmortem_view(run, LEVEL, frontier(), Win(run.stars, 700), watched=True)
         assert quote("screens.best-score", best=700) in Heard(draw_postmortem((120, 40), again, Look()).text())

@@ -13,7 +13,7 @@ from capgame.draw.postmortem import draw_postmortem
 from capgame.draw.score_page import draw_summary
 from capgame.levels.catalogue import find, shipped_ids
 from capgame.telling.causes import Summary
-from capgame.telling.postmortem_view import PostmortemView, postmortem_view
+from capgame.telling.postmortem_view import PostmortemView, Win, postmortem_view
 from capgame.words import clauses, joined, listed, prose, say, speaking
 
 LONG = Summary(
@@ -151,7 +151,7 @@ def test_after_three_stars_the_comparison_does_not_wait_for_the_other_lines() ->
 def test_best_and_new_best_go_by_stars_before_points() -> None:
     def shown(stars: int, score: int, best_stars: int, best: int) -> str:
         result = replace(won(), stars=stars, score=score)
-        return read(postmortem_view(result, LEVEL, None, best, best_stars=best_stars), (120, 40))
+        return read(postmortem_view(result, LEVEL, None, Win(best_stars, best)), (120, 40))
 
     assert say("screens.new-best") in shown(3, 943, 2, 974)
     assert say("screens.best-score", best=943) + " ★★★" in shown(2, 974, 3, 943)
