@@ -327,6 +327,8 @@ def next_star(level: Level, run: Run, worst: Impact | None) -> ToGain:
     result, known = run.result, best_known(level, run.result.seed)
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
     if known and known.stars <= result.stars:
+        if (ahead := result.score - known.score) > 0:
+            return ToGain(say("summary.star-beyond-ahead", count=ahead, stars=stars, wanted=wanted))
         beyond = say("summary.star-beyond", stars=stars, wanted=wanted, best=known.score)
         return _beside(level, result, known if known.score > result.score else None, beyond)
     if worst is None:

@@ -153,5 +153,15 @@ def test_best_and_new_best_go_by_stars_before_points() -> None:
         result = replace(won(), stars=stars, score=score)
         return read(postmortem_view(result, LEVEL, None, Win(best_stars, best)), (120, 40))
 
-    assert say("screens.new-best") in shown(3, 943, 2, 974)
+    assert say("screens.new-best") in shown(3, 975, 2, 974)
+    assert say("screens.new-best-by-stars") in shown(3, 943, 2, 974)
     assert say("screens.best-score", best=943) + " ★★★" in shown(2, 974, 3, 943)
+
+
+def test_a_new_best_with_fewer_points_says_why_it_is_one() -> None:
+    def shown(best: Win) -> str:
+        result, lines = replace(won(), stars=3, score=922), Summary("Won.", "", "You beat it.")
+        return read(postmortem_view(result, LEVEL, None, best, lines=lines), (80, 24))
+
+    assert say("verdict.stars-first", score=934) in shown(Win(2, 934))
+    assert all(quote("verdict.stars-first") not in Heard(shown(best)) for best in (Win(2, 900), Win(3, 934)))

@@ -153,6 +153,12 @@ def test_after_a_win_a_failed_move_is_part_of_what_is_missing():
     assert quote("summary.move-failed", move=at("transfer n3", 3)) in Heard(lines.next)
 
 
+def test_who_beats_the_best_known_run_is_told_so_though_a_star_is_out_of_reach():
+    level = load_text(CUT.replace("name: wise", "name: reference").replace("[3s route", "[5s route"))
+    ahead = quote("summary.star-beyond-ahead", stars="★★★", wanted=980)
+    assert told(level, "3s route b n1").next == ahead
+
+
 def test_a_move_that_had_to_be_corrected_is_not_praised():
     level = load_text(CUT)
     lines = told(level, "3s route b n2", "17s route b n1")
