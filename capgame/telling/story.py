@@ -11,6 +11,7 @@ Rules:
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
@@ -20,18 +21,22 @@ from capgame.checkers.sentence import undated, who
 from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import LOSSES, Judge
-from capgame.game.refusals import Cause, Fate, fate
+from capgame.game.refusals import Cause, Fate, fate, lateness, told
 from capgame.game.result import Result, worst_of
+from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.levels.level import Level
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS
 from capgame.sim.cluster import endpoint
-from capgame.telling.advice import play_again
+from capgame.telling.advice import play_again, rival_of, taken_along
+from capgame.telling.causes import Impact, called
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
-from capgame.values.units import SECOND_US, show_seconds
-from capgame.words import begun, joined, listed, phrase, reason, say
+from capgame.telling.trouble import only_sums
+from capgame.values.sequential import READS
+from capgame.values.units import SECOND_US, clock, show_seconds
+from capgame.words import begun, capital, joined, listed, phrase, reason, say
 
 PROOF_MOST = 4  # operations of an anomaly that are told
 GONE = (*LOSSES, Kind.RESURRECTED_ITEM)  # what was promised, and broken later
@@ -354,3 +359,83 @@ class Context:
         ]
         for move in [move for move in found if move.text not in said][-1:]:
             yield Step(move.at_us, "move", say("story.move", move=move.text))
+
+
+# ── The same in a sentence or two, for the first lines (`summary.py`).
+
+HOW = {  # what the nodes did that gave wrong answers; {by} is who
+    Kind.STALE_READ: "harm.stale-read.how",
+    Kind.NEW_OLD_INVERSION: "harm.new-old-inversion.how",
+    Kind.PHANTOM_READ: "harm.phantom-read.how",
+    Kind.DOUBLE_ADD: "harm.double-add.how",
+    Kind.RESURRECTED_ITEM: "harm.resurrected-item.how",
+    Kind.OVERSOLD: "harm.oversold.how",
+    Kind.OVERDRAFT: "harm.overdraft.how",
+    Kind.MONEY_MADE: "harm.money-made.how",
+    Kind.MONEY_LOST: "harm.money-lost.how",
+    Kind.DOUBLE_CHARGE: "harm.double-charge.how",
+    Kind.DOUBLE_EXECUTION: "harm.double-execution.how",
+    Kind.LEAK: "harm.leak.how",
+    Kind.LOST_OWN_WRITE: "harm.lost-own-write.how",
+    Kind.WENT_BACK: "harm.went-back.how",
+}
+PLAIN = (Kind.STALE_READ, Kind.DOUBLE_EXECUTION)  # beside their count, that would say the same twice
+
+
+def went_on(run: Run, impact: Impact) -> str:
+    """What went on inside, in a sentence or two."""
+    service = run.service
+    if not impact.charged:
+        return _unserved(service, impact)
+    by = _mostly([op.node for op in impact.operations if op.node])
+    if impact.kind in HOW:
+        return say(HOW[Kind(impact.kind)], by=by)
+    if len(impact.anomalies[0].nodes) > 1:  # nobody's write: copies that differ
+        return say("summary.copies-differ")
+    return _gone(run, service, impact, by)
+
+
+def outdated(run: Run, impact: Impact) -> bool:
+    """Whether a clock decided what was kept, and no disk was lost with it: no fault is to blame for that. It takes
+    another update of the same key to lose to."""
+    if run.service.cluster.knobs.get("conflict") != "lww" or impact.kind not in LOSSES or taken_along(run, impact):
+        return False
+    updates = Counter(op.key for op in run.service.judge.history.operations if op.f not in READS)
+    return 2 * sum(updates[op.key] > 1 for op in impact.operations) > len(impact.operations)
+
+
+def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
+    """Why what was acknowledged is gone: somebody else took over, before or after."""
+    what = called(impact.operations, service.workload.plural)
+    if outdated(run, impact):
+        return say("summary.last-writer-won")
+    if rival := rival_of(service, impact):
+        old = _mostly([op.node for op in impact.operations if op.node and op.node != rival.node])
+        return say("summary.split-brain", rival=rival.node, at=clock(rival.at, tenths=False), by=old, what=what)
+    last = max(op.ended or op.at for op in impact.operations)
+    heir = next((reign.node for reign in service.cluster.takeovers if reign.at >= last and reign.node != by), None)
+    if heir is not None:
+        return say("summary.heir-lacked", heir=heir, what=what, by=by)
+    return say("summary.sum-short", what=what) if only_sums(service) else say("summary.no-copy-left", by=by, what=what)
+
+
+def _unserved(service: Service, impact: Impact) -> str:
+    """The reason that most of them had."""
+    reasons: dict[tuple[Fate, str], list[Operation]] = {}
+    for op in impact.operations:
+        became = fate(op)
+        reasons.setdefault((became, "" if became is Fate.LATE else op.why), []).append(op)
+    (became, why), ops = max(reasons.items(), key=lambda reason: len(reason[1]))
+    if became is not Fate.LATE:
+        theirs = say("summary.theirs", group=impact.kind, what=called(ops, service.workload.plural))
+        return told(became, why, capital(theirs), ops)
+    took, promised, alike = lateness(ops)
+    what = called(alike, service.workload.plural)
+    return say("summary.late", group=impact.kind, what=what, took=took, promised=promised)
+
+
+def _mostly(nodes: Sequence[str]) -> str:
+    """Who did most of it: one or two names, or how many they were."""
+    counts = Counter(nodes)
+    main = [node for node, count in counts.most_common() if 5 * count >= len(nodes)]
+    return listed(sorted(main)) if 0 < len(main) < 3 else say("common.nodes", count=len(counts))

@@ -17,13 +17,9 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import Self
 
-from capgame.checkers.verdict import Kind
 from capgame.game.headless import Run
-from capgame.game.judge import LOSSES
-from capgame.game.refusals import Fate, fate, lateness, told
+from capgame.game.refusals import fate
 from capgame.game.result import MoveMade, Outcome, Result
-from capgame.game.service import Service
-from capgame.history.operation import Operation
 from capgame.levels.level import Level, rings
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
@@ -38,8 +34,6 @@ from capgame.telling.advice import (
     other_strategy,
     play_again,
     right_moves,
-    rival_of,
-    taken_along,
     tried_against,
 )
 from capgame.telling.causes import (
@@ -47,7 +41,6 @@ from capgame.telling.causes import (
     Summary,
     at_its_worst,
     broken_contracts,
-    called,
     costliest,
     ending,
     impacts,
@@ -55,10 +48,9 @@ from capgame.telling.causes import (
     worth,
 )
 from capgame.telling.comparison import ToGain, all_stars, does_better, next_star
-from capgame.telling.trouble import only_sums
-from capgame.values.sequential import READS
+from capgame.telling.story import PLAIN, outdated, went_on
 from capgame.values.units import SECOND_US, clock, show_duration
-from capgame.words import capital, clauses, joined, listed, phrase, say, spoken
+from capgame.words import clauses, joined, listed, phrase, say, spoken
 
 # ── Which move, or which fault, led to what a run came to.
 #
@@ -299,7 +291,7 @@ def so_far(level: Level, result: Result) -> Summary:
     the next star takes: that needs only the best known run."""
     run, gain = _first_look(_Night.of(level, result))
     suffered = impacts(run)
-    how = _how(run, at_its_worst(run, suffered[0])) if suffered and not result.won else ""
+    how = went_on(run, at_its_worst(run, suffered[0])) if suffered and not result.won else ""
     return Summary(how, _cost(run, suffered), gain.told, behind=gain.behind)
 
 
@@ -340,10 +332,10 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
         return joined(say("summary.kept"), costliest(run.result), _slip(level, run, cause) or _saved(cause))
     if worst is None:
         return say("summary.nothing-wrong")
-    how = _how(run, worst)
+    how = went_on(run, worst)
     if cause.leads:
         return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
-    what = [] if _outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
+    what = [] if outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
     if what:
         at = _at(cause.faults[0].began)
         return joined(
@@ -391,7 +383,7 @@ def _prevented(run: Run, cause: RootCause) -> str:
     if found := spared(run, other):
         harm, own = found
         said = say("summary.against-yours", harm=harm.said, count=own) if own else phrase("{}.", harm.said)
-        story = joined(_how(other, harm) if harm.charged and harm.kind not in PLAIN else "", said)
+        story = joined(went_on(other, harm) if harm.charged and harm.kind not in PLAIN else "", said)
     else:  # nobody felt anything more, and a contract was broken all the same
         story = ending(other.result).sentence
     without = (
@@ -423,84 +415,6 @@ def _moves(moves: Sequence[MoveMade]) -> str:
 
 def _at(instant: int) -> str:
     return clock(instant, tenths=False)
-
-
-HOW = {  # what the nodes did that gave wrong answers; {by} is who
-    Kind.STALE_READ: "harm.stale-read.how",
-    Kind.NEW_OLD_INVERSION: "harm.new-old-inversion.how",
-    Kind.PHANTOM_READ: "harm.phantom-read.how",
-    Kind.DOUBLE_ADD: "harm.double-add.how",
-    Kind.RESURRECTED_ITEM: "harm.resurrected-item.how",
-    Kind.OVERSOLD: "harm.oversold.how",
-    Kind.OVERDRAFT: "harm.overdraft.how",
-    Kind.MONEY_MADE: "harm.money-made.how",
-    Kind.MONEY_LOST: "harm.money-lost.how",
-    Kind.DOUBLE_CHARGE: "harm.double-charge.how",
-    Kind.DOUBLE_EXECUTION: "harm.double-execution.how",
-    Kind.LEAK: "harm.leak.how",
-    Kind.LOST_OWN_WRITE: "harm.lost-own-write.how",
-    Kind.WENT_BACK: "harm.went-back.how",
-}
-PLAIN = (Kind.STALE_READ, Kind.DOUBLE_EXECUTION)  # beside their count, that would say the same twice
-
-
-def _how(run: Run, impact: Impact) -> str:
-    """What went on inside, in a sentence or two."""
-    service = run.service
-    if not impact.charged:
-        return _unserved(service, impact)
-    by = _mostly([op.node for op in impact.operations if op.node])
-    if impact.kind in HOW:
-        return say(HOW[Kind(impact.kind)], by=by)
-    if len(impact.anomalies[0].nodes) > 1:  # nobody's write: copies that differ
-        return say("summary.copies-differ")
-    return _gone(run, service, impact, by)
-
-
-def _outdated(run: Run, impact: Impact) -> bool:
-    """Whether a clock decided what was kept, and no disk was lost with it: no fault is to blame for that. It takes
-    another update of the same key to lose to."""
-    if run.service.cluster.knobs.get("conflict") != "lww" or impact.kind not in LOSSES or taken_along(run, impact):
-        return False
-    updates = Counter(op.key for op in run.service.judge.history.operations if op.f not in READS)
-    return 2 * sum(updates[op.key] > 1 for op in impact.operations) > len(impact.operations)
-
-
-def _gone(run: Run, service: Service, impact: Impact, by: str) -> str:
-    """Why what was acknowledged is gone: somebody else took over, before or after."""
-    what = called(impact.operations, service.workload.plural)
-    if _outdated(run, impact):
-        return say("summary.last-writer-won")
-    if rival := rival_of(service, impact):
-        old = _mostly([op.node for op in impact.operations if op.node and op.node != rival.node])
-        return say("summary.split-brain", rival=rival.node, at=_at(rival.at), by=old, what=what)
-    last = max(op.ended or op.at for op in impact.operations)
-    heir = next((reign.node for reign in service.cluster.takeovers if reign.at >= last and reign.node != by), None)
-    if heir is not None:
-        return say("summary.heir-lacked", heir=heir, what=what, by=by)
-    return say("summary.sum-short", what=what) if only_sums(service) else say("summary.no-copy-left", by=by, what=what)
-
-
-def _unserved(service: Service, impact: Impact) -> str:
-    """The reason that most of them had."""
-    reasons: dict[tuple[Fate, str], list[Operation]] = {}
-    for op in impact.operations:
-        became = fate(op)
-        reasons.setdefault((became, "" if became is Fate.LATE else op.why), []).append(op)
-    (became, why), ops = max(reasons.items(), key=lambda reason: len(reason[1]))
-    if became is not Fate.LATE:
-        theirs = say("summary.theirs", group=impact.kind, what=called(ops, service.workload.plural))
-        return told(became, why, capital(theirs), ops)
-    took, promised, alike = lateness(ops)
-    what = called(alike, service.workload.plural)
-    return say("summary.late", group=impact.kind, what=what, took=took, promised=promised)
-
-
-def _mostly(nodes: Sequence[str]) -> str:
-    """Who did most of it: one or two names, or how many they were."""
-    counts = Counter(nodes)
-    main = [node for node, count in counts.most_common() if 5 * count >= len(nodes)]
-    return listed(sorted(main)) if 0 < len(main) < 3 else say("common.nodes", count=len(counts))
 
 
 # ── what it cost

@@ -18,7 +18,8 @@ from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import BudgetView
-from capgame.telling.summary import HOW, summary
+from capgame.telling.story import HOW
+from capgame.telling.summary import summary
 from capgame.telling.trouble import TOLD
 from capgame.words import say
 
