@@ -29,8 +29,9 @@ from capgame.levels.level import Level
 from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS
+from capgame.sim.clients import Clients
 from capgame.sim.cluster import endpoint
-from capgame.telling.advice import play_again, rival_of, taken_along
+from capgame.telling.advice import ENOUGH, MOST, ROUTE, play_again, rival_of, taken_along
 from capgame.telling.causes import Impact, called
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.telling.trouble import only_sums
@@ -386,7 +387,7 @@ def went_on(run: Run, impact: Impact) -> str:
     """What went on inside, in a sentence or two."""
     service = run.service
     if not impact.charged:
-        return _unserved(service, impact)
+        return joined(_unserved(service, impact), _stuck(run, impact))
     by = _mostly([op.node for op in impact.operations if op.node])
     if impact.kind in HOW:
         return say(HOW[Kind(impact.kind)], by=by)
@@ -432,6 +433,22 @@ def _unserved(service: Service, impact: Impact) -> str:
     took, promised, alike = lateness(ops)
     what = called(alike, service.workload.plural)
     return say("summary.late", group=impact.kind, what=what, took=took, promised=promised)
+
+
+def _stuck(run: Run, impact: Impact) -> str:
+    """Why a node that refused them had nearly all of a group, which has others to ask and was not sent there."""
+    service, since, until = run.service, impact.instant(5), impact.instant(9)
+    refused = Counter(op.asked for op in impact.operations if op.asked and fate(op) is Fate.REFUSED)
+    crowd, routes = service.clients.get(impact.kind), [made.move for made in run.result.moves_done]
+    if not isinstance(crowd, Clients) or any(it.verb == ROUTE and it.args[0] == impact.kind for it in routes):
+        return ""
+    for node, count in refused.most_common(1):
+        then = [op for op in service.judge.offered if op.group == impact.kind and since <= op.at <= until]
+        own = sum(op.asked == node and fate(op) is Fate.REFUSED for op in then)
+        others = [name for name in crowd.home if name != node and not service.cluster.machines[name].drained]
+        if others and 2 * count > impact.count and 10 * own >= MOST * len(then) >= MOST * ENOUGH:
+            return say("summary.stuck", node=node, percent=100 * own // len(then))
+    return ""
 
 
 def _mostly(nodes: Sequence[str]) -> str:

@@ -268,3 +268,15 @@ def test_every_group_that_lost_much_is_named():
     assert all(
         quote("summary.of-next-group", group=g) in cost or quote("summary.of-group", group=g) in cost for g in "abcd"
     )
+
+
+@pytest.mark.parametrize(
+    ("moves", "is_told"), [(("drain n1", "drain n2"), True), (("route a n3",), False), (("drain n4",), False)]
+)
+def test_a_node_that_refuses_is_said_to_keep_the_customers_who_come_to_it(moves: tuple[str, ...], is_told: bool):
+    """n4 leads a majority, and nobody gets as far as asking it."""
+    text = CUT.replace("n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}", "n1 n2 n3 n4, clients: 10/s}")
+    text = text.replace(", a~b: 10ms", "").replace("leader: n1", "leader: n4").replace("crash: n3", "cut: n3 | *")
+    level = load_text(text.replace("shed]", "drain]").replace("20s", "12s").partition("plays:")[0])
+    lines = summary(level, run_level(level, moves=[f"1s {move}" for move in moves]), 0)
+    assert (quote("summary.stuck", node="n3") in Heard(lines.happened)) is is_told
