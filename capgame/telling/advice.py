@@ -40,6 +40,7 @@ MANY = 5  # one of so many is no accident
 ENOUGH = 10  # operations that make a statement about a kind of them
 ROUTE = "route"  # without this move nobody can be sent to others
 OVERRIDE = ("route", "shed", "tune", "transfer", "promote", "reconfigure")  # the next such move undoes the last
+GAIN_LEAST = 10  # points; less is what the messages' luck makes
 SOON_US = 2 * SECOND_US  # a player may be quicker than a play by so much
 LONG_US = 5 * SECOND_US  # after a fault is over, what goes on goes on by itself
 
@@ -390,7 +391,8 @@ def tried_against(level: Level, run: Run, impact: Impact) -> tuple[MoveMade, ...
 
 
 def corrections(level: Level, run: Run) -> dict[MoveMade, MoveMade]:
-    """Wrong moves, each with the next one about the same thing: that is what a winning play had chosen by then."""
+    """Wrong moves, each with the next one about the same thing: that is what a winning play had chosen by then, and
+    the night goes better with it from the start. That takes a run for each."""
     scripts, own, found = [*_winning_scripts(level, run)], run.result.moves_done, {}
     for place, made in enumerate(own):
         about, until = matter(made.move), made.at_us + SOON_US
@@ -400,7 +402,9 @@ def corrections(level: Level, run: Run) -> dict[MoveMade, MoveMade]:
         if later and later.move.verb == "shed" and not int(later.move.args[-1]):
             continue  # every shed has to end
         if later and made.move.verb in OVERRIDE and later.text in right and made.text not in right:
-            found[made] = later
+            at_once = [replace(it, text=later.text).line if it is made else it.line for it in own if it is not later]
+            if play_again(level, run.result, moves=at_once).result.score - run.result.score >= GAIN_LEAST:
+                found[made] = later
     return found
 
 

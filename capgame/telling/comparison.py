@@ -13,7 +13,7 @@ from capgame.game.headless import Choices, Run
 from capgame.game.result import Compared, MoveMade, Result, score
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, night, play_on, rings
-from capgame.telling.advice import matter, play_again, stem
+from capgame.telling.advice import GAIN_LEAST, matter, play_again, stem
 from capgame.telling.causes import Impact, impacts, plural
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.values.units import SECOND_US, clock
@@ -177,7 +177,6 @@ def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
 # moves, changed in that alone, were seen to gain: a run for each. Sooner takes one more, in which the best run loses
 # by being as late.
 
-GAIN_LEAST = 10  # points; less is what the messages' luck makes
 PART = 3  # one of so many parts of the distance is worth telling
 
 

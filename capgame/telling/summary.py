@@ -11,7 +11,7 @@ Rules:
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from functools import lru_cache
@@ -88,6 +88,7 @@ class RootCause:
     faults: tuple[Active, ...] = ()  # of one instant
     much: bool = False  # of what was spent, the night without it spends less by one in `MUCH` at least
     costly: tuple[MoveMade, Result] | None = None  # of a win: without it the night would have come to this, and more
+    corrected: tuple[MoveMade, MoveMade] | None = None  # of a win: a move that did harm, and the one that ended it
     sooner: bool = False  # the same moves would have won in time
 
     @property
@@ -105,7 +106,9 @@ def root_cause(level: Level, run: Run, events: int = CHEAP) -> RootCause:
         return RootCause(faults=_faults(level, run, at_its_worst(run, suffered[0]), budget) if suffered else ())
     twins = _without_each(level, run, suffered, budget)
     if run.result.won:
-        return replace(_saved_by(level, run, twins, budget), costly=_costly(level, run, twins))
+        wrong = corrections(level, run)  # better than nothing, perhaps, and still no feat
+        saved = _saved_by(level, run, twins, wrong, budget)
+        return replace(saved, costly=_costly(level, run, twins), corrected=next(iter(wrong.items()), None))
     found = _made_worse_by(level, run, twins, budget)
     if found.leads or not suffered:
         return found
@@ -137,8 +140,8 @@ def _costly(level: Level, run: Run, twins: Twins) -> tuple[MoveMade, Result] | N
     return best if best and best[1].score - run.result.score >= NOTICED else None
 
 
-def _saved_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> RootCause:
-    moves, wrong = run.result.moves, corrections(level, run)  # better than nothing, perhaps, and still no feat
+def _saved_by(level: Level, run: Run, twins: Twins, wrong: Collection[MoveMade], budget: Reruns) -> RootCause:
+    moves = run.result.moves
     lost = {place: twin for twin, place in twins if twin.result.outcome is Outcome.LOST and moves[place] not in wrong}
     if not lost:
         if wrong or len(twins) < 2 or not budget.take():
@@ -329,7 +332,7 @@ def ready() -> None:
 
 def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) -> str:
     if run.result.won:
-        return joined(say("summary.kept"), costliest(run.result), _slip(level, run, cause) or _saved(cause))
+        return joined(say("summary.kept"), costliest(run.result), _slip(run, cause) or _saved(cause))
     if worst is None:
         return say("summary.nothing-wrong")
     how = went_on(run, worst)
@@ -350,7 +353,7 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
     return say("summary.after-moves", moves=tried, how=how) if tried else how
 
 
-def _slip(level: Level, run: Run, cause: RootCause) -> str:
+def _slip(run: Run, cause: RootCause) -> str:
     """Whoever lacks a star learns more from the move that was wrong than from praise."""
     if run.result.stars >= 3:
         return ""
@@ -359,7 +362,7 @@ def _slip(level: Level, run: Run, cause: RootCause) -> str:
         cost = say("summary.move-cost", move=_move(move), count=other.score - run.result.score)
         better = does_better(run.result, other)
         return joined(cost, say("summary.without-it", what=clauses(better)) if better else "")
-    first = next(iter(corrections(level, run).items()), None)
+    first = cause.corrected
     return say("summary.corrected", move=_move(first[0]), later=_move(first[1])) if first else ""
 
 

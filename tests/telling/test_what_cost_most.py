@@ -160,10 +160,15 @@ def test_who_beats_the_best_known_run_is_told_so_though_a_star_is_out_of_reach()
 
 
 def test_a_move_that_had_to_be_corrected_is_not_praised():
-    level = load_text(CUT)
+    level = load_text(CUT.replace("500ms}]", "500ms}, {at: 14s, cut: n2 -/- c:b, page: 10m}]"))
     lines = told(level, "3s route b n2", "17s route b n1")
     assert quote("summary.saved") not in Heard(lines.happened)
     assert quote("summary.corrected", move=at("route b n2", 3), later=at("route b n1", 17)) in Heard(lines.happened)
+
+
+def test_a_change_of_mind_is_no_correction_where_the_first_choice_did_no_harm():
+    lines = told(load_text(CUT), "3s route b n2", "17s route b n1")
+    assert quote("summary.corrected") not in Heard(lines.happened)
 
 
 def test_to_take_a_move_back_is_no_correction():
@@ -275,8 +280,9 @@ def test_every_group_that_lost_much_is_named():
 )
 def test_a_node_that_refuses_is_said_to_keep_the_customers_who_come_to_it(moves: tuple[str, ...], is_told: bool):
     """n4 leads a majority, and nobody gets as far as asking it."""
-    text = CUT.replace("n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}", "n1 n2 n3 n4, clients: 10/s}")
+    text = CUT.replace("n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}", "n1 n2 n3 n4, clients: %s}")
     text = text.replace(", a~b: 10ms", "").replace("leader: n1", "leader: n4").replace("crash: n3", "cut: n3 | *")
-    level = load_text(text.replace("shed]", "drain]").replace("20s", "12s").partition("plays:")[0])
+    text = text.replace("%s", "{0s: 1/s, 5s: 10/s}").replace("shed]", "drain]").replace("20s", "12s")
+    level = load_text(text.partition("plays:")[0])
     lines = summary(level, run_level(level, moves=[f"1s {move}" for move in moves]), 0)
     assert (quote("summary.stuck", node="n3") in Heard(lines.happened)) is is_told
