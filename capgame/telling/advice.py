@@ -11,12 +11,13 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import pairwise
 from typing import NamedTuple
 
 from capgame.checkers.durability import usurper
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, Hook, Run
-from capgame.game.judge import LOSSES, Judge
+from capgame.game.judge import GONE, LOSSES, Judge
 from capgame.game.refusals import Ceiling, Fate, fate, lateness
 from capgame.game.result import MoveMade, Result
 from capgame.game.service import Service
@@ -30,7 +31,7 @@ from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
 from capgame.strategies.knob import Sin
 from capgame.telling._things import spare
-from capgame.telling.causes import Impact, called
+from capgame.telling.causes import Impact, called, impacts
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock
 from capgame.words import joined, known_reason, listed, say
@@ -266,6 +267,22 @@ def taken_along(run: Run, impact: Impact) -> list[str]:
     return []
 
 
+def handover(run: Run) -> MoveMade | None:
+    """The move that put a node in charge which lacked what is gone, where that is the costliest impact: the one before
+    it had acknowledged most of that, and the heir kept its own disk."""
+    worst = next(iter(impacts(run)), None)
+    if worst is None or not worst.charged or worst.kind not in (*LOSSES, *GONE):
+        return None
+    by, changes = Counter(op.node for op in worst.operations), run.judged.nemesis.changes
+    for old, heir in reversed([*pairwise(run.service.cluster.takeovers)]):
+        if 2 * by[old.node] > worst.count and not any(heir.node in it.wiped and it.at >= heir.at for it in changes):
+            for made in reversed(run.result.moves_done):
+                since, row = heir.at - made.at_us, made.move.row
+                if row.appoints and heir.node in made.move.args and 0 <= since <= row.takes_us + SOON_US:
+                    return made
+    return None
+
+
 def _risks(service: Service, names: Iterable[str], sin: Sin) -> Iterator[str]:
     """Knobs that the player may turn, and what they risk as they stood at the end; none that stands where it wins."""
     for name in dict.fromkeys(names):
@@ -359,8 +376,9 @@ def _as_winners(level: Level, run: Run, name: Callable[[Move], str]) -> list[Mov
 
 
 def right_moves(level: Level, run: Run) -> tuple[MoveMade, ...]:
-    """Those that a play which wins with the same strategy makes after the same page."""
-    return tuple(_as_winners(level, run, lambda move: move.text))
+    """Those that a play which wins with the same strategy makes after the same page; but none that lost data."""
+    fatal = handover(run)
+    return tuple(made for made in _as_winners(level, run, lambda move: move.text) if made != fatal)
 
 
 def on_cue(level: Level, run: Run) -> list[MoveMade]:

@@ -25,11 +25,13 @@ from capgame.nemesis.script import Active
 from capgame.nemesis.sentences import befell
 from capgame.telling._things import stranded
 from capgame.telling.advice import (
+    MOST,
     Reruns,
     advice,
     cannot_win,
     corrections,
     failed,
+    handover,
     on_cue,
     other_strategy,
     play_again,
@@ -65,7 +67,9 @@ from capgame.words import clauses, joined, listed, phrase, say, spoken
 # 2. Where no move did, the world did: that fault without which there is at most half as much of the costliest impact.
 #    Faults of one instant are one.
 # 3. What was right may have come late: then the same moves, each at most `IN_TIME_US` after its page, win.
-# 4. Each comparison costs a run. `events` bounds them all together, and one is always made, also of the nearest fault;
+# 4. A replay makes the later moves blindly. So of moves whose absence mends about as much the last is blamed; and where
+#    data went with a later move's handover, an earlier move gets neither the blame nor the credit for that alone.
+# 5. Each comparison costs a run. `events` bounds them all together, and one is always made, also of the nearest fault;
 #    what was not tried is not blamed.
 
 IN_TIME_US = 8 * SECOND_US  # after a page: whoever needs no more than that may win
@@ -88,6 +92,7 @@ class RootCause:
     faults: tuple[Active, ...] = ()  # of one instant
     much: bool = False  # of what was spent, the night without it spends less by one in `MUCH` at least
     costly: tuple[MoveMade, Result] | None = None  # of a win: without it the night would have come to this, and more
+    earlier: MoveMade | None = None  # of a loss: without it `move`, a handover, would have done no such harm
     corrected: tuple[MoveMade, MoveMade] | None = None  # of a win: a move that did harm, and the one that ended it
     sooner: bool = False  # the same moves would have won in time
 
@@ -122,13 +127,14 @@ Twins = list[tuple[Run, int]]  # the night without a move, and the move's place 
 
 
 def _without_each(level: Level, run: Run, suffered: Sequence[Impact], budget: Reruns) -> Twins:
-    """The night without each of the moves that happened, as far as there may be runs; after a loss without those that
-    were right."""
-    script, right = run.result.script, () if run.result.won else right_moves(level, run)
+    """The night without each of the moves that happened, as far as there may be runs. Not tried are probes, after a
+    loss the moves that were right, and after a win those that only undo one of the player's."""
+    script, moves = run.result.script, run.result.moves
+    spare = [made for made in moves if made.done and not made.move.cost] if run.result.won else right_moves(level, run)
     return [
         (play_again(level, run.result, moves=script[:place] + script[place + 1 :]), place)
-        for place in _by_suspicion(run.result, suffered)
-        if run.result.moves[place] not in right and budget.take()
+        for place in _by_suspicion(run, suffered)
+        if moves[place] not in spare and not moves[place].move.row.in_fog and budget.take()
     ]
 
 
@@ -148,17 +154,28 @@ def _saved_by(level: Level, run: Run, twins: Twins, wrong: Collection[MoveMade],
             return RootCause()
         alone = play_again(level, run.result, moves=[])
         return RootCause(together=True, without=alone) if alone.result.outcome is Outcome.LOST else RootCause()
-    most = max(sorted(lost), key=lambda place: _spent(lost[place]))
-    return RootCause(needed=tuple(moves[place] for place in sorted(lost)), move=moves[most], without=lost[most])
+    direct = [place for place in sorted(lost) if not _through(moves[place], lost[place])]
+    most = max(direct or sorted(lost), key=lambda place: _spent(lost[place]))
+    needed = (moves[place] for place in sorted(lost) if place in direct or lost[place].result.uptime.overspent)
+    return RootCause(needed=tuple(needed), move=moves[most], without=lost[most])
+
+
+def _through(move: MoveMade, run: Run) -> MoveMade | None:
+    """The later move with which a run lost data."""
+    later = handover(run)
+    return later if later and later != move and later.at_us >= move.at_us else None
 
 
 def _made_worse_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> RootCause:
     if not twins:
         return RootCause()
-    twin, place = max(twins, key=lambda each: _gain(run, each[0]))
-    if _matters(run, twin):
-        much = MUCH * _gain(run, twin) >= _spent(run)
-        return RootCause(move=run.result.moves[place], leads=_is_to_blame(run, twin), without=twin, much=much)
+    moves, fatal, most = run.result.moves, handover(run), max(_gain(run, twin) for twin, _ in twins)
+    if mended := [each for each in twins if _matters(run, each[0]) and 10 * _gain(run, each[0]) >= MOST * most]:
+        twin, place = max(mended, key=lambda each: (moves[each[1]] == fatal, each[1]))
+        leads, much = _is_to_blame(run, twin), MUCH * _gain(run, twin) >= _spent(run)
+        if leads and _through(moves[place], run):
+            return RootCause(move=fatal, leads=True, earlier=moves[place])
+        return RootCause(move=moves[place], leads=leads, without=twin, much=much)
     if len(twins) > 1 and budget.take():
         alone = play_again(level, run.result, moves=[])
         if _matters(run, alone):
@@ -166,15 +183,16 @@ def _made_worse_by(level: Level, run: Run, twins: Twins, budget: Reruns) -> Root
     return RootCause()
 
 
-def _by_suspicion(result: Result, suffered: Sequence[Impact]) -> list[int]:
+def _by_suspicion(run: Run, suffered: Sequence[Impact]) -> list[int]:
     """The moves that happened, for not all may be tried: the last one before the costliest impact first, later ones at
-    the end. Where answers were wrong, moves that tell replicas something go before all others."""
-    moves, began = result.moves, suffered[0].began if suffered else 0
+    the end. Where answers were wrong, moves that tell replicas something go before all others, and first the one
+    with which data was lost."""
+    moves, began, fatal = run.result.moves, suffered[0].began if suffered else 0, handover(run)
     wrong = bool(suffered) and suffered[0].charged
 
-    def order(place: int) -> tuple[bool, bool, int]:
+    def order(place: int) -> tuple[bool, bool, bool, int]:
         made = moves[place]
-        return wrong and not made.move.row.protocol, made.at_us > began, abs(made.at_us - began)
+        return made != fatal, wrong and not made.move.row.protocol, made.at_us > began, abs(made.at_us - began)
 
     return sorted((place for place, move in enumerate(moves) if move.done), key=order)
 
@@ -336,6 +354,8 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
     if worst is None:
         return say("summary.nothing-wrong")
     how = went_on(run, worst)
+    if cause.move and cause.earlier:
+        return joined(say("summary.move-through", move=_move(cause.move), earlier=_move(cause.earlier)), how)
     if cause.leads:
         return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
     what = [] if outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
@@ -389,11 +409,12 @@ def _prevented(run: Run, cause: RootCause) -> str:
         story = joined(went_on(other, harm) if harm.charged and harm.kind not in PLAIN else "", said)
     else:  # nobody felt anything more, and a contract was broken all the same
         story = ending(other.result).sentence
-    without = (
-        say("summary.without-moves", story=story)
-        if cause.move is None
-        else say("summary.without-move", move=cause.move.text, story=story)
-    )
+    if cause.move is None:
+        without = say("summary.without-moves", story=story)
+    elif later := _through(cause.move, other):
+        without = say("summary.without-move-through", move=cause.move.text, later=_move(later), story=story)
+    else:
+        without = say("summary.without-move", move=cause.move.text, story=story)
     return joined(without, say("summary.that-night", worth=worth(other.result)))
 
 
@@ -465,7 +486,7 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
         return ""
     if cause.sooner:
         return say("summary.too-late")
-    if strategy := other_strategy(level, run.result, events, blamed=cause.without is not None):
+    if strategy := other_strategy(level, run.result, events, blamed=cause.leads or cause.without is not None):
         return strategy
     if cause.without is not None and (cause.leads or cause.much or cause.together):
         return _without(run, cause, cause.without)

@@ -12,7 +12,7 @@ from world import level as small_level
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level
-from capgame.telling.advice import advice, corrections
+from capgame.telling.advice import advice, corrections, right_moves
 from capgame.telling.causes import Summary, at_its_worst, costliest, impacts, plural
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import summary
@@ -286,3 +286,56 @@ def test_a_node_that_refuses_is_said_to_keep_the_customers_who_come_to_it(moves:
     level = load_text(text.partition("plays:")[0])
     lines = summary(level, run_level(level, moves=[f"1s {move}" for move in moves]), 0)
     assert (quote("summary.stuck", node="n3") in Heard(lines.happened)) is is_told
+
+
+LATE = """
+capgame: 1
+id: late
+title: Late
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 10/s}}
+  rtt: {inside: 2ms}
+  lag: {n2: 3s}
+strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
+workload: {kind: register, keys: fresh, reads: 0%}
+deadline: 250ms
+duration: 16s
+seed: OWL
+faults: [{at: 8s, crash: n1, disk: wipe}]
+moves: {budget: 9, allow: [promote, route, shed, probe]}
+score: {uptime: 20%, contracts: [no-lost-writes]}
+"""
+TAKE_OVER = ("8s promote n2", "8s route a n2", "10s shed a 0")
+
+
+def test_data_lost_with_a_promotion_is_not_blamed_on_an_earlier_move_alone():
+    """With the customers kept out, n2 would have caught up."""
+    lines = told(load_text(LATE), "1s shed a 100", "6s shed a 0", *TAKE_OVER[:2])
+    assert Heard(lines.happened).startswith(
+        say("summary.move-through", move=at("promote n2", 8), earlier=at("shed a 0", 6))
+    )
+    assert quote("summary.but-for-it") not in Heard(lines.next)
+
+
+def test_a_move_is_not_credited_with_what_a_later_one_loses_when_replayed_blindly():
+    level = load_text(LATE)
+    run = run_level(level, moves=("4s shed a 100", *TAKE_OVER))
+    lines = summary(level, run, run.result.events * 3)
+    assert run.result.won
+    assert "shed a" not in lines.happened
+    assert Heard(lines.prevented).startswith(
+        quote("summary.without-move-through", move="shed a 100", later=at("promote n2", 8))
+    )
+
+
+def test_a_promotion_that_lost_data_is_no_right_call_though_winners_make_it():
+    play = f"plays: [{{name: wise, moves: [4s shed a 100, {', '.join(TAKE_OVER)}], expect: [outcome is won]}}]"
+    level = load_text(LATE + play)
+    assert [made.text for made in right_moves(level, run_level(level, moves=TAKE_OVER[:2]))] == ["route a n2"]
+
+
+def test_of_two_moves_that_only_do_harm_together_the_last_is_blamed():
+    text = CUT.replace("crash: n3", "pause: n3, for: 1ms").replace("shed]", "drain]").partition("plays:")[0]
+    lines = told(load_text(text), "3s drain n1", "6s drain n2")
+    assert Heard(lines.happened).startswith(quote("summary.move-led", move=at("drain n2", 6)))
