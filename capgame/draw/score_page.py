@@ -124,7 +124,7 @@ def _better(report: PostmortemView, known: Summary, hints: int, busy: str) -> Su
         return SummaryLine(say("report.compared"), told, 0 if known.behind else 8)
     rank = 8 if hints else 0 if _lacks_a_star(report) else 2
     if report.lines or found:
-        return SummaryLine(head, _to_try(report, found, hints), rank)
+        return SummaryLine(head, _to_try(report, found, hints), rank, busy="" if report.lines else busy)
     return SummaryLine(head, _points_short(report) if _lacks_a_star(report) else "", rank, busy=busy)
 
 

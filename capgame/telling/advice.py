@@ -70,18 +70,21 @@ class Span(NamedTuple):
         return len(self.seconds)
 
 
-def advice(run: Run, impact: Impact, faults: Sequence[Active] = ()) -> str:
-    """One or two sentences, or none."""
+def advice(run: Run, impact: Impact, faults: Sequence[Active] = (), *, routing: bool = True) -> str:
+    """One or two sentences, or none. Without `routing` it is known that other nodes to ask were not what it lacked."""
     since = max([impact.instant(1), *(active.began for active in faults)])
     service, span = run.service, Span(since, max(since, impact.instant(9)))
-    facts = _wrong(run, service, impact, span) if impact.charged else _unserved(run, service, impact, span, faults)
-    return next(facts, "")
+    if impact.charged:
+        return next(_wrong(run, service, impact, span, routing=routing), "")
+    return next(_unserved(run, service, impact, span, faults, routing=routing), "")
 
 
 # ── while some were not served
 
 
-def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Sequence[Active]) -> Iterator[str]:
+def _unserved(
+    run: Run, service: Service, impact: Impact, span: Span, faults: Sequence[Active], *, routing: bool
+) -> Iterator[str]:
     if short := _ran_out(service, impact):
         yield short
     if 2 * sum(op.why == SHED for op in impact.operations) > impact.count:
@@ -91,7 +94,7 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
         yield from _far(run, service, impact)
     setting = service.setting
     risks = _risks(service, (*setting.level.plan_knobs, *setting.level.moves.knobs), Sin.UNANSWERED)
-    if not late and ROUTE in setting.level.moves.allow and _others(run, service, impact, span):
+    if routing and not late and ROUTE in setting.level.moves.allow and _others(run, service, impact, span):
         yield say("advice.others-answered", group=impact.kind)
     if _outlived(run, impact, faults):
         if run.result.moves_done:  # whoever has tried something knows that it goes on
@@ -103,7 +106,7 @@ def _unserved(run: Run, service: Service, impact: Impact, span: Span, faults: Se
     if well and badly:
         yield say("advice.some-served", badly=badly, well=well)
     yield from risks
-    if could := _could(run, impact):
+    if routing and (could := _could(run, impact)):
         yield say(COULD[could], group=impact.kind)
 
 
@@ -161,7 +164,7 @@ def _others(run: Run, service: Service, impact: Impact, span: Span) -> list[str]
     if most := _capacity(service):
         then = _sent(service, span)
         busy = [n for n in busy if sum(n == op.asked or op.group == impact.kind for op in then) <= most * span.lasts]
-    return [node for node in busy if node not in asked and _reached(run, impact.kind, node, span)]
+    return [node for node in busy if node not in asked and reached(run, impact.kind, node, span)]
 
 
 def _overloaded(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[str]:
@@ -198,7 +201,7 @@ def _sent(service: Service, span: Span) -> list[Operation]:
     return [op for op in service.judge.offered if op.asked and op.at // SECOND_US in span.seconds]
 
 
-def _reached(run: Run, group: str, node: str, span: Span) -> bool:
+def reached(run: Run, group: str, node: str, span: Span) -> bool:
     """Whether messages went both ways between them in all that time."""
     client, changes = endpoint(group), run.judged.nemesis.changes
     ends = [change.at for change in changes[1:]] + [span.ends + 1]
@@ -240,7 +243,7 @@ def rival_of(service: Service, impact: Impact) -> Reign | None:
     return next(reign for reign in reigns if (reign.at, reign.node) == rivals.most_common(1)[0][0])
 
 
-def _wrong(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[str]:
+def _wrong(run: Run, service: Service, impact: Impact, span: Span, *, routing: bool) -> Iterator[str]:
     if impact.kind in LOSSES and (rival := rival_of(service, impact)):
         by = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
         what = called(impact.operations, service.workload.plural)
@@ -249,7 +252,8 @@ def _wrong(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
         yield say("advice.disks-lost", nodes=listed(nodes)) if nodes[1:] else say("advice.disk-lost", node=nodes[0])
     setting = service.setting
     yield from _risks(service, (*setting.level.plan_knobs, *setting.level.moves.knobs), Sin.WRONG)
-    yield from _right(run, service, impact, span)
+    if routing:
+        yield from _right(run, service, impact, span)
     if setting.offer.name not in winning(setting.level) and setting.strategy.sin is Sin.WRONG:
         yield say("advice.strategy-fails", strategy=setting.strategy.title, how=setting.strategy.fails)
 
@@ -315,7 +319,7 @@ def _right(run: Run, service: Service, impact: Impact, span: Span) -> Iterator[s
     read = all(op.f in READS for op in impact.operations)
     right = Counter(op.node for op in _alike(service.judge, span, read=read) if op.node not in guilty)
     group = Counter(op.group for op in impact.operations).most_common(1)[0][0]
-    names = [n for n in service.cluster.copies if right[n] >= ENOUGH and _reached(run, group, n, span)]
+    names = [n for n in service.cluster.copies if right[n] >= ENOUGH and reached(run, group, n, span)]
     if names and ROUTE in service.setting.level.moves.allow:
         yield say("advice.others-right" if read else "advice.others-kept", group=group)
 
@@ -391,6 +395,25 @@ def on_cue(level: Level, run: Run) -> list[MoveMade]:
     ]
 
 
+def move_told(move: MoveMade) -> str:
+    return moves_told([move])
+
+
+def moves_told(moves: Sequence[MoveMade]) -> str:
+    """Each with its time; those of one second share it."""
+    seconds: dict[str, list[str]] = {}
+    for move in moves:
+        seconds.setdefault(clock(move.at_us, tenths=False), []).append(move.text)
+    return listed(
+        [
+            say("summary.moves-at", moves=listed([say("common.quoted", move=text) for text in same]), at=at)
+            if same[1:]
+            else say("summary.move-at", move=same[0], at=at)
+            for at, same in seconds.items()
+        ]
+    )
+
+
 def failed(run: Run) -> str:
     """The moves that were taken on and came to nothing; of one, why."""
     records = [record for record in run.judged.operator.records if record.fate is MoveFate.FAILED]
@@ -461,14 +484,14 @@ def _wins(level: Level, result: Result, offer: str, moves: Sequence[str]) -> boo
 
 def play_again(
     level: Level, result: Result, *, moves: Sequence[str] | None = None, quiet: Collection[int] = (),
-    hooks: Sequence[tuple[int, Hook]] = (), traced: bool = False,
+    hooks: Sequence[tuple[int, Hook]] = (), traced: bool = False, until_us: int | None = None,
 ) -> Run:  # fmt: skip
     """The run of a result once more, with other moves if they are given, and without the faults at these places of the
     night's script. Unless it is `traced` it has no digest, which would take a third of its time."""
     choices = Choices.of_result(result, level)
     choices = choices if moves is None else replace(choices, moves=tuple(moves))
     level = _without(night(level, result.seed), quiet) if quiet else level
-    return choices.run(level, until_us=result.stopped_us, hooks=hooks, traced=traced)
+    return choices.run(level, until_us=until_us or result.stopped_us, hooks=hooks, traced=traced)
 
 
 class Reruns:

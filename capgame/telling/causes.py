@@ -109,7 +109,7 @@ def at_its_worst(run: Run, worst: Impact) -> Impact:
     missed = [op for op in service.judge.offered if fate(op) is not Fate.IN_TIME]
     for op in missed:
         costs[op.at // SECOND_US] += float(amount(weights, op.f))
-    first, last = _stretch(costs)
+    first, last = stretch(costs)
     then = _impact_unserved(service, [op for op in missed if first <= op.at // SECOND_US <= last])
     if STANDS_OUT * float(sum(impact.spent for impact in then)) < sum(costs.values()):
         return worst
@@ -412,7 +412,7 @@ def costliest(result: Result) -> str:
 
 
 def _most_unserved(result: Result) -> str:
-    first, last = _stretch({row.second: row.offered - row.in_time for row in result.timeline})
+    first, last = stretch({row.second: row.offered - row.in_time for row in result.timeline})
 
     def within(cause: Cause) -> float:
         """A cause tells only its first and last instant: it is taken to be spread evenly."""
@@ -422,14 +422,14 @@ def _most_unserved(result: Result) -> str:
     cause = max(result.refusals, key=within, default=None)
     if cause is None:
         return ""
-    return joined(say("causes.most-unserved", when=_when(first, last), group=cause.group), capital(cause.sentence))
+    return joined(say("causes.most-unserved", when=when(first, last), group=cause.group), capital(cause.sentence))
 
 
 def _most_charged(result: Result) -> str:
     prices: defaultdict[int, float] = defaultdict(float)
     for anomaly in result.anomalies:
         prices[anomaly.at_us // SECOND_US] += float(anomaly.price)
-    first, last = _stretch(prices)
+    first, last = stretch(prices)
     then = {
         kind: [it for it in all_ if first <= it.at_us // SECOND_US <= last] for kind, all_ in result.by_kind.items()
     }
@@ -439,10 +439,10 @@ def _most_charged(result: Result) -> str:
     count, end = len(then[kind]), max((row.second for row in result.timeline), default=last)
     if first > end:  # the copies are read once more when all has healed, and that tells not when it was lost
         return say("causes.most-at-the-end", count=count, kind=plural(kind, count))
-    return say("causes.most-charged", when=_when(first, min(last, end)), count=count, kind=plural(kind, count))
+    return say("causes.most-charged", when=when(first, min(last, end)), count=count, kind=plural(kind, count))
 
 
-def _stretch(costs: Mapping[int, float]) -> tuple[int, int]:
+def stretch(costs: Mapping[int, float]) -> tuple[int, int]:
     """The first and the last of those seconds in a row that cost most together."""
     runs = _in_a_row(sorted(second for second, cost in costs.items() if cost))
     troubles = (trouble for run in runs for trouble in _troubles(costs, run))
@@ -469,7 +469,7 @@ def _troubles(costs: Mapping[int, float], run: list[int]) -> list[list[int]]:
     return parts if most > sum(costs[second] for second in trickle) else [run]
 
 
-def _when(first: int, last: int) -> str:
+def when(first: int, last: int) -> str:
     since, until = (clock(second * SECOND_US, tenths=False) for second in (first, last + 1))
     return say("causes.at-second", at=since) if first == last else say("causes.from-to", since=since, until=until)
 

@@ -3,21 +3,24 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.errors import BadInput
 from capgame.game.headless import Choices, Run
-from capgame.game.result import Compared, MoveMade, Result, score
+from capgame.game.judge import CONTRACTS
+from capgame.game.result import Compared, MoveMade, Result, amount, amounts, score
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, night, play_on, rings
-from capgame.telling.advice import GAIN_LEAST, matter, play_again, stem
-from capgame.telling.causes import Impact, impacts, plural
+from capgame.telling.advice import GAIN_LEAST, ROUTE, Reruns, matter, moves_told, play_again, stem
+from capgame.telling.causes import Impact, broken_contracts, impacts, plural, stretch, when
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
+from capgame.telling.story import went_on
 from capgame.values.units import SECOND_US, clock
-from capgame.words import clauses, joined, listed, phrase, prose, say
+from capgame.words import capital, clauses, joined, listed, phrase, prose, say
 
 
 class BothView(NamedTuple):
@@ -180,34 +183,35 @@ def with_each_cause(level: Level, result: Result) -> tuple[WithCause, ...]:
 PART = 3  # one of so many parts of the distance is worth telling
 
 
-def short_of_the_best(level: Level, run: Result, best: Result, *, served: bool = True) -> str:
+def short_of_the_best(level: Level, run: Result, best: Result, gap: str = "") -> str:
     """How far a win is from what the level's own way comes to on the same night, and in what; or how far ahead.
-    `served`: whether to say how many more requests it serves."""
+    `gap` says in what, where more is known of that than the two results hold."""
     points = Compared(run, best).points
     if points <= 0:  # what the other run does better has won it nothing
         return say("verdict.ahead-of-the-best", count=-points) if points else say("verdict.even-with-the-best")
     far, moves = points >= GAIN_LEAST, len(run.moves_done) - len(best.moves_done)
-    behind = [*(_other_values(level, run, best) if far else ()), *_ahead_in(run, best, served=served)]
+    behind = [*(_other_values(level, run, best) if far else ()), *(() if gap else _ahead_in(run, best))]
     verbs = [say("common.quoted", move=verb) for verb in _lacking(run, best) if run.stars < 3]
     return joined(
         say("verdict.behind-the-best", count=points),
-        say("verdict.the-best-has", what=clauses(behind)),
+        gap,
+        say("verdict.the-best-has", what=clauses(behind)) if behind else "",
         say("verdict.other-verbs", verbs=listed(verbs)) if verbs else "",
         _soon_enough(level, run, best) if far else "",
         say("verdict.fewer-moves", count=moves) if moves > 0 else "",
     )
 
 
-def best_known(level: Level, seed: str) -> Result | None:
+def best_known(level: Level, seed: str) -> Run | None:
     """What the level's own way comes to on a night, if it wins."""
     play = next((play_on(level, play, seed) for play in level.plays if play.name == REFERENCE), None)
     if play is None:
         return None
     try:
-        best = replace(Choices.of_play(play), seed=seed).run(level, traced=False).result
+        best = replace(Choices.of_play(play), seed=seed).run(level, traced=False)
     except BadInput:  # it answers a page that does not ring on this night
         return None
-    return best if best.won else None
+    return best if best.result.won else None
 
 
 def does_better(own: Result, other: Result) -> list[str]:
@@ -215,10 +219,10 @@ def does_better(own: Result, other: Result) -> list[str]:
     return [*_more_served(own, other), *_fewer_wrong(own, other)]
 
 
-def _ahead_in(own: Result, best: Result, *, served: bool) -> list[str]:
+def _ahead_in(own: Result, best: Result) -> list[str]:
     """The same, but the half in which it gains most is named also where no count tells it: it may serve fewer requests,
     and those that weigh more."""
-    uptime, truth = _more_served(own, best) if served else [], _fewer_wrong(own, best)
+    uptime, truth = _more_served(own, best), _fewer_wrong(own, best)
     if best.uptime.points - own.uptime.points >= best.truth.points - own.truth.points:
         return [*(uptime or [say("verdict.better-uptime")]), *truth]
     return [*uptime, *(truth or [say("verdict.better-truth")])]
@@ -306,30 +310,221 @@ def _gain(level: Level, run: Result, instead: Mapping[MoveMade, MoveMade]) -> in
     return play_again(level, run, moves=script).result.score - run.score
 
 
+# ── where a run fell behind the best known one, and by which decision
+#
+# Rules:
+# 1. What both runs lose is the night's, however much it is: the gap is the stretch in which only this one loses most.
+# 2. The decision is the answer to the last page from which the best run's moves still close half of that gap, and
+#    break no promise for it. Each page that is tried takes a run.
+# 3. Only the player's own moves are named, and only if a run has shown that the best run's other moves do not close the
+#    gap with them.
+
+NAMED = 2  # moves in a question, at most
+SHARE = 4  # a group is named that lost one of so many parts of the gap
+
+
+class Loss(NamedTuple):
+    """Wrong answers of a kind, or a group's requests of one name that were not served, in one second."""
+
+    charged: bool
+    kind: str
+    f: str
+    second: int
+
+
+@dataclass(frozen=True, slots=True)
+class Gap:
+    """Where a run loses most that the best known one does not: in these seconds, by these groups or wrong answers."""
+
+    run: Run
+    best: Run
+    charged: bool
+    kinds: tuple[str, ...]
+    seconds: range
+
+    def beyond(self, run: Run) -> list[tuple[Loss, int, float]]:
+        """What a run loses in it more than the best one."""
+        found = _beyond(run, self.best, self.run.service.name)
+        return [it for it in found if self._holds(it[0].charged, it[0].kind, it[0].second)]
+
+    def _holds(self, charged: bool, kind: str, second: int) -> bool:
+        return charged == self.charged and kind in self.kinds and second in self.seconds
+
+    def is_about(self, impact: Impact) -> bool:
+        second = self.seconds[0] if impact.charged else impact.instant(5) // SECOND_US
+        return self._holds(impact.charged, impact.kind, second)
+
+    def replay(self, level: Level, moves: Iterable[MoveMade]) -> Run:
+        """The night with these moves. What was not served is known when its client gives up: the run ends there."""
+        known = self.seconds.stop * SECOND_US + max(self.run.service.level.timeout_us.values())
+        until = None if self.charged or known >= self.run.judged.duration else known
+        script = [it.line for it in sorted(moves, key=lambda it: it.at_us) if until is None or it.at_us < until]
+        return play_again(level, self.run.result, moves=script, until_us=until)
+
+    def halved_in(self, other: Run) -> bool:
+        left, whole = (sum(share for _, _, share in self.beyond(run)) for run in (other, self.run))
+        return 2 * left <= whole
+
+    def mended_in(self, other: Run) -> bool:
+        """Halved, and not at the price of the truth: the best run's handover may be safe only after its own moves."""
+        if any(name not in broken_contracts(self.run) for name in broken_contracts(other)):
+            return False
+        return self.halved_in(other) and (self.run.result.truth.overspent or not other.result.truth.overspent)
+
+    @property
+    def when(self) -> str:
+        return when(self.seconds[0], min(self.seconds[-1], self.run.judged.duration // SECOND_US - 1))
+
+    @property
+    def at_the_end(self) -> bool:
+        """Whether it was only found when the copies were read after the shift."""
+        return self.seconds[0] * SECOND_US >= self.run.judged.duration
+
+    @property
+    def inside(self) -> str:
+        """What became of the requests in it; nothing of wrong answers."""
+        for impact in impacts(self.run):
+            if not (self.charged or impact.charged) and impact.kind == self.kinds[0]:
+                ops = tuple(op for op in impact.operations if op.at // SECOND_US in self.seconds)
+                then = replace(impact, operations=ops, instants=tuple(sorted(op.at for op in ops)))
+                return phrase("{}: {}", capital(self.when), went_on(self.run, then))
+        return ""
+
+    @property
+    def said(self) -> str:
+        found = self.beyond(self.run)
+        count, groups = sum(count for _, count, _ in found), listed(sorted(self.kinds))
+        if not self.charged:
+            names = {loss.f for loss, more, _ in found if more}
+            what = self.run.service.workload.plural(names.pop()) if len(names) == 1 else say("causes.requests")
+            return say("comparison.gap-unserved", when=self.when, count=count, what=what, groups=groups)
+        kind = plural(self.kinds[0], count)
+        if self.at_the_end:
+            return say("comparison.gap-at-the-end", count=count, kind=kind)
+        return say("comparison.gap-wrong", when=self.when, count=count, kind=kind)
+
+
+def _beyond(run: Run, best: Run, product: str) -> list[tuple[Loss, int, float]]:
+    """How many more of each loss a run has, and what share of their budget that is; less than none where fewer."""
+    counts, shares = Counter[Loss](), defaultdict[Loss, float](float)
+    for sign, each in ((1, run), (-1, best)):
+        service = next(it for it in each.judged.services if it.name == product)
+        judge, weights = service.judge, amounts(service.level.score.weights)
+        wrong = [(Loss(True, it.anomaly.kind, "", it.anomaly.at // SECOND_US), it.price) for it in judge.charges]
+        missed = (op for op in judge.offered if not op.in_time)
+        unserved = [(Loss(False, op.group, op.f, op.at // SECOND_US), amount(weights, op.f)) for op in missed]
+        for losses, budget in ((wrong, judge.meters.tally.truth), (unserved, judge.meters.tally.uptime)):
+            size = float(budget.size) or 1
+            for loss, price in losses:
+                counts[loss] += sign
+                shares[loss] += sign * float(price) / size
+    return [(loss, count, shares[loss]) for loss, count in counts.items()]
+
+
+def gap_of(run: Run, best: Run | None) -> Gap | None:
+    """None where the best run is not ahead to speak of. What broke a contract comes before all else."""
+    if best is None or run.result.stopped_us is not None or best.result.score - run.result.score < GAIN_LEAST:
+        return None
+    found, broken = _beyond(run, best, run.service.name), broken_contracts(run)
+    fatal = [it for it in found if it[0].charged and any(it[0].kind in CONTRACTS[name] for name in broken)]
+    halves = ([it for it in found if it[0].charged is charged] for charged in (False, True))
+    half = fatal or max(halves, key=lambda half: sum(share for _, _, share in half))
+    by_second, by_kind = defaultdict[int, float](float), defaultdict[str, float](float)
+    for loss, _, share in half:
+        by_second[loss.second] += share
+    first, last = stretch({second: share for second, share in by_second.items() if share > 0})
+    for loss, _, share in half:
+        by_kind[loss.kind] += share * (first <= loss.second <= last)
+    kinds = sorted((kind for kind in by_kind if by_kind[kind] > 0), key=lambda kind: -by_kind[kind])
+    if not kinds:
+        return None
+    charged, whole = half[0][0].charged, sum(by_kind.values())
+    named = kinds[:1] + [kind for kind in kinds[1:] if not charged and SHARE * by_kind[kind] >= whole]
+    gap = Gap(run, best, charged, tuple(named), range(first, last + 1))
+    return gap if sum(count for _, count, _ in gap.beyond(run)) >= (1 if charged else 2) else None
+
+
+class Rethink(NamedTuple):
+    """A question about one decision. `routing`: all that it lacked may be to send customers elsewhere."""
+
+    asked: str = ""
+    routing: bool = True
+
+
+def to_rethink(level: Level, gap: Gap, budget: Reruns) -> Rethink:
+    """Which decision opened a gap, as far as there may be runs to find out. From the first page that the two answer
+    differently no run is needed: that one would be the best run."""
+    run, best = gap.run.result, gap.best.result
+    if not Compared(run, best).one_plan:
+        return Rethink(say("comparison.its-plan"))
+    own, theirs, ends = _by_page(level, run), _by_page(level, best), gap.seconds.stop * SECOND_US
+    pages = [at for at in sorted({*own, *theirs}) if own.get(at) != theirs.get(at) and at < ends]
+    for page in reversed(pages):
+        spliced = [*(it for it in run.moves_done if it.at_us < page), *(it for it in _deeds(best) if it.at_us >= page)]
+        if page != pages[0] and not budget.take():
+            break
+        if page == pages[0] or gap.mended_in(gap.replay(level, spliced)):
+            return _question(level, gap, page, spliced, budget)
+    return Rethink()
+
+
+def _question(level: Level, gap: Gap, page: int, spliced: list[MoveMade], budget: Reruns) -> Rethink:
+    """About the player's answer to a page, where the other run's answer does better: that is in `spliced`."""
+    own, theirs = (_by_page(level, run.result).get(page, []) for run in (gap.run, gap.best))
+    extra = [made for made in own if made.text not in {it.text for it in theirs}]
+    lacking = [made for made in theirs if made.text not in {it.text for it in own}]
+    if not (extra or lacking):
+        return Rethink(_timing(own, theirs, won=gap.run.result.won), routing=False)
+    routing = bool(lacking) and all(made.move.verb == ROUTE for made in lacking)
+    if lacking:
+        extra = [made for made in extra if matter(made.move) in {matter(it.move) for it in lacking}]
+        replaced = [made for made in lacking if matter(made.move) in {matter(it.move) for it in extra}]
+        with_them = [*(made for made in spliced if made not in replaced), *extra]
+        if extra and (not budget.take() or gap.halved_in(gap.replay(level, with_them))):
+            extra = []
+    if named := ([made for made in extra if made.move.row.appoints] or extra)[:NAMED]:  # others go with that choice
+        return Rethink(say("comparison.right-call", count=len(named), moves=moves_told(named)), routing)
+    judged = gap.run.judged
+    since, until = page, min(at for at in (*rings(judged.level), judged.duration) if at > page)
+    asked = say("comparison.what-else", since=clock(since, tenths=False), until=clock(until, tenths=False))
+    return Rethink(asked, routing)
+
+
+def _timing(own: Sequence[MoveMade], theirs: Sequence[MoveMade], *, won: bool) -> str:
+    """Of the same moves, the one that is furthest off. That a win was late is for `_soon_enough` to say."""
+    lags = {made: min((made.at_us - it.at_us for it in theirs if it.text == made.text), key=abs) for made in own}
+    made = max(own, key=lambda made: abs(lags[made]))
+    off = -lags[made] if won else abs(lags[made])
+    return say("comparison.timing", moves=moves_told([made])) if off >= SECOND_US else ""
+
+
 # ── what the next star takes
 
 
 class ToGain(NamedTuple):
-    """What a win leaves to be won. `behind` is the part of `told` that says how far ahead the best known run is."""
+    """What a run leaves to be won. `behind` is the part of `told` that says how far ahead the best known run is."""
 
     told: str = ""
     behind: str = ""
+    gap: Gap | None = None
 
 
 def all_stars(level: Level, result: Result) -> ToGain:
     """Only the best known run is left to beat. That takes no replay of the player's."""
-    return _beside(level, result, best_known(level, result.seed))
+    best = best_known(level, result.seed)
+    return _beside(level, result, best.result if best else None)
 
 
 def next_star(level: Level, run: Run, worst: Impact | None) -> ToGain:
     """After one or two: how much less of the costliest impact the next one asks for."""
-    result, known = run.result, best_known(level, run.result.seed)
+    result, best = run.result, best_known(level, run.result.seed)
+    known, gap = best.result if best else None, gap_of(run, best)
     wanted, stars = run.service.level.stars_at[result.stars - 1], "★" * (result.stars + 1)
     if known and known.stars <= result.stars:
         if (ahead := result.score - known.score) > 0:
             return ToGain(say("summary.star-beyond-ahead", count=ahead, stars=stars, wanted=wanted))
         beyond = say("summary.star-beyond", stars=stars, wanted=wanted, best=known.score)
-        return _beside(level, result, known if known.score > result.score else None, beyond)
+        return _beside(level, result, known if ahead else None, beyond, gap)
     if worst is None:
         return _beside(level, result, known)
     fewer = _fewer(result, worst, wanted)
@@ -337,16 +532,16 @@ def next_star(level: Level, run: Run, worst: Impact | None) -> ToGain:
         star = say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score)
     elif worst.charged:
         star = say("summary.star-right", stars=stars, wanted=wanted, count=fewer, kind=plural(worst.kind, fewer))
-    else:  # One count only: the best run may get further with fewer, where those weigh more.
+    else:
         star = say("summary.star-served", stars=stars, wanted=wanted, count=fewer)
-    return _beside(level, result, known, star, served=fewer is None or worst.charged)
+    return _beside(level, result, known, star, gap)
 
 
-def _beside(level: Level, result: Result, best: Result | None, star: str = "", *, served: bool = True) -> ToGain:
+def _beside(level: Level, result: Result, best: Result | None, star: str = "", gap: Gap | None = None) -> ToGain:
     if best is None:
         return ToGain(star or say("verdict.all-stars"))
-    compared = short_of_the_best(level, result, best, served=served)
-    return ToGain(joined(star, compared), compared if best.score > result.score else "")
+    compared = short_of_the_best(level, result, best, gap.said if gap else "")
+    return ToGain(joined(star, compared), compared if best.score > result.score else "", gap)
 
 
 def _fewer(result: Result, impact: Impact, wanted: int) -> int | None:

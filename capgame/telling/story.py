@@ -31,7 +31,7 @@ from capgame.nemesis.sentences import befell
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import Clients
 from capgame.sim.cluster import endpoint
-from capgame.telling.advice import ENOUGH, MOST, ROUTE, play_again, rival_of, taken_along
+from capgame.telling.advice import ENOUGH, MOST, ROUTE, Span, play_again, reached, rival_of, taken_along
 from capgame.telling.causes import Impact, called
 from capgame.telling.diagram import LOOK_US, TAKES, TELLS, Hop, Line, SequencesView, SequenceView, Step, Trail, Watch
 from capgame.telling.trouble import only_sums
@@ -446,6 +446,7 @@ def _stuck(run: Run, impact: Impact) -> str:
         then = [op for op in service.judge.offered if op.group == impact.kind and since <= op.at <= until]
         own = sum(op.asked == node and fate(op) is Fate.REFUSED for op in then)
         others = [name for name in crowd.home if name != node and not service.cluster.machines[name].drained]
+        others = [name for name in others if reached(run, impact.kind, name, Span(since, until))]
         if others and 2 * count > impact.count and 10 * own >= MOST * len(then) >= MOST * ENOUGH:
             return say("summary.stuck", node=node, percent=100 * own // len(then))
     return ""

@@ -6,6 +6,8 @@ Rules:
 3. What to try is true and gives no solution away: another strategy, where this one cannot win (`advice.py`);
    what the night had come to without that move, if that is much better; else what to look for (`advice.py`). After a
    win it is what the next star is short of, and how far the best run known is.
+4. A win that is behind that run is also told where it fell behind, and so is a loss that leaving out a move does not
+   mend. After the first act a question follows, about the decision that did it (`comparison.py`).
 """
 
 from __future__ import annotations
@@ -32,6 +34,8 @@ from capgame.telling.advice import (
     corrections,
     failed,
     handover,
+    move_told,
+    moves_told,
     on_cue,
     other_strategy,
     play_again,
@@ -49,7 +53,7 @@ from capgame.telling.causes import (
     spared,
     worth,
 )
-from capgame.telling.comparison import ToGain, all_stars, does_better, next_star
+from capgame.telling.comparison import Gap, ToGain, all_stars, best_known, does_better, gap_of, next_star, to_rethink
 from capgame.telling.story import PLAIN, outdated, went_on
 from capgame.values.units import SECOND_US, clock, show_duration
 from capgame.words import clauses, joined, listed, phrase, say, spoken
@@ -274,19 +278,20 @@ def _by_nearness(run: Run, at: int) -> list[tuple[Active, ...]]:
 # ── summarise
 
 NAMED = 3  # kinds of wrong answers in the second line, at most
+FIRST_ACT = 1  # its nights have one decision each, and the advice is about that
 LEAST = 20  # what is less than one of so many parts of all that was lost is not worth a word
 
 
 def summary(level: Level, run: Run, events: int = CHEAP, gain: ToGain | None = None) -> Summary:
     """Of a run of this level; `events` bounds what is simulated to find out. `gain`: where that is known by now."""
-    suffered = impacts(run)
-    cause = root_cause(level, run, events)
+    suffered, gain, budget = impacts(run), gain or _to_gain(level, run), Reruns(events, run.result.events)
+    asked = to_rethink(level, gain.gap, budget).asked if gain.gap and level.act > FIRST_ACT else ""
+    cause = root_cause(level, run, budget.runs * run.result.events if gain.gap else events)  # praise gets what is left
     worst = None if not suffered else suffered[0] if run.result.won else at_its_worst(run, suffered[0])
-    gain = gain or _to_gain(level, run)
     return Summary(
-        happened=joined(_happened(level, run, cause, worst), "" if run.result.won else failed(run)),
+        happened=joined(_happened(level, run, cause, worst, gain.gap), "" if run.result.won else failed(run)),
         cost=_cost(run, suffered),
-        next=gain.told or _next(level, run, cause, worst, events),
+        next=joined(gain.told, asked) or _next(level, run, cause, worst, events),
         charged=worst is not None and worst.charged,
         kind="" if worst is None else worst.kind,
         since=cause.since,
@@ -348,16 +353,19 @@ def ready() -> None:
 # ── what happened
 
 
-def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) -> str:
-    if run.result.won:
-        return joined(say("summary.kept"), costliest(run.result), _slip(run, cause) or _saved(cause))
+def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None, gap: Gap | None) -> str:
+    if run.result.won:  # what cost most may have cost the best run as much
+        most = costliest(run.result) if gap is None else gap.inside
+        return joined(say("summary.kept"), most, _slip(run, cause) or _saved(cause))
     if worst is None:
         return say("summary.nothing-wrong")
     how = went_on(run, worst)
     if cause.move and cause.earlier:
-        return joined(say("summary.move-through", move=_move(cause.move), earlier=_move(cause.earlier)), how)
+        return joined(say("summary.move-through", move=move_told(cause.move), earlier=move_told(cause.earlier)), how)
     if cause.leads:
-        return joined(say("summary.move-led", move=_move(cause.move)) if cause.move else say("summary.moves-led"), how)
+        return joined(
+            say("summary.move-led", move=move_told(cause.move)) if cause.move else say("summary.moves-led"), how
+        )
     what = [] if outdated(run, worst) else [said for said in map(befell, cause.faults) if said]
     if what:
         at = _at(cause.faults[0].began)
@@ -369,7 +377,7 @@ def _happened(level: Level, run: Run, cause: RootCause, worst: Impact | None) ->
         )
     if not run.judged.nemesis.begun:
         return joined(say("summary.no-fault"), how)
-    tried = _moves(tried_against(level, run, worst))
+    tried = moves_told(tried_against(level, run, worst))
     return say("summary.after-moves", moves=tried, how=how) if tried else how
 
 
@@ -379,11 +387,11 @@ def _slip(run: Run, cause: RootCause) -> str:
         return ""
     if cause.costly:
         move, other = cause.costly
-        cost = say("summary.move-cost", move=_move(move), count=other.score - run.result.score)
+        cost = say("summary.move-cost", move=move_told(move), count=other.score - run.result.score)
         better = does_better(run.result, other)
         return joined(cost, say("summary.without-it", what=clauses(better)) if better else "")
     first = cause.corrected
-    return say("summary.corrected", move=_move(first[0]), later=_move(first[1])) if first else ""
+    return say("summary.corrected", move=move_told(first[0]), later=move_told(first[1])) if first else ""
 
 
 def _saved(cause: RootCause) -> str:
@@ -392,7 +400,7 @@ def _saved(cause: RootCause) -> str:
         return say("summary.saved-together")
     if not cause.needed:
         return ""
-    moves = _moves(cause.needed)
+    moves = moves_told(cause.needed)
     if len(cause.needed) == 2:
         return say("summary.saved-by-two", moves=moves)
     return say("summary.saved", count=len(cause.needed), moves=moves)
@@ -412,29 +420,10 @@ def _prevented(run: Run, cause: RootCause) -> str:
     if cause.move is None:
         without = say("summary.without-moves", story=story)
     elif later := _through(cause.move, other):
-        without = say("summary.without-move-through", move=cause.move.text, later=_move(later), story=story)
+        without = say("summary.without-move-through", move=cause.move.text, later=move_told(later), story=story)
     else:
         without = say("summary.without-move", move=cause.move.text, story=story)
     return joined(without, say("summary.that-night", worth=worth(other.result)))
-
-
-def _move(move: MoveMade) -> str:
-    return say("summary.move-at", move=move.text, at=_at(move.at_us))
-
-
-def _moves(moves: Sequence[MoveMade]) -> str:
-    """Those of one second share their time."""
-    seconds: dict[str, list[MoveMade]] = {}
-    for move in moves:
-        seconds.setdefault(_at(move.at_us), []).append(move)
-    return listed(
-        [
-            say("summary.moves-at", moves=listed([say("common.quoted", move=it.text) for it in same]), at=at)
-            if same[1:]
-            else _move(same[0])
-            for at, same in seconds.items()
-        ]
-    )
 
 
 def _at(instant: int) -> str:
@@ -490,7 +479,22 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
         return strategy
     if cause.without is not None and (cause.leads or cause.much or cause.together):
         return _without(run, cause, cause.without)
-    return advice(run, worst, cause.faults) or _missing([move.text for move in right_moves(level, run)])
+    return _to_look_for(level, run, cause, worst, events) or _missing([move.text for move in right_moves(level, run)])
+
+
+def _to_look_for(level: Level, run: Run, cause: RootCause, worst: Impact, events: int) -> str:
+    """What cost most may have cost the best known run as much: then there is no advice about that."""
+    compares = run.result.outcome is Outcome.LOST and level.act > FIRST_ACT and not cannot_win(level, run.result.offer)
+    gap = gap_of(run, best_known(level, run.result.seed)) if compares else None
+    if gap is None:
+        return advice(run, worst, cause.faults)
+    asked, routing = to_rethink(level, gap, Reruns(events, run.result.events))
+    return joined(
+        advice(run, worst, cause.faults, routing=routing) if gap.is_about(worst) or not asked else "",
+        say("comparison.best-gets", score=gap.best.result.score),
+        "" if gap.at_the_end else gap.said,  # what it cost says as much
+        asked,
+    )
 
 
 def _to_gain(level: Level, run: Run) -> ToGain:
@@ -505,8 +509,8 @@ def _to_gain(level: Level, run: Run) -> ToGain:
 
 def _missing(right: Sequence[str]) -> str:
     """Where there is nothing else to say: what need not be looked for any more."""
-    moves = listed([say("common.quoted", move=text) for text in right])
-    return say("summary.right-so-far", count=len(right), moves=moves) if right else ""
+    quoted = [say("common.quoted", move=text) for text in dict.fromkeys(right)]
+    return say("summary.right-so-far", count=len(quoted), moves=listed(quoted)) if right else ""
 
 
 def _without(run: Run, cause: RootCause, other: Run) -> str:
@@ -514,7 +518,9 @@ def _without(run: Run, cause: RootCause, other: Run) -> str:
     if cause.leads:  # it has been named
         without = say("summary.but-for-it") if cause.move else say("summary.but-for-them")
     else:
-        without = say("summary.but-for-move", move=_move(cause.move)) if cause.move else say("summary.but-for-moves")
+        without = (
+            say("summary.but-for-move", move=move_told(cause.move)) if cause.move else say("summary.but-for-moves")
+        )
     points = say("common.points", count=other.result.score)
     if other.result.outcome is Outcome.WON:
         return say("summary.then-won", without=without, points=points)

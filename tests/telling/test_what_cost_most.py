@@ -9,12 +9,12 @@ from quotes import Heard, quote
 from results import made
 from world import level as small_level
 
-from capgame.game.headless import run_level
+from capgame.game.headless import Choices, run_level
 from capgame.levels.catalogue import find, load_text
 from capgame.levels.level import Level
-from capgame.telling.advice import advice, corrections, right_moves
+from capgame.telling.advice import Reruns, advice, corrections, right_moves
 from capgame.telling.causes import Summary, at_its_worst, costliest, impacts, plural
-from capgame.telling.comparison import short_of_the_best
+from capgame.telling.comparison import best_known, gap_of, next_star, short_of_the_best, to_rethink
 from capgame.telling.summary import summary
 from capgame.words import say
 
@@ -339,3 +339,96 @@ def test_of_two_moves_that_only_do_harm_together_the_last_is_blamed():
     text = CUT.replace("crash: n3", "pause: n3, for: 1ms").replace("shed]", "drain]").partition("plays:")[0]
     lines = told(load_text(text), "3s drain n1", "6s drain n2")
     assert Heard(lines.happened).startswith(quote("summary.move-led", move=at("drain n2", 6)))
+
+
+# ── beside the best known run
+
+TWICE = """
+capgame: 1
+id: twice
+title: Twice
+act: 9
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 10/s}, b: {nodes: n3, clients: 5/s}}
+  rtt: {inside: 2ms, a~b: 10ms}
+strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
+workload: {kind: register, keys: 10, reads: 50%%}
+deadline: 250ms
+duration: 24s
+seed: OWL
+faults: [{at: 1s, for: 6s, cut: "c:a -/- [n1 n2 n3]", page: 1s}, %s]
+moves: {budget: 6, allow: [route, promote]}
+score: {uptime: %d%%, stars: [%s]}
+plays: [{name: reference, moves: [%s], expect: [outcome is won]}]
+"""
+ASTRAY = load_text(TWICE % ("{at: 12s, cut: c:b -/- n3, page: 1s}", 50, "700, 820", "13s route b n1"))
+HEIRS = load_text(TWICE % ("{at: 12s, crash: [n1, n2], page: 1s}", 65, "700, 800", "13s promote n3, 13s route a n3"))
+
+
+def test_a_win_is_told_where_it_fell_behind_and_not_what_every_run_loses():
+    """a is cut off for longer, and nothing helps it."""
+    lines = told(ASTRAY)
+    assert quote("comparison.gap-unserved", groups="b") in Heard(lines.next)
+    assert quote("verdict.better-uptime") not in Heard(lines.next)
+    assert quote("causes.most-unserved", group="a") not in Heard(lines.happened)
+    assert lines.next.endswith(say("comparison.what-else", since="0:13", until="0:24"))
+
+
+def test_a_loss_is_asked_about_the_choice_that_lost_it_and_not_told_the_right_one():
+    lines = told(HEIRS, "3s route b n3", "13s promote n2", "13s route a n2")
+    assert quote("comparison.best-gets") in Heard(lines.next)
+    assert quote("comparison.gap-unserved") in Heard(lines.next)
+    assert "n3" not in lines.next
+
+
+def test_the_decision_is_the_last_one_from_which_the_best_run_closes_the_gap():
+    """The first page was answered in another way too, and that did no harm."""
+    level = load_text(TWICE % ("{at: 12s, cut: 'c:b -/- [n2 n3]', page: 1s}", 50, "700, 820", "13s route b n1"))
+    lines = told(level, "3s route a n2", "13s route b n2")
+    assert lines.next.endswith(say("comparison.right-call", count=1, moves=at("route b n2", 13)))
+
+
+def test_a_choice_that_is_as_good_as_the_best_run_s_is_not_questioned():
+    both = "{at: 12s, cut: c:b -/- n3, page: 1s}, {at: 12s, cut: c:a -/- n2, page: 10m}"
+    level = load_text(TWICE % (both, 50, "700, 820", "13s route b n1, 13s route a n3"))
+    assert Heard(told(level, "13s route a n1").next).endswith(quote("comparison.what-else"))
+
+
+def test_nobody_is_asked_where_else_customers_could_have_gone_if_more_than_that_was_lacking():
+    run = run_level(HEIRS)
+    assert not to_rethink(HEIRS, gap_of(run, best_known(HEIRS, "OWL")), Reruns(1, 1)).routing
+    run = run_level(ASTRAY)
+    assert to_rethink(ASTRAY, gap_of(run, best_known(ASTRAY, "OWL")), Reruns(1, 1)).routing
+    of_b = next(impact for impact in impacts(run) if impact.kind == "b")
+    assert Heard(advice(run, of_b)) == quote("advice.others-answered", group="b")
+    assert Heard(advice(run, of_b, routing=False)) != quote("advice.others-answered", group="b")
+
+
+def test_a_right_move_that_came_too_early_is_asked_about_its_timing():
+    cut, moves = "{at: 12s, for: 9s, cut: c:b -/- n3, page: 1s}", "13s route b n1, 21s route b home"
+    lines = told(load_text(TWICE % (cut, 50, "700, 860", moves)), "13s route b n1", "14s route b home")
+    assert lines.next.endswith(say("comparison.timing", moves=at("route b home", 14)))
+
+
+def test_no_move_is_questioned_without_a_run_that_shows_it_was_worse():
+    level = load_text(TWICE % ("{at: 12s, cut: 'c:b -/- [n2 n3]', page: 1s}", 50, "700, 820", "13s route b n1"))
+    gap, spent = gap_of(run_level(level, moves=("13s route b n2",)), best_known(level, "OWL")), Reruns(1, 1)
+    assert Heard(to_rethink(level, gap, spent).asked) == quote("comparison.right-call")
+    assert Heard(to_rethink(level, gap, spent).asked) == quote("comparison.what-else")
+
+
+def test_the_question_after_a_win_takes_its_runs_from_the_praise(monkeypatch):
+    level = load_text(TWICE % ("{at: 12s, cut: 'c:b -/- [n2 n3]', page: 1s}", 50, "700, 820", "13s route b n1"))
+    run = run_level(level, moves=("3s route a n2", "8s route a n3", "13s route b n2"))
+    gain, runs, real = next_star(level, run, impacts(run)[0]), [], Choices.run
+    monkeypatch.setattr(Choices, "run", lambda *args, **more: runs.append(1) or real(*args, **more))
+    assert quote("comparison.right-call") in Heard(summary(level, run, 3 * run.result.events, gain).next)
+    assert len(runs) == 3
+
+
+def test_a_handover_that_is_only_safe_after_an_earlier_move_leads_back_to_that_one():
+    faults = "{at: 2s, for: 1ms, pause: n2, page: 1s}, {at: 7s, crash: n1, page: 1s}"
+    text = LATE.replace("{at: 8s, crash: n1, disk: wipe}", faults).replace("16s", "24s").replace("20%", "50%")
+    moves = ", ".join(("3s shed a 100", *TAKE_OVER))
+    level = load_text(f"{text}plays: [{{name: reference, moves: [{moves}], expect: [outcome is won]}}]")
+    assert told(level).next.endswith(say("comparison.what-else", since="0:03", until="0:08"))
