@@ -139,6 +139,12 @@ def _lacks_a_star(report: PostmortemView) -> bool:
     return report.outcome == "won" and report.stars < 3
 
 
+def _outranked(report: PostmortemView) -> int:
+    """The higher score of the earlier best, where this run replaces it by its stars; else 0."""
+    best = report.best
+    return best.score if best and report.new_best and best.score > report.score else 0
+
+
 def _points_short(report: PostmortemView) -> str:
     wanted = report.stars_at[report.stars - 1]
     return say("summary.star-points", stars="★" * (report.stars + 1), wanted=wanted, more=wanted - report.score)
@@ -153,8 +159,8 @@ def _deeds(deeds: Sequence[tuple[str, str]]) -> str:
 
 def _to_try(report: PostmortemView, found: str, hints: int) -> str:
     """Where nothing was found, there may still be a hint."""
-    if report.outranked:
-        found = joined(found, say("verdict.stars-first", score=report.outranked))
+    if outranked := _outranked(report):
+        found = joined(found, say("verdict.stars-first", score=outranked))
     if report.went_back and report.outcome == "won":
         hollow = say("verdict.hollow-stars")
         return joined(found, hollow) if _lacks_a_star(report) else joined(hollow, found)
@@ -494,7 +500,7 @@ def draw_stars(canvas: Canvas, x: int, y: int, report: PostmortemView) -> None:
         return
     canvas.spans(x, y, *star_spans(canvas, report.stars, " ", hollow=report.stars * report.went_back))
     if report.new_best:
-        canvas.put(x, y + 1, say("screens.new-best-by-stars" if report.outranked else "screens.new-best"), paint.you)
+        canvas.put(x, y + 1, say("screens.new-best-by-stars" if _outranked(report) else "screens.new-best"), paint.you)
     elif report.best is not None:
         stars = " " + "★" * report.best.stars if report.best.score < report.score else ""  # why that is the better one
         canvas.put(x, y + 1, say("screens.best-score", best=report.best.score) + stars, paint.muted)

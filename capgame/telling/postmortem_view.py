@@ -174,11 +174,6 @@ class PostmortemView:
         better = self.best is None or Win(self.stars, self.score) > self.best
         return self.outcome == "won" and not self.watched and better
 
-    @property
-    def outranked(self) -> int:
-        """The higher score of the earlier best, where this run replaces it by its stars; else 0."""
-        return self.best.score if self.best and self.new_best and self.best.score > self.score else 0
-
 
 def postmortem_view(
     result: Result, level: Level, frontier: Frontier | None, best: Win | None,
