@@ -135,6 +135,19 @@ class Stocks(States):
         """What is left of a key altogether, as far as this replica has heard."""
         return self.stock(key).rights.left(self.whole)
 
+    def changes(self, write: Write) -> tuple[tuple[str, int], ...]:
+        """What an update adds to the stock of each key, or takes from it: below 0, and from its own key only."""
+        key, value = write.key, write.value
+        match write.f:
+            case "reserve":
+                return ((key, 0 if self.sales(key).of(value) else -1),)
+            case "withdraw":
+                return ((key, -value),)
+            case "transfer":
+                to, n = value
+                return (key, -n), (to, n)
+        return ((key, value),)  # a deposit, an add
+
     def merge(self, delta: Delta) -> bool:
         key, said = delta.key, delta.state.sold.store.context
         before = self.stock(key)
@@ -427,22 +440,9 @@ class Escrow(GossipStrategy):
     def vitals(self) -> Vitals:
         return super().vitals()._replace(share=sum(self.holdings.of_all()))
 
-    def changes(self, write: Write) -> tuple[tuple[str, int], ...]:
-        """What an update adds to the stock of each key, or takes from it: below 0, and from its own key only."""
-        key, value = write.key, write.value
-        match write.f:
-            case "reserve":
-                return ((key, 0 if self.stocks.sales(key).of(value) else -1),)
-            case "withdraw":
-                return ((key, -value),)
-            case "transfer":
-                to, n = value
-                return (key, -n), (to, n)
-        return ((key, value),)  # a deposit, an add
-
     async def ensure(self, write: Write) -> Answer | Refused | None:
         """See that this replica holds rights enough; else the truthful no, or the refusal."""
-        key, need = write.key, -self.changes(write)[0][1]
+        key, need = write.key, -self.stocks.changes(write)[0][1]
         if self.holdings.suffice(key, need):
             return None
         self.reached("share-ran-out")
@@ -462,7 +462,7 @@ class Escrow(GossipStrategy):
         return Refused(f"{self.name} has no share left, and {why}")
 
     def perform(self, write: Write) -> Answer:
-        for key, n in self.changes(write):
+        for key, n in self.stocks.changes(write):
             if not n:
                 continue  # a seat that is sold already: whoever sold it will take it back, and nobody else
             stock, actor = self.stocks.stock(key), self.log.actor
