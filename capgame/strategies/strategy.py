@@ -191,6 +191,11 @@ class Strategy(Node):
         return None
 
     @classmethod
+    def request_cost(cls, knobs: Mapping[str, Any]) -> int:
+        """How many operations a customer's request weighs, for whoever explains an overload."""
+        return 1
+
+    @classmethod
     def stale_plan(cls, cluster: Cluster, since: int) -> str | None:
         """A robot that stood still since an instant carries out what it had decided then; why that changes nothing.
 

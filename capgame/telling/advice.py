@@ -29,7 +29,7 @@ from capgame.moves import Argument, Move, MoveFate, parse_script
 from capgame.nemesis.script import Active
 from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
-from capgame.strategies.knob import Sin
+from capgame.strategies.knob import Sin, Value
 from capgame.telling._things import spare
 from capgame.telling.causes import Impact, called, impacts
 from capgame.values.sequential import READS
@@ -182,12 +182,25 @@ def _overloaded(run: Run, service: Service, impact: Impact, span: Span) -> Itera
     if said_so or (not broken and 2 * refused.total() <= impact.count and 3 * rate >= 2 * most):
         since, until = (clock(instant, tenths=False) for instant in span)
         asks = say("advice.overloaded", node=node, rate=round(rate), since=since, until=until)
-        rest = round(most) - round(rate)
-        can = (
-            say("advice.the-rest", most=round(most), rest=rest) if rest > 0 else say("advice.can-do", most=round(most))
-        )
+        if (cost := service.setting.strategy.request_cost(_knobs_at(run, service, at))) > 1:
+            can = say("advice.each-cost", most=round(most), count=cost)
+        elif (rest := round(most) - round(rate)) > 0:
+            can = say("advice.the-rest", most=round(most), rest=rest)
+        else:
+            can = say("advice.can-do", most=round(most))
         busy = any(it.fault.word == "load" and node in it.machines for it in broken)
         yield joined(asks, can, say("advice.other-job") if busy else "")
+
+
+def _knobs_at(run: Run, service: Service, at: int) -> dict[str, Value]:
+    setting = service.setting
+    tuned = {
+        it.move.args[0]: it.move.args[1] for it in run.result.moves_done if it.move.verb == "tune" and it.at_us <= at
+    }
+    return {
+        name: knob.parse(tuned[setting.begins + name]) if setting.begins + name in tuned else setting.knobs[name]
+        for name, knob in setting.strategy.knobs.items()
+    }
 
 
 def _capacity(service: Service) -> float:

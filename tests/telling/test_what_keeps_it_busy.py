@@ -12,9 +12,12 @@ from capgame.draw.canvas import Rect
 from capgame.draw.inspector import draw_inspector
 from capgame.draw.look import Look
 from capgame.draw.shift import draw_shift
+from capgame.game.headless import run_level
 from capgame.game.service import found_at
 from capgame.levels.catalogue import find_edition, load_text
 from capgame.levels.level import night, nights_with, rings
+from capgame.telling.advice import advice
+from capgame.telling.causes import impacts
 from capgame.telling.evidence import told
 from capgame.telling.scene import view
 from capgame.tui.clock import Stops
@@ -172,3 +175,9 @@ def test_get_transactions_cost_what_the_level_says_and_a_probe_tells_that_from_r
 
 def test_an_overload_is_named_while_a_fault_is_unseen():
     assert "overloaded" in busy("on", 2).groups[0].why
+
+
+def test_the_advice_on_an_overload_knows_what_a_request_cost_at_the_time():
+    text = (SNAPSHOTS % ("off", 2)).replace("allow: [probe]", "allow: [tune], knobs: [get-transactions]")
+    run = run_level(load_text(text), moves=["1s tune get-transactions on", "8s tune get-transactions off"])
+    assert say("advice.each-cost", most=40, count=2) in advice(run, impacts(run)[0])

@@ -126,9 +126,7 @@ class Causal(GossipStrategy):
         await super().main()
 
     def weighs(self, body: Any) -> int:
-        if type(body) in (Read, Write) and self.knob(GET_TRANSACTIONS):
-            return self.knob(TRANSACTION_COST)
-        return super().weighs(body)
+        return self.request_cost(self.cluster.knobs) if type(body) in (Read, Write) else super().weighs(body)
 
     def copy_of(self, key: str) -> State:
         return self.store.stored(key).value
@@ -156,6 +154,10 @@ class Causal(GossipStrategy):
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:
         return REPLICATION.of(knobs)
+
+    @classmethod
+    def request_cost(cls, knobs: Mapping[str, Any]) -> int:
+        return TRANSACTION_COST.of(knobs) if GET_TRANSACTIONS.of(knobs) else 1
 
     # ── before any run
 
