@@ -17,6 +17,7 @@ from capgame.words import ENGLISH, speak
 os.environ["CAPGAME_LANG"] = "en"  # whatever this machine, or its player, speaks
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 os.environ.setdefault("PYTHONPYCACHEPREFIX", str(Path(__file__).parents[1] / ".pytest_cache" / "bytecode"))
+gc.set_threshold(300_000, 20, 100)  # already now: to collect the tests makes millions of objects, and next to no cycles
 # A machine that is busy takes longer, and is not wrong.
 settings.register_profile("capgame", deadline=None, max_examples=50)
 settings.load_profile("capgame")
@@ -48,4 +49,3 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
 def pytest_collection_finish() -> None:
     gc.collect()
     gc.freeze()
-    gc.set_threshold(300_000, 20, 100)
