@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable
+from functools import lru_cache
 from operator import itemgetter
 from typing import Any, NamedTuple
 
@@ -36,6 +37,11 @@ class Dot(NamedTuple):
 
     number: int
     actor: str
+
+    @lru_cache(maxsize=16_384)  # noqa: B019 - dots are small, and so many at most are kept
+    def __repr__(self) -> str:
+        """As any NamedTuple's. A whole state has hundreds, and the trace spells them all each time that it is sent."""
+        return f"Dot(number={self.number!r}, actor={self.actor!r})"
 
 
 Vector = tuple[tuple[str, int], ...]  # (actor, count), by actor
