@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import gc
 import sys
 from collections.abc import Callable
 from dataclasses import replace
@@ -86,15 +85,13 @@ def on_terminal(load: Callable[[], Callable[[], int]], otherwise: str = NO_TERMI
         complain(otherwise)
         return 2
     # Not to look for garbage among what is imported saves time at the start, and later in every frame.
-    gc.disable()
-    print(OPENING, end="\r", flush=True)  # a busy machine needs a while for what comes now
-    try:
-        run = load()
-    finally:  # what is wrong with a level is said on an empty line
-        print(" " * 2 * len(str(OPENING)), end="\r", flush=True)
-
-    garbage.seldom()
-    gc.enable()
+    with garbage.ignored():
+        print(OPENING, end="\r", flush=True)  # a busy machine needs a while for what comes now
+        try:
+            run = load()
+        finally:  # what is wrong with a level is said on an empty line
+            print(" " * 2 * len(str(OPENING)), end="\r", flush=True)
+        garbage.seldom()
     return run()
 
 

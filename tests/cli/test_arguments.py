@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import subprocess
@@ -90,6 +91,7 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
     assert "port.yaml:1:1: file: " + quote("errors.is-not-at-all", expected=quote("loader.no-mapping")) in Heard(
         capsys.readouterr().err
     )
+    assert gc.isenabled()  # or every later test leaves its runs in memory: gigabytes
 
 
 def test_closed_streams_are_no_terminal() -> None:
