@@ -6,6 +6,7 @@ import shutil
 from argparse import Namespace
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from types import SimpleNamespace
@@ -56,6 +57,14 @@ def played(week, way=0, pick=""):
     week.begin(pick)
     week.play(week.tonight.plays[way])
     return week.end()
+
+
+@cache
+def plainly(trouble, way):
+    """What a play comes to on a Monday of this trouble, with nothing owned: several tests compare with that."""
+    with pytest.MonkeyPatch.context() as patch:
+        only(patch, trouble)
+        return played(Week("A"), way)
 
 
 def night(week, *moves, pick=""):
@@ -110,10 +119,10 @@ def test_every_trouble_and_improvement_has_its_words(edition):
 @pytest.mark.parametrize("name", WEEKDAYS)
 def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(name, monkeypatch):
     only(monkeypatch, name)
-    safe = played(Week("A"))
+    safe = plainly(name, 0)
     assert (safe.won, night(Week("A")).won) == (True, False)
     if TROUBLES[name].fast:
-        fast = played(Week("A"), -1)
+        fast = plainly(name, -1)
         assert fast.won
         assert fast.cost.uptime + 30 < safe.cost.uptime
         assert fast.cost.truth > safe.cost.truth + 5 or "clock" in [debt.kind for debt in fast.debts]
@@ -231,7 +240,7 @@ def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
 )  # fmt: skip
 def test_an_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch):
     only(monkeypatch, trouble)
-    assert played(Week("A", owned=[name]), way).cost.damage + 5 < played(Week("A"), way).cost.damage
+    assert played(Week("A", owned=[name]), way).cost.damage + 5 < plainly(trouble, way).cost.damage
 
 
 @pytest.mark.parametrize(
