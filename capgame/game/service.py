@@ -55,6 +55,7 @@ class _UnderWay(NamedTuple):
     is_through: Callable[[], bool]
     done: str
     left: Callable[[], int] | None = None  # of a repair: the node's updates that no other has, until that is none
+    boots: int = 0  # of a repair: the node's so far; after one more, what it has is no longer the repair's doing
 
 
 class Service:
@@ -225,7 +226,8 @@ class Service:
             id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
             done = say(id_, text=move.text, node=node, at=clock(self.timeline.now))
             left = None if self.level.cluster.fog else strategy.repair_left(self.cluster, node)
-            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done, left)
+            boots = self.cluster.machines[node].boots
+            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done, left, boots)
         elif strategy.in_line and move.verb in ("reconfigure", "force"):
             self._under_way.pop(CHAIN, None)  # the newer order counts
             if strategy.move_outcome(self.cluster, move.verb, move.args):
@@ -242,7 +244,9 @@ class Service:
         """Once a second: which moves are through, and which are still not after a long time."""
         now = self.timeline.now
         for about, move in [*self._under_way.items()]:
-            if move.is_through():
+            if move.boots and self.cluster.machines[about].boots != move.boots:
+                del self._under_way[about]
+            elif move.is_through():
                 self._tell(self._under_way.pop(about).done)
             elif (seconds := (now - move.since) // SECOND_US) >= LONG_S:
                 self._tell_unfinished(about, move, seconds)

@@ -86,3 +86,13 @@ def test_a_repaired_replica_is_not_shown_behind_by_writes_that_were_overwritten(
     watched(down, 12 * S, moves=["10s repair n1"], hooks=hooks)
     assert lags[0] < -20
     assert lags[1] > -3
+
+
+def test_a_repair_is_not_told_finished_by_a_node_that_was_wiped_since():
+    cut, wipe = "at: 1s, for: 5s, cut: n1 -/- n2", "at: 4s, for: 1s, crash: n1, disk: wipe"
+    swapped = quote("console.repair-swapped")
+    told = [
+        bool(when(watched(level("crdt", faults=faults), 12 * S, moves=["2s repair n1"]), swapped))
+        for faults in ((cut,), (cut, wipe))
+    ]
+    assert told == [True, False]
