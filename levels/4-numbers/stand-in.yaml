@@ -60,7 +60,7 @@ pages:
   - {at: 3s, say: "The hill is sliding toward the valley's line, and a crowd is heading for the ATM."}
   - {at: fault 1 + 16s, say: "The crew spliced the line. The rest of the hill looks bad. The auction starts at 0:27, and nobody knows where."}
   - {at: 38s, if: payday, say: "It's payday. From 0:41, the town expects 33 customers a second."}
-  - {at: 35s, if: flicker, say: "A farmer patched the valley's line with fence wire. He gives it nine seconds."}
+  - {at: 35s, if: flicker, say: "A farmer patched the valley's line with fence wire. He says it will hold until 0:44."}
   - {at: 38s, if: auction or both, say: "The auctioneer wants to know if the money will last."}
 
 moves: {budget: 3, refill: 7s, allow: [probe, tune, rebalance, freeze], knobs: [stand-in-limit, ask-for], from: page}
