@@ -96,3 +96,13 @@ def test_a_repair_is_not_told_finished_by_a_node_that_was_wiped_since():
         for faults in ((cut,), (cut, wipe))
     ]
     assert told == [True, False]
+
+
+def test_what_a_repair_has_got_out_tells_nothing_of_a_wiped_past_or_of_a_peer_that_died_unseen():
+    def told(*faults):
+        session = watched(level("crdt", "cart", faults=faults), 12 * S, moves=["4s repair n1"])
+        return [bool(when(session, quote(f"console.repair-{how}", node="n1"))) for how in ("not-out", "out")]
+
+    assert told("at: 1s, cut: n1 n2 | n3 n4 n5", "at: 6s, crash: n2, unseen: 1m") == [False, True]
+    alone = "at: 1s, cut: n1 | n2 n3 n4 n5", "at: 1s, cut: c:us -/- n1"
+    assert told(*alone, "at: 2s, for: 1s, crash: n1, disk: wipe") == [False, False]

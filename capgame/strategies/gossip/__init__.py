@@ -526,17 +526,16 @@ class GossipStrategy(Strategy):
         return is_reached
 
     @classmethod
-    def repair_left(cls, cluster: Cluster, name: str) -> Callable[[], int]:
-        """Its own entries, beyond the furthest that a peer has heard its log."""
-        log = cls.serving(cluster)[name].gossip.log
-        own = [place for place, entry in enumerate(log.entries) if not entry.source]
+    def repair_left(cls, cluster: Cluster, name: str) -> Callable[[], int] | None:
+        """Its own entries, beyond the furthest that a peer has acknowledged: it knows no more of who is up."""
+        gossip = cls.serving(cluster)[name].gossip
+        own = [place for place, entry in enumerate(gossip.log.entries) if not entry.source]
 
         def left() -> int:
-            peers = (node for node in cluster.nodes if isinstance(node, GossipStrategy) and node.name != name)
-            heard = max((peer.gossip.log.heard(log.actor) for peer in peers), default=0)
+            heard = max((known.upto for known in gossip.acknowledged.values()), default=0)
             return sum(place >= heard for place in own)
 
-        return left
+        return left if own else None
 
     # ── before any run: whoever is asked answers, from what it has heard
 
