@@ -355,9 +355,10 @@ class Gap:
         return self._holds(impact.charged, impact.kind, second)
 
     def replay(self, level: Level, moves: Iterable[MoveMade]) -> Run:
-        """The night with these moves. What was not served is known when its client gives up: the run ends there."""
+        """The night with these moves. What was not served is known when its client gives up: the run ends there, if
+        that is in its first half: one that ends early is simulated twice."""
         known = self.seconds.stop * SECOND_US + max(self.run.service.level.timeout_us.values())
-        until = None if self.charged or known >= self.run.judged.duration else known
+        until = None if self.charged or 2 * known >= self.run.judged.duration else known
         script = [it.line for it in sorted(moves, key=lambda it: it.at_us) if until is None or it.at_us < until]
         return play_again(level, self.run.result, moves=script, until_us=until)
 
@@ -366,9 +367,11 @@ class Gap:
         return 2 * left <= whole
 
     def mended_in(self, other: Run) -> bool:
-        """Halved, and not at the price of the truth: the best run's handover may be safe only after its own moves."""
-        if any(name not in broken_contracts(self.run) for name in broken_contracts(other)):
-            return False
+        """Halved, and not at the price of the truth: the best run's handover may be safe only after its own moves.
+        A contract is not half kept."""
+        for name in broken_contracts(other):
+            if name not in broken_contracts(self.run) or (self.charged and self.kinds[0] in CONTRACTS[name]):
+                return False
         return self.halved_in(other) and (self.run.result.truth.overspent or not other.result.truth.overspent)
 
     @property
@@ -418,7 +421,7 @@ def _beyond(run: Run, best: Run, product: str) -> list[tuple[Loss, int, float]]:
             for loss, price in losses:
                 counts[loss] += sign
                 shares[loss] += sign * float(price) / size
-    return [(loss, count, shares[loss]) for loss, count in counts.items()]
+    return [(loss, count, shares[loss]) for loss, count in counts.items() if count]
 
 
 def gap_of(run: Run, best: Run | None) -> Gap | None:
@@ -491,10 +494,10 @@ def _question(level: Level, gap: Gap, page: int, spliced: list[MoveMade], budget
 
 
 def _timing(own: Sequence[MoveMade], theirs: Sequence[MoveMade], *, won: bool) -> str:
-    """Of the same moves, the one that is furthest off. That a win was late is for `_soon_enough` to say."""
+    """Of the same moves, the one that is furthest off. That a win began late is for `_soon_enough` to say."""
     lags = {made: min((made.at_us - it.at_us for it in theirs if it.text == made.text), key=abs) for made in own}
     made = max(own, key=lambda made: abs(lags[made]))
-    off = -lags[made] if won else abs(lags[made])
+    off = -lags[made] if won and made is own[0] else abs(lags[made])
     return say("comparison.timing", moves=moves_told([made])) if off >= SECOND_US else ""
 
 

@@ -378,6 +378,7 @@ def test_a_loss_is_asked_about_the_choice_that_lost_it_and_not_told_the_right_on
     lines = told(HEIRS, "3s route b n3", "13s promote n2", "13s route a n2")
     assert quote("comparison.best-gets") in Heard(lines.next)
     assert quote("comparison.gap-unserved") in Heard(lines.next)
+    assert lines.next.endswith("?")
     assert "n3" not in lines.next
 
 
@@ -432,3 +433,18 @@ def test_a_handover_that_is_only_safe_after_an_earlier_move_leads_back_to_that_o
     moves = ", ".join(("3s shed a 100", *TAKE_OVER))
     level = load_text(f"{text}plays: [{{name: reference, moves: [{moves}], expect: [outcome is won]}}]")
     assert told(level).next.endswith(say("comparison.what-else", since="0:03", until="0:08"))
+
+
+def test_a_gap_does_not_begin_with_what_both_runs_lose():
+    level = load_text(ASTRAY.source.replace("[route, promote]", "[route, shed]"))
+    run = run_level(level, moves=["8s shed a 100", "12s shed a 0", "13s route b n1"])
+    assert gap_of(run, best_known(level, "OWL")).seconds[0] == 8
+
+
+def test_a_contract_that_is_broken_less_often_is_not_mended():
+    level = find("the-long-night")
+    play = next(play for play in level.plays if play.name == "everything to the machine next door")
+    run = run_level(level, moves=play.moves, strategy=play.strategy, seed=play.seed, traced=False)
+    asked = to_rethink(level, gap_of(run, best_known(level, run.result.seed)), Reruns(10**6, 1)).asked
+    assert asked
+    assert "route eu n1" not in asked
