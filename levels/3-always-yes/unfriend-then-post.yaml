@@ -9,8 +9,8 @@ teaches: >-
 story: >
   Alice unfriends her boss and posts what she thinks of him. Later she deletes the post and friends him again. To show
   her feed, any machine can fetch the post, then the friend list. That takes 2 ms, so what could happen in between? A
-  machine serves 80 requests a second, or 40 with get-transactions on. The two web machines store nothing, and tonight
-  they're moving.
+  machine keeps up with about 70 requests a second, or 35 with get-transactions on. The two web machines store nothing,
+  and tonight they're moving.
 
 cluster:
   regions:
