@@ -212,8 +212,10 @@ def draw_knobs(dice: Dice, strategy: type[Strategy], cluster: Cluster, given: Ma
     nodes = tuple(node for node in cluster.nodes if node not in nobody)
     presets, percent, useful = {}, dice.one((20, 50, 90)), _useful(strategy, cluster)
     for name, knob in strategy.knobs.items():
-        text = dice.one(sensible(knob, nodes) or (knob.default,))
-        turned, used = dice.chance(percent), dice.chance(50)
+        text, turned, used = knob.default, False, False
+        if knob.needs != "capacity":  # no case has one, and a draw more would make another case of every seed
+            text = dice.one(sensible(knob, nodes) or (knob.default,))
+            turned, used = dice.chance(percent), dice.chance(50)
         text = given.get(name) or (useful[name] if used and name in useful else text if turned else knob.default)
         if text != knob.default:
             presets[name] = text

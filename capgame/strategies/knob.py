@@ -61,7 +61,7 @@ class Knob:
     live: bool = True
     risks: Mapping[str, Risk] = field(default_factory=dict)
     leaves: Mapping[str, str] = field(default_factory=dict)
-    needs: str = ""  # what a level must have for it to mean anything: "locks", "monitor", "witness", "directory"
+    needs: str = ""  # what it means nothing without: "locks", "monitor", "witness", "directory", "capacity"
 
     @property
     def takes(self) -> str:

@@ -427,6 +427,7 @@ TRANSACTION_COST = Count(
     low=1,
     high=4,
     live=False,
+    needs="capacity",
     help=later("strategies.causal-transaction-cost"),
     risks={ANY: Risk(later("strategies.causal-transaction-cost-risk"))},
 )
