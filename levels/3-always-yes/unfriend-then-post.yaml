@@ -9,8 +9,8 @@ teaches: >-
 story: >
   Alice unfriends her boss and posts what she thinks of him. Later she deletes the post and friends him again. To show
   her feed, any machine can fetch the post, then the friend list. That takes 2 ms, so what could happen in between? A
-  machine keeps up with about 70 requests a second, or 35 with get-transactions on. The two web machines store nothing,
-  and tonight they're moving.
+  machine keeps up with about 70 requests a second, and the two web machines store nothing. There's a get-transactions
+  switch, but nobody has ever load-tested it.
 
 cluster:
   regions:
@@ -57,11 +57,11 @@ faults:
   - {at: 48s, crash: us-lists, if: early, page: 10m}
   - {at: 48s, crash: eu-posts, if: stuck, page: 10m}
 pages:
-  - {at: 2s..3s, if: done or late, say: "From 0:06, the web machines will be 150 ms from the data. At 0:07, Europe jumps to 96 requests a second."}
-  - {at: 2s..3s, if: early or stuck, say: "From 0:06, the web machines will be 150 ms from the data. At 0:07, America jumps to 104 requests a second."}
-  - {at: 15s, if: done or late, say: "Europe is back down to 30. At 0:20, America jumps to 104 requests a second. The web machines are still away."}
-  - {at: 15s, if: early or stuck, say: "America is back down to 20. At 0:20, Europe jumps to 96 requests a second. The web machines are still away."}
-  - {at: 28s, say: "The movers have closed their ticket. At 0:33, everyone shows up: 96 requests a second in Europe, 80 in America."}
+  - {at: 2s..3s, if: done or late, say: "The movers are taking the web machines across town. They say nobody will notice. Europe wakes up at 0:07."}
+  - {at: 2s..3s, if: early or stuck, say: "The movers are taking the web machines across town. They say nobody will notice. America wakes up at 0:07."}
+  - {at: 15s, if: done or late, say: "Europe has gone to work. America wakes up at 0:20. The movers have stopped for coffee."}
+  - {at: 15s, if: early or stuck, say: "America has gone to work. Europe wakes up at 0:20. The movers have stopped for coffee."}
+  - {at: 28s, say: "The movers have closed their ticket. The cup final starts at 0:33, and both continents will be posting."}
   - {at: 41s, if: done, say: "Planned work: the cable goes down at 0:47, and eu-lists at 0:48. Customers can still cross, but data can't."}
   - {at: 41s, if: late, say: "Planned work: the cable goes down at 0:47, and us-posts at 0:48. Customers can still cross, but data can't."}
   - {at: 41s, if: early, say: "Planned work: the cable goes down at 0:47, and us-lists at 0:48. Customers can still cross, but data can't."}
