@@ -179,7 +179,8 @@ def _moving(session: Session, name: str) -> str:
 def _left_behind(seen: Present, heir: str) -> str:
     """Who goes on asking the primary that is to be replaced, as far as the console knows which that is."""
     old = seen.last_promoted() or next((name for name, node in seen.nodes.items() if node.leads), "")
-    groups = seen.asked_by(old) if old != heir else []
+    routed = [one.move.args[0] for one in seen.session.operator.records if one.pending and one.move.verb == "route"]
+    groups = [group for group in seen.asked_by(old) if group not in routed] if old != heir else []
     return say("evidence.stay-behind", groups=listed(groups), old=old) if groups else ""
 
 

@@ -130,3 +130,6 @@ def test_in_fog_a_promotion_s_warning_tells_whether_the_log_moves_and_who_stays_
     warning = Heard(told(session, "promote", ("n5",), view(session).nodes, whole=True).says)
     assert warning.startswith(quote(id_, node="n5"))
     assert quote("evidence.stay-behind", groups="us", old="n1") in warning
+    session = watched(foggy, 7_500_000, moves=["7400ms route us n5"])  # it has not taken effect yet
+    warning = Heard(told(session, "promote", ("n5",), view(session).nodes, whole=True).says)
+    assert quote("evidence.stay-behind") not in warning
