@@ -317,7 +317,7 @@ def _gain(level: Level, run: Result, instead: Mapping[MoveMade, MoveMade]) -> in
 # 2. The decision is the answer to the last page from which the best run's moves still close half of that gap, and
 #    break no promise for it. Each page that is tried takes a run.
 # 3. Only the player's own moves are named, and only if a run has shown that the best run's other moves do not close the
-#    gap with them.
+#    gap with them. No run shows that of their timing, which is questioned only where no other page rang before the gap.
 
 NAMED = 2  # moves in a question, at most
 SHARE = 4  # a group is named that lost one of so many parts of the gap
@@ -477,7 +477,8 @@ def _question(level: Level, gap: Gap, page: int, spliced: list[MoveMade], budget
     extra = [made for made in own if made.text not in {it.text for it in theirs}]
     lacking = [made for made in theirs if made.text not in {it.text for it in own}]
     if not (extra or lacking):
-        return Rethink(_timing(own, theirs, won=gap.run.result.won), routing=False)
+        over = any(page < at and at // SECOND_US <= gap.seconds[0] for at in rings(gap.run.judged.level))
+        return Rethink("" if over else _timing(own, theirs, won=gap.run.result.won), routing=False)
     routing = bool(lacking) and all(made.move.verb == ROUTE for made in lacking)
     if lacking:
         extra = [made for made in extra if matter(made.move) in {matter(it.move) for it in lacking}]

@@ -448,3 +448,12 @@ def test_a_contract_that_is_broken_less_often_is_not_mended():
     asked = to_rethink(level, gap_of(run, best_known(level, run.result.seed)), Reruns(10**6, 1)).asked
     assert asked
     assert "route eu n1" not in asked
+
+
+def test_the_timing_of_an_answer_is_not_questioned_for_what_was_lost_after_a_later_page():
+    """The probe takes the attention that the best run's second route needs."""
+    text = TWICE % ("{at: 12s, cut: c:b -/- n3, page: 1s}", 50, "700, 820", "4s route a n2, 13s route b n1")
+    level = load_text(text.replace("budget: 6, allow: [", "budget: 2, refill: 1m, allow: [probe, "))
+    run = run_level(level, moves=["2s route a n2", "2s probe n1"])
+    gap = gap_of(run, best_known(level, "OWL"))
+    assert to_rethink(level, gap, Reruns(10**6, 1)).asked == ""
