@@ -94,7 +94,8 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
         "stampede": "dde57d273fbf664d",
     },
     date(2027, 5, 11): {  # when the fifth has been through once
-        "unfriend-then-post": "91fc72a91612f490",
+        "unfriend-then-post": "f8f3d73f4a71b45b",
+        "the-leap": "58d49998379a9751",
     },
 }
 for since, editions in REVISIONS.items():

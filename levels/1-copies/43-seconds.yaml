@@ -65,7 +65,7 @@ plays:
     expect: [stars < 3, "page 3 + 7s served(east, 2s) is 0%"]
   - name: reference
     strategy: pb-async
-    moves: [page 1 + 4s promote n1, page 1 + 5s tune failover-scope region]
+    moves: [page 1 + 0s promote n1, page 1 + 1s tune failover-scope region]
     expect: [stars is 3, page 2 + 30s primary is n1, page 3 + 8s primary is n2]
 lesson: {without: [tune]}
 

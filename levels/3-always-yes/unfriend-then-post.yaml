@@ -74,7 +74,7 @@ score:
   uptime: 92%
   truth: 99%
   prices: {leak: 6, lost-own-write: 1, went-back: 1}
-  stars: [700, 860]
+  stars: [700, 825]
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}

@@ -101,9 +101,10 @@ plays:
     moves:
       - page 1 + 0s tune stand-in-limit 2000
       - page 2 + 0s rebalance n1 b2 450 if flicker
-      - page 3 + 0s tune stand-in-limit 6300 if auction or flicker or payday
-      - page 3 + 0s tune stand-in-limit 2880 if both
-      - page 4 + 0s tune stand-in-limit 2700 if payday
+      - page 3 + 0s tune stand-in-limit 6150 if auction
+      - page 3 + 0s tune stand-in-limit 6300 if flicker or payday
+      - page 3 + 0s tune stand-in-limit 2820 if both
+      - page 4 + 0s tune stand-in-limit 2550 if payday
       - page 4 + 0s rebalance n1 b1 9000 if flicker
       - page 4 + 0s tune stand-in-limit 0 if flicker
     expect: [stars is 3, counts.overdraft < 15]

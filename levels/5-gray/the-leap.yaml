@@ -38,7 +38,7 @@ causes:
   europe: {was: "c3 and c4 were destroyed too. c5 had every write, but a cluster of one can't spare a reboot."}
   blackout:
     was: c3 and c4 had only lost power, and had writes that c5 didn't. Three of five can't spare a reboot.
-    clients: {eu: {0s: 16/s, 12s: 6/s, 42s: 30/s}, ap: {0s: 12/s, 42s: 20/s}}
+    clients: {us: {0s: 9/s, 34s: 6/s}, eu: {0s: 16/s, 12s: 6/s, 42s: 30/s}, ap: {0s: 12/s, 42s: 20/s}}
 
 faults:
   - {at: 8s..10s, for: 1500ms, cut: "[c1 c2] | [c3 c4]", unseen: 3s, if: apart or europe or asia}  # so the last writes are on c1, c2 and c5
