@@ -167,7 +167,7 @@ class Orders:
             self.say(why, refused=True, advice=advice)
             self._unanswered = unanswered
         elif unanswered is not None and self.console.doing is Doing.NOTHING and text.split()[0] != unanswered.verb:
-            self._ask(unanswered, say("game.still-asked", move=text))
+            self._ask(unanswered, say("game.still-asked", move=text, asked=unanswered.text))
         self.hold()
 
     def _crowds_out(self, typed: Move | None, asked: Move) -> bool:
