@@ -531,6 +531,8 @@ def next_star(level: Level, run: Run, worst: Impact | None) -> ToGain:
         return _beside(level, result, known if ahead else None, beyond, gap)
     if worst is None:
         return _beside(level, result, known)
+    if gap and gap.charged != worst.charged:  # or it would point at another fix than the comparison beside it
+        worst = next((impact for impact in impacts(run) if impact.charged == gap.charged), worst)
     fewer = _fewer(result, worst, wanted)
     if fewer is None:
         star = say("summary.star-points", stars=stars, wanted=wanted, more=wanted - result.score)

@@ -452,8 +452,17 @@ def test_a_contract_that_is_broken_less_often_is_not_mended():
 
 def test_the_timing_of_an_answer_is_not_questioned_for_what_was_lost_after_a_later_page():
     """The probe takes the attention that the best run's second route needs."""
-    text = TWICE % ("{at: 12s, cut: c:b -/- n3, page: 1s}", 50, "700, 820", "4s route a n2, 13s route b n1")
+    cut = "{at: 12s, cut: c:b -/- n3, page: 1s, unseen: 1m, say: Help.}"
+    text = TWICE % (cut, 50, "700, 820", "4s route a n2, 13s route b n1")
     level = load_text(text.replace("budget: 6, allow: [", "budget: 2, refill: 1m, allow: [probe, "))
-    run = run_level(level, moves=["2s route a n2", "2s probe n1"])
+    run = run_level(level, moves=["2s route a n2", "12s probe n1"])
     gap = gap_of(run, best_known(level, "OWL"))
     assert to_rethink(level, gap, Reruns(10**6, 1)).asked == ""
+
+
+def test_the_next_star_is_counted_in_what_the_run_fell_behind_by():
+    level = find("tomorrows-writes")
+    play = next(play for play in level.plays if play.name == "back to the only true clock")
+    run = run_level(level, moves=[*play.moves, "56s tune r 3"], traced=False)
+    unserved = next(impact for impact in impacts(run) if not impact.charged)
+    assert quote("summary.star-right") in Heard(next_star(level, run, unserved).told)
