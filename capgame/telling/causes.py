@@ -104,16 +104,31 @@ def at_its_worst(run: Run, worst: Impact) -> Impact:
     troubles, and what is true of one is not of the next. Where no stretch stands out, it is all of `worst`."""
     if worst.charged:
         return worst
-    service, costs = run.service, defaultdict[int, float](float)
-    weights = amounts(service.level.score.weights)
+    service, costs, lost = run.service, _missed_by_second(run), lost_in(run)
     missed = [op for op in service.judge.offered if fate(op) is not Fate.IN_TIME]
-    for op in missed:
-        costs[op.at // SECOND_US] += float(amount(weights, op.f))
-    first, last = stretch(costs)
+    first, last = stretch(costs, lost)
     then = _impact_unserved(service, [op for op in missed if first <= op.at // SECOND_US <= last])
-    if STANDS_OUT * float(sum(impact.spent for impact in then)) < sum(costs.values()):
+    whole = sum(cost for second, cost in costs.items() if lost is None or second <= max(last, lost))
+    if STANDS_OUT * float(sum(impact.spent for impact in then)) < whole:
         return worst
     return max(then, key=lambda impact: (impact.spent, impact.kind == worst.kind))
+
+
+def _missed_by_second(run: Run) -> dict[int, float]:
+    weights, costs = amounts(run.service.level.score.weights), defaultdict[int, float](float)
+    for op in run.service.judge.offered:
+        if fate(op) is not Fate.IN_TIME:
+            costs[op.at // SECOND_US] += float(amount(weights, op.f))
+    return costs
+
+
+def lost_in(run: Run) -> int | None:
+    """The second in which the uptime budget ran out. A trouble that begins later did not lose the shift, however much
+    it cost: who has lost stops answering pages."""
+    costs, budget = _missed_by_second(run), float(run.service.judge.meters.tally.uptime.size)
+    seconds = sorted(costs)
+    spent = accumulate(costs[second] for second in seconds)
+    return next((second for second, so_far in zip(seconds, spent, strict=True) if so_far > budget), None)
 
 
 def spared(run: Run, other: Run) -> tuple[Impact, int] | None:
@@ -442,10 +457,11 @@ def _most_charged(result: Result) -> str:
     return say("causes.most-charged", when=when(first, min(last, end)), count=count, kind=plural(kind, count))
 
 
-def stretch(costs: Mapping[int, float]) -> tuple[int, int]:
+def stretch(costs: Mapping[int, float], begun_by: int | None = None) -> tuple[int, int]:
     """The first and the last of those seconds in a row that cost most together."""
     runs = _in_a_row(sorted(second for second, cost in costs.items() if cost))
     troubles = (trouble for run in runs for trouble in _troubles(costs, run))
+    troubles = (trouble for trouble in troubles if begun_by is None or trouble[0] <= begun_by)
     worst = max(troubles, key=lambda run: sum(costs[second] for second in run), default=[0])
     return worst[0], worst[-1]
 

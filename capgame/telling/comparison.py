@@ -16,7 +16,7 @@ from capgame.game.result import Compared, MoveMade, Result, amount, amounts, sco
 from capgame.levels.acts import REFERENCE
 from capgame.levels.level import Level, as_if, cause_on, night, play_on, rings
 from capgame.telling.advice import GAIN_LEAST, ROUTE, Reruns, matter, moves_told, play_again, stem
-from capgame.telling.causes import Impact, broken_contracts, impacts, plural, stretch, when
+from capgame.telling.causes import Impact, broken_contracts, impacts, lost_in, plural, stretch, when
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.telling.story import went_on
 from capgame.values.units import SECOND_US, clock
@@ -435,7 +435,8 @@ def gap_of(run: Run, best: Run | None) -> Gap | None:
     by_second, by_kind = defaultdict[int, float](float), defaultdict[str, float](float)
     for loss, _, share in half:
         by_second[loss.second] += share
-    first, last = stretch({second: share for second, share in by_second.items() if share > 0})
+    lost = None if half and half[0][0].charged else lost_in(run)
+    first, last = stretch({second: share for second, share in by_second.items() if share > 0}, lost)
     for loss, _, share in half:
         by_kind[loss.kind] += share * (first <= loss.second <= last)
     kinds = sorted((kind for kind in by_kind if by_kind[kind] > 0), key=lambda kind: -by_kind[kind])

@@ -466,3 +466,11 @@ def test_the_next_star_is_counted_in_what_the_run_fell_behind_by():
     run = run_level(level, moves=[*play.moves, "56s tune r 3"], traced=False)
     unserved = next(impact for impact in impacts(run) if not impact.charged)
     assert quote("summary.star-right") in Heard(next_star(level, run, unserved).told)
+
+
+def test_a_loss_is_told_by_the_trouble_that_lost_it_and_not_by_a_larger_one_after_that():
+    moves = ["11600ms reconfigure n1 n2 n4", "11600ms route c n1", "33900ms route c n2"]
+    level = find("chain-gang")
+    run = run_level(level, strategy="craq", moves=moves, traced=False)
+    assert 28 <= gap_of(run, best_known(level, level.seed)).seconds[0] < 35
+    assert at_its_worst(run, impacts(run)[0]).began < 35_000_000
