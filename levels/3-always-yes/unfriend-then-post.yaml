@@ -9,8 +9,8 @@ teaches: >-
 story: >
   Alice unfriends her boss and posts what she thinks of him. Later she deletes the post and friends him again. To show
   her feed, any machine can fetch the post, then the friend list. That takes 2 ms, so what could happen in between? A
-  machine keeps up with about 70 requests a second, and the two web machines store nothing. There's a get-transactions
-  switch, but nobody has ever load-tested it.
+  machine does 80 operations a second, enough for about 70 requests, and the two web machines store nothing. There's a
+  get-transactions switch, but nobody has ever load-tested it.
 
 cluster:
   regions:
@@ -57,8 +57,8 @@ faults:
   - {at: 48s, crash: us-lists, if: early, page: 10m}
   - {at: 48s, crash: eu-posts, if: stuck, page: 10m}
 pages:
-  - {at: 2s..3s, if: done or late, say: "The movers are taking the web machines across town. They say nobody will notice. Europe wakes up at 0:07."}
-  - {at: 2s..3s, if: early or stuck, say: "The movers are taking the web machines across town. They say nobody will notice. America wakes up at 0:07."}
+  - {at: 2s..3s, if: done or late, say: "At 0:06, the movers take the web machines across town. They say nobody will notice. Europe wakes up at 0:07."}
+  - {at: 2s..3s, if: early or stuck, say: "At 0:06, the movers take the web machines across town. They say nobody will notice. America wakes up at 0:07."}
   - {at: 15s, if: done or late, say: "Europe has gone to work. America wakes up at 0:20. The movers have stopped for coffee."}
   - {at: 15s, if: early or stuck, say: "America has gone to work. Europe wakes up at 0:20. The movers have stopped for coffee."}
   - {at: 28s, say: "The movers have closed their ticket. The cup final starts at 0:33, and both continents will be posting."}
