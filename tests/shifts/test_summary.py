@@ -18,7 +18,7 @@ from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level
 from capgame.telling.advice import COULD, advice, play_again
-from capgame.telling.causes import Summary, impacts
+from capgame.telling.causes import Summary, at_its_worst, impacts
 from capgame.telling.comparison import short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, compared, of_result, so_far, summary
 from capgame.words import capital, joined, listed, reason, say, term
@@ -94,8 +94,9 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
 
 
 def test_who_ran_out_is_told_so_though_it_could_borrow_again_before_the_end() -> None:
-    level = find("the-last-seat")
-    assert Heard(summary(level, run_level(level)).next).startswith(quote("advice.ran-out", short="n2", rich="n3"))
+    run = run_level(find("the-last-seat"), traced=False)
+    said = advice(run, at_its_worst(run, impacts(run)[0]))
+    assert Heard(said).startswith(quote("advice.ran-out", short="n2", rich="n3"))
 
 
 def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
@@ -310,7 +311,7 @@ def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
     """Both are in time for the rush, and one moves too few seats."""
     level = last_seat()
     best, run = (
-        run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",))
+        run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",), traced=False)
         for at, seats in (("32s", 140), ("35s", 100))
     )
     said = Heard(short_of_the_best(level, run.result, best.result))
