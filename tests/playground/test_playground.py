@@ -272,3 +272,9 @@ def test_whoever_plays_it_has_to_read_the_page_first() -> None:
 def test_a_level_is_saved_into_no_folder_where_there_are_none():
     said = {"title": "Mine", "file": "levels/mine.yaml"}
     assert quote("site.no-folders", name="mine.yaml") in Heard(SaveForm(Path.exists, "", folders=False).wrong(said))
+
+
+def test_the_form_leaves_out_a_knob_that_needs_a_capacity():
+    names = [row.name for row in SetupForm("", {}, title="", does="").rows({"strategy": "causal"})]
+    assert "get-transactions" in names
+    assert "transaction-cost" not in names

@@ -108,7 +108,7 @@ async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
         assert quote("evidence.accepted-standing") in player.text
 
 
-async def test_a_question_gives_way_to_no_held_key_and_no_move_that_would_leave_it_unaffordable(tmp_path):
+async def test_a_question_gives_way_to_no_key_that_repeats_fast_and_no_move_that_would_leave_it_unaffordable(tmp_path):
     poor = replace(LAGGING, moves=replace(LAGGING.moves, budget=VERBS["promote"].cost))
     async with playing(tmp_path, level=poor, won=True, at_once=True, seed="OWL", size=(80, 24)) as player:
         await player.press("enter", "space")

@@ -88,3 +88,9 @@ def test_a_weaker_model_is_broken_by_less() -> None:
         for place in (0, 1):
             assert BREAKS[weaker][place] <= BREAKS[stronger][place], (stronger, weaker)
     assert not any(BREAKS[""])
+
+
+def test_a_knob_that_no_case_can_use_leaves_a_seed_the_case_that_it_had() -> None:
+    """A seed that somebody noted must go on finding what it found."""
+    (offer,) = draw_case("causal", "A").offers
+    assert dict(offer.presets) == {"clock-bound": "300ms", "dependency-wait": "200ms", "replication": "200ms"}

@@ -89,7 +89,8 @@ def test_a_repaired_replica_is_not_shown_behind_by_writes_that_were_overwritten(
 
 
 def test_a_repair_is_not_told_finished_by_a_node_that_was_wiped_since():
-    cut, wipe = "at: 1s, for: 5s, cut: n1 -/- n2", "at: 4s, for: 1s, crash: n1, disk: wipe"
+    """Everybody had heard all of n1 by then, and the new n1 hears the rest."""
+    cut, wipe = "at: 1s, for: 6s, cut: 'n2 -/> *'", "at: 4s, for: 1s, crash: n1, disk: wipe"
     swapped = quote("console.repair-swapped")
     told = [
         bool(when(watched(level("crdt", faults=faults), 12 * S, moves=["2s repair n1"]), swapped))

@@ -474,3 +474,10 @@ def test_a_loss_is_told_by_the_trouble_that_lost_it_and_not_by_a_larger_one_afte
     run = run_level(level, strategy="craq", moves=moves, traced=False)
     assert 28 <= gap_of(run, best_known(level, level.seed)).seconds[0] < 35
     assert at_its_worst(run, impacts(run)[0]).began < 35_000_000
+
+
+def test_a_win_is_asked_about_a_late_move_that_was_not_the_first_of_its_page():
+    level = load_text(ASTRAY.source.replace("[13s route b n1]", "[13s route a n2, 13s route b n1]"))
+    assert told(level, "13s route a n2", "21s route b n1").next.endswith(
+        say("comparison.timing", moves=at("route b n1", 21))
+    )

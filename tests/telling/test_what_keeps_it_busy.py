@@ -174,7 +174,9 @@ def test_get_transactions_cost_what_the_level_says_and_a_probe_tells_that_from_r
 
 
 def test_an_overload_is_named_while_a_fault_is_unseen():
-    assert "overloaded" in busy("on", 2).groups[0].why
+    seen = view(watched(load_text(SNAPSHOTS % ("on", 2)), 5_200_000))  # a probe would find the fault
+    assert seen.unseen
+    assert "overloaded" in seen.groups[0].why
 
 
 def test_the_advice_on_an_overload_knows_what_a_request_cost_at_the_time():
