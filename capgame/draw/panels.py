@@ -111,6 +111,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     canvas.fill(0, 0, canvas.width, 1, paint.panel)
     middle = _what_is_played(canvas, view, small=small)
     stars, (least, most) = max(0, min(3, view.stars)), view.third_star or (0, 0)
+    undecided = stars == 2 and least <= view.score < most
     ahead = [] if small else _ahead(view, look)
     # The row of products has the score of each: whose this is makes way for the other run.
     told = view.products and not small and not ahead
@@ -121,7 +122,7 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
         Span(f"{word} ", paint.muted),
         Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
         Span("★" * stars, paint.text, bold=True),
-        Span("?", paint.text, bold=True) if least < most else Span("☆" * (3 - stars), paint.dim),
+        Span("?", paint.text, bold=True) if undecided else Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
     end = canvas.spans(
         middle, 0,
@@ -136,9 +137,10 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     if end + measure([*ahead, *score]) + width_of(pace) + 3 < canvas.width:
         score[:0] = ahead
     if view.third_star:
-        bar = say("screens.third-star", least=least, most=most) if least < most else say("screens.third-at", score=most)
-        takes = Span(f" {bar}", paint.muted)
-        score += [takes] if end + measure([*score, takes]) + width_of(pace) + 3 < canvas.width else []
+        bars = [say("screens.third-star", score=most)] if least < most else []
+        room = canvas.width - 5 - end - measure(score) - width_of(pace)
+        bar = fitting(room, *bars, say("screens.third-at", score=most))
+        score += [Span(f" {bar}", paint.muted)] if bar else []
     canvas.put(end, 0, pace, paint.you, paint.panel, bold=True)
     canvas.right(canvas.width - 2, 0, *score, bg=paint.panel)
 

@@ -7,9 +7,9 @@ Rules:
 2. Of a fault that is still `unseen` there are only symptoms: what customers get, roles, logs, queues, and the messages
    that arrive. A machine that it has stopped is silent, whether it is down or paused. That a node is overloaded, or a
    resource turns a token away, is a symptom too: it names no fault, and nothing else would tell of it.
-3. The score that the third star takes would tell the night's cause. So it is a range over all causes that the player
-   can't rule out. Only a page that was read, or a fault that is on the timeline, rules one out: never that something
-   has not happened, nor when it did or how long it will last.
+3. The score that the third star takes would tell the night's cause. So the header has the highest of all causes that
+   the player can't rule out. Only a page that was read, or a fault that is on the timeline, rules one out, the latter
+   also by roughly when it began: never that something has not happened, nor how long it will last.
 """
 
 from __future__ import annotations
@@ -33,6 +33,8 @@ from capgame.telling._things import share_told, shares_as_seen, things
 from capgame.telling.shift_view import FlightView, GroupView, NodeView, Things
 from capgame.words import known_reason, say
 from capgame.workloads.workload import Words
+
+SAME_TIME_US = 5_000_000  # faults that begin closer together look alike on a timeline
 
 
 class Veil:
@@ -122,7 +124,7 @@ class Veil:
 
     def stars(self, tallies: Sequence[Tally]) -> tuple[int, tuple[int, int] | None]:
         """Those that are certain with every cause that is left. And the least and the most that the third may take,
-        while the score lies between, or once the briefing's range has come down to one score."""
+        of the product that is furthest from being sure of it."""
         session, stars = self._session, min(each.stars for each in tallies)
         levels = [service.level for service in session.services]
         if session.over or stars < 2 or all(len(level.stars_on_any_night) == 2 for level in levels):
@@ -130,12 +132,8 @@ class Veil:
         causes = self.causes_left()
         thirds = [level.third_stars(causes) for level in levels]
         bars = [(each.score, third[0], third[-1]) for each, third in zip(tallies, thirds, strict=True)]
-        if all(least == most for _, least, most in bars):
-            return stars, min(bars, key=lambda bar: bar[0] - bar[1])[1:]
-        if any(score < least for score, least, _ in bars):
-            return 2, None
-        undecided = next(((least, most) for score, least, most in bars if score < most), None)
-        return 2 if undecided else 3, undecided
+        score, least, most = min(bars, key=lambda bar: (bar[0] >= bar[1], bar[0] - bar[2]))
+        return 3 if score >= most else 2, (least, most)
 
     def causes_left(self) -> set[str]:
         """Those that have every page and every fault that the player has been shown."""
@@ -181,7 +179,8 @@ class Veil:
 @lru_cache(maxsize=1024)  # a screen asks of every pair, several times a second
 def _may_be(fault: Fault, seen: Fault, target: str) -> bool:
     """Whether a line of a script could read as one that befell `target` does. One that leaves its own open could."""
-    if fault.word != seen.word:
+    is_timed = not any(one.chance and one.chance.at for one in (fault, seen))
+    if fault.word != seen.word or (is_timed and abs(fault.at - seen.at) > SAME_TIME_US):
         return False
     is_open = (fault.chance and fault.chance.targets) or {*re.findall(NAME, fault.target)} & {*RESERVED}
     return bool(is_open) or label(fault) in (label(seen), label(seen, target))

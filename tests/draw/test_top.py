@@ -56,10 +56,16 @@ def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(waiting: bo
     assert f"{say('screens.so-far')} {first_cut().score}" in title_row(first_cut(), 80, waiting=waiting)
 
 
-def test_an_undecided_star_is_a_question_mark_with_its_range_where_there_is_room() -> None:
-    view = replace(first_cut(), stars=2, third_star=(850, 970))
-    assert "★★?" in title_row(view, 80)
-    assert "★★? " + say("screens.third-star", least=850, most=970) in title_row(view, 120)
+def test_an_undecided_star_is_a_question_mark_with_the_score_that_is_enough() -> None:
+    view = replace(first_cut(), stars=2, score=900, third_star=(850, 970))
+    assert "★★? " + say("screens.third-at", score=970) in title_row(view, 80)
+    assert "★★? " + say("screens.third-star", score=970) in title_row(view, 120)
+
+
+@pytest.mark.parametrize(("score", "stars", "shown"), [(800, 2, "★★☆"), (980, 3, "★★★")])
+def test_the_score_that_is_enough_stays_while_the_star_is_no_question(score: int, stars: int, shown: str) -> None:
+    view = replace(first_cut(), stars=stars, score=score, third_star=(850, 970))
+    assert f"{shown} {say('screens.third-star', score=970)}" in title_row(view, 120)
 
 
 @pytest.mark.parametrize("at_risk", ["", "At risk: 3 writes could be lost"])

@@ -205,13 +205,13 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
 
 
 @pytest.mark.parametrize("cause", ["dear", "cheap"])
-@pytest.mark.parametrize(("at", "stars", "third"), [(S, 3, None), (3 * S, 2, (850, 990)), (12 * S, 2, None)])
-def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int, third: object) -> None:
+@pytest.mark.parametrize(("at", "stars"), [(S, 3), (3 * S, 2), (12 * S, 2)])
+def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int) -> None:
     rest = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]")
     causes = "causes: {dear: {was: A cable.}, cheap: {was: Nothing., third-star: 990}}"
     shift = small("{at: 1s, crash: n1}", rest + causes)
     seen = view(watched(shift, at, seed=next(nights_with(shift, cause))))
-    assert (seen.stars, seen.third_star) == (stars, third)
+    assert (seen.stars, seen.third_star) == (stars, (850, 990))
 
 
 THREE_BARS = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]") + (
@@ -230,6 +230,8 @@ FOG = "monitor: {sites: [a], at: a}\n  fog: on"
         (HIDDEN.replace("5s", "1s"), "", "", (), (900, 900)),
         (HIDDEN.replace("cut:", "for: 1s, cut:"), "", "", (), (850, 990)),  # over, and still not found
         ("{at: 1s, cut: n2 | n3, if: b}, {at: 2s, for: 9s, cut: n2 | n3, if: c}", "", "", (), (900, 990)),
+        ("{at: 1s, cut: n2 | n3, if: b}, {at: 9s, cut: n2 | n3, if: c}", "", "", (), (900, 900)),
+        ("{at: 1s, cut: n2 | n3, if: b}, {at: 1s..11s, cut: n2 | n3, if: c}", "", "", (), (900, 990)),
         ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: primary, if: c}", "", "", (), (900, 990)),
         ("{at: 1s, crash: n3, if: b}, {at: 1s, crash: n2, if: c}", "", "", (), (900, 900)),
         (HIDDEN, "pages: [{at: 2s, if: b or c, say: Smoke.}]", "", (), (900, 990)),
