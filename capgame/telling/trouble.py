@@ -370,9 +370,10 @@ class Present:
         return self.strategy.leader_word()
 
     def is_alone(self, name: str) -> bool:
-        """Whether a node hears too few: less than a majority, itself included, or nobody where no majority is asked."""
-        heard, members = len(self.nodes[name].hears), len(self.session.cluster.members)
-        return 2 * (heard + 1) <= members if self.strategy.by_majority else not heard
+        """Whether a node hears too few: no majority of the voters that it knows of, or nobody where none is asked."""
+        hears = self.nodes[name].hears
+        voters = (name in self._seen and self._seen[name].voters) or self.session.cluster.members
+        return 2 * len({name, *hears} & {*voters}) <= len(voters) if self.strategy.by_majority else not hears
 
     def is_aside(self, name: str) -> bool:
         """Whether a node is out of service, so that nobody feels what ails it: drained, or out of the chain."""

@@ -259,3 +259,10 @@ def test_a_probe_is_proposed_only_where_there_is_one():
     seen = view(watched(level("raft", faults=(GONE,)), 2 * S))
     without = replace(seen, verbs=tuple(verb for verb in seen.verbs if verb.verb != "probe"))
     assert (seen.unknown, without.unknown) == (say("screens.probe-to-see"), say("screens.not-known"))
+
+
+def test_survivors_are_no_minority_once_they_are_forced_to_be_the_cluster():
+    shift, minority = level("raft", faults=("at: 1s, crash: [n1, n2, n3]",)), quote("trouble.in-a-minority")
+    moves = ("1s route us n4", "2s force n4 n5")
+    assert minority in Heard(head(shift, 4.5, *moves).sentence)
+    assert minority not in Heard(head(shift, 5.5, *moves).sentence)
