@@ -302,6 +302,7 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
         word = node.meter or node.holds or f"#{node.newest}"
     if word == "catching-up" and not _fits(term(word), node, inside):
         word = "syncing"
+    word = _shortened(word, node, inside)
     if node.resync and word == _resync(node.resync) and not _fits(word, node, inside):
         word = f"{node.resync.percent}%"
     if word == "slow" and _was_set(node) and inside.height < 3:  # a taller chip has a third line for it
@@ -311,6 +312,10 @@ def _name_line(canvas: Canvas, inside: Rect, node: NodeView, ground: str) -> Non
         return
     plain_word = paint.text if node.leads else paint.muted
     canvas.right(inside.right - 1, inside.y, Span(term(word), plain_word if word == node.role else hue), bg=ground)
+
+
+def _shortened(word: str, node: NodeView, inside: Rect) -> str:
+    return "stale" if word == "stale-ok" and not _fits(term(word), node, inside) else word
 
 
 def _fits(word: str, node: NodeView, inside: Rect) -> bool:
@@ -342,9 +347,9 @@ def _word(node: NodeView, *, small: bool) -> str:
 
 
 def _was_set(node: NodeView) -> str:
-    """A leader's copy isn't stale: it only reads without asking the others."""
+    """A leader's copy isn't stale: it's only allowed to answer as if it were."""
     flag = next((flag for flag in SET if flag in node.flags), "")
-    return "local" if flag == "stale" and node.leads else flag
+    return "stale-ok" if flag == "stale" and node.leads else flag
 
 
 def _resync(resync: Resync) -> str:
@@ -384,7 +389,7 @@ def _load_line(canvas: Canvas, inside: Rect, node: NodeView, busiest: int, groun
     rate = f"{node.per_second}/s"
     waits = f"q{node.waiting} " if node.waiting else ""
     width = min(8, inside.width - width_of(rate) - 1 - width_of(waits))
-    word, was_set = _word(node, small=False), _was_set(node)
+    word, was_set = (_shortened(one, node, inside) for one in (_word(node, small=False), _was_set(node)))
     # A narrow chip says it here, and so does a leader whose word is that it is slow.
     if was_set and (word == "slow" or (word == was_set and not _fits(term(word), node, inside))):
         canvas.put(inside.x, y, term(was_set), hue_of(canvas, node), ground)

@@ -18,7 +18,7 @@ from capgame.telling.scene import view
         ("n1", "slow", (), ROLES["leader"], "slow"),
         ("n1", "ok", ("drained",), ROLES["leader"], "drained"),
         ("n1", "slow", ("drained",), ROLES["leader"], "slow"),
-        ("n1", "ok", ("stale",), ROLES["leader"], "local"),
+        ("n1", "ok", ("stale",), ROLES["leader"], "stale-ok"),
         ("n2", "ok", ("stale",), ROLES["follower"], "stale"),
         ("n1", "paused", (), STATES["paused"], "paused"),
         ("n2", "ok", ("drained",), DRAINED, "drained"),
