@@ -280,7 +280,9 @@ class Service:
 
     def _ends_as_seen(self) -> dict[str, int]:
         if not self.level.cluster.fog:
-            return {name: seen.log_from + len(seen.log_tail) for name, seen in self.snapshots().items()}
+            seen = self.snapshots()
+            idle = [name for one in seen.values() for name, waits in one.resyncs if waits]  # its pace is yet to be seen
+            return {name: one.log_from + len(one.log_tail) for name, one in seen.items() if name not in idle}
         seat = console_seat(self.cluster)
         return {name: it.vitals.last for name, it in seat.sightings.items() if seat.in_sight(name)} if seat else {}
 

@@ -183,3 +183,19 @@ def test_the_advice_on_an_overload_knows_what_a_request_cost_at_the_time():
     text = (SNAPSHOTS % ("off", 2)).replace("allow: [probe]", "allow: [tune], knobs: [get-transactions]")
     run = run_level(load_text(text), moves=["1s tune get-transactions on", "8s tune get-transactions off"])
     assert say("advice.each-cost", most=40, count=2) in advice(run, impacts(run)[0])
+
+
+def test_a_resync_that_has_just_got_its_slot_has_no_pace_yet():
+    waiting = view(watched(COPIES, PAGE + 10 * S, moves=RECOVERY)).nodes
+    name = next(node.name for node in waiting if node.resync and node.resync.waits)
+    paces = []
+
+    def look(session):
+        (node,) = (node for node in view(session).nodes if node.name == name)
+        assert not node.resync.waits
+        paces.append(node.resync.pace)
+
+    hooks = [(PAGE + 11 * S + 200_000, look), (PAGE + 14 * S, look)]
+    shift = replace(COPIES, moves=replace(COPIES.moves, allow=(*COPIES.moves.allow, "repair")))
+    watched(shift, PAGE + 14 * S, moves=[*RECOVERY, f"page 1 + 10s repair {name}"], hooks=hooks)
+    assert [pace is not None for pace in paces] == [False, True]
