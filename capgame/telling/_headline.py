@@ -57,7 +57,7 @@ FRINGE = 50  # that a group is not served is no headline if it sends less than o
 JUST_NOW_US = 800_000  # a group that has been answered for this long is not refused any more, whatever its window says
 BURST = 1.5  # times its usual rate: what a window counts beyond that would look like another group's
 AT_ONCE = ("reasons.frozen", "reasons.fenced", "reasons.token")  # refusals that nobody waits for
-PLAIN_REFUSALS = (*AT_ONCE, "reasons.shed", "reasons.no-share")  # they explain themselves
+PLAIN_REFUSALS = (*AT_ONCE, "reasons.shed", "reasons.no-share", "reasons.overloaded")  # they explain themselves
 
 
 def headline(
@@ -386,12 +386,13 @@ class _Scene:
         return bool(theirs) and worst.late + worst.not_answered > 0
 
     def _is_elsewhere(self, active: Active) -> bool:
-        """Whether it is a bad link, and those who suffer ask nobody on it. Behind a leader any link may be theirs."""
+        """Whether it is a bad link, and most who suffer ask nobody on it. Behind a leader any link may be theirs."""
         if active.fault.word != "link" or not self.present.strategy.leaderless:
             return False
-        hurt = [group for group in self.groups if group.late or group.not_answered]
-        theirs = {end for group in hurt for end in (CLIENTS + group.name, *group.asks.split())}
-        return bool(hurt) and not any(theirs.intersection(pair) for pair in active.pairs)
+        ends = {*chain(*active.pairs)}
+        missed = {group: group.late + group.not_answered for group in self.groups}
+        near = (count for group, count in missed.items() if ends & {CLIENTS + group.name, *group.asks.split()})
+        return 2 * sum(near) < sum(missed.values())
 
     def _stopped(self, names: list[str], **ids: str) -> str:
         """A sentence for those in each state."""

@@ -266,3 +266,17 @@ def test_survivors_are_no_minority_once_they_are_forced_to_be_the_cluster():
     moves = ("1s route us n4", "2s force n4 n5")
     assert minority in Heard(head(shift, 4.5, *moves).sentence)
     assert minority not in Heard(head(shift, 5.5, *moves).sentence)
+
+
+def test_a_slow_link_is_not_blamed_while_most_misses_are_another_region_s_overload():
+    session = watched(busy("quorum", "at: 1s, link: n2 <-> n3, delay: 50ms"), 2 * S)
+    seen, why = view(session), say("reasons.overloaded", node="n1")
+    a, b = (replace(group, ok=100, late=0, refused=0, unanswered=0) for group in seen.groups)
+
+    def scene(refused: int) -> _Scene:
+        return _Scene(session, seen.nodes, (replace(a, refused=refused, why=why), replace(b, late=6)), ())
+
+    assert scene(2).fault() is not None
+    assert scene(15).fault() is None
+    tally = session.judge.meters.tally
+    assert reason(why) in scene(15).calm(tally, tally, "").sentence
