@@ -38,7 +38,7 @@ from capgame.telling.trouble import (
     wrongly,
 )
 from capgame.values.units import show_ms
-from capgame.words import joined, known_reason, listed, phrase, reason, say, term, together
+from capgame.words import capital, joined, known_reason, listed, phrase, reason, say, term, together
 
 if TYPE_CHECKING:
     from capgame.game.result import Tally
@@ -188,8 +188,8 @@ class _Scene:
         return fringe or WINDOW_S * group.per_second > HANDFUL * HANDFUL
 
     def _wrong(self, group: GroupView) -> Headline:
-        why = why_wrong(self.present, group)
         past, what = what_is_wrong(self.present, group)
+        why = why_wrong(self.present, group, begins=not past)
         # Old answers are known by why they are old; of others, what they are comes first.
         first, then = (why or what, "") if past else (what, why)
         wrong = say("headline.wrong", count=a_second(group.wrong), total=a_second(decided(group)), why=first)
@@ -272,7 +272,7 @@ class _Scene:
         return (
             say("headline.far", leader=leader, role=term(self.present.word), region=region, why=late)
             if late and far
-            else late
+            else capital(late)
         )
 
     # ── no trouble that anybody feels
@@ -554,8 +554,9 @@ def cut_in_words(cut: CutView) -> str:
         return say("headline.cut-apart", sides=listed([together(_names(side)) for side in parsed.sides]))
     few, many = sorted(parsed.sides, key=lambda side: (_names(side) == [ALL], len(side)))
     others = say("headline.all-others") if _names(many) == [ALL] else listed(_names(many))
-    count = len(few) + few[0].text.startswith(CLIENTS)  # customers are many
-    return say("headline.cut-off", count=count, nodes=listed(_names(few)), others=others)
+    are_customers = few[0].text.startswith(CLIENTS)  # they are many, and no name
+    nodes = capital(listed(_names(few))) if are_customers else listed(_names(few))
+    return say("headline.cut-off", count=len(few) + are_customers, nodes=nodes, others=others)
 
 
 def _names(side: Side) -> list[str]:

@@ -25,7 +25,7 @@ from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values import sequential
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
-from capgame.words import each, joined, known_reason, listed, phrase, say, term
+from capgame.words import begun, capital, each, joined, known_reason, listed, phrase, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -36,8 +36,8 @@ CLOCK = "clock"
 A_WRONG_CLOCK_US = 100_000  # less is what clocks do
 
 
-def why_wrong(present: Present, group: GroupView) -> str:
-    """Why its answers are wrong; "" if that has no cause any more, or nobody can see it."""
+def why_wrong(present: Present, group: GroupView, *, begins: bool) -> str:
+    """Why its answers are wrong; "" if that has no cause any more, or nobody can see it. `begins`: a sentence."""
     if present.veil.hides_reasons:
         return ""
     answering = [name for name in wrongly(present, group) if present.nodes[name].state not in ("down", "paused")]
@@ -54,7 +54,7 @@ def why_wrong(present: Present, group: GroupView) -> str:
     if unheard:
         deaf = [name for name in region if present.misses(name, unheard)]
         return say("trouble.unheard", nodes=listed(deaf), others=listed(unheard))
-    return _dated(present)
+    return capital(_dated(present)) if begins else _dated(present)
 
 
 def what_is_wrong(present: Present, group: GroupView) -> tuple[bool, str]:
@@ -194,7 +194,7 @@ class Present:
     # ── why
 
     def why_refused(self, group: GroupView) -> str:
-        """The first cause that holds now; "" if what was refused has no cause any more, or nobody can see it."""
+        """The first cause that holds now, to begin a sentence; "" if there is none any more, or nobody can see it."""
         if self.veil.hides_reasons:
             return "" if self.fog else self._lock_at_fault(group)
         # Whoever is told no has it from a node that runs.
@@ -204,9 +204,9 @@ class Present:
         since = self.session.now - AGAIN_US
         changes = sum(reign.at > since for reign in self.session.cluster.reigns[1:])
         if self.strategy.by_majority and changes >= OFTEN:
-            return say("trouble.leaders-change", count=changes, seconds=AGAIN_US // 1000000)
+            return begun("trouble.leaders-change", count=changes, seconds=AGAIN_US // 1000000)
         if not leads and not all(causes):
-            return say("trouble.no-leader")  # whatever ails some of those who are asked
+            return begun("trouble.no-leader")  # whatever ails some of those who are asked
         found = Counter(filter(None, causes)).most_common(1)
         return found[0][0] if found else self._lock_at_fault(group)
 
@@ -262,9 +262,9 @@ class Present:
             return self.alone(name)
         missing = self._waits_for(name)
         if len(missing) == 1 and self.nodes[missing[0]].catching_up:
-            return say("trouble.wait-for-catch-up", updates=self.updates, node=missing[0])
+            return say("trouble.wait-for-catch-up", updates=capital(self.updates), node=missing[0])
         if missing:
-            return say("trouble.wait-for", updates=self.updates, node=name, nodes=each(missing))
+            return say("trouble.wait-for", updates=capital(self.updates), node=name, nodes=each(missing))
         return say("trouble.disk-full", node=name) if node.disk == "full" else ""
 
     def _lock_at_fault(self, group: GroupView) -> str:

@@ -22,7 +22,7 @@ from capgame.telling.scene import view
 from capgame.telling.shift_view import Headline
 from capgame.telling.trouble import Present
 from capgame.tui.clock import under_half
-from capgame.words import reason, say, term
+from capgame.words import begun, reason, say, term
 
 S = 1_000_000
 GRAY = str(Path(__file__).parent.parent / "levels" / "brown-night.yaml")  # n3 is 20 times slower from 5 s on
@@ -201,7 +201,7 @@ def test_a_cut_is_said_to_be_felt_by_nobody_only_until_the_first_waits_in_vain()
     assert (
         said(first)
         == said(few)
-        == troubled("NORTH", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2")
+        == troubled("NORTH", "unanswered", "wait-for", updates=begun("trouble.writes"), node="n1", nodes="n2")
     )
 
 
@@ -277,11 +277,11 @@ def test_writes_that_wait_for_a_backup_name_it() -> None:
     """In step: n1 is up and may write, and waits for who cannot answer."""
     (waits,) = heads("two-rooms", "pb-sync", 21)
     assert said(waits) == troubled(
-        "NORTH", "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2"
+        "NORTH", "unanswered", "wait-for", updates=begun("trouble.writes"), node="n1", nodes="n2"
     )
     (waits,) = heads("odd-one-out", "pb-semi", 30.5)
     assert said(waits) == troubled(
-        zone("A"), "unanswered", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n2 and n3"
+        zone("A"), "unanswered", "wait-for", updates=begun("trouble.writes"), node="n1", nodes="n2 and n3"
     )
 
 
@@ -384,7 +384,7 @@ def test_without_a_cause_in_sight_customers_tell_what_they_were_told() -> None:
 def test_a_chain_that_waits_names_its_slow_member() -> None:
     """It may be far behind whoever is asked."""
     (slow,) = heads(level("chain", faults=("at: 5s, slow: n5, factor: 400",)), "it", 9)
-    assert said(slow) == troubled("US", "refused", "wait-for", updates=say("trouble.writes"), node="n1", nodes="n5")
+    assert said(slow) == troubled("US", "refused", "wait-for", updates=begun("trouble.writes"), node="n1", nodes="n5")
 
 
 def test_workers_wait_for_a_resource_that_stands_still() -> None:

@@ -280,3 +280,16 @@ def test_a_slow_link_is_not_blamed_while_most_misses_are_another_region_s_overlo
     assert scene(15).fault() is None
     tally = session.judge.meters.tally
     assert reason(why) in scene(15).calm(tally, tally, "").sentence
+
+
+@pytest.mark.parametrize(
+    ("strategy", "fault", "second"),
+    [
+        ("chain", "at: 1s, cut: n2 | *", 2),
+        ("raft", "at: 1s, pause: n1", 2.2),
+        ("raft", "at: 1s, cut: c:b | n1", 3),
+    ],
+)
+def test_a_headline_begins_with_a_capital_or_a_name(strategy, fault, second):
+    first = head(busy(strategy, fault), second).sentence.split()[0]
+    assert first[0].isupper() or first.rstrip(",") in ("n1", "n2", "n3")
