@@ -303,7 +303,7 @@ class _Scene:
             more = sum(not {*one.links} <= {*cut.links} for one in self.cuts)
             what = say("headline.one-of-cuts", cut=cut_in_words(cut), count=more + 1) if more else cut_in_words(cut)
             sentence = phrase("{}. {}", what, self._felt_since(self.session.now - self.cuts[0].age_us))
-            return Headline(say("headline.tag-cut"), "trouble", sentence)
+            return Headline(say("headline.tag-flap" if cut.flapping else "headline.tag-cut"), "trouble", sentence)
         if late := next((node for node in self.nodes if node.catching_up), None):
             said = say("headline.catching-up" if late.place else "headline.not-joined", node=late.name)
             tag = say("headline.tag-catching-up", node=late.name.upper())
@@ -546,6 +546,10 @@ WINDOW_S = 2  # what GroupView counts
 
 
 def cut_in_words(cut: CutView) -> str:
+    return say("headline.flapping", cut=_apart(cut)) if cut.flapping else _apart(cut)
+
+
+def _apart(cut: CutView) -> str:
     """`n1 is cut off from all others`; who hears whom, where that is not the same both ways."""
     parsed = parse_cut(cut.text)
     if not isinstance(parsed, Sides):

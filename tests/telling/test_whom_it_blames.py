@@ -293,3 +293,10 @@ def test_a_slow_link_is_not_blamed_while_most_misses_are_another_region_s_overlo
 def test_a_headline_begins_with_a_capital_or_a_name(strategy, fault, second):
     first = head(busy(strategy, fault), second).sentence.split()[0]
     assert first[0].isupper() or first.rstrip(",") in ("n1", "n2", "n3")
+
+
+def test_a_cut_that_comes_and_goes_is_called_what_the_map_calls_it():
+    told = head(level("raft", faults=("at: 1s, cut: n4 -/- n5, flap: {down: 1s, every: 2s}",)), 2.5)
+    assert told.tag == say("headline.tag-flap")
+    assert told.tag in say("screens.wall-flap")
+    assert quote("headline.flapping") in Heard(told.sentence)
