@@ -90,10 +90,8 @@ def _stopped(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     told, stop = view.headline, run.stop
     hides = may_hide(run.session.level, view.now) and not run.session.operator.too_soon(view.now)
     probes = [verb for verb in view.verbs if hides and VERBS[verb.verb].in_fog and verb.affordable]
-    caps = (
-        *(Suggestion(verb.key, verb.verb) for verb in probes),
-        Suggestion("space", say("keys.resume")),
-    )
+    # Beside a long sentence the last ones give way.
+    caps = (Suggestion("space", say("keys.resume")), *(Suggestion(verb.key, verb.verb) for verb in probes))
     if stop is not None and stop.kind == "page":
         so = "" if brief or told.mood != "trouble" else f"\n{told.tag} · {told.sentence}"
         return Headline(say("game.page"), "trouble", stop.say + so, caps)

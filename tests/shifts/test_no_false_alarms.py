@@ -9,6 +9,8 @@ import pytest
 from quotes import Heard, quote
 from world import watched
 
+from capgame.draw.look import Look
+from capgame.draw.shift import draw_shift
 from capgame.game.conclusion import Projection, project
 from capgame.game.headless import run_level, script_of
 from capgame.game.session import Session
@@ -202,6 +204,17 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
         told = _stopped(view(session), run, brief=True)
         assert (say("game.not-on-the-map") in told.sentence) is hides
         assert any(cap.label == "probe" for cap in told.suggestions) is hides
+
+
+def test_how_to_go_on_is_the_last_key_to_give_way_to_a_long_page() -> None:
+    session = watched(small("{at: 1s, cut: n2 | n3, unseen: 4s}", WRITES), 2 * S)
+    run: Any = SimpleNamespace(stop=SimpleNamespace(kind="page", say="Smoke. " * 17), session=session)
+    seen = view(session)
+    told = _stopped(seen, run, brief=True)
+    assert len(told.suggestions) == 2
+    banner = draw_shift((80, 24), seen, Look(headline=told)).text().splitlines()[3]
+    assert say("keys.resume") in banner
+    assert "probe" not in banner
 
 
 @pytest.mark.parametrize("cause", ["dear", "cheap"])
