@@ -20,7 +20,6 @@ from typing import TYPE_CHECKING
 from capgame.checkers.verdict import Kind
 from capgame.game.refusals import Fate, fate
 from capgame.nemesis.cuts import ALL, CLIENTS, Side, Sides, parse_cut, tell_cut
-from capgame.nemesis.sentences import plainly
 from capgame.nemesis.sentences import tag as tag_of
 from capgame.nemesis.words import FAULTS
 from capgame.sim.clients import SHED
@@ -335,7 +334,7 @@ class _Scene:
             active = max(links, key=lambda one: (self._is_on_their_way(one), _badness(one)))
         tag = tag_of(active.fault).upper()
         astray = (self._astray(group) for group in self.groups if {*group.asks.split()} & {*active.machines})
-        said = joined(plainly(active.fault, active.target), next(filter(None, astray), ""))
+        said = joined(self.present.plainly(active), next(filter(None, astray), ""))
         return Headline(tag, "trouble", joined(said, self._felt_since(active.began)))
 
     def calm(self, tally: Tally, charged: Tally, at_stake: str) -> Headline:

@@ -18,6 +18,7 @@ from capgame.game.judge import CONTRACTS, LOSSES, is_stale_token
 from capgame.game.result import Tally
 from capgame.game.service import Service
 from capgame.history.operation import Operation
+from capgame.nemesis.sentences import label, labels, plainly
 from capgame.strategies.knob import NodeName, Sin
 from capgame.telling._things import wiped
 from capgame.telling._veil import Veil
@@ -25,7 +26,7 @@ from capgame.telling.shift_view import GroupView, NodeView
 from capgame.values import sequential
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, milliseconds, show_ms
-from capgame.words import begun, capital, each, joined, known_reason, listed, phrase, say, term
+from capgame.words import as_sentence, begun, capital, each, joined, known_reason, listed, phrase, say, term
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -222,6 +223,13 @@ class Present:
                 queues = (self.session.cluster.machines[name].queue for name in active.machines)
                 return any(it and (it.strained or 2 * it.length * it.service_us > deadline_us) for it in queues)
         return True
+
+    def plainly(self, active: Active) -> str:
+        """A fault that is on the map, in a sentence; of all links, where the timeline has no other name for it."""
+        shown = [(one.fault, one.target) for one in self.session.nemesis.active if self.veil.shows(one)]
+        own = active.fault, active.target
+        name = labels(shown, self.session.nemesis.topology)[shown.index(own)]
+        return plainly(*own) if name == label(*own) else as_sentence(name)
 
     def _cause(self, group: GroupView, name: str) -> str:
         """What keeps a node from answering. Who waits for a leader that drowns is slow because of that."""

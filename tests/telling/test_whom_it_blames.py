@@ -16,7 +16,7 @@ from capgame.telling._preview import preview
 from capgame.telling.scene import view
 from capgame.telling.shift_view import Fact, GroupView, Headline
 from capgame.telling.trouble import Present, harmed
-from capgame.words import reason, say, term
+from capgame.words import begun, reason, say, term
 
 S = 1_000_000
 NEVER_SEEN = "at: 0s, lose-sync: n3, unseen: 1m"
@@ -300,3 +300,8 @@ def test_a_cut_that_comes_and_goes_is_called_what_the_map_calls_it():
     assert told.tag == say("headline.tag-flap")
     assert told.tag in say("screens.wall-flap")
     assert quote("headline.flapping") in Heard(told.sentence)
+
+
+def test_no_node_is_singled_out_when_every_link_is_slow():
+    links = "at: 1s, link: n1 <-> *, delay: 10ms}, {at: 1s, link: n2 <-> n3, delay: 10ms"
+    assert head(busy("raft", links), 3).sentence.startswith(begun("faults.every-delay-label"))
