@@ -21,7 +21,21 @@ from string import ascii_lowercase, digits
 from capgame.draw.look import GhostRoad, Target
 from capgame.errors import BadInput
 from capgame.game.console import Record
-from capgame.moves import HOME, VERBS, Argument, Board, Move, MoveFate, Verb, is_written, spelt, suggest
+from capgame.moves import (
+    HOME,
+    VERBS,
+    Argument,
+    Board,
+    Move,
+    MoveFate,
+    Verb,
+    check,
+    complete,
+    is_written,
+    parse_move,
+    spelt,
+    suggest,
+)
 from capgame.telling.shift_view import Fact, ShiftView
 from capgame.words import say
 
@@ -198,6 +212,7 @@ class Console:
     _facts: Mapping[str, Fact | None] = field(default_factory=dict)  # what would follow of each
     spelt: Move | None = None  # what stands on the command line, if that is a whole move and the level has it
     begun: Picking | None = None  # else its finished words, if the move has a number or a value to be asked for
+    objection: str = ""  # else why no more typing can make a move of it
     failed: int = 0  # moves that had been accepted, and of which the player has heard that they came to nothing
 
     @property
@@ -343,6 +358,7 @@ class Console:
         """What stands on the command line now; what was refused is being mended."""
         self.spelt = spelt(text, self.board) if self.doing is Doing.TYPING else None
         self.begun = _begun(text, self.board) if self.doing is Doing.TYPING and self.spelt is None else None
+        self.objection = _objection(text, self.board) if self.doing is Doing.TYPING else ""
         if self.doing is not Doing.PICKING:  # the last keys of a line may be heard after it was run
             self.say("")
 
@@ -364,7 +380,7 @@ class Console:
 
     def clear(self) -> None:
         self.doing, self.picking, self.spelt, self.targets = Doing.NOTHING, None, None, {}
-        self.begun = None
+        self.begun, self.objection = None, ""
         self.say("")
 
     def hear_of(self, records: Sequence[Record]) -> bool:
@@ -392,6 +408,18 @@ def _begun(text: str, board: Board) -> Picking | None:
             break
         picking = picking.choose(word)
     return None if picking.whole else picking
+
+
+def _objection(text: str, board: Board) -> str:
+    """What to type instead, once a verb has all its words and they can't be completed to a move."""
+    name, *args = text.split() or [""]
+    if name not in VERBS or len(args) < len(VERBS[name].arguments) or complete(text, board):
+        return ""
+    try:
+        check(parse_move(text), board)
+    except BadInput as bad:
+        return bad.problems[0].advice or str(bad)
+    return ""
 
 
 def _in_need(view: ShiftView) -> str:

@@ -286,9 +286,9 @@ def _command(orders: Orders, at_risk: str) -> CommandLine:
         return picked(console.picking)
     if console.doing is Doing.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
-        note = console.note if console.refused else line.note
-        text = pad(line.value, TYPED_LEAST)
-        return CommandLine(text=text, note=note, refused=console.refused, open=True, advice=console.advice)
+        note = console.note if console.refused else console.objection or line.note
+        text, refused = pad(line.value, TYPED_LEAST), console.refused or bool(console.objection)
+        return CommandLine(text=text, note=note, refused=refused, open=True, advice=console.advice)
     return CommandLine(note=console.note or at_risk, refused=console.refused)
 
 

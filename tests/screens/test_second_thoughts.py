@@ -275,3 +275,14 @@ async def test_a_refusal_that_has_no_room_keeps_its_next_step(tmp_path: Path, ty
         await player.frames(1)
         await player.until(lambda: any(row.startswith(" : ") and advice in row for row in player.text.splitlines()))
         assert player.shift.orders.line.value == typed
+
+
+async def test_a_word_too_many_is_objected_to_before_enter(tmp_path: Path) -> None:
+    advice = say("moves.one-way", undo="route us home")
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen) and player.app.screen.is_mounted)
+        await player.burst(":route us n1 n")
+        await player.until(lambda: advice in player.text)
+        await player.press("backspace")
+        await player.until(lambda: advice not in player.text)
