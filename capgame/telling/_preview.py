@@ -15,7 +15,7 @@ from capgame.game.console import has_verb, leaves_no_primary
 from capgame.game.session import Session
 from capgame.moves import HOME, MANNERS, VERBS, Argument, Move
 from capgame.sim.cluster import endpoint
-from capgame.telling._things import left_of, spare
+from capgame.telling._things import left_of, spare, takes
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import RUNS, Present, detour, there_us, too_late
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM, show_seconds
@@ -452,7 +452,7 @@ def _tune(seen: Present, args: Args) -> Fact | None:
     name = args[0].removeprefix(service.setting.begins)
     knob, knobs = service.setting.strategy.knobs[name], service.cluster.knobs
     if len(args) == 1:
-        return Fact(knob.show(knobs[name]), True, as_sentence(knob.help), values=knob.takes)
+        return Fact(knob.show(knobs[name]), True, as_sentence(knob.help), values=takes(service.setting, name))
     value = knob.parse(args[1])
     risk = knob.risk(value)
     says = risk.text if risk is not None else phrase("{}.", knob.help)

@@ -6,15 +6,18 @@ from __future__ import annotations
 import sys
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import reduce
 from typing import TYPE_CHECKING, Any, TypeGuard
 
 from capgame.game.service import Service
 from capgame.game.session import LOOK_US, Session
+from capgame.game.setting import Setting, geography
 from capgame.sim.machine import Home, Queue
 from capgame.sim.monitor import Sighting
 from capgame.sim.requests import Read, Write
 from capgame.sim.workers import Worker
+from capgame.strategies.knob import Count
 from capgame.strategies.strategy import Strategy
 from capgame.telling.shift_view import NodeView, Resync, Thing, Things
 from capgame.values.sequential import Held
@@ -196,6 +199,17 @@ def _copies(service: Service, node: Strategy) -> Iterable[Any]:
 def _size(state: Any) -> int:
     """A sum, or how many there are; siblings of a sum, or what was never written, are none."""
     return state if isinstance(state, int) else len(state) if isinstance(state, tuple) else 0
+
+
+def takes(setting: Setting, name: str) -> str:
+    """What a knob may be set to. To count more nodes than hold a copy of a key means nothing."""
+    knob = setting.strategy.knobs[name]
+    if isinstance(knob, Count) and knob.counts == "nodes":
+        copies = len(geography(setting.level).copies)
+        n = setting.knobs.get("n")
+        most = min(copies, n) if name != "n" and isinstance(n, int) else copies
+        knob = replace(knob, high=max(knob.low, min(knob.high, most)))
+    return knob.takes
 
 
 # ── locks

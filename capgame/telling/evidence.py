@@ -24,7 +24,7 @@ from capgame.moves import FREE, VERBS, Argument, MoveFate, Verb
 from capgame.nemesis.script import Active
 from capgame.strategies.knob import ANY
 from capgame.telling._preview import preview
-from capgame.telling._things import resyncs
+from capgame.telling._things import resyncs, takes
 from capgame.telling.scene import nodes_of
 from capgame.telling.shift_view import Fact, NodeView
 from capgame.telling.trouble import Present
@@ -170,9 +170,9 @@ def _moving(session: Session, name: str) -> str:
     rate = session.service.growth(name, 1)
     if rate is None:
         return ""
-    takes = show_duration(VERBS["promote"].takes_us)
+    time = show_duration(VERBS["promote"].takes_us)
     return (
-        say("evidence.log-moves", node=name, rate=rate, takes=takes) if rate else say("evidence.log-stands", node=name)
+        say("evidence.log-moves", node=name, rate=rate, takes=time) if rate else say("evidence.log-stands", node=name)
     )
 
 
@@ -251,7 +251,7 @@ def knobs_told(setting: Setting) -> list[tuple[str, str]]:
             values = "|".join(board.knobs.get(called, ())) or Argument.VALUE.value
             said = [
                 as_sentence(knob.help),
-                "" if board.knobs.get(called) else say("help.takes", values=knob.takes),
+                "" if board.knobs.get(called) else say("help.takes", values=takes(part, name)),
                 say("help.not-fence") if name == "fencing" and "fence" in board.allow else "",
                 say("help.planned") if planned else "",
                 say("help.tuned", knob=called, values=values) if tuned else "",

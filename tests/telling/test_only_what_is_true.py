@@ -14,6 +14,7 @@ from capgame.history.operation import OK
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
 from capgame.telling._things import spare, things
+from capgame.telling.evidence import knobs_told
 from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
@@ -216,3 +217,10 @@ def test_stranded_money_is_told_as_an_upper_bound(fog: str) -> None:
     assert gone.startswith(f"Up to ${heard_of}")  # the words are the point
     assert view(watched(bank, 4 * S)).at_risk == ("" if fog == "on" else gone)
     assert gone in summary(bank, run_level(bank), events=1).cost
+
+
+def test_r_and_w_are_said_to_go_up_to_the_number_of_replicas():
+    session = watched(load_text(level("quorum").source.replace("[read-repair]", "[r, w]")), S)
+    three = say("strategies.takes-count", low=1, high=3)  # of five nodes
+    assert three in dict(knobs_told(session.setting))["w"]
+    assert said_of(session, "tune", ("r",), view(session).nodes).values == three
