@@ -312,18 +312,21 @@ class Session:
         self.log.say(self.now, "you", self._repair_cut_off(move) or self.operator.effects.report(move))
 
     def _repair_cut_off(self, move: Move) -> str:
-        """Whom a node that compares with all others cannot reach, by the faults that are on the map."""
-        able = [each for each in self.services if move.verb in each.setting.strategy.verbs]
-        if move.verb != "repair" or self.level.cluster.fog or not all(it.setting.strategy.leaderless for it in able):
-            return ""
-        node, unseen = move.args[0], self.diagnosis.unseen(self.now)
-        known = [one for one in self.nemesis.active if one not in unseen]
+        far, is_alone = self.beyond_repair(move.args[0]) if move.verb == "repair" else ([], False)
+        id_ = "console.repair-alone" if is_alone else "console.repair-partly"
+        return say(id_, text=move.text, node=move.args[0], far=listed(far, "or")) if far else ""
+
+    def beyond_repair(self, node: str) -> tuple[list[str], bool]:
+        """Whom a node that compares with all others cannot reach, by the faults on the map; and whether that's all."""
+        able = [each for each in self.services if "repair" in each.setting.strategy.verbs]
+        if self.level.cluster.fog or not all(it.setting.strategy.leaderless for it in able):
+            return [], False
+        known = [one for one in self.nemesis.active if one not in self.diagnosis.unseen(self.now)]
         cut = tuple(pair for one in known if one.fault.word == "cut" and one.closed for pair in one.pairs)
         out = [name for one in known if one.fault.word in ("crash", "pause") for name in one.machines]
         peers = [name for name in able[0].cluster.copies if name != node]
         far = [peer for peer in peers if peer in out or _severed(cut, node, peer)]
-        id_ = "console.repair-alone" if far == peers else "console.repair-partly"
-        return say(id_, text=move.text, node=node, far=listed(far, "or")) if far else ""
+        return far, bool(far) and far == peers
 
 
 def _due_to_end(active: Active, duration: int) -> int:

@@ -492,7 +492,10 @@ def _repair(seen: Present, args: Args) -> Fact:
     text = untold or node.meter or behind(node) or say("preview.tag-nothing")
     good = bool(untold or node.meter) or node.lag < 0
     if seen.strategy.leaderless:
-        return Fact(text, good, say("preview.exchange", node=node.name))
+        far, alone = seen.session.beyond_repair(node.name)
+        id_ = "preview.exchange-alone" if alone else "preview.exchange-partly"
+        says = say(id_, node=node.name, far=listed(far, "or")) if far else say("preview.exchange", node=node.name)
+        return Fact(text, good and not alone, says, harmful=alone, closed=alone)
     if node.resync and node.resync.waits:
         return Fact(text, good, say("preview.jumps-queue", node=node.name))
     if node.lag < 0:

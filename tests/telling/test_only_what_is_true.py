@@ -14,7 +14,7 @@ from capgame.history.operation import OK
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
 from capgame.telling._things import spare, things
-from capgame.telling.evidence import knobs_told
+from capgame.telling.evidence import is_for_good, knobs_told
 from capgame.telling.evidence import told as said_of
 from capgame.telling.postmortem_view import postmortem_view
 from capgame.telling.scene import faults_of, view
@@ -224,3 +224,18 @@ def test_r_and_w_are_said_to_go_up_to_the_number_of_replicas():
     three = say("strategies.takes-count", low=1, high=3)  # of five nodes
     assert three in dict(knobs_told(session.setting))["w"]
     assert said_of(session, "tune", ("r",), view(session).nodes).values == three
+
+
+@pytest.mark.parametrize(
+    ("fault", "id_"),
+    [
+        ("cut: n1 | *", "preview.exchange-alone"),
+        ("cut: us | eu", "preview.exchange-partly"),
+        ("cut: n1 | *, unseen: 9s", "preview.exchange"),
+    ],
+)
+def test_a_repair_across_a_cut_on_the_map_is_warned_of_before_it_is_paid_for(fault, id_):
+    session = watched(level("crdt", faults=(f"at: 1s, {fault}",)), 2 * S)
+    fact = said_of(session, "repair", ("n1",), view(session).nodes)
+    assert fact.says == quote(id_, node="n1")
+    assert is_for_good("repair", fact) is (id_ == "preview.exchange-alone")
