@@ -506,8 +506,9 @@ def _repair(seen: Present, args: Args) -> Fact:
 MERGED = {"lww": "preview.merged-lww", "merge": "preview.merged-all", "replay": "preview.replayed"}
 
 
-def _reconcile(_: Present, args: Args) -> Fact | None:
-    return Fact("", True, say(MERGED[args[1]])) if len(args) > 1 else None
+def _reconcile(seen: Present, args: Args) -> Fact | None:
+    ways = {**MERGED, "lww": "preview.restamped"} if seen.goes_by_clock else MERGED
+    return Fact("", True, say(ways[args[1]])) if len(args) > 1 else None
 
 
 def _rebalance(seen: Present, args: Args) -> Fact:

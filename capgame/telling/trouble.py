@@ -99,8 +99,7 @@ def _unheard_by(present: Present, answering: list[str]) -> list[str]:
 
 def _dated(present: Present) -> str:
     """What follows of a wrong clock, also once it is right again, where what is true goes by the time of day."""
-    service = present.session.service
-    if CLOCK not in present.strategy.voids(service.setting.knobs, service.workload.sequential):
+    if not present.goes_by_clock:
         return ""
     clocks = [active.fault for active in present.session.nemesis.begun if active.fault.word == CLOCK]
     was_wrong = any(
@@ -372,6 +371,11 @@ class Present:
         if self.strategy.by_majority:
             return 2 * len(side) > len(self.session.cluster.members)
         return any(self.nodes[name].leads and self.takes_updates(name) for name in side)
+
+    @property
+    def goes_by_clock(self) -> bool:
+        service = self.session.service
+        return CLOCK in self.strategy.voids(service.setting.knobs, service.workload.sequential)
 
     @property
     def word(self) -> str:

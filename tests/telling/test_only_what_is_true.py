@@ -13,6 +13,7 @@ from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import as_if, pages
+from capgame.telling._preview import FOLLOWS
 from capgame.telling._things import spare, things
 from capgame.telling.evidence import is_for_good, knobs_told
 from capgame.telling.evidence import told as said_of
@@ -21,7 +22,7 @@ from capgame.telling.scene import faults_of, view
 from capgame.telling.shift_view import BudgetView
 from capgame.telling.story import HOW
 from capgame.telling.summary import summary
-from capgame.telling.trouble import TOLD
+from capgame.telling.trouble import TOLD, Present
 from capgame.words import say
 
 S = 1_000_000
@@ -239,3 +240,10 @@ def test_a_repair_across_a_cut_on_the_map_is_warned_of_before_it_is_paid_for(fau
     fact = said_of(session, "repair", ("n1",), view(session).nodes)
     assert fact.says == quote(id_, node="n1")
     assert is_for_good("repair", fact) is (id_ == "preview.exchange-alone")
+
+
+@pytest.mark.parametrize(("conflict", "id_"), [("lww", "preview.restamped"), ("siblings", "preview.merged-lww")])
+def test_reconcile_says_beforehand_whose_clock_restamps(conflict, id_):
+    text = (CLOCKS % "at: 1s, clock: n3, jump: 45s").replace("conflict: lww", f"conflict: {conflict}")
+    session = watched(load_text(text), 6 * S)
+    assert FOLLOWS["reconcile"](Present(session, view(session).nodes), ("all", "lww")).says == say(id_)
