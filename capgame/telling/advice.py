@@ -19,7 +19,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import Choices, Hook, Run
 from capgame.game.judge import GONE, LOSSES, Judge
 from capgame.game.refusals import Ceiling, Fate, fate, lateness
-from capgame.game.result import MoveMade, Result
+from capgame.game.result import MoveMade, Outcome, Result
 from capgame.game.service import Service
 from capgame.game.setting import choose
 from capgame.history.operation import Completion, Operation
@@ -31,7 +31,7 @@ from capgame.sim.clients import SHED
 from capgame.sim.cluster import Reign, endpoint
 from capgame.strategies.knob import Sin, Value
 from capgame.telling._things import spare
-from capgame.telling.causes import Impact, called, impacts
+from capgame.telling.causes import Impact, called, impacts, where_lost
 from capgame.values.sequential import READS
 from capgame.values.units import SECOND_US, clock
 from capgame.words import joined, known_reason, listed, say
@@ -77,6 +77,17 @@ def advice(run: Run, impact: Impact, faults: Sequence[Active] = (), *, routing: 
     if impact.charged:
         return next(_wrong(run, service, impact, span, routing=routing), "")
     return next(_unserved(run, service, impact, span, faults, routing=routing), "")
+
+
+def at_once(level: Level, result: Result) -> str:
+    """Where to begin after a loss, from its result alone: every replay takes a second, and few wait for them."""
+    if result.outcome is not Outcome.LOST:
+        return ""
+    if cannot_win(level, result.offer):
+        return say("advice.cannot-win", offer=result.offer)
+    if "broken" in result.contracts.values():
+        return say("advice.start-with-contract")
+    return joined(most, say("advice.start-there")) if (most := where_lost(result)) else ""
 
 
 # ── while some were not served

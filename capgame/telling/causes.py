@@ -22,7 +22,7 @@ from capgame.checkers.verdict import Anomaly, Kind
 from capgame.game.headless import Run
 from capgame.game.judge import CONTRACTS, Charge, Judge
 from capgame.game.refusals import Cause, Ceiling, Fate, fate
-from capgame.game.result import Budget, Outcome, Result, Uptime, WrongAnswer, amount, amounts, worst_of
+from capgame.game.result import Budget, Outcome, Result, Uptime, WrongAnswer, amount, amounts, budgets_spent, worst_of
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.telling.trouble import TOLD
@@ -426,8 +426,16 @@ def costliest(result: Result) -> str:
     return _most_unserved(result) if result.uptime.points <= result.truth.points else _most_charged(result)
 
 
-def _most_unserved(result: Result) -> str:
-    first, last = stretch({row.second: row.offered - row.in_time for row in result.timeline})
+def where_lost(result: Result) -> str:
+    """The same of a loss: not of a trouble that began when the uptime budget was gone."""
+    if result.truth.points < result.uptime.points or not result.uptime.overspent:
+        return _most_charged(result)
+    spent = zip(result.timeline, budgets_spent(result)[0], strict=True)
+    return _most_unserved(result, "causes.lost-there", next((row.second for row, share in spent if share > 1), None))
+
+
+def _most_unserved(result: Result, id_: str = "causes.most-unserved", begun_by: int | None = None) -> str:
+    first, last = stretch({row.second: row.offered - row.in_time for row in result.timeline}, begun_by)
 
     def within(cause: Cause) -> float:
         """A cause tells only its first and last instant: it is taken to be spread evenly."""
@@ -437,7 +445,7 @@ def _most_unserved(result: Result) -> str:
     cause = max(result.refusals, key=within, default=None)
     if cause is None:
         return ""
-    return joined(say("causes.most-unserved", when=when(first, last), group=cause.group), capital(cause.sentence))
+    return joined(say(id_, when=when(first, last), group=cause.group), capital(cause.sentence))
 
 
 def _most_charged(result: Result) -> str:

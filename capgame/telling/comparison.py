@@ -5,8 +5,9 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import lru_cache
 from typing import NamedTuple
 
 from capgame.errors import BadInput
@@ -19,7 +20,7 @@ from capgame.telling.advice import GAIN_LEAST, ROUTE, Reruns, matter, moves_told
 from capgame.telling.causes import Impact, broken_contracts, impacts, lost_in, plural, stretch, when
 from capgame.telling.postmortem_view import PostmortemView, postmortem_view
 from capgame.telling.story import went_on
-from capgame.values.units import SECOND_US, clock
+from capgame.values.units import SECOND_US, canonical, clock
 from capgame.words import capital, clauses, joined, listed, phrase, prose, say
 
 
@@ -204,6 +205,23 @@ def short_of_the_best(level: Level, run: Result, best: Result, gap: str = "") ->
 
 def best_known(level: Level, seed: str) -> Run | None:
     """What the level's own way comes to on a night, if it wins."""
+    return _best_of(_Tonight(level, canonical(seed)))
+
+
+def prepare(level: Level, seed: str) -> None:
+    """Play that run while the shift is on: the postmortem of the night finds it ready."""
+    best_known(level, seed)
+
+
+@dataclass(frozen=True, slots=True)
+class _Tonight:
+    level: Level = field(hash=False)
+    seed: str
+
+
+@lru_cache(maxsize=1)
+def _best_of(tonight: _Tonight) -> Run | None:
+    level, seed = tonight.level, tonight.seed
     play = next((play_on(level, play, seed) for play in level.plays if play.name == REFERENCE), None)
     if play is None:
         return None

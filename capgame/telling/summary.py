@@ -30,6 +30,7 @@ from capgame.telling.advice import (
     MOST,
     Reruns,
     advice,
+    at_once,
     cannot_win,
     corrections,
     failed,
@@ -313,12 +314,14 @@ def compared(level: Level, result: Result) -> Summary:
 
 
 def so_far(level: Level, result: Result) -> Summary:
-    """What is known before the runs that find what to blame: what it cost, and how a loss went wrong. Of a win, what
-    the next star takes: that needs only the best known run."""
+    """What is known before the runs that find what to blame: what it cost, how a loss went wrong, and what to
+    look for. Of a win, what the next star takes. Both need only the best known run."""
     run, gain = _first_look(_Night.of(level, result))
     suffered = impacts(run)
-    how = went_on(run, at_its_worst(run, suffered[0])) if suffered and not result.won else ""
-    return Summary(how, _cost(run, suffered), gain.told, behind=gain.behind)
+    if result.won or not suffered:
+        return Summary("", _cost(run, suffered), gain.told, behind=gain.behind)
+    worst = at_its_worst(run, suffered[0])
+    return Summary(went_on(run, worst), _cost(run, suffered), _first_advice(level, run, worst))
 
 
 @dataclass(frozen=True, slots=True)
@@ -484,17 +487,33 @@ def _next(level: Level, run: Run, cause: RootCause, worst: Impact | None, events
 
 def _to_look_for(level: Level, run: Run, cause: RootCause, worst: Impact, events: int) -> str:
     """What cost most may have cost the best known run as much: then there is no advice about that."""
-    compares = run.result.outcome is Outcome.LOST and level.act > FIRST_ACT and not cannot_win(level, run.result.offer)
-    gap = gap_of(run, best_known(level, run.result.seed)) if compares else None
+    gap = _gap_of_a_loss(level, run)
     if gap is None:
         return advice(run, worst, cause.faults)
     asked, routing = to_rethink(level, gap, Reruns(events, run.result.events))
-    return joined(
-        advice(run, worst, cause.faults, routing=routing) if gap.is_about(worst) or not asked else "",
-        say("comparison.best-gets", score=gap.best.result.score),
-        "" if gap.at_the_end else gap.said,  # what it cost says as much
-        asked,
-    )
+    look_for = advice(run, worst, cause.faults, routing=routing) if gap.is_about(worst) or not asked else ""
+    return joined(look_for, _fell_behind(gap), asked)
+
+
+def _first_advice(level: Level, run: Run, worst: Impact) -> str:
+    """As much of that as takes no further run. Whether other nodes to ask were what it lacked is not known yet."""
+    if run.result.outcome is not Outcome.LOST or cannot_win(level, run.result.offer):
+        return at_once(level, run.result)
+    gap = _gap_of_a_loss(level, run)
+    look_for = advice(run, worst, routing=False) if gap is None or gap.is_about(worst) else ""
+    if gap is None or gap.at_the_end:
+        return look_for or at_once(level, run.result)
+    return joined(look_for, _fell_behind(gap))
+
+
+def _gap_of_a_loss(level: Level, run: Run) -> Gap | None:
+    compares = run.result.outcome is Outcome.LOST and level.act > FIRST_ACT and not cannot_win(level, run.result.offer)
+    return gap_of(run, best_known(level, run.result.seed)) if compares else None
+
+
+def _fell_behind(gap: Gap) -> str:
+    """Of a gap that was found after the shift, what it cost says as much."""
+    return joined(say("comparison.best-gets", score=gap.best.result.score), "" if gap.at_the_end else gap.said)
 
 
 def _to_gain(level: Level, run: Run) -> ToGain:

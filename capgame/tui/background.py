@@ -238,6 +238,8 @@ class PostmortemWorker:
     def __init__(self, on_bug: Callable[[Exception], None], process: Pool | None = None) -> None:
         self._on_bug = on_bug
         self._known: dict[Hashable, Any] = {}
+        self._warm = False
+        self._expected: tuple[Level, str] | None = None  # a level and a night, until the process has been told
         self._process = process or Processes(1)
 
     def adopt(self, process: Pool) -> None:
@@ -286,6 +288,19 @@ class PostmortemWorker:
 
         with suppress(RuntimeError, OSError):  # as when it is asked
             self._process.submit(ready)
+        self._warm = True
+        if self._expected is not None:
+            self.expect(*self._expected)
+
+    def expect(self, level: Level, seed: str) -> None:
+        """A shift of this night begins: its best known run is played meanwhile. Not before the process is `warm`, which
+        it never is where many games share a machine."""
+        self._expected = None if self._warm else (level, seed)
+        if self._warm:
+            from capgame.telling.comparison import prepare
+
+            with suppress(RuntimeError, OSError):
+                self._process.submit(partial(with_level, prepare, level.source, level.path, seed))
 
     async def about(self, job: Callable[..., T], level: Level, *given: Hashable | Result) -> T | None:
         """What a job makes of a level, which travels as its text."""

@@ -128,6 +128,7 @@ class Navigation:
     def _shift(self, *, night: str = "", watch: bool = False, taught: str = "") -> ShiftScreen:
         campaign, self._watching, self._borrowed = self.campaign, watch, False
         seed = campaign.night(night, watch=watch)
+        self._postmortems.expect(campaign.level, seed)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or taught or campaign.level.is_attack), watch=watch,

@@ -1,7 +1,7 @@
 """POSTMORTEM: a run that is over: three lines first, everything that was counted one key behind, and the way back in.
 
-Until other runs have told what led to it, the first lines say that this is being worked out, and the plot shows only
-the player.
+Until other runs have told what led to it, the first lines say what is known and that more is coming, and the plot
+shows only the player.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from capgame.draw.score_page import causes_page, draw_both, draw_summary
 from capgame.draw.sequence import draw_sequence_page
 from capgame.levels.level import Level
 from capgame.moments.past import Moment, Race
-from capgame.telling.causes import told_alone
+from capgame.telling.advice import at_once
+from capgame.telling.causes import Summary, told_alone
 from capgame.telling.comparison import BothView, WithCause, with_each_cause
 from capgame.telling.diagram import SequencesView, SequenceView
 from capgame.telling.postmortem_view import PostmortemView, Win, postmortem_view
@@ -35,7 +36,6 @@ if TYPE_CHECKING:
     from capgame.game.result import Result
     from capgame.moments.past import Past
     from capgame.records.deeds import Deed
-    from capgame.telling.causes import Summary
 
 
 WAITS_S = 0.4  # between two dots of what is being worked out
@@ -302,7 +302,7 @@ class Findings:
         self._went_back = went_back
         self._frontier: Frontier | None = None
         self._lines: Summary | None = None
-        self.so_far: Summary | None = None  # what is known of those lines until they are there
+        self.so_far = self._at_once()  # what is known of those lines until they are there
         self.report: PostmortemView = self._view()
 
     def _view(self) -> PostmortemView:
@@ -311,15 +311,18 @@ class Findings:
             left=self._left, lines=self._lines, deeds=self._deeds, went_back=self._went_back,
         )  # fmt: skip
 
+    def _at_once(self) -> Summary:
+        return Summary("", "", at_once(self.level, self.result))
+
     def retell(self) -> None:
-        self._lines = self.so_far = None
+        self._lines, self.so_far = None, self._at_once()
         self.report = self._view()
 
     async def sum_up(self, on_news: Callable[[], None]) -> None:
         """Every part takes runs of its own, and is shown as soon as it is known."""
         first = (self._worker.compared,) if self.result.won and self.result.stars >= 3 else ()
         for ask in (*first, self._worker.so_far):
-            self.so_far = await ask(self.level, self.result)
+            self.so_far = await ask(self.level, self.result) or self.so_far
             on_news()
         self._lines = await self._worker.summary(self.level, self.result) or told_alone(self.result)
         self.report = self._view()

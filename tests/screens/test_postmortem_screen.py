@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from players import left_alone, playing
@@ -13,6 +14,7 @@ from quotes import Heard, quote
 from capgame.game.headless import run_level
 from capgame.game.result import Outcome, Result
 from capgame.levels.catalogue import find
+from capgame.telling.comparison import prepare
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
 from capgame.words import say
@@ -119,3 +121,24 @@ async def test_how_it_went_wrong_and_what_it_cost_are_read_while_the_blame_is_st
         sought.set()
         await player.until(lambda: player.app.screen.report.lines is not None and quote("report.to-try") in player.text)
         assert quote("report.waiting") not in player.text
+
+
+async def test_what_to_try_is_there_before_the_worker_answers(tmp_path: Path, lost: Result, monkeypatch) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        monkeypatch.setattr(player.app.postmortems, "about", lambda *_: asyncio.Event().wait())
+        await player.end_with(lost)
+        said = " ".join(player.text.split())
+        assert f"{say('advice.start-there')} {say('report.waiting')}" in said
+
+
+async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_warm(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        tasks = []
+        player.app.postmortems.adopt(SimpleNamespace(submit=tasks.append, close=lambda: None))
+        await player.press("ctrl+r")
+        assert not tasks
+        nights = [player.shift.setting.seed]
+        player.app.postmortems.warm()
+        await player.press("ctrl+r")
+        nights.append(player.shift.setting.seed)
+        assert [(task.args[0], task.args[-1]) for task in tasks[1:]] == [(prepare, night) for night in nights]

@@ -13,13 +13,13 @@ from once import replayed_once  # noqa: F401 - a fixture
 from quotes import Heard, quote
 from world import level as small_level
 
-from capgame.game.headless import run_level
+from capgame.game.headless import Choices, run_level
 from capgame.game.result import MoveMade, Outcome
 from capgame.levels.catalogue import find, find_edition, load_text
 from capgame.levels.level import Level
-from capgame.telling.advice import COULD, advice, play_again
+from capgame.telling.advice import COULD, advice, at_once, play_again
 from capgame.telling.causes import Summary, at_its_worst, impacts
-from capgame.telling.comparison import short_of_the_best
+from capgame.telling.comparison import prepare, short_of_the_best
 from capgame.telling.summary import RootCause, _prevented, compared, of_result, so_far, summary
 from capgame.words import capital, joined, listed, reason, say, term
 
@@ -290,6 +290,28 @@ def test_a_night_is_played_again_once_for_its_first_lines_and_for_all(monkeypatc
     so_far(level, result)
     of_result(replace(level), replace(result))  # as a worker process has them
     assert len(plays) == 1
+
+
+def test_a_loss_is_advised_on_before_any_replay_and_again_after_one(monkeypatch) -> None:
+    """Both are about the rush that spent the budget, though the fireworks cost more."""
+    level, runs, real = find("chain-gang"), [], Choices.run
+    moves = ["18s reconfigure n1 n2 n4", "19s route c n1"]
+    result = run_level(level, strategy="craq", seed="DENE9", moves=moves, traced=False).result
+    prepare(replace(level), result.seed.lower())
+    monkeypatch.setattr(Choices, "run", lambda *args, **more: runs.append(1) or real(*args, **more))
+    first = at_once(level, result)
+    assert Heard(first).startswith(quote("causes.lost-there", group="c"))
+    assert not runs
+    assert quote("comparison.gap-unserved") in Heard(so_far(level, result).next)
+    assert len(runs) == 1
+
+
+def test_the_first_advice_is_about_a_broken_contract_or_a_strategy_that_cannot_win() -> None:
+    level = find("two-rooms")
+    result = run_level(level, moves=("19s promote n2",)).result
+    assert at_once(level, replace(result, contracts={"no-lost-writes": "broken"})) == say("advice.start-with-contract")
+    assert at_once(level, replace(result, offer="another")) == say("advice.cannot-win", offer="another")
+    assert at_once(level, replace(result, outcome=Outcome.WON)) == ""
 
 
 def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named() -> None:
