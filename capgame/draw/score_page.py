@@ -177,8 +177,9 @@ def _how_it_was_played(report: PostmortemView) -> str:
     return say("report.left-alone") if report.watched else ""
 
 
-def causes_page(found: Sequence[WithCause] | None, width: int, look: Look) -> Canvas:
-    """Each cause, and what the player's moves come to with it. None: that is being worked out."""
+def causes_page(found: Sequence[WithCause] | None, width: int, look: Look, *, went_back: bool = False) -> Canvas:
+    """Each cause, and what the player's moves come to with it. None: that is being worked out. Moves that were found by
+    going back win hollow stars with every cause."""
     left, room = 22, max(1, width - 24)
     rows = [(one, wrap(one.was, room), wrap(one.cost, room)) for one in found or ()]
     without = say("verdict.causes-waiting") if found is None else say("verdict.causes-failed")
@@ -191,7 +192,7 @@ def causes_page(found: Sequence[WithCause] | None, width: int, look: Look) -> Ca
     for one, was, cost in rows:
         word, hue = (say("verdict.won"), paint.ok) if one.won else (say("verdict.lost"), paint.unanswered)
         came = Span(f"{pad(word, 5)} ", hue, bold=True), Span(f"{one.score:>4} ", paint.text, bold=True)
-        canvas.spans(2, y, *came, *star_spans(canvas, one.stars))
+        canvas.spans(2, y, *came, *star_spans(canvas, one.stars, hollow=one.stars * went_back))
         if one.tonight:
             canvas.put(2, y + 1, f" {say('verdict.tonight')} ", paint.background, paint.you, bold=True)
         for row, line in enumerate((*was, *cost)):

@@ -194,7 +194,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
         async def fill(screen: LongPageScreen) -> None:
             found = await self._findings.with_each_cause()
-            screen.show(title, partial(causes_page, found or ()))
+            screen.show(title, partial(causes_page, found or (), went_back=self.report.went_back))
 
         title = say("verdict.causes-title")
         if self.report.other_causes:

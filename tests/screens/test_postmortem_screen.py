@@ -14,9 +14,10 @@ from quotes import Heard, quote
 from capgame.game.headless import run_level
 from capgame.game.result import Outcome, Result
 from capgame.levels.catalogue import find
-from capgame.telling.comparison import prepare
+from capgame.telling.comparison import WithCause, prepare
 from capgame.tui.briefing_screen import BriefingScreen
 from capgame.tui.home_screen import HomeScreen
+from capgame.tui.postmortem_screen import Findings, PostmortemScreen
 from capgame.words import say
 
 
@@ -142,3 +143,20 @@ async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_
         await player.press("ctrl+r")
         nights.append(player.shift.setting.seed)
         assert [(task.args[0], task.args[-1]) for task in tasks[1:]] == [(prepare, night) for night in nights]
+
+
+async def test_stars_that_were_won_with_going_back_are_hollow_on_the_causes_page(
+    tmp_path: Path, lost: Result, monkeypatch
+) -> None:
+    async def with_each_cause() -> list[WithCause]:
+        return [WithCause("A cable.", tonight, True, 2, 750, "") for tonight in (True, False)]
+
+    async with playing(tmp_path, size=(80, 24)) as player:
+        findings = Findings(player.app.postmortems, find("first-cut"), lost, best=None, unlocked=())
+        findings.report = replace(findings.report, other_causes=1, went_back=True)
+        monkeypatch.setattr(findings, "sum_up", lambda _: asyncio.sleep(0))
+        monkeypatch.setattr(findings, "with_each_cause", with_each_cause)
+        await player.app.push_screen(PostmortemScreen(findings))
+        await player.press("c")
+        await player.until(lambda: "A cable." in player.text)
+        assert player.text.count("750 ✧✧☆") == 2
