@@ -116,7 +116,7 @@ class Campaign:
             return self.opponent.race(alike=self._is_planned(plan, night))
         best = self._best_course()
         alike = self._is_planned(best.get("run"), night)
-        name = _called(best, night)
+        name = _called(self.level, best, night)
         course = read(best.get("course")) if name else ()
         return Race(name, course, theirs=read_moves(best.get("moves")) if alike else None)
 
@@ -369,13 +369,15 @@ class Nights:
         return list(dict.fromkeys(cause_on(level, night).name for night in tried))[: max(0, len(level.causes) - 2)]
 
 
-def _called(best: Mapping[str, Any], night: str) -> str:
+def _called(level: Level, best: Mapping[str, Any], night: str) -> str:
     """The name of a kept run beside one of this night. Nights differ by more than players do, so another one is named
-    as that; a loss on another night is nothing to go by, and has no name."""
+    as that; a loss on another night is nothing to go by, and has no name. Nor is a win where the third star depends on
+    the cause, even if both nights ask the same: to compare only then would tell tonight's cause."""
     try:
         theirs, won = best["run"]["night"], best["score"] > LOST_SCORE_MOST
         if canonical(theirs) == canonical(night):
             return BEST if won else LOST
     except (BadInput, TypeError, KeyError, AttributeError):  # whatever is in the file
         return ""
-    return say("screens.night", night=theirs) if won else ""
+    one_bar = len(level.third_stars({cause.name for cause in level.causes})) == 1
+    return say("screens.night", night=theirs) if won and one_bar else ""

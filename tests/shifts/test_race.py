@@ -117,6 +117,13 @@ def test_a_loss_is_nobody_s_best_and_stands_only_beside_its_own_night(tmp_path: 
     assert campaign.race("MANGO").rival(5 * S) is None
 
 
+def test_where_the_third_star_depends_on_the_cause_no_other_night_is_compared(tmp_path: Path) -> None:
+    campaign = Campaign(find("somebody-elses-disk"), Progress(tmp_path), tuple)
+    campaign.keep_course(SimpleNamespace(score=866, seed="DAVA6", moves_done=[]), run(Race(), 0, 30, 866).course)
+    assert campaign.race("DAVA6").rival(5 * S).name == BEST
+    assert campaign.race("WOBI3").rival(5 * S) is None
+
+
 def test_a_refused_move_sets_no_runs_apart(tmp_path: Path) -> None:
     result = run_level(SETTING.level, moves=["18s route eu n1", "19s route eu n1"]).result
     assert len(result.moves) > len(result.moves_done) == 1
