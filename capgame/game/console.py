@@ -430,6 +430,7 @@ class Record:
     move: Move
     fate: MoveFate = MoveFate.PENDING
     why: str = ""  # it was refused, or failed
+    too_dear: bool = False  # there was not the attention for it
 
     @property
     def due(self) -> int:
@@ -489,6 +490,7 @@ class Operator:
             return Answer(False, str(bad), bad.problems[0].advice)
         why = self._refusal(move, now)
         record = Record(now, move, MoveFate.REFUSED if why else MoveFate.PENDING, why)
+        record.too_dear = not self.attention.affords(move.cost, now)
         self.records.append(record)
         if why:
             return Answer(False, why)

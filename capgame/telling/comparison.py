@@ -336,6 +336,7 @@ def _gain(level: Level, run: Result, instead: Mapping[MoveMade, MoveMade]) -> in
 #    break no promise for it. Each page that is tried takes a run.
 # 3. Only the player's own moves are named, and only if a run has shown that the best run's other moves do not close the
 #    gap with them. No run shows that of their timing, which is questioned only where no other page rang before the gap.
+# 4. Where that leaves no question, and the best run's later answer could not be paid for, attention is asked about.
 
 NAMED = 2  # moves in a question, at most
 SHARE = 4  # a group is named that lost one of so many parts of the gap
@@ -481,12 +482,17 @@ def to_rethink(level: Level, gap: Gap, budget: Reruns) -> Rethink:
         return Rethink(say("comparison.its-plan"))
     own, theirs, ends = _by_page(level, run), _by_page(level, best), gap.seconds.stop * SECOND_US
     pages = [at for at in sorted({*own, *theirs}) if own.get(at) != theirs.get(at) and at < ends]
+    dear: list[int] = []  # when a move of the best run could not be paid for after the player's earlier ones
     for page in reversed(pages):
         spliced = [*(it for it in run.moves_done if it.at_us < page), *(it for it in _deeds(best) if it.at_us >= page)]
         if page != pages[0] and not budget.take():
             break
-        if page == pages[0] or gap.mended_in(gap.replay(level, spliced)):
-            return _question(level, gap, page, spliced, budget)
+        if page == pages[0] or gap.mended_in(other := gap.replay(level, spliced)):
+            found = _question(level, gap, page, spliced, budget)
+            if found.asked or not dear:
+                return found
+            return found._replace(asked=say("comparison.no-attention", at=clock(dear[0], tenths=False)))
+        dear = dear or [it.at for it in other.judged.operator.records if it.too_dear and it.at < ends]
     return Rethink()
 
 

@@ -450,14 +450,14 @@ def test_a_contract_that_is_broken_less_often_is_not_mended():
     assert "route eu n1" not in asked
 
 
-def test_the_timing_of_an_answer_is_not_questioned_for_what_was_lost_after_a_later_page():
+def test_who_could_not_pay_for_a_later_answer_is_asked_about_attention_and_not_an_earlier_move_s_timing():
     """The probe takes the attention that the best run's second route needs."""
     cut = "{at: 12s, cut: c:b -/- n3, page: 1s, unseen: 1m, say: Help.}"
     text = TWICE % (cut, 50, "700, 820", "4s route a n2, 13s route b n1")
     level = load_text(text.replace("budget: 6, allow: [", "budget: 2, refill: 1m, allow: [probe, "))
     run = run_level(level, moves=["2s route a n2", "12s probe n1"])
     gap = gap_of(run, best_known(level, "OWL"))
-    assert to_rethink(level, gap, Reruns(10**6, 1)).asked == ""
+    assert to_rethink(level, gap, Reruns(10**6, 1)).asked == say("comparison.no-attention", at="0:13")
 
 
 def test_the_next_star_is_counted_in_what_the_run_fell_behind_by():
