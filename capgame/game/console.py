@@ -384,7 +384,7 @@ class Effects:
         whys = [each.setting.strategy.operate(each.cluster, verb, args, epoch) for each, epoch in timed]
         for service, why in zip(able, whys, strict=True):
             if why is None:
-                service.follow(Move(verb, args))
+                service.follow_up.begin(Move(verb, args))
         return _first(whys)
 
 

@@ -47,17 +47,6 @@ CHAIN = ""  # no node's name
 Explain = Callable[["Service", str, int], str]  # why a node may have answered its customers wrongly at an instant
 
 
-class _UnderWay(NamedTuple):
-    """A move that takes longer than the console waits, and what is told when it is through."""
-
-    text: str
-    since: int
-    is_through: Callable[[], bool]
-    done: str
-    left: Callable[[], int] | None = None  # of a repair: the node's updates that no other has, until that is none
-    boots: int = 0  # of a repair: the node's so far; after one more, what it has is no longer the repair's doing
-
-
 class Service:
     """A product at work. `host` is the service whose machines it shares; None: they are its own."""
 
@@ -84,9 +73,9 @@ class Service:
         self.flights: deque[Flight] = deque(maxlen=FLIGHTS)
         self.findings: dict[str, str] = {}  # what the last probe of each machine reported
         self.measured: set[tuple[int, str]] = set()  # what probes have read off links between machines
-        self._under_way: dict[str, _UnderWay] = {}  # by the node that is repaired, or CHAIN
+        self.follow_up = FollowUp(self)
         self._log_ends: deque[tuple[int, dict[str, int]]] = deque(maxlen=PACE_S + 1)  # of the last seconds
-        timeline.onlookers.append(self._tell_ends)
+        timeline.onlookers.append(self.follow_up.tell_ends)
         if setting.strategy.has_primary():
             timeline.onlookers.append(lambda: self._log_ends.append((timeline.now, self._ends_as_seen())))
         self.arrivals = self._draw_arrivals()
@@ -213,58 +202,13 @@ class Service:
 
     def probe(self, name: str, faults: Sequence[Active]) -> None:
         """Look at a machine, and tell the console what is found there."""
-        self.findings[name] = self._tell(found_at(self, name, faults))
+        self.findings[name] = self.tell(found_at(self, name, faults))
         if self.cluster.machines[name].up:
             _, spoilt = at_node(faults, name, self.cluster.network.links)
             self.measured.update(links.reading for links in spoilt if not links.to_customers)
 
-    def follow(self, move: Move) -> None:
-        """Have the console told when a move that has only begun with its effect is through."""
-        strategy, node = self.setting.strategy, move.args[0]
-        alone = not any(machine.up for name, machine in self.cluster.machines.items() if name != node)
-        if move.verb == "repair" and not alone and (goal := strategy.repair_goal(self.cluster, node)):
-            id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
-            done = say(id_, text=move.text, node=node, at=clock(self.timeline.now))
-            left = None if self.level.cluster.fog else strategy.repair_left(self.cluster, node)
-            boots = self.cluster.machines[node].boots
-            self._under_way[node] = _UnderWay(move.text, self.timeline.now, goal, done, left, boots)
-        elif strategy.in_line and move.verb in ("reconfigure", "force"):
-            self._under_way.pop(CHAIN, None)  # the newer order counts
-            if strategy.move_outcome(self.cluster, move.verb, move.args):
-                done = say("console.move-finished", text=move.text)
-                self._under_way[CHAIN] = _UnderWay(
-                    move.text, self.timeline.now, partial(self._is_line, move.args), done
-                )
-
-    def _is_line(self, names: tuple[str, ...]) -> bool:
-        seen = self.snapshots()
-        return all(name in seen and {*seen[name].line} == {*names} and not seen[name].catching_up for name in names)
-
-    def _tell_ends(self) -> None:
-        """Once a second: which moves are through, and which are still not after a long time."""
-        now = self.timeline.now
-        for about, move in [*self._under_way.items()]:
-            if move.boots and self.cluster.machines[about].boots != move.boots:
-                del self._under_way[about]
-            elif move.is_through():
-                self._tell(self._under_way.pop(about).done)
-            elif (seconds := (now - move.since) // SECOND_US) >= LONG_S:
-                self._tell_unfinished(about, move, seconds)
-
-    def _tell_unfinished(self, about: str, move: _UnderWay, seconds: int) -> None:
-        """Once, and once more when all that a repaired node had taken is on another one."""
-        left = None if move.left is None else move.left()
-        if seconds > LONG_S and left != 0:
-            return
-        said = say("console.move-unfinished", text=move.text, seconds=seconds)
-        if left:
-            said = say("console.repair-not-out", unfinished=said, count=left, node=about, at=clock(move.since))
-        elif left is not None:
-            said = say("console.repair-out", unfinished=said, node=about, at=clock(move.since))
-            self._under_way[about] = move._replace(left=None)
-        self._tell(said)
-
-    def _tell(self, text: str) -> str:
+    def tell(self, text: str) -> str:
+        """Give the console news of this product; what it reads there."""
         told = phrase("{}: {}", self.name, text) if self.name else text
         self.cluster.news.append((self.timeline.now, told))
         return told
@@ -335,6 +279,73 @@ class Service:
         """Whether messages go both ways between a group's customers and a node now."""
         links, client = self.cluster.network.links, endpoint(group)
         return not links[client, node].down and not links[node, client].down
+
+
+# ── Moves that go on after their effect: a repair, and a change of the chain.
+
+
+class _UnderWay(NamedTuple):
+    """A move that takes longer than the console waits, and what is told when it is through."""
+
+    text: str
+    since: int
+    is_through: Callable[[], bool]
+    done: str
+    left: Callable[[], int] | None = None  # of a repair: the node's updates that no other has, until that is none
+    boots: int = 0  # of a repair: the node's so far; after one more, what it has is no longer the repair's doing
+
+
+class FollowUp:
+    """Follows such moves of one service to their end, and what a repair has got out by then."""
+
+    def __init__(self, service: Service) -> None:
+        self._service = service
+        self._under_way: dict[str, _UnderWay] = {}  # by the node that is repaired, or CHAIN
+
+    def begin(self, move: Move) -> None:
+        """Have the console told when a move that has only begun with its effect is through."""
+        service, node = self._service, move.args[0]
+        strategy, cluster, now = service.setting.strategy, service.cluster, service.timeline.now
+        alone = not any(machine.up for name, machine in cluster.machines.items() if name != node)
+        if move.verb == "repair" and not alone and (goal := strategy.repair_goal(cluster, node)):
+            id_ = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
+            done = say(id_, text=move.text, node=node, at=clock(now))
+            left = None if service.level.cluster.fog else strategy.repair_left(cluster, node)
+            boots = cluster.machines[node].boots
+            self._under_way[node] = _UnderWay(move.text, now, goal, done, left, boots)
+        elif strategy.in_line and move.verb in ("reconfigure", "force"):
+            self._under_way.pop(CHAIN, None)  # the newer order counts
+            if strategy.move_outcome(cluster, move.verb, move.args):
+                done = say("console.move-finished", text=move.text)
+                self._under_way[CHAIN] = _UnderWay(move.text, now, partial(self._is_line, move.args), done)
+
+    def _is_line(self, names: tuple[str, ...]) -> bool:
+        seen = self._service.snapshots()
+        return all(name in seen and {*seen[name].line} == {*names} and not seen[name].catching_up for name in names)
+
+    def tell_ends(self) -> None:
+        """Once a second: which moves are through, and which are still not after a long time."""
+        cluster, now = self._service.cluster, self._service.timeline.now
+        for about, move in [*self._under_way.items()]:
+            if move.boots and cluster.machines[about].boots != move.boots:
+                del self._under_way[about]
+            elif move.is_through():
+                self._service.tell(self._under_way.pop(about).done)
+            elif (seconds := (now - move.since) // SECOND_US) >= LONG_S:
+                self._tell_unfinished(about, move, seconds)
+
+    def _tell_unfinished(self, about: str, move: _UnderWay, seconds: int) -> None:
+        """Once, and once more when all that a repaired node had taken is on another one."""
+        left = None if move.left is None else move.left()
+        if seconds > LONG_S and left != 0:
+            return
+        said = say("console.move-unfinished", text=move.text, seconds=seconds)
+        if left:
+            said = say("console.repair-not-out", unfinished=said, count=left, node=about, at=clock(move.since))
+        elif left is not None:
+            said = say("console.repair-out", unfinished=said, node=about, at=clock(move.since))
+            self._under_way[about] = move._replace(left=None)
+        self._service.tell(said)
 
 
 # ── What a probe finds at one of its machines.
