@@ -120,7 +120,8 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     word = phrase("{} ({})", word, say("verdict.worse-product", product=worst)) if worst else word
     score = [
         Span(f"{word} ", paint.muted),
-        Span(f"{view.score}  ", paint.muted if look.waiting else paint.text, bold=not look.waiting),
+        Span(str(view.score), paint.muted if look.waiting else paint.text, bold=not look.waiting),
+        Span(f"–{view.if_saved}  " if view.if_saved else "  ", paint.muted),
         Span("★" * stars, paint.text, bold=True),
         Span("?", paint.text, bold=True) if undecided else Span("☆" * (3 - stars), paint.dim),
     ]  # fmt: skip
@@ -134,6 +135,10 @@ def _title_row(canvas: Canvas, view: ShiftView, look: Look) -> None:
     pace = fitting(room - 2, look.stopped or look.speed, look.speed)
     whole = fitting(room - width_of(pace), f" / {clock(view.duration, tenths=False)}  ", "  ")
     end = canvas.put(end, 0, whole, paint.muted, paint.panel)
+    if view.if_saved:  # in words, for which the word before the score makes way
+        saved = Span(f" {say('screens.if-saved', score=view.if_saved)}  ", paint.muted)
+        ways = [score[0], score[1], saved, *score[3:]], [score[1], saved, *score[3:]]
+        score = next((way for way in ways if end + measure(way) + width_of(pace) + 3 < canvas.width), score)
     if end + measure([*ahead, *score]) + width_of(pace) + 3 < canvas.width:
         score[:0] = ahead
     if view.third_star:

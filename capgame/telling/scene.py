@@ -79,6 +79,12 @@ class Standing:
     live: tuple[Tally, ...]  # without what a projection found
     losses: tuple[tuple[Loss, ...], ...]  # what that was, by product
 
+    @property
+    def if_saved(self) -> int:
+        """The score if nothing that is at risk gets lost; 0 where that is no higher."""
+        told, live = (min(each.score for each in tallies) for tallies in (self.tallies, self.live))
+        return live if live > told and any(loss.price for losses in self.losses for loss in losses) else 0
+
 
 def standing(session: Session, projected: Projected) -> Standing:
     fog = session.level.cluster.fog
@@ -183,6 +189,7 @@ def view(session: Session, projected: Projected = unprojected) -> ShiftView:
         uptime=uptime,
         truth=truth,
         at_risk=told(session.service, stands.losses[session.shown], session) or _stranded(session, veil),
+        if_saved=stands.if_saved,
         savable=savable,
         broken=promise,
         missing=missing,

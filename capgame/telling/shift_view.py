@@ -336,6 +336,7 @@ class ShiftView:
     seats: tuple[SeatView, ...] = ()
     noise: tuple[CutView, ...] = ()  # links on which messages suffer
     at_risk: str = ""  # what is lost as it stands, in one sentence
+    if_saved: int = 0  # the score without that, where it is higher
     savable: bool = False  # it is lost as it stands, but by nothing that has been charged: it may still be won
     broken: str = ""  # the promise that no score buys back, and who found out
     missing: str = ""  # it would be lost by data that is gone: whether that may still change, in a sentence

@@ -31,7 +31,9 @@ def worst(view: ShiftView) -> ShiftView:
     """Every figure as long as it gets."""
     left = "56 truth left = 568 stale reads"
     soon = BudgetView("UPTIME", 998_000, 999_900, 987_000, 100, "1256 unserved", 14_000_000)
-    return replace(view, uptime=soon, truth=replace(soon, name="TRUTH", left_count=left), score=1_000, stars=3)
+    return replace(
+        view, uptime=soon, truth=replace(soon, name="TRUTH", left_count=left), score=1_000, stars=3, if_saved=1_000
+    )
 
 
 @pytest.mark.parametrize("height", [2, 4])
@@ -49,6 +51,13 @@ def title_row(view: ShiftView, width: int, **how: Any) -> str:
     canvas = Canvas(width, 2, look().palette)
     draw_top(canvas, view, replace(look(), **how))
     return canvas.text().splitlines()[0]
+
+
+def test_a_score_that_counts_what_is_at_risk_says_what_it_is_if_that_is_saved() -> None:
+    view = replace(first_cut(), score=836, if_saved=921)
+    for width in (80, 120):
+        assert f"836 {say('screens.if-saved', score=921)}" in title_row(view, width)
+    assert "836–921" in title_row(view, 80, paused=True, stopped="TIMEOUTS IN ZONE D")
 
 
 @pytest.mark.parametrize("waiting", [False, True])

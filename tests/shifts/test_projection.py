@@ -129,3 +129,15 @@ def test_what_is_lost_stays_lost_on_the_screen_when_a_fault_ends() -> None:
         left.append(view(session, lambda _: found).truth.left_ppm)
     assert any(active.ended is not None for active in session.nemesis.begun)
     assert max(left) < 0
+
+
+def test_beside_a_score_that_counts_what_is_at_risk_stands_the_one_without() -> None:
+    played, settled = (Session(choose(find("two-rooms"), offer="pb-async")) for _ in range(2))
+    for session in (played, settled):
+        step(session.advance(19 * SECOND_US))
+        session.operator.submit(parse_move("promote n2"))
+        step(session.advance(22 * SECOND_US))
+    found = step(project(settled))
+    live, seen = view(played), view(played, lambda _: found)
+    assert not live.if_saved
+    assert seen.score < seen.if_saved == live.score
