@@ -97,6 +97,10 @@ REVISIONS = {  # from these dates on: the same levels, some in a new edition
         "unfriend-then-post": "f8f3d73f4a71b45b",
         "the-leap": "58d49998379a9751",
     },
+    date(2027, 6, 3): {  # when the sixth has been through once
+        "r-plus-w": "3a5b029409b7f895",
+        "unfriend-then-post": "02ad405fbb9617ef",
+    },
 }
 for since, editions in REVISIONS.items():
     PROGRAMMES += (PROGRAMMES[-1].revised(since, editions),)
