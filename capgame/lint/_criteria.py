@@ -266,15 +266,17 @@ def _lesson(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
             yield of_run(level, "lesson", say("linter.without", what=what), outcomes[one], where=play.where)
 
 
-def _trick_trials(level: Level, _: Outcomes) -> Iterable[Trial]:
+def _trick_trials(level: Level, known: Outcomes) -> Iterable[Trial]:
     """What the lesson's own moves win is no trick."""
     tried = [*everybody_to_one(level), *one_move(level)] if level.lesson.without else []
-    return [one for one in tried if not uses_lesson(level, one)]
+    return [*_loss_trials(level, known), *(one for one in tried if not uses_lesson(level, one))]
 
 
 def _tricks(level: Level, outcomes: Outcomes) -> Iterable[Finding]:
+    """Of an offer that wins left alone nothing is told: nearly any move wins then, and `left-alone` has the reason."""
+    anyway = {idle.offer for idle in _loss_trials(level, outcomes) if outcomes[idle].won}
     for one in _trick_trials(level, outcomes):
-        if outcomes[one].won:
+        if outcomes[one].won and one.offer not in anyway:
             yield of_run(level, "tricks", f"{one.offer}: {', '.join(one.moves)}", outcomes[one])
 
 

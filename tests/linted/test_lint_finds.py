@@ -96,6 +96,14 @@ def report(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Linted]:
         yield changed
 
 
+def test_no_move_is_a_trick_where_nothing_wins_as_well(monkeypatch: pytest.MonkeyPatch, report: Linted) -> None:
+    monkeypatch.setattr("capgame.lint.tries.SEEDS", 1)
+    found = report(*SABOTAGE["left alone it is won"][0], (ALLOW, "allow: [route, freeze]"))
+    rules = {finding.rule for finding in found.findings}
+    assert "left-alone" in rules
+    assert "tricks" not in rules
+
+
 def test_the_level_itself_is_clean(report: Linted) -> None:
     """Nothing but notes, and every rule was held against it."""
     found = report()
