@@ -36,7 +36,7 @@ causes:
     third-star: 880
     clients: {us: {0s: 11/s, 39s: 22/s}}
   suez:
-    was: The eu-ap cable was the flaky one. In that storm, losing n1's likes was cheaper than moving its customers.
+    was: The eu-ap cable was the flaky one. In that storm, us was better off staying on n1, even though that lost some likes.
     clients: {us: {0s: 6/s, 39s: 12/s}, ap: {0s: 10/s, 39s: 20/s}}
   america:
     was: The eu-us cable was the flaky one. The storm passed before the script ran, so n3's likes were safe on n3.

@@ -32,15 +32,15 @@ seed: FEED
 
 causes:
   movers:
-    was: America was busy first, and Europe's backup came second. Then Europe lost a machine.
+    was: The web machines were moved away. America's rush came before Europe's backup. Then Europe lost a machine.
   backup:
-    was: Europe's backup came first, and America's rush second. Then America lost a machine.
+    was: The web machines were moved away. Europe's backup came before America's rush. Then America lost a machine.
     clients: {us: {0s: 24/s, 20s: 124/s, 29500ms: 22/s, 44s: 76/s}, eu: 76/s}
   america:
-    was: America was busy first, and Europe's backup came second. Then America lost a machine.
+    was: The web machines were moved away. America's rush came before Europe's backup. Then America lost a machine.
     clients: {us: {0s: 124/s, 15s: 24/s, 44s: 76/s}, eu: 76/s}
   europe:
-    was: Europe's backup came first, and America's rush second. Then Europe lost a machine.
+    was: The web machines were moved away. Europe's backup came before America's rush. Then Europe lost a machine.
     clients: {us: {0s: 24/s, 20s: 124/s, 29500ms: 76/s}}
 
 faults:

@@ -149,7 +149,13 @@ def test_reads_that_miss_only_what_is_not_acknowledged_are_not_called_stale():
 
     moves = ["page 1 + 9s repair n2", "page 2 + 1s tune w 3", "page 2 + 1s tune r 1"]
     hooks = [(second * S, look) for second in range(24, 32)]
-    watched(as_if(find("r-plus-w"), "middle"), 32 * S, offer="two-and-two", moves=moves, hooks=hooks)
+    watched(
+        as_if(find_edition("r-plus-w", "f53db9d714449452"), "middle"),
+        32 * S,
+        offer="two-and-two",
+        moves=moves,
+        hooks=hooks,
+    )
     assert any(quote("headline.unconfirmed") in told for told in found)
     assert not any(quote("headline.old") in told for told in found)
 
