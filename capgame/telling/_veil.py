@@ -9,7 +9,8 @@ Rules:
    resource turns a token away, is a symptom too: it names no fault, and nothing else would tell of it.
 3. The score that the third star takes would tell the night's cause. So the header has the highest of all causes that
    the player can't rule out. Only a page that was read, or a fault that is on the timeline, rules one out, the latter
-   also by roughly when it began: never that something has not happened, nor how long it will last.
+   also by roughly when it began, where that is fixed: never that something has not happened, nor how long it will
+   last.
 """
 
 from __future__ import annotations
@@ -45,6 +46,10 @@ class Veil:
         self.fog = session.level.cluster.fog
         self.unseen = session.diagnosis.unseen(session.now)
         self._cut = {pair for active in self.unseen for pair in active.pairs}  # only asked for membership
+
+    def knows_of_a_wipe(self) -> bool:
+        begun = self._session.nemesis.begun
+        return any(active.fault.option("disk", "") == "wipe" and active not in self.unseen for active in begun)
 
     @property
     def hides_reasons(self) -> bool:

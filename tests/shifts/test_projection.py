@@ -141,3 +141,13 @@ def test_beside_a_score_that_counts_what_is_at_risk_stands_the_one_without() -> 
     live, seen = view(played), view(played, lambda _: found)
     assert not live.if_saved
     assert seen.score < seen.if_saved == live.score
+
+
+def test_nothing_is_said_to_be_savable_once_a_disk_was_wiped() -> None:
+    played, settled = (Session(choose(find("somebody-elses-disk"), offer="sloppy")) for _ in range(2))
+    for session in (played, settled):
+        step(session.advance(session.duration - SECOND_US))
+    found = step(project(settled))
+    seen = view(played, lambda _: found)
+    assert seen.score < view(played).score
+    assert not seen.if_saved
