@@ -490,7 +490,7 @@ class Operator:
             return Answer(False, str(bad), bad.problems[0].advice)
         why = self._refusal(move, now)
         record = Record(now, move, MoveFate.REFUSED if why else MoveFate.PENDING, why)
-        record.too_dear = not self.attention.affords(move.cost, now)
+        record.too_dear = bool(why) and why == self._too_dear(move, now)
         self.records.append(record)
         if why:
             return Answer(False, why)
