@@ -125,8 +125,8 @@ hints:
     There are two ways to stop the leak. One halves what every machine can serve, in both regions. The other puts all of
     Europe on the data machines. Which can you afford right now? And what has a customer seen abroad that home hasn't?
   - >
-    Choose `causal`. While America is busy, drain both web machines. During the backup, drain the data machines instead,
-    and `tune get-transactions on`. When a machine goes down, turn that off and route its region across. Once replication
+    Choose `causal`. Only for the backup, drain the data machines and `tune get-transactions on`. The rest of the time,
+    keep that off and drain the web machines instead. When a machine goes down, route its region across. Once replication
     stops, leave them there, and route their hosts to the other data machine.
 
 debrief:
