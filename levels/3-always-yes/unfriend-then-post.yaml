@@ -89,7 +89,6 @@ plays:
   - name: reference
     strategy: causal
     moves:
-      - page 1 + 0s probe eu-posts if movers or america
       - page 1 + 1s drain eu-web1 if movers or america
       - page 1 + 1s drain eu-web2 if movers or america
       - page 1 + 0s tune get-transactions on if backup or europe

@@ -26,7 +26,7 @@ def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
 
 
 def test_a_route_after_act_one_is_no_go_ahead():
-    session = watched(find("unfriend-then-post"), 3 * S, seed="JEVI4")
+    session = watched(find("unfriend-then-post"), 5 * S, seed="JEVI4")
     route = fact(session, "route eu us-lists")
     assert quote("evidence.distance", group="eu", ms=80) in Heard(route.says)
     assert route.unsure
