@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from capgame.api.policy import Desk
     from capgame.api.result import Result
     from capgame.api.runs import LevelWarning, run, start, verify
+    from capgame.api.strategies import load_strategies, register
     from capgame.errors import BadInput, CapgameError, NotVerified, SimulationError, Undecided
 else:
     __getattr__, __dir__ = lazy.lazy_exports(
@@ -35,6 +36,7 @@ else:
             "capgame.api.policy": "Desk",
             "capgame.api.result": "Result",
             "capgame.api.runs": "LevelWarning run start verify",
+            "capgame.api.strategies": "load_strategies register",
             "capgame.errors": "BadInput CapgameError NotVerified SimulationError Undecided",
         },
     )
@@ -58,7 +60,9 @@ __all__ = [
     "Undecided",
     "check_history",
     "load_level",
+    "load_strategies",
     "read_history",
+    "register",
     "run",
     "start",
     "verify",

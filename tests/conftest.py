@@ -7,6 +7,7 @@ import gc
 import inspect
 import os
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from random import Random
 from types import SimpleNamespace
@@ -15,6 +16,7 @@ import pytest
 from hypothesis import settings
 
 from capgame.i18n import ENGLISH, set_language
+from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -31,6 +33,14 @@ collect_ignore = ["maelstrom"] if sys.platform == "win32" else []  # `capgame te
 def _english() -> None:
     """Undo a change of language by an earlier test."""
     set_language(ENGLISH)
+
+
+@pytest.fixture(autouse=True)
+def _unload_user_files() -> Iterator[None]:
+    """Undo a test's `--load`."""
+    before = list(LOADED_FILES.values())
+    yield
+    match_loaded_files(before)
 
 
 @pytest.fixture(autouse=True)

@@ -46,12 +46,11 @@ DEFAULT_FAULT_MENU: FaultMenu = (
 
 @dataclass(frozen=True, slots=True)
 class Puzzle:
-    """A level to attack, run with its first offer. `strategy_files` are user strategies for workers to load."""
+    """A level to attack, run with its first offer."""
 
     level: Level
     claim: SafetyClaim
     menu: FaultMenu
-    strategy_files: tuple[str, ...] = ()
     known_script: FaultScript = ()  # the level's own solution, which the search tries first
 
 
@@ -64,19 +63,18 @@ def build_puzzle(
     strategy: str = "",
     knobs: Mapping[str, str] | None = None,
     claims: Sequence[str] = (),
-    loads: tuple[str, ...] = (),
 ) -> Puzzle:
     """Build a puzzle from any level. Raises BadInput.
 
     `strategy` is an offer or any strategy id, and `knobs` may set any of its knobs. `claims` names contracts, anomalies
-    or `ANY_CLAIM`; it defaults to the level's claim, or else the strategy's. `loads` lists files of user strategies.
+    or `ANY_CLAIM`; it defaults to the level's claim, or else the strategy's.
     """
     spec = level.chair
     if spec is None or strategy or knobs:
         level = _prepare_level(level, strategy, knobs or {})
     menu = spec.words if spec is not None else DEFAULT_FAULT_MENU
     if spec is None and not claims:
-        return _puzzle_for_strategy_claim(level, loads)
+        return _puzzle_for_strategy_claim(level)
     claim = claim_forbidding(
         name for name in (claims or (spec.breaks if spec is not None else ())) if name != ANY_CLAIM
     )
@@ -86,7 +84,7 @@ def build_puzzle(
     ):
         expected = tr("chair.claim-about", kind=level.workload.kind, model=level.score.model)
         raise BadInput(Problem("claim", ", ".join(claims), expected, tr("chair.claim-any", any=ANY_CLAIM)))
-    return Puzzle(level, claim, menu, loads, spec.script if spec is not None else ())
+    return Puzzle(level, claim, menu, spec.script if spec is not None else ())
 
 
 def puzzle_forbidding_all(level: Level) -> Puzzle:
@@ -94,7 +92,7 @@ def puzzle_forbidding_all(level: Level) -> Puzzle:
     return Puzzle(level, claim_forbidding(()), DEFAULT_FAULT_MENU)
 
 
-def _puzzle_for_strategy_claim(level: Level, loads: tuple[str, ...]) -> Puzzle:
+def _puzzle_for_strategy_claim(level: Level) -> Puzzle:
     """Return the puzzle for what the strategy claims at its knobs, offering only faults that it claims to tolerate."""
     config = configure_run(level)
     workload = build_workload(level)
@@ -114,7 +112,7 @@ def _puzzle_for_strategy_claim(level: Level, loads: tuple[str, ...]) -> Puzzle:
         for name, entry in DEFAULT_FAULT_MENU
         if not {*_assumptions_broken_by(entry.fault)} & {*not_tolerated, WIPE}
     )
-    return Puzzle(checked_level, claim_of_model(model, workload), menu, loads)
+    return Puzzle(checked_level, claim_of_model(model, workload), menu)
 
 
 def _assumptions_broken_by(fault: Fault) -> tuple[str, ...]:

@@ -28,7 +28,6 @@ from capgame.i18n import tr
 from capgame.levels.sections.puzzle import expand_placeholders
 from capgame.nemesis.faults import Fault
 from capgame.runtime.pools.base import InlinePool, Pool, submit_in_order
-from capgame.strategies.user_strategies import load_strategies_once
 from capgame.values.units import SECOND_US
 
 FIRST_FAULT_US = 3 * SECOND_US
@@ -231,8 +230,7 @@ class AttackSearch:
 
     def _run_scripts(self, scripts: Iterable[IndexedScript]) -> Iterator[AttackOutcome]:
         runs_left = None if self.runs_max is None else self.runs_max - self.result.tried
-        play = _attack_in_worker if self.pool.jobs else run_attack
-        tasks = (partial(play, self.puzzle, self._to_faults(script)) for script in islice(scripts, runs_left))
+        tasks = (partial(run_attack, self.puzzle, self._to_faults(script)) for script in islice(scripts, runs_left))
         for outcome in submit_in_order(self.pool, tasks):
             self.result.tried += 1
             self.on_progress(self.result)
@@ -246,10 +244,3 @@ class AttackSearch:
 
     def _price(self, script: IndexedScript) -> int:
         return sum(self._candidates[number].price for number, _ in script)
-
-
-def _attack_in_worker(puzzle: Puzzle, script: FaultScript) -> AttackOutcome:
-    """Run an attack in a worker process, which must first load the user's strategies."""
-    for path in puzzle.strategy_files:
-        load_strategies_once(path)
-    return run_attack(puzzle, script)

@@ -18,6 +18,7 @@ from capgame import __version__
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED
 from capgame.cli.language import choose_language
+from capgame.cli.load_option import apply_load_option
 from capgame.cli.output import print_error
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, suggest_name
 from capgame.i18n import set_language, tr, tr_lazy
@@ -97,7 +98,7 @@ COMMAND_GROUPS = (
 # `load_command` finds each command's `NAME_COMMAND` in `commands/NAME.py`.
 COMMANDS = {name: summary for _, group in COMMAND_GROUPS for name, summary in group.items()}
 COMMAND_MODULES = {"break": "attack", "try": "try_run"}  # these two names are Python keywords
-GAME_ARGUMENTS = (arguments.SAVES, arguments.LEVELS, arguments.INK, arguments.LANG)
+GAME_ARGUMENTS = (arguments.SAVES, arguments.LEVELS, arguments.LOAD, arguments.INK, arguments.LANG)
 EXAMPLES = ("capgame", "capgame play sold-out", 'capgame run first-cut --move "16s route eu n1"')
 
 
@@ -170,7 +171,7 @@ def _dispatch(argv: Sequence[str]) -> int:
     elif options.version:
         print(f"capgame {__version__}")
     else:
-        return command.run(options)
+        return command.run(apply_load_option(options))
     return 0
 
 
@@ -190,7 +191,7 @@ def _run_game(argv: Sequence[str]) -> int:
     else:
         with gc.gc_paused():
             from capgame.cli.terminal import open_game
-        return open_game(options)
+        return open_game(apply_load_option(options))
     return 0
 
 

@@ -100,6 +100,7 @@ BACKEND = CliArgument("--backend", tr_lazy("real.usage-backend"), "NAME")
 JSON = CliArgument("--json", tr_lazy("usage.json"))
 SAVES = CliArgument("--saves", tr_lazy("usage.saves"), "DIR")
 LEVELS = CliArgument("--levels", tr_lazy("usage.more-levels"), "DIR", repeatable=True)
+LOAD = CliArgument("--load", tr_lazy("usage.load"), "FILE.py", repeatable=True)  # see `load_option.py`
 INK = CliArgument("--ink", tr_lazy("usage.ink"), "INK")
 LANG = CliArgument("--lang", tr_lazy("words.help-lang"), "LANG")  # accepted by every command: see `language.py`
 VERSION = CliArgument("--version", tr_lazy("usage.version"))

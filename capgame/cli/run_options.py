@@ -11,7 +11,6 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -81,32 +80,29 @@ def warn_about_unused_keys(level: Level) -> Level:
 
 def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunRequest], bool]) -> EditionChoice[RunRequest]:
     """Return the run that the options describe, on the edition that accepts it. For `passes`, see `resolve_edition`."""
-    user_strategies = load_user_strategies(options)
     level = load_level(options)
     # Read once, whatever the number of editions that are tried: it may be standard input.
     moves_text = read_text(options.moves, "--moves") if options.moves and options.play is None else ""
     lines = (line.partition("#")[0].strip() for line in moves_text.split("\n"))
     script = RunArguments(
         play=options.play,
-        offer="" if options.strategy in user_strategies else options.strategy or "",
+        offer="" if options.strategy in options.user_strategies else options.strategy or "",
         seed=parse_seed(options),
         moves=(*filter(None, lines), *options.move),
         claims=tuple(options.expect),
     )
 
     def accept(edition: Level) -> RunRequest:
-        return _build_request(edition, user_strategies, options, moves_text)
+        return _build_request(edition, options, moves_text)
 
     return resolve_edition(options.level, level, [script], accept, passes)
 
 
-def _build_request(
-    edition: Level, user_strategies: Sequence[str], options: argparse.Namespace, moves_text: str
-) -> RunRequest:
+def _build_request(edition: Level, options: argparse.Namespace, moves_text: str) -> RunRequest:
     """Raises BadInput for anything that the level would refuse during the run."""
     loads = (word for path in options.load or () for word in ("--load", path))
     level_arguments = (*arguments_with_faults(edition, options.fault), *loads)
-    level = with_user_strategies(edition, user_strategies)
+    level = with_user_strategies(edition, options.user_strategies)
     if options.play is not None:
         play = _find_play(options, level)
         choices, play_claims = RunChoices.of_play(play), play.expect
@@ -126,22 +122,6 @@ def _build_request(
 
 FAULT = CliArgument("--fault", tr_lazy("api.help-fault"), "FAULT", repeatable=True)
 POLICY = CliArgument("--policy", tr_lazy("api.help-policy"), "FILE.py")
-LOAD = CliArgument("--load", tr_lazy("usage.load"), "FILE.py", repeatable=True)
-
-
-def load_user_strategies(options: argparse.Namespace) -> tuple[str, ...]:
-    """Execute the `--load` files and return their strategies' names. Call this before loading the level."""
-    if not options.load:
-        return ()
-    from capgame.runtime.pools.processes import STARTUP_TASKS
-    from capgame.strategies.user_strategies import load_strategies, load_strategies_once
-
-    names: list[str] = []
-    for path in options.load:
-        print_error(tr("cli.load-runs", path=path))
-        names += load_strategies(path)
-        STARTUP_TASKS.append(partial(load_strategies_once, str(Path(path).resolve())))
-    return tuple(names)
 
 
 def parse_knobs(pairs: Sequence[str]) -> dict[str, str]:

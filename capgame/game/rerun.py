@@ -10,12 +10,13 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.runtime import shell
+from capgame.runtime.user_files import load_arguments
 from capgame.values.units import format_duration
 
 
 def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str] = ()) -> str:
     """Return the `capgame run ...` command for a result, omitting an offer or seed that is the level's default."""
-    argv = ["capgame", "run", *(level_arguments or [_level_argument(level)])]
+    argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *_load_arguments(level)])]
     if result.offer != level.offers[0].name:
         argv += ["--strategy", result.offer]
     if result.seed != level.seed:
@@ -38,12 +39,17 @@ def rerun_command_for_run(run: HeadlessRun) -> str:
 
 def rerun_command_for_play(level: Level, name: str) -> str:
     """Return the command that runs one of the level's plays and checks its expectations."""
-    return shell.join(["capgame", "run", _level_argument(level), "--play", name])
+    return shell.join(["capgame", "run", _level_argument(level), *_load_arguments(level), "--play", name])
 
 
 def arguments_with_faults(level: Level, faults: Sequence[str]) -> tuple[str, ...]:
     """Return the arguments that name a level and add faults to it."""
     return _level_argument(level), *(word for fault in faults for word in ("--fault", fault))
+
+
+def _load_arguments(level: Level) -> list[str]:
+    """Return the `--load` arguments that a level may need."""
+    return [] if level.shipped else load_arguments()
 
 
 def _level_argument(level: Level) -> str:

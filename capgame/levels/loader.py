@@ -19,13 +19,14 @@ from capgame.levels.disk_cache import read_cached_level, write_cached_level
 from capgame.levels.index import shipped_campaign
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
+from capgame.strategies.registry import STRATEGIES
 
 T = TypeVar("T")
 
 
 MEMORY_CACHE_MAX = 64
 
-_memory_cache: OrderedDict[tuple[str, str], Level] = OrderedDict()
+_memory_cache: OrderedDict[tuple[str, str, int], Level] = OrderedDict()
 
 
 def load_file(path: Path, shipped: bool = False) -> Level:
@@ -53,7 +54,7 @@ def call_with_level(job: Callable[..., T], source: str, name: str, *args: object
 
 
 def load_bytes(data: bytes, name: str, shipped: bool = False) -> Level:
-    key = (hashlib.sha256(data).hexdigest(), name)
+    key = (hashlib.sha256(data).hexdigest(), name, STRATEGIES.revision)
     if key not in _memory_cache:
         level = read_cached_level(data, name)
         if level is None:

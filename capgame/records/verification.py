@@ -10,6 +10,7 @@ not, or its edition of the level is missing, it is reported as `Unverified` rath
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -107,7 +108,7 @@ def _embedded_level(source: str, name: str) -> Level:
 
 def _with_load_advice(problem: Problem) -> Problem:
     """Advise `--load` for an offer of an unknown strategy, because the reader of a recording cannot pick another."""
-    if problem.thing == f"strategies.{problem.value}":
+    if problem.value and re.search(r"\bstrategies(\.[^.]+|\[\d+\])?$", problem.thing):
         return replace(problem, advice=tr("api.load-strategy"))
     return problem
 

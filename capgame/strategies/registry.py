@@ -27,6 +27,7 @@ class StrategyRegistry(MutableMapping[str, "type[Strategy]"]):
 
     def __init__(self) -> None:
         self._strategies: dict[str, type[Strategy] | None] = dict.fromkeys(BUILTIN_STRATEGIES)
+        self.revision = 0  # counts changes, which outdate parsed levels
 
     def __getitem__(self, name: str) -> type[Strategy]:
         strategy = self._strategies[name]
@@ -36,9 +37,11 @@ class StrategyRegistry(MutableMapping[str, "type[Strategy]"]):
         return strategy
 
     def __setitem__(self, name: str, strategy: type[Strategy]) -> None:
+        self.revision += self._strategies.get(name) is not strategy
         self._strategies[name] = strategy
 
     def __delitem__(self, name: str) -> None:
+        self.revision += 1
         del self._strategies[name]
 
     def __iter__(self) -> Iterator[str]:

@@ -6,28 +6,82 @@ A class without its own `id`, or whose `id` is taken by another strategy, is reg
 
 from __future__ import annotations
 
-import importlib.util
 import re
 import sys
-from functools import cache
+import traceback
+from dataclasses import dataclass
 from pathlib import Path
 from types import ModuleType
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.runtime.named_files import require_python_file
+from capgame.runtime.user_files import LOADED_FILES, UserFile
 from capgame.strategies.registry import STRATEGIES
 from capgame.strategies.strategy import Strategy
 
+# By a file's path: the names that it registered, each with the strategy that had that name before.
+_replaced: dict[str, dict[str, type[Strategy] | None]] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class StrategyFile(UserFile):
+    def load(self) -> tuple[str, ...]:
+        """Register the file's strategies in place of its earlier version's, and return their names."""
+        module = self._execute()
+        defined = [value for value in vars(module).values() if _is_strategy_defined_in(value, module)]
+        if not defined:
+            advice = tr("strategies.derive-a-class")
+            raise BadInput(Problem("--load", self.name, tr("strategies.file-with-strategy"), advice))
+        self.unload()
+        LOADED_FILES[self.path] = self
+        replaced = _replaced[self.path] = {}
+        for strategy in defined:
+            name = _registry_name(strategy)
+            replaced.setdefault(name, STRATEGIES.get(name))
+            _register(strategy)
+        return tuple(replaced)
+
+    def unload(self) -> None:
+        LOADED_FILES.pop(self.path, None)
+        for name, earlier in _replaced.pop(self.path, {}).items():
+            if earlier is None:
+                STRATEGIES.pop(name, None)
+            else:
+                STRATEGIES[name] = earlier
+
+    def _execute(self) -> ModuleType:
+        module = ModuleType(f"capgame_loaded_{re.sub(r'[^0-9A-Za-z]', '_', Path(self.path).stem)}")
+        module.__file__ = self.path
+        sys.modules[module.__name__] = module
+        try:
+            exec(compile(self.source, self.path, "exec", dont_inherit=True), vars(module))
+        except Exception as error:  # user code can raise anything; report it without a traceback
+            raise BadInput(self._describe_failure(error)) from error
+        return module
+
+    def _describe_failure(self, error: Exception) -> Problem:
+        lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == self.path]
+        message = str(error)
+        if isinstance(error, SyntaxError) and error.filename == self.path:
+            lines, message = [error.lineno], error.msg
+        where = f"{self.name}:{lines[-1]}" if lines and lines[-1] else ""
+        return Problem(
+            "--load", self.name, tr("strategies.file-that-runs"), f"{type(error).__name__}: {message}", where
+        )
+
 
 def load_strategies(path: str) -> tuple[str, ...]:
-    """Run a file, register the strategies that it defines, and return their names. Raise BadInput on failure."""
-    module = _import_file(path)
-    defined = [value for value in vars(module).values() if _is_strategy_defined_in(value, module)]
-    if not defined:
-        advice = tr("strategies.derive-a-class")
-        raise BadInput(Problem("--load", path, tr("strategies.file-with-strategy"), advice))
-    return tuple(map(_register, defined))
+    """Run a file, register the strategies that it defines, and return their names. Raise BadInput on failure.
+
+    Worker processes load it too, before their next task.
+    """
+    require_python_file(path, "--load")
+    try:
+        source = Path(path).read_bytes()
+    except OSError as error:
+        raise BadInput(Problem("--load", path, tr("errors.a-readable-file"), error.strerror or "")) from None
+    return StrategyFile(path, str(Path(path).resolve()), source).load()
 
 
 def register_strategy(strategy: type[Strategy]) -> str:
@@ -50,32 +104,19 @@ def is_built_in(strategy: type) -> bool:
     return strategy.__module__.startswith("capgame.")
 
 
-@cache
 def load_strategies_once(path: str) -> None:
-    """Load a file at most once per process, for workers that receive many tasks."""
-    load_strategies(path)
+    """Load a file unless this process has loaded it."""
+    if str(Path(path).resolve()) not in LOADED_FILES:
+        load_strategies(path)
 
 
 def _register(strategy: type[Strategy]) -> str:
     strategy.id = _registry_name(strategy)
+    for attribute, default in {"title": strategy.__name__, "paper": "", "promises": "", "fails": ""}.items():
+        if not hasattr(strategy, attribute):  # a built-in strategy must define them all
+            setattr(strategy, attribute, default)
     STRATEGIES[strategy.id] = strategy
     return strategy.id
-
-
-def _import_file(path: str) -> ModuleType:
-    name = f"capgame_loaded_{re.sub(r'[^0-9A-Za-z]', '_', Path(path).stem)}"
-    require_python_file(path, "--load")
-    spec = importlib.util.spec_from_file_location(name, path)
-    assert spec is not None, "every .py file has a spec"
-    assert spec.loader is not None, "every .py file has a loader"
-    module = importlib.util.module_from_spec(spec)
-    sys.modules[name] = module
-    try:
-        spec.loader.exec_module(module)
-    except Exception as error:  # user code can raise anything; report it without a traceback
-        detail = f"{type(error).__name__}: {error}"
-        raise BadInput(Problem("--load", path, tr("strategies.file-that-runs"), detail)) from error
-    return module
 
 
 def _is_strategy(value: object) -> bool:

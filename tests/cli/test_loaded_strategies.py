@@ -5,22 +5,26 @@ from __future__ import annotations
 import json
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 
 import pytest
+from command import capgame
+
+from capgame.cli.app import COMMANDS, load_command
+from capgame.runtime.pools.processes import ProcessPool
+from capgame.runtime.user_files import match_loaded_files
+from capgame.strategies import STRATEGIES
+from capgame.strategies.user_strategies import load_strategies
 
 MINE = str(Path(__file__).parents[1] / "released" / "3483796" / "read_one_write_all.py")
-IN_A_WORKER = """
-import argparse, sys
-from functools import partial
-from capgame.cli.commands.playground import _initial_level_text as _text
-from capgame.cli.run_options import load_user_strategies as loaded
-from capgame.levels.loader import load_text
-from capgame.runtime.pools.processes import ProcessPool as Processes
-own = loaded(argparse.Namespace(load=sys.argv[1:]))
-with Processes(1) as pool:
-    for level in (None, "two-rooms"):
-        print(pool.submit(partial(load_text, _text(level, None, own))).result().offers[0].strategy)
+CASES = Path(__file__).parents[1] / "api" / "cases"
+NIGHT, LAZY_ABD = str(CASES / "abd-night.yaml"), str(CASES / "lazy_abd.py")
+SUBCLASS = """
+from capgame.strategies import STRATEGIES
+class {name}(STRATEGIES["majority"]):
+    id = "{id}"
+    title = "{title}"
 """
 
 
@@ -38,5 +42,67 @@ def test_a_shipped_level_offers_it_first_under_another_id() -> None:
 
 
 @pytest.mark.slow
-def test_a_worker_that_begins_anew_knows_it() -> None:
-    assert python("-c", IN_A_WORKER, MINE).split() == ["read-one-write-all"] * 2
+def test_a_running_worker_follows_the_files_of_its_parent(tmp_path: Path) -> None:
+    path = tmp_path / "mine.py"
+    with ProcessPool(1) as pool:
+        title = partial(eval, "__import__('capgame.strategies').strategies.STRATEGIES['raft'].title")
+        built_in = pool.submit(title).result()
+        for version in ("first", "second"):
+            path.write_text(SUBCLASS.format(name="Raft", id="raft", title=version))
+            load_strategies(str(path))
+            path.unlink()  # a Dask worker may not have the file
+            assert pool.submit(title).result() == version
+        match_loaded_files([])
+        assert pool.submit(title).result() == built_in
+
+
+def test_loading_a_file_again_drops_the_strategies_that_it_no_longer_has(tmp_path: Path) -> None:
+    path = tmp_path / "mine.py"
+    for name in ("before", "after"):
+        path.write_text(SUBCLASS.format(name="Mine", id=name, title=name))
+        assert load_strategies(str(path)) == (name,)
+    assert "before" not in STRATEGIES
+
+
+@pytest.mark.parametrize("line", ["def broken(:", "1 / 0"])
+def test_a_file_that_does_not_run_is_reported_with_its_line(tmp_path: Path, line: str) -> None:
+    path = tmp_path / "mine.py"
+    path.write_text(f"import math\n{line}\n")
+    result = capgame("strategies", "--load", str(path))
+    assert result.returncode == 2
+    assert f"{path}:2: " in result.stderr
+
+
+def test_every_command_that_takes_a_level_or_a_replay_takes_load() -> None:
+    for name in COMMANDS:
+        names = {argument.name for argument in load_command(name).arguments}
+        if names & {"LEVEL", "PATH", "RUN", "FILE|CODE", "FILE|DIR|CODE", "A"}:
+            assert "--load" in names, name
+
+
+def test_strategies_lists_a_loaded_strategy() -> None:
+    assert "lazy-abd" in capgame("strategies", "--load", LAZY_ABD).stdout
+    assert "write-back" in capgame("strategies", "lazy-abd", "--load", LAZY_ABD).stdout
+
+
+@pytest.mark.slow
+def test_lint_plays_a_loaded_strategy_in_workers_and_its_commands_load_it(tmp_path: Path) -> None:
+    level = tmp_path / "abd-night.yaml"
+    level.write_text(Path(NIGHT).read_text().replace("15s", "4s").replace("is 100%", "is 1%"))
+    (report,) = json.loads(capgame("lint", str(level), "--load", LAZY_ABD, "--jobs", "1", "--json").stdout)["levels"]
+    commands = [finding["again"] for finding in report["findings"] if finding["again"]]
+    assert report["runs"] > 0
+    assert commands
+    assert all(f"--load {LAZY_ABD}" in command for command in commands)
+
+
+@pytest.mark.slow
+def test_a_replay_needs_its_strategy_to_be_named(tmp_path: Path) -> None:
+    replay, page = str(tmp_path / "night.capreplay"), str(tmp_path / "night.md")
+    assert capgame("run", NIGHT, "--load", LAZY_ABD, "--until", "2s", "--save", replay).returncode == 0
+    for command in (["replay", replay], ["report", replay, "--out", page], ["diff", replay, replay]):
+        match_loaded_files([])
+        refused = capgame(*command)
+        assert refused.returncode == 2
+        assert "--load" in refused.stderr
+        assert capgame(*command, "--load", LAZY_ABD).returncode == 0

@@ -61,9 +61,3 @@ def test_there_are_no_more_processes_than_runs() -> None:
     """Of a single one this process is as good."""
     asked = argparse.Namespace(dask=None, jobs="8")
     assert [make_pool(asked, max_jobs=most).jobs for most in (1, 3)] == [0, 3]
-
-
-def test_a_child_that_begins_anew_does_the_first_tasks_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("capgame.runtime.pools.processes.STARTUP_TASKS", [partial(os.chdir, tmp_path)])
-    with ProcessPool(1) as pool:
-        assert pool.submit(Path.cwd).result() == tmp_path.resolve()

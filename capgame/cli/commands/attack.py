@@ -19,10 +19,8 @@ from capgame.cli.output import print_json
 from capgame.cli.progress import DelayedProgressBar, ProgressStatus
 from capgame.cli.run_options import (
     DASK,
-    LOAD,
     allow_partial_results,
     load_level,
-    load_user_strategies,
     make_pool,
     parse_knobs,
 )
@@ -53,7 +51,7 @@ BREAK_ARGUMENTS = (
     CliArgument("--most", tr_lazy("usage.break-most", usual_most=DEFAULT_MAX_PRICE), "PRICE"),
     CliArgument("--runs", tr_lazy("usage.break-runs", runs=DEFAULT_RUNS), "N"),
     CliArgument("--from", tr_lazy("usage.break-from"), "PLACE"),
-    LOAD,
+    arguments.LOAD,
     CliArgument("--jobs", tr_lazy("usage.jobs"), "N"),
     DASK,
     CliArgument("--out", tr_lazy("usage.break-out"), "FILE.yaml"),
@@ -68,7 +66,7 @@ BREAK_EXAMPLES = (
 
 def run_break(options: argparse.Namespace) -> int:
     """Return 0 if the claim held, 1 if it was broken, 3 if the search was inconclusive."""
-    loads = load_user_strategies(options)
+    loads = options.user_strategies
     level = load_level(options)
     puzzle = _build_puzzle(options, level, loads)
     search = _build_search(options, puzzle, level.chair)
@@ -104,7 +102,6 @@ def _build_puzzle(options: argparse.Namespace, level: Level, loaded: Sequence[st
         strategy=options.strategy or next(iter(loaded), ""),
         knobs=parse_knobs(options.knob),
         claims=options.claim,
-        loads=tuple(str(Path(path).resolve()) for path in options.load),
     )
     return replace(puzzle, level=replace(puzzle.level, seed=seed))
 

@@ -17,6 +17,7 @@ DIFF_FORMAT = "capgame-diff-1"
 DIFF_ARGUMENTS = (
     CliArgument("A", tr_lazy("usage.a-recording")),
     CliArgument("B", tr_lazy("usage.diff-other")),
+    arguments.LOAD,
     arguments.JSON,
 )
 DIFF_EXAMPLES = ("capgame diff mine.capreplay yours.capreplay", "capgame diff mine.capreplay cap1:04XG04K6D5S76X1DC...")

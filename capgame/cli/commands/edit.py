@@ -23,6 +23,7 @@ from capgame.runtime.files import saves_folder
 EDIT_ARGUMENTS = (
     CliArgument("LEVEL", tr_lazy("usage.edit-level")),
     CliArgument("--follow", tr_lazy("usage.edit-follow")),
+    arguments.LOAD,
     arguments.SAVES,
     arguments.INK,
 )

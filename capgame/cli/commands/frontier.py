@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import sys
 
+from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.output import column_headings, print_json, print_table
@@ -18,13 +19,13 @@ from capgame.report.text import format_fraction
 from capgame.runtime.named_files import write_text
 
 SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE")
-FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS)
+FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS, arguments.LOAD)
 FRONTIER_EXAMPLES = ("capgame frontier first-cut --svg frontier.svg", "capgame frontier first-cut --seed MANGO --json")
 COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
 
 
 def run_frontier(options: argparse.Namespace) -> int:
-    level = load_level(options)
+    level = with_user_strategies(load_level(options), options.user_strategies)
     runs = RunProgress(len(level.offers))
     with DelayedProgressBar(level.id, runs.fraction):
         frontier = compute_frontier(level, seed=options.seed or "", begun=runs.begin)

@@ -64,6 +64,7 @@ def _edition_json(edition: Edition, current: bool) -> dict[str, object]:
 LEVELS_ARGUMENTS = (
     CliArgument("LEVEL", tr_lazy("editions.usage-level"), optional=True),
     CliArgument("--backend", tr_lazy("real.usage-levels-backend"), "NAME"),
+    arguments.LOAD,
     arguments.JSON,
     arguments.LEVELS,
 )

@@ -34,6 +34,7 @@ from capgame.lint.report import (
 from capgame.render.text import hanging_indent, pad, to_printable
 from capgame.report.text import PAGE_WIDTH
 from capgame.runtime.pools.base import Pool
+from capgame.strategies.user_strategies import load_strategies
 
 FINDING_INDENT = 20  # the width of the rule and verdict columns
 
@@ -93,6 +94,7 @@ LINT_ARGUMENTS = (
     arguments.JOBS,
     DASK,
     CliArgument("--no-cache", tr_lazy("usage.lint-no-cache")),
+    arguments.LOAD,
     arguments.JSON,
 )
 LINT_EXAMPLES = ("capgame lint", "capgame lint my-level.yaml --watch")
@@ -102,7 +104,8 @@ def run_lint(options: argparse.Namespace) -> int:
     """Return 0 if every level is clean, 1 if there are findings. On Ctrl-C, report the levels that are done."""
     if options.watch:
         _reject_options_with_watch(options)
-    cache = OutcomeCache(None if options.no_cache or options.fast else default_cache_folder())
+    # The cache can't tell when a user's strategy, or a module that it imports, has changed.
+    cache = OutcomeCache(None if options.no_cache or options.fast or options.load else default_cache_folder())
     cache.remove_expired()
     # Load the levels before the pool forks, so that its processes inherit them.
     loaded = [] if options.watch else [*_check_packs(options.path), *_load_levels(options.path)]
@@ -197,9 +200,16 @@ def _lint_and_print(
 def _lint_on_change(
     options: argparse.Namespace, lint: Callable[[Sequence[Level | LintReport], list[LintReport]], None]
 ) -> None:
-    """Lint each file whenever it changes, until interrupted. An unreadable file is reported and still watched."""
-    for changed in watch_files(lambda: _expand_paths(options.path)):
-        for name in changed:
+    """Lint each file whenever it or a `--load` file changes, until interrupted. Unreadable files are still watched."""
+    for changed in watch_files(lambda: [*options.load, *_expand_paths(options.path)]):
+        strategy_files = [name for name in changed if name in options.load]
+        try:
+            for name in strategy_files:
+                load_strategies(name)
+        except BadInput as error:
+            print_error(str(error))
+            continue
+        for name in _expand_paths(options.path) if strategy_files else changed:
             try:
                 lint(_load_levels([name]), [])
             except BadInput as error:

@@ -6,7 +6,7 @@ import argparse
 from contextlib import suppress
 from pathlib import Path
 
-from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.arguments import LOAD, CliArgument, CliCommand
 from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
@@ -16,6 +16,7 @@ from capgame.runtime import shell
 NEW_ARGUMENTS = (
     CliArgument("PATH", tr_lazy("usage.new-path")),
     CliArgument("--like", tr_lazy("usage.new-like"), "LEVEL"),
+    LOAD,
 )
 NEW_EXAMPLES = ("capgame new my-cut.yaml --like first-cut", "capgame new node.py")
 

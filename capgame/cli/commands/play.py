@@ -9,7 +9,7 @@ from functools import partial
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
-from capgame.cli.run_options import LOAD, level_folders, load_level, load_user_strategies, parse_seed, real_backend
+from capgame.cli.run_options import level_folders, load_level, parse_seed, real_backend
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.errors import BadInput, Problem
 from capgame.game.config import configure_run, find_offer
@@ -25,7 +25,7 @@ PLAY_ARGUMENTS = (
     arguments.STRATEGY,
     SEED,
     arguments.SEED_PER,
-    LOAD,
+    arguments.LOAD,
     arguments.BACKEND,
     arguments.SAVES,
     arguments.LEVELS,
@@ -35,7 +35,7 @@ PLAY_EXAMPLES = ("capgame play first-cut", "capgame play first-cut --strategy pb
 
 
 def run_play(options: argparse.Namespace) -> int:
-    user_strategies = load_user_strategies(options)
+    user_strategies = options.user_strategies
     if options.level.startswith(("http://", "https://", "#")):
         return _open_link(options)
     level = with_user_strategies(load_level(options), user_strategies) if user_strategies else options.level

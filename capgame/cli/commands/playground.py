@@ -10,7 +10,7 @@ from functools import partial
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.run_options import LOAD, load_user_strategies, real_backend
+from capgame.cli.run_options import real_backend
 from capgame.cli.terminal import parse_ink, run_on_terminal
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.config import find_offer
@@ -23,7 +23,7 @@ from capgame.strategies import STRATEGIES
 PLAYGROUND_ARGUMENTS = (
     CliArgument("LEVEL", tr_lazy("usage.playground-level"), optional=True),
     CliArgument("--strategy", tr_lazy("usage.playground-strategy"), "S"),
-    LOAD,
+    arguments.LOAD,
     arguments.BACKEND,
     arguments.SAVES,
     arguments.INK,
@@ -34,7 +34,7 @@ REAL_SHIFT_LENGTH = "5m"  # real servers cannot be paused, so exploring takes mo
 
 def run_playground(options: argparse.Namespace) -> int:
     ink = parse_ink(options.ink)
-    text = _initial_level_text(options.level, options.strategy, load_user_strategies(options))
+    text = _initial_level_text(options.level, options.strategy, options.user_strategies)
     if backend := real_backend(options):
         return _run_on_servers(options, backend, text, ink)
 

@@ -32,6 +32,7 @@ RANK_ARGUMENTS = (
     CliArgument("--replace", tr_lazy("usage.rank-replace")),
     arguments.JOBS,
     DASK,
+    arguments.LOAD,
     arguments.JSON,
 )
 RANK_EXAMPLES = ("capgame rank replays/ --csv evening.csv", "capgame rank chat.txt --html evening.html")

@@ -13,7 +13,6 @@ from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import load_recordings, verify_with_progress
-from capgame.cli.run_options import LOAD, load_user_strategies
 from capgame.cli.terminal import run_on_terminal
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.results.schema import RunResult
@@ -30,7 +29,7 @@ REPLAY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.replay-file"), repeatable=True),
     CliArgument("--verify", tr_lazy("usage.replay-verify")),
     CliArgument("--look", tr_lazy("usage.replay-look")),
-    LOAD,
+    arguments.LOAD,
     arguments.JSON,
 )
 REPLAY_EXAMPLES = (
@@ -45,7 +44,6 @@ def run_replay(options: argparse.Namespace) -> int:
     A run scored under older rules, or on a level that is not available, is reported with its claimed score and gives 3.
     `--look` still shows it if it can be simulated.
     """
-    load_user_strategies(options)
     recordings = load_recordings(options.file_or_code)
     if week_codes.has_week_codes(recordings):
         return week_codes.replay_weeks(recordings, options)

@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 
-from capgame.cli.arguments import CliArgument, CliCommand, parse_arguments
+from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
 from capgame.cli.output import print_error
@@ -40,6 +40,7 @@ REPORT_ARGUMENTS = (
     CliArgument("--replace", tr_lazy("usage.report-replace")),
     CliArgument("--model", tr_lazy("usage.report-model"), "M"),
     CliArgument("--workload", tr_lazy("usage.report-workload"), "W"),
+    LOAD,
 )
 REPORT_EXAMPLES = ("capgame report mine.capreplay --out mine.html", "capgame report history.edn --model cas-register")
 

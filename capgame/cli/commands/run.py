@@ -16,7 +16,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json, print_notice
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.cli.run_options import FAULT, LOAD, POLICY, RunRequest, resolve_run_request
+from capgame.cli.run_options import FAULT, POLICY, RunRequest, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
@@ -40,7 +40,7 @@ RUN_ARGUMENTS = (
     arguments.PLAY,
     FAULT,
     POLICY,
-    LOAD,
+    arguments.LOAD,
     arguments.BACKEND,
     CliArgument("--until", tr_lazy("usage.run-until"), "TIME"),
     CliArgument("--expect", tr_lazy("usage.run-expect"), "CLAIM", repeatable=True),

@@ -11,7 +11,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import DelayedProgressBar, ProgressStatus
-from capgame.cli.run_options import DASK, LOAD, load_user_strategies, make_pool
+from capgame.cli.run_options import DASK, make_pool
 from capgame.errors import BadInput, Problem, describe_os_error, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
@@ -35,7 +35,7 @@ SOAK_ARGUMENTS = (
     CliArgument("--seed", tr_lazy("usage.soak-seed", seed=DEFAULT_SEED), "WORD"),
     CliArgument("--jobs", tr_lazy("usage.soak-jobs"), "J"),
     DASK,
-    LOAD,
+    arguments.LOAD,
     CliArgument("--shrink", tr_lazy("usage.soak-shrink", runs=shrinking.DEFAULT_RUNS), "N"),
     CliArgument("--out", tr_lazy("usage.soak-out"), "DIR"),
     CliArgument("--case", tr_lazy("usage.soak-case"), "FILE.yaml"),
@@ -49,7 +49,7 @@ SOAK_EXAMPLES = (
 
 def run_soak(options: argparse.Namespace) -> int:
     """Return 0 if no violation was found, otherwise 1. Ctrl-C reports the results so far."""
-    loads = load_user_strategies(options)
+    loads = options.user_strategies
     if options.case is not None:
         return _rerun_case(options)
     plan = _build_plan(options, loads)

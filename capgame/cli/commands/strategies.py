@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import argparse
 
-from capgame.cli.arguments import JSON, CliArgument, CliCommand, select_one_or_all
+from capgame.cli.arguments import JSON, LOAD, CliArgument, CliCommand, select_one_or_all
 from capgame.cli.output import column_headings, print_json, print_table
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH_VALUES, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
 
-STRATEGIES_ARGUMENTS = (CliArgument("STRATEGY", tr_lazy("usage.strategies-one"), optional=True), JSON)
+STRATEGIES_ARGUMENTS = (CliArgument("STRATEGY", tr_lazy("usage.strategies-one"), optional=True), LOAD, JSON)
 STRATEGIES_EXAMPLES = ("capgame strategies raft", "capgame strategies --json")
 
 
@@ -31,6 +31,8 @@ def run_strategies(options: argparse.Namespace) -> int:
 
 
 def _summary_line(strategy: type[Strategy]) -> str:
+    if not (strategy.promises and strategy.fails and strategy.paper):  # a user's strategy may omit them
+        return str(strategy.promises or strategy.title)
     return punctuate("{}; {} ({})", strategy.promises, strategy.fails, strategy.paper)
 
 
@@ -78,7 +80,7 @@ def _knob_range_json(knob: Knob) -> dict[str, object]:
 
 def _print_strategy(name: str, strategy: type[Strategy]) -> None:
     about = (strategy.paper, strategy.promises, strategy.fails)
-    rows = list(zip(column_headings("paper", "promise", "fails"), about, strict=True))
+    rows = [row for row in zip(column_headings("paper", "promise", "fails"), about, strict=True) if row[1]]
     rows += [(tr("cli.head-moves"), ", ".join(strategy.verbs))] if strategy.verbs else []
     print_table((name, strategy.title), rows)
     print()

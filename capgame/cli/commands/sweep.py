@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from itertools import islice
 from pathlib import Path
@@ -20,11 +19,9 @@ from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import (
     DASK,
     FAULT,
-    LOAD,
     POLICY,
     allow_partial_results,
     level_folders,
-    load_user_strategies,
     make_pool,
     parse_knobs,
     warn_about_unused_keys,
@@ -54,7 +51,7 @@ SWEEP_ARGUMENTS = (
     arguments.MOVE,
     FAULT,
     POLICY,
-    LOAD,
+    arguments.LOAD,
     CliArgument("--out", tr_lazy("usage.sweep-out"), "FILE.csv"),
     arguments.JOBS,
     DASK,
@@ -174,7 +171,7 @@ def _resolve_levels(options: argparse.Namespace) -> list[EditionChoice[list[Swee
     seeds = arguments.parse_count(
         "--seeds", options.seeds, DEFAULT_SEEDS, PRONOUNCEABLE_SEED_COUNT, tr("cli.in-digits")
     )
-    user_strategies = load_user_strategies(options)
+    user_strategies = options.user_strategies
     offers = [offer for text in options.strategies for offer in text.split(",") if offer not in user_strategies]
     scripts = [*(RunArguments(offer=offer) for offer in offers), RunArguments(moves=tuple(options.move))]
     resolved: list[EditionChoice[list[SweepPoint]]] = []
@@ -198,11 +195,10 @@ def _level_points(
 ) -> list[SweepPoint]:
     """Return the runs of one level, at most one more than a sweep may have."""
     level = add_faults(with_user_strategies(edition, user_strategies), options.fault)
-    files = tuple(str(Path(path).resolve()) for path in options.load)
     points = enumerate_points(
         level, _offer_names(options.strategies, level), parse_knobs(options.knob), seeds, options.move
     )
-    return [replace(point, loads=files) for point in islice(points, MAX_POINTS + 1)]
+    return list(islice(points, MAX_POINTS + 1))
 
 
 def _offer_names(values: Sequence[str], level: Level) -> list[str]:

@@ -16,6 +16,7 @@ from capgame.views.postmortem.diff import diff_results
 
 TRY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.a-recording"), repeatable=True),
+    arguments.LOAD,
     arguments.SAVES,
     arguments.INK,
 )

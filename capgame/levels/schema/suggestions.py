@@ -14,6 +14,7 @@ from capgame.i18n import tr
 from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, SCORE_SYNONYMS
 
 KEY_SIMILARITY_MIN = 0.7
+TYPO_SIMILARITY_MIN = 0.75  # `rafr` is a typo, and `my-raft` is not
 
 # By our word: other words for it. If several of ours are valid in one place, the first is suggested.
 _OTHER_WORDS = {
@@ -80,6 +81,15 @@ def suggest_word(word: str, known: Iterable[str]) -> str:
     words = tuple(known)
     meant = _our_word_for(word, words)
     return tr("errors.did-you-mean", names=meant) if meant else suggest_name(word, words)
+
+
+def suggest_strategy(name: str, known: Iterable[str]) -> str:
+    """Return advice for an unknown strategy, which may be a misspelled one or the user's own."""
+    names = tuple(known)
+    advice = suggest_word(name, names)
+    if _our_word_for(name, names) or difflib.get_close_matches(name, names, cutoff=TYPO_SIMILARITY_MIN):
+        return advice
+    return tr("authoring.or-load", advice=advice)
 
 
 def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewhere: Iterable[str] = ()) -> str:

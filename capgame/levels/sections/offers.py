@@ -23,7 +23,7 @@ from capgame.levels.schema.json_schema import (
     or_list_schema,
     register_schema_message,
 )
-from capgame.levels.schema.suggestions import suggest_key
+from capgame.levels.schema.suggestions import suggest_key, suggest_strategy
 from capgame.levels.schema.value_types import declared_names_in, read_choice, read_switch
 from capgame.levels.schema.vocabulary import UNLOCK_CONDITIONS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
@@ -142,7 +142,9 @@ def read_live_knob(text: str, names: DeclaredNames) -> str:
 
 
 def _read_strategy(text: str) -> str:
-    return read_choice(text, STRATEGIES, tr("cli.a-strategy"))
+    if text not in STRATEGIES:
+        raise BadInput(Problem("", text, tr("cli.a-strategy"), suggest_strategy(text, STRATEGIES)))
+    return text
 
 
 def _read_unlock(text: str) -> str:

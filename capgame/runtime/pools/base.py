@@ -23,6 +23,7 @@ from typing import Any, TypeVar
 
 from capgame.errors import CapgameError, Undecided
 from capgame.i18n import current_language, set_language, tr
+from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 
 T = TypeVar("T")
 _QUEUED_PER_WORKER = 4  # enough that no worker is idle
@@ -88,13 +89,14 @@ def submit_in_order(pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[F
 
 
 def pack_task(task: Callable[[], object]) -> bytes:
-    """Pickle a task together with the current language."""
-    return pickle.dumps(partial(_in_language, current_language(), task))
+    """Pickle a task together with the current language and the user's loaded files."""
+    return pickle.dumps(partial(_run_like_parent, current_language(), tuple(LOADED_FILES.values()), pickle.dumps(task)))
 
 
-def _in_language(language: str, task: Callable[[], T]) -> T:
+def _run_like_parent(language: str, files: tuple[UserFile, ...], task: bytes) -> object:
     set_language(language)
-    return task()
+    match_loaded_files(files)  # before unpickling, because the task may refer to their classes
+    return pickle.loads(task)()
 
 
 def run_packed_task(task: bytes) -> bytes:

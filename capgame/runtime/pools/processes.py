@@ -17,7 +17,7 @@ import signal
 import subprocess
 import sys
 import threading
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -28,7 +28,6 @@ from capgame.runtime.pools.base import Pool, T, WorkerLost, pack_task, run_packe
 from capgame.runtime.pools.fork import ForkedProcess, can_fork_now
 
 MAX_ATTEMPTS = 2  # per task; its first worker may have died for an unrelated reason
-STARTUP_TASKS: list[Callable[[], object]] = []  # a new interpreter runs these first; a fork needn't
 _WORKER_PROGRAM = "import sys; from capgame.runtime.pools.processes import serve; serve(int(sys.argv[1]))"
 PR_SET_PDEATHSIG = 1  # prctl(2): the signal to receive when the parent thread exits
 
@@ -36,23 +35,12 @@ PR_SET_PDEATHSIG = 1  # prctl(2): the signal to receive when the parent thread e
 class WorkerProcess:
     """The parent's handle on a worker."""
 
-    def __init__(
-        self, process: subprocess.Popen[bytes] | ForkedProcess, startup_tasks: Iterable[Callable[[], object]] = ()
-    ) -> None:
+    def __init__(self, process: subprocess.Popen[bytes] | ForkedProcess) -> None:
         self._process = process
-        self._startup_tasks = [pickle.dumps(task) for task in startup_tasks]
         self._kill_lock = threading.Lock()
 
     def run(self, task: bytes) -> bytes:
-        """Return the packed result. Raise EOFError, OSError or UnpicklingError if the worker dies, or a start-up task's
-        error.
-        """
-        while self._startup_tasks:
-            unpack_result(self._exchange(self._startup_tasks[0]))
-            del self._startup_tasks[0]
-        return self._exchange(task)
-
-    def _exchange(self, task: bytes) -> bytes:
+        """Return the packed result. Raise EOFError, OSError or UnpicklingError if the worker dies."""
         assert self._process.stdin is not None
         assert self._process.stdout is not None
         pickle.dump(task, self._process.stdin)
@@ -80,8 +68,7 @@ def spawn_worker() -> WorkerProcess:
             stdout=subprocess.PIPE,
             env={**os.environ, "PYTHONPATH": module_path},
             start_new_session=True,
-        ),
-        STARTUP_TASKS,
+        )
     )
 
 

@@ -18,6 +18,7 @@ from capgame.lint.findings import LintFinding
 from capgame.render.pages.editor import LintView
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
+from capgame.runtime.user_files import load_arguments
 from capgame.tui.terminal.helper_process import run_python
 
 
@@ -104,10 +105,9 @@ class BackgroundLinter:
 
     async def _lint(self, text: str) -> None:
         jobs = max(1, (os.cpu_count() or 2) // 2)  # leave processors free for editing
+        command = ["lint", "-", "--json", "--jobs", str(jobs), *load_arguments()]
         try:
-            output = await run_python(
-                ["-c", CLI_SCRIPT, current_language(), "lint", "-", "--json", "--jobs", str(jobs)], text, LINT_TIMEOUT_S
-            )
+            output = await run_python(["-c", CLI_SCRIPT, current_language(), *command], text, LINT_TIMEOUT_S)
             if output is None:
                 raise OSError(tr("editor.too-long", minutes=LINT_TIMEOUT_S // 60))
             if not output.stdout:
