@@ -44,7 +44,7 @@ class ServerProcesses:
 
     def start(self, name: str, command: Sequence[str]) -> None:
         """Start a node's server in its folder, appending its output to its log."""
-        env = {key: value for key, value in os.environ.items() if not _may_redirect_server(key)}
+        env = server_environment()
         try:
             self.folders[name].mkdir(exist_ok=True)
             with self.logs[name].open("ab") as log:
@@ -82,6 +82,11 @@ class ServerProcesses:
         self._guarded.close()
         shutil.rmtree(self.root, ignore_errors=True)  # in case the guard was killed
         os.close(self._lock)
+
+
+def server_environment() -> dict[str, str]:
+    """Return our environment with the C locale. Redis 7.2 and later exit if the user's locale is not installed."""
+    return {key: value for key, value in os.environ.items() if not _may_redirect_server(key)} | {"LC_ALL": "C"}
 
 
 def remove_abandoned_folders(parent: Path) -> None:

@@ -97,10 +97,11 @@ class RedisDriver(Driver):
             "repl-diskless-sync-delay": "0",
             "replica-announce-ip": name,  # only for the primary's log
         }
-        command = [self.deployment.program, *(part for key, value in settings.items() for part in (f"--{key}", value))]
         if (primary := self._follows[name]) != name:
-            command += ["--replicaof", LOOPBACK, str(self._ports[name, primary])]
-        return command
+            settings["replicaof"] = f"{LOOPBACK} {self._ports[name, primary]}"
+        # One argument per word: Redis 6.2 silently ignores `--save "9 1"`.
+        words = (word for key, value in settings.items() for word in (f"--{key}", *value.split(" ")))
+        return [self.deployment.program, *words]
 
     @property
     def _uses_snapshots(self) -> bool:

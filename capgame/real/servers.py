@@ -10,16 +10,17 @@ from pkgutil import resolve_name
 import trio
 
 from capgame.game.config import RunConfig
+from capgame.game.service import Service
 from capgame.i18n import Reason, ReasonCode, tr, tr_reason
 from capgame.real.backends import Backend
 from capgame.real.driver import ADMIN_TIMEOUT_S, Deployment, Driver, NotExecuted, RequestError, retry_until
 from capgame.real.links import Links
 from capgame.real.node import ServerNode
 from capgame.real.processes import ServerFailure, ServerProcesses
+from capgame.real.resends import ResendRecorder
 from capgame.real.timeline import WallTimeline
 from capgame.sim.auditor import FinalValues
-from capgame.sim.cluster import Cluster
-from capgame.sim.requests import Ok, Read, Refused, Reply, Request, Unsure
+from capgame.sim.requests import Ok, Read, Refused, Reply, Request, Unsure, Write
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.seed import canonical_seed
 from capgame.values.sequential import CAS, Register
@@ -32,7 +33,7 @@ GRACE_S = 0.5  # a request is abandoned this long after its client has given up
 
 
 class ServerCluster:
-    """Call `start`, create a session on `timeline`, then `attach` its cluster."""
+    """Call `start`, create a session on `timeline`, then `attach` its service."""
 
     def __init__(
         self, config: RunConfig, backend: Backend, program: str, processes: ServerProcesses, nursery: trio.Nursery
@@ -84,8 +85,9 @@ class ServerCluster:
             self.processes.check_alive()
             await trio.sleep(POLL_S)
 
-    def attach(self, cluster: Cluster) -> None:
-        self._links.cluster = cluster
+    def attach(self, service: Service) -> None:
+        self._links.cluster = cluster = service.cluster
+        self._resends = ResendRecorder(service)
         for node in cluster.nodes:
             assert isinstance(node, ServerNode)
             self._adopt(node)
@@ -149,8 +151,12 @@ class ServerCluster:
             reply: Reply = Unsure(Reason(ReasonCode.NO_ANSWER, node=node.name))
             with trio.move_on_after(self._timeout_s + GRACE_S):
                 reply = await self._execute(node.name, request, local)
+            if isinstance(request, Write) and isinstance(reply, Refused):
+                self._resends.refused(request)
             self.timeline.post(node.owner, partial(on_reply, reply))
 
+        if isinstance(request, Write):
+            self._resends.sending(request)
         self._nursery.start_soon(serve)
 
     async def _execute(self, name: str, request: Request, local: bool) -> Reply:

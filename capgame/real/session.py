@@ -26,7 +26,7 @@ from capgame.game.results.builder import build_result
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.real.backends import Backend, find_backend, find_program
+from capgame.real.backends import Backend, check_version, find_backend, find_program
 from capgame.real.lag import LagReport
 from capgame.real.node import real_strategy
 from capgame.real.processes import ServerFailure, ServerProcesses
@@ -50,7 +50,7 @@ class RealSession(Session):
         self._servers = servers
         self._strategy = real_strategy(config.strategy, servers, backend)
         super().__init__(_restrict(config, backend, self._strategy), timeline=servers.timeline, watched=watched)
-        servers.attach(self.cluster)
+        servers.attach(self.service)
 
     @property
     def server(self) -> str:
@@ -125,12 +125,13 @@ class RealSession(Session):
 async def open_real_session(config: RunConfig, backend: str, *, watched: bool = False) -> AsyncIterator[RealSession]:
     """Start the servers, and yield a session at time 0. On exit, kill them and remove their data.
 
-    Raises BadInput, before anything starts, if the run is unsupported or the backend is not installed. Raises
+    Raises BadInput, before anything starts, if the run is unsupported or the backend is missing or too old. Raises
     ServerFailure if a server fails; that cancels the body of the `async with`. A single error is never wrapped in an
     exception group.
     """
     check_supported(config, backend)
     spec, program = find_backend(backend), find_program(backend)
+    await trio.to_thread.run_sync(check_version, spec, program)
     with closing(ServerProcesses(config.level.cluster.nodes)) as processes:
         try:
             async with trio.open_nursery() as nursery:

@@ -54,7 +54,7 @@ def test_a_lost_worker_loses_no_result(tmp_path: Path) -> None:
 def test_without_dask_its_extra_is_named(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     monkeypatch.setitem(sys.modules, "distributed", None)
     assert run(["sweep", "first-cut", "--seeds", "1", "--dask", "tcp://127.0.0.1:1"]) == 2
-    assert 'pip install "capgame[dask]"' in capsys.readouterr().err
+    assert "capgame[dask]" in capsys.readouterr().err
 
 
 def test_there_are_no_more_processes_than_runs() -> None:

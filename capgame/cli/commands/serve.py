@@ -21,6 +21,7 @@ from capgame.levels.catalogue import STDIN, find_level
 from capgame.levels.index import level_key
 from capgame.render.text import pad
 from capgame.runtime.files import saves_folder
+from capgame.runtime.installation import install_command
 from capgame.values.units import parse_whole_number
 
 if TYPE_CHECKING:
@@ -35,7 +36,6 @@ DEFAULT_MEMORY_MB = 2_000
 CLASS_FOLDER = "class"  # inside the saves folder
 DEFAULT_PORT_SUFFIXES = {"http": ":80", "https": ":443"}  # ports that browsers leave out
 HOST_NAME_HINT = tr_lazy("cli.serve-by-name")
-MISSING_EXTRA_MESSAGE = tr_lazy("cli.serve-extra")
 WEB_EXTRA_MODULES = ("aiohttp", "jinja2", "textual_serve")
 SERVE_ARGUMENTS = (
     CliArgument("--host", tr_lazy("usage.serve-host", here=DEFAULT_HOST), "ADDRESS"),
@@ -63,7 +63,7 @@ def run_serve(options: argparse.Namespace) -> int:
     except ModuleNotFoundError as error:
         if (error.name or "").partition(".")[0] not in WEB_EXTRA_MODULES:
             raise
-        raise CapgameError(str(MISSING_EXTRA_MESSAGE)) from None
+        raise CapgameError(tr("cli.serve-extra", command=install_command("web"))) from None
     host = options.host or DEFAULT_HOST
     port = _parse_number("--port", options.port, DEFAULT_PORT, 65_535)
     url = _normalize_url(options.url) or _default_url(host, port)

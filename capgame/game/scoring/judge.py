@@ -66,6 +66,11 @@ class Judge:
     def __post_init__(self) -> None:
         self._checker = self.workload.referee(self.model, self.explain)
 
+    def replace_checker(self, checker: OnlineChecker) -> None:
+        """Use another checker for the same model. Call this before the first operation."""
+        assert not self.history.operations, "the new checker would miss operations"
+        self._checker = checker
+
     def invoke(self, op: Operation) -> None:
         """Record an operation that is about to be sent."""
         self.history.invoke(op)

@@ -19,6 +19,7 @@ from urllib.parse import urlsplit
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.runtime.cache import code_digest
+from capgame.runtime.installation import install_command
 from capgame.runtime.pools.base import Pool, PoolUnavailable, T, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import WorkerGroup
 
@@ -36,7 +37,7 @@ class DaskPool(Pool):
         try:
             dask: Any = import_module("distributed")  # optional, and so are its type stubs
         except ImportError:
-            advice = 'pip install "capgame[dask]"'
+            advice = install_command("dask")
             raise BadInput(Problem("--dask", address, tr("pool.without-dask"), advice)) from None
         for name in ("distributed", "distributed.client"):  # the client's logger has its own level
             logging.getLogger(name).setLevel(logging.CRITICAL)  # we report the errors that matter
