@@ -3,6 +3,7 @@
 A case is a level with one play, so anything that reads, runs or draws levels also works on a case.
 
 - `generation/`: builds a case from a seed. `case` reads and replaces its moves.
+- `generation/combinations`: cases for `--crashes`, which break a strategy's assumptions on purpose.
 - `trial`: runs and checks one case, using `claims` (safety) and `liveness`.
 - `shrink`, `simplifications`: minimize a failing case.
 - `runner`: runs many cases. `report` and `level_file` write the results.

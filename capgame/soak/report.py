@@ -61,10 +61,10 @@ def soak_document(
     }
 
 
-def rerun_command(file: str, loads: Sequence[str]) -> str:
+def rerun_command(file: str, loads: Sequence[str], crashes_only: bool = False) -> str:
     """Return the shell command that runs a saved case again."""
     loads = [word for path in loads for word in ("--load", path)]
-    return shell.join(["capgame", "soak", *loads, "--case", file])
+    return shell.join(["capgame", "soak", *loads, *(["--crashes"] if crashes_only else []), "--case", file])
 
 
 def case_path(failure: FailingCase, folder: str) -> str:
@@ -78,7 +78,7 @@ def case_file_text(failure: FailingCase, file: str, loads: Sequence[str]) -> str
     violation = failure.violation
     header = (
         f"{violation.kind}: {violation.sentence}",
-        f"Judged again: {rerun_command(file, loads)}",
+        f"Judged again: {rerun_command(file, loads, failure.crashes_only)}",
         f"Seen as a game: capgame run {shell.quote(file)} --play soak",
     )
     return to_level_file(failure.case, tuple(" ".join(line.split()) for line in header))

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
 from itertools import count
@@ -20,8 +20,9 @@ from capgame.attack.claims import ClaimViolation
 from capgame.levels.level import Level
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, submit_in_order
 from capgame.soak.generation.case import generate_case
-from capgame.soak.shrink import Shrinker
-from capgame.soak.trial import CaseOutcome, run_case
+from capgame.soak.generation.combinations import generate_combination
+from capgame.soak.shrink import Shrinker, find_violation
+from capgame.soak.trial import CaseOutcome, run_case, run_to_result
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies_once
 from capgame.values.seed import MAX_SEED_LENGTH, canonical_seed, seed_from_number
@@ -39,6 +40,7 @@ class SoakPlan:
     runs: int | None = None
     seconds: int | None = None
     strategy_files: tuple[str, ...] = ()  # the user's `--load` files
+    crashes_only: bool = False  # combine every fault with every move, and check only that each run ends in a result
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +48,7 @@ class FailingCase:
     strategy: str
     case: Level
     violation: ClaimViolation
+    crashes_only: bool = False
 
 
 @dataclass(slots=True)
@@ -78,7 +81,7 @@ class SoakTotals:
             key = strategy, case.workload.kind, outcome.violation.kind
             self.violations[key] += 1
             if self.violations[key] == 1:
-                self.failures.append(FailingCase(strategy, case, outcome.violation))
+                self.failures.append(FailingCase(strategy, case, outcome.violation, self.plan.crashes_only))
 
     def is_over(self) -> bool:
         enough = self.plan.seconds is not None and self.virtual_us >= self.plan.seconds * SECOND_US
@@ -130,19 +133,26 @@ def run_soak_plan(plan: SoakPlan, on_progress: SoakCallback, pool: Pool | None =
 
 def shrink_failure(failure: FailingCase, runs: int, on_progress: Callable[[int, int], None]) -> FailingCase:
     """Return the smallest case with the same violation that `runs` runs can find."""
-    shrinker = Shrinker(failure.case, failure.violation, runs, on_progress)
+    judge = partial(find_violation, run=case_runner(failure.crashes_only))
+    shrinker = Shrinker(failure.case, failure.violation, runs, on_progress, judge)
     with suppress(KeyboardInterrupt):  # keep the smallest case so far
         shrinker.run()
-    return FailingCase(failure.strategy, shrinker.case, shrinker.violation)
+    return replace(failure, case=shrinker.case, violation=shrinker.violation)
+
+
+def case_runner(crashes_only: bool) -> Callable[[Level], CaseOutcome]:
+    return run_to_result if crashes_only else run_case
 
 
 def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
     strategy = plan.strategies[number % len(plan.strategies)]
+    if plan.crashes_only:
+        return strategy, generate_combination(strategy, case_seed(plan.seed, number), number // len(plan.strategies))
     return strategy, generate_case(strategy, case_seed(plan.seed, number))
 
 
 def _run_nth_case(plan: SoakPlan, number: int) -> CaseOutcome:
-    return run_case(_nth_case(plan, number)[1])
+    return case_runner(plan.crashes_only)(_nth_case(plan, number)[1])
 
 
 def _run_in_worker(plan: SoakPlan, number: int) -> CaseOutcome:

@@ -24,7 +24,7 @@ from capgame.nemesis.faults import Fault
 from capgame.soak.case import case_moves, with_moves
 from capgame.soak.liveness import STUCK
 from capgame.soak.simplifications import SETUP_SIMPLIFIERS, fault_simplifiers, truncate_case
-from capgame.soak.trial import run_case
+from capgame.soak.trial import CaseOutcome, run_case
 from capgame.values.seed import seed_from_number
 from capgame.values.units import SECOND_US, TENTH_US
 
@@ -40,10 +40,10 @@ def ignore_progress(done: int, total: int) -> None:
     """Do nothing; the default progress callback."""
 
 
-def find_violation(case: Level) -> ClaimViolation | None:
+def find_violation(case: Level, run: Callable[[Level], CaseOutcome] = run_case) -> ClaimViolation | None:
     """Run the case and return its violation, or None if it has none or is not a valid level."""
     try:
-        return run_case(case).violation
+        return run(case).violation
     except BadInput:
         return None
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from capgame.attack.claims import ClaimViolation, violation_from_crash
 from capgame.game.config import RunConfig, configure_run
-from capgame.game.headless import build_move_script
+from capgame.game.headless import build_move_script, run_level
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.levels.level import Level
@@ -61,6 +61,21 @@ def run_case(case: Level) -> CaseOutcome:
         digest=session.timeline.trace.digest,
         reached=dict(session.cluster.reached),
     )
+
+
+def run_to_result(case: Level) -> CaseOutcome:
+    """Play the case as `capgame run` would, and check only that it ends in a result."""
+    sessions: list[Session] = []
+    moves = [move.line for move in case_moves(case)]
+    try:
+        digest, violation = run_level(case, moves=moves, begun=sessions.append).result.digest, None
+    except Exception as error:
+        if not sessions:  # the case is not a valid level
+            raise
+        digest, violation = "", violation_from_crash(error, sessions[0].now)
+    (session,) = sessions
+    answered, reached = session.judge.answered, dict(session.cluster.reached)
+    return CaseOutcome("", False, violation, session.now, answered, digest=digest, reached=reached)
 
 
 def _play_and_settle(session: Session, config: RunConfig) -> int:

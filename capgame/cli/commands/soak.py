@@ -18,8 +18,15 @@ from capgame.levels.catalogue import find_level
 from capgame.runtime.named_files import write_text
 from capgame.soak import shrink as shrinking
 from capgame.soak.report import case_file_text, case_path, rerun_command, rerun_lines, soak_document, summary_lines
-from capgame.soak.runner import MAX_SHRUNK_FAILURES, FailingCase, SoakPlan, SoakTotals, run_soak_plan, shrink_failure
-from capgame.soak.trial import run_case
+from capgame.soak.runner import (
+    MAX_SHRUNK_FAILURES,
+    FailingCase,
+    SoakPlan,
+    SoakTotals,
+    case_runner,
+    run_soak_plan,
+    shrink_failure,
+)
 from capgame.strategies import STRATEGIES
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, parse_whole_number
@@ -33,6 +40,7 @@ SOAK_ARGUMENTS = (
     CliArgument("--runs", tr_lazy("usage.soak-runs"), "N"),
     CliArgument("--strategy", tr_lazy("usage.soak-strategy"), "S", repeatable=True),
     CliArgument("--seed", tr_lazy("usage.soak-seed", seed=DEFAULT_SEED), "WORD"),
+    CliArgument("--crashes", tr_lazy("crashes.soak-help")),
     CliArgument("--jobs", tr_lazy("usage.soak-jobs"), "J"),
     DASK,
     arguments.LOAD,
@@ -65,7 +73,7 @@ def run_soak(options: argparse.Namespace) -> int:
         print_error(tr("cli.soak-gone", gone=totals.pool_error, count=totals.runs))
     failures = _shrink_failures(totals, shrink_runs)
     files = [_save_case(failure, options) for failure in failures]
-    commands = [rerun_command(file, options.load) for file in files]
+    commands = [rerun_command(file, options.load, options.crashes) for file in files]
     if options.json:
         print_json(soak_document(totals, failures, files, commands))
     else:
@@ -89,7 +97,7 @@ def _rerun_case(options: argparse.Namespace) -> int:
     """Run one saved case and report whether its strategy's claim holds."""
     _reject_options_with_case(options)
     case = find_level(options.case)
-    outcome = run_case(case)
+    outcome = case_runner(options.crashes)(case)
     violation = outcome.violation
     if options.json:
         violation_json = (
@@ -98,6 +106,8 @@ def _rerun_case(options: argparse.Namespace) -> int:
             else None
         )
         print_json({"claim": outcome.claim, "violation": violation_json, "digest": outcome.digest})
+    elif options.crashes:
+        print(tr("crashes.soak-no-crash") if violation is None else f"{violation.kind}: {violation.sentence}")
     else:
         print("\n".join(rerun_lines(case, f"{violation.kind}: {violation.sentence}" if violation is not None else "")))
     return 1 if violation is not None else 0
@@ -121,7 +131,7 @@ def _build_plan(options: argparse.Namespace, loads: tuple[str, ...]) -> SoakPlan
     seconds = _parse_integer(options.seconds, "--seconds", DEFAULT_SECONDS) if runs is None else None
     names = tuple(dict.fromkeys(options.strategy)) or loads or tuple(STRATEGIES)
     load_paths = tuple(str(Path(path).resolve()) for path in options.load)
-    return SoakPlan(names, seed, runs, seconds, load_paths)
+    return SoakPlan(names, seed, runs, seconds, load_paths, crashes_only=options.crashes)
 
 
 def _parse_integer(text: str | None, name: str, default: int, *, low: int = 1, high: int = MAX_COUNT) -> int:

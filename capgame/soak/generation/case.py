@@ -41,9 +41,9 @@ def generate_case(strategy_id: str, seed: str) -> Level:
     strategy = STRATEGIES[strategy_id]
     rng = CaseRng(RandomStreams(seed).draw(f"soak/{strategy_id}"))
     unrestricted = rng.chance(UNRESTRICTED_PERCENT)
-    workload = WORKLOADS[rng.choice(_weighted_workloads(strategy))]
+    workload = WORKLOADS[rng.choice(weighted_workloads(strategy))]
     scenario = rng.choice(strategy.scenarios) if strategy.scenarios and rng.chance(SCENARIO_PERCENT) else FuzzScenario()
-    setup = _generate_setup(rng, strategy, workload, seed, scenario, unrestricted=unrestricted)
+    setup = generate_setup(rng, strategy, workload, seed, scenario, unrestricted=unrestricted)
     voiding = () if unrestricted else voiding_conditions(setup)
     until_us = rng.between(8, 30) * SECOND_US
     moves = generate_moves(rng, setup, voiding, until_us, scenario)
@@ -59,7 +59,7 @@ def generate_case(strategy_id: str, seed: str) -> Level:
     return with_moves(case, moves)
 
 
-def _weighted_workloads(strategy: type[Strategy]) -> list[str]:
+def weighted_workloads(strategy: type[Strategy]) -> list[str]:
     """Return the workloads that the strategy supports, three times each if it claims more than convergence."""
     specs = {name: generate_workload(CaseRng(lambda: 0.0), workload, (0,)) for name, workload in WORKLOADS.items()}
     objects = {name: WORKLOADS[name](WorkloadConfig(spec.parameters)).sequential for name, spec in specs.items()}
@@ -71,7 +71,7 @@ def _weighted_workloads(strategy: type[Strategy]) -> list[str]:
     return [name for name, weight in weights.items() for _ in range(weight)]
 
 
-def _generate_setup(
+def generate_setup(
     rng: CaseRng,
     strategy: type[Strategy],
     workload: type[Workload],

@@ -25,7 +25,7 @@ def generate_moves(
     chosen = rng.sample(fitting, rng.choice((0, 0, 1, 2, 4)))
     chosen = [verb for verb in fitting if verb.name in scenario.moves] or chosen
     drawn = [
-        _generate_move(rng, level, rng.choice(chosen).name, until_us) for _ in range(rng.between(0, 6) if chosen else 0)
+        generate_move(rng, level, rng.choice(chosen).name, until_us) for _ in range(rng.between(0, 6) if chosen else 0)
     ]
     moves = [move for move in drawn if move is not None]
     excess_wipes = [move for move in moves if move.row.wipes][max_wipes(level) :]
@@ -33,7 +33,7 @@ def generate_moves(
     return moves + _undo_moves(moves, until_us)
 
 
-def _generate_move(rng: CaseRng, level: Level, verb: str, until_us: int) -> Move | None:
+def generate_move(rng: CaseRng, level: Level, verb: str, until_us: int) -> Move | None:
     """Return a move with a random time and arguments, or None if it has no valid target."""
     at = rng.between(500, max(501, (until_us - VERBS[verb].takes_us) // 1_000)) * 1_000
     if verb == MoveKind.TUNE:
