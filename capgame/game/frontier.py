@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
-from capgame.game.headless import SessionHook, no_hook, run_level
+from capgame.game.crashes import RunCrash, describe_crash
+from capgame.game.headless import RunChoices, SessionHook, no_hook
 from capgame.game.results.schema import RunResult, TruthResult, UptimeResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.level import Level
@@ -25,7 +27,7 @@ class UnattendedResult:
     truth: TruthResult  # correctness
 
 
-@wire("Frontier", "level seed offers")
+@wire("Frontier", "level seed offers crashes")
 @dataclass(frozen=True, slots=True)
 class Frontier:
     """The output of `frontier --json`."""
@@ -33,15 +35,24 @@ class Frontier:
     level: str
     seed: str
     offers: tuple[UnattendedResult, ...]
+    crashes: tuple[RunCrash, ...] = ()  # of the offers that are missing from `offers`
 
 
-def compute_frontier(level: Level, seed: str = "", *, begun: SessionHook = no_hook) -> Frontier:
+def compute_frontier(
+    level: Level, seed: str = "", *, begun: SessionHook = no_hook, level_arguments: Sequence[str] = ()
+) -> Frontier:
     """Run every offer. An empty seed means the level's own; an invalid one raises BadInput.
 
-    `begun` is called with each session before it runs.
+    `begun` is called with each session before it runs. `level_arguments` name a derived level in a crash's command.
     """
-    results = [run_level(level, strategy=offer.name, seed=seed, begun=begun).result for offer in level.offers]
-    return Frontier(level.id, results[0].seed, tuple(map(summarize_unattended, results)))
+    results, crashes = [], []
+    for offer in level.offers:
+        choices = RunChoices(offer.name, seed)
+        try:
+            results.append(summarize_unattended(choices.run(level, begun=begun).result))
+        except Exception as error:
+            crashes.append(describe_crash(level, choices, error, level_arguments))
+    return Frontier(level.id, RunChoices(seed=seed).setting(level).seed, tuple(results), tuple(crashes))
 
 
 def summarize_unattended(run: RunResult) -> UnattendedResult:

@@ -135,9 +135,22 @@ class RunChoices:
 
     def run(self, level: Level, **options: Unpack[RunOptions]) -> HeadlessRun:
         """Play the level with these choices. Raises BadInput if the level does not allow them."""
-        return run_level(
-            level, strategy=self.offer, knobs=dict(self.knobs), seed=self.seed, moves=self.moves, **options
-        )
+        try:
+            return run_level(
+                level, strategy=self.offer, knobs=dict(self.knobs), seed=self.seed, moves=self.moves, **options
+            )
+        except Exception as error:
+            note = ChoicesNote(repr(self))
+            note.choices = self
+            error.add_note(note)
+            raise
+
+
+class ChoicesNote(str):
+    """A note on an exception that says which run raised it. Notes survive the way back from a worker process."""
+
+    __slots__ = ("choices",)
+    choices: RunChoices
 
 
 def plan_knob_values(result: RunResult, level: Level) -> dict[str, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from capgame.game.headless import HeadlessRun, plan_knob_values
+from capgame.game.headless import HeadlessRun, RunChoices, plan_knob_values
 from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
@@ -16,17 +16,22 @@ from capgame.values.units import format_duration
 
 def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str] = ()) -> str:
     """Return the `capgame run ...` command for a result, omitting an offer or seed that is the level's default."""
+    knobs, moves = tuple(plan_knob_values(result, level).items()), tuple(move.line for move in result.moves)
+    command = rerun_command_for_choices(RunChoices(result.offer, result.seed, knobs, moves), level, level_arguments)
+    return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
+
+
+def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
+    """Return the command for a run that may have no result."""
     argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *_load_arguments(level)])]
-    if result.offer != level.offers[0].name:
-        argv += ["--strategy", result.offer]
-    if result.seed != level.seed:
-        argv += ["--seed", result.seed]
-    for knob, value in plan_knob_values(result, level).items():
+    if choices.offer not in ("", level.offers[0].name):
+        argv += ["--strategy", choices.offer]
+    if choices.seed not in ("", level.seed):
+        argv += ["--seed", choices.seed]
+    for knob, value in choices.knobs:
         argv += ["--knob", f"{knob}={value}"]
-    for move in result.moves:
-        argv += ["--move", move.line]
-    if result.stopped_us is not None:
-        argv += ["--until", format_duration(result.stopped_us)]
+    for move in choices.moves:
+        argv += ["--move", move]
     return shell.join(argv)
 
 

@@ -11,8 +11,9 @@ from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from itertools import product
 
-from capgame.errors import BadInput, Problem, SimulationError, suggest_name
+from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.config import configure_run
+from capgame.game.crashes import crash_reason, is_crash
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.results.schema import RunResult, strip_details
 from capgame.i18n import ENGLISH, join_names, tr, using_language
@@ -38,6 +39,7 @@ class SweepPoint:
     seed: str
     moves: tuple[str, ...] = ()
     loads: tuple[str, ...] = ()  # files that define the user's strategies
+    level_arguments: tuple[str, ...] = ()  # how a command names the level and the faults added to it
 
     @property
     def chosen(self) -> dict[str, str]:
@@ -56,6 +58,7 @@ class SweepResult:
     point: SweepPoint
     result: RunResult | None
     why: str = ""
+    crashed: bool = False
 
 
 def sweep_seeds(level: Level, count: int) -> list[str]:
@@ -145,8 +148,12 @@ def run_sweep(wanted: Sequence[SweepPoint], pool: Pool, play: PlayLevel = _play_
         with using_language(ENGLISH):  # the error text goes into machine-readable output
             try:
                 outcome = SweepResult(point, next(runs).result())
-            except (WorkerLost, SimulationError, BadInput) as error:  # the last is a policy's; the others still run
+            except (WorkerLost, BadInput) as error:  # the latter is a policy's; the other points still run
                 outcome = SweepResult(point, None, str(error))
+            except Exception as error:
+                if not is_crash(error):
+                    raise
+                outcome = SweepResult(point, None, crash_reason(error), crashed=True)
         yield outcome
 
 

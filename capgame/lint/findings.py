@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, with_advice
 from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult, SloResult
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
-from capgame.lint.trials import TrialOutcome
+from capgame.lint.trials import TrialOutcome, TrialOutcomes
 from capgame.values.units import PERCENT_PPM, format_share
 
 SCHEMA_RULE = "schema"
+CRASH_RULE = "crash"  # listed only in a report that has such a finding
+CRASH_ADVICE = tr_lazy("crashes.lint-advice")
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,8 +49,19 @@ def finding_for_run(
     advice: str = "",
 ) -> LintFinding:
     """Return a finding that describes how a run ended, with the command to rerun it."""
+    if outcome.crash is not None:
+        happened = tr("crashes.happened", reason=outcome.crash.reason)
+        return LintFinding(rule, where or level.path, tried, happened, outcome.crash.command, note, CRASH_ADVICE)
     command = rerun_command(outcome.result, level)
     return LintFinding(rule, where or level.path, tried, describe_ending(outcome.result), command, note, advice)
+
+
+def crash_findings(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]:
+    """Yield a finding for each run that crashed."""
+    for trial, outcome in outcomes.items():
+        if outcome.crash is not None:
+            finding = finding_for_run(level, CRASH_RULE, ", ".join((trial.offer, *trial.moves)), outcome)
+            yield replace(finding, happened=with_advice(finding.happened, finding.advice))
 
 
 def describe_ending(result: RunResult) -> str:

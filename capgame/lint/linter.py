@@ -18,7 +18,7 @@ from capgame.errors import Undecided
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.lint.findings import SCHEMA_RULE
+from capgame.lint.findings import CRASH_RULE, SCHEMA_RULE, crash_findings
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.pack_rules import best_win_per_strategy
 from capgame.lint.puzzle_rules import PUZZLE_RULES, audit_puzzle, skipped_puzzle_rules
@@ -95,9 +95,8 @@ class LevelLint:
                 run.cancel()
         if finished and not self.pending:
             self._request_trials()
-            self._cache.store(
-                self._level, {trial: self._known[trial] for trial in self._requested if self._has_outcome(trial)}
-            )
+            known = {trial: self._known[trial] for trial in self._requested if self._has_outcome(trial)}
+            self._cache.store(self._level, {trial: outcome for trial, outcome in known.items() if not outcome.crash})
         if finished:
             expected = (
                 {*self._requested, *self._delayed_trials, *self._night_trials} if self.pending else self._requested
@@ -143,12 +142,13 @@ class LevelLint:
         reasons = {
             rule.name: rule.skip_reason(self._level, outcomes) for rule in LINT_RULES if rule.name not in reported
         }
-        names = (SCHEMA_RULE, *(rule.name for rule in LINT_RULES))
+        crashes = [*crash_findings(self._level, outcomes)]
+        names = (SCHEMA_RULE, *([CRASH_RULE] if crashes else []), *(rule.name for rule in LINT_RULES))
         return LintReport(
             self._level.id,
             self._level.path,
             names,
-            (*unused_key_findings(self._level), *findings),
+            (*unused_key_findings(self._level), *crashes, *findings),
             len(outcomes),
             self._level,
             best_win_per_strategy(self._level, outcomes),

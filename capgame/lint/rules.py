@@ -219,6 +219,8 @@ class LintRule:
 
     def skip_reason(self, level: Level, outcomes: TrialOutcomes) -> str:
         """Return why the rule cannot be evaluated for this level, or "" if it can."""
+        if any(trial in outcomes and outcomes[trial].crash for trial in self.trials(level, outcomes)):
+            return tr("crashes.lint-skipped")
         return next(filter(None, (requirement(level, outcomes) for requirement in self.requirements)), "")
 
     def findings(self, level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
@@ -466,6 +468,8 @@ def _ceiling_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
 
 def _judge_ceilings(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     for trial in idle_trials(level):
+        if outcomes[trial].crash:
+            continue
         limits = outcomes[trial].result.uptime.ceilings
         shares = [share for share in (limits.majority, limits.one_history, limits.any_replica) if share is not None]
         if shares != sorted(shares):

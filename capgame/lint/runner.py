@@ -6,16 +6,19 @@
 3. For most trials only a win matters. A spent error budget or a broken contract never recovers, so those trials stop as
    soon as they are lost.
 4. Messages are not traced unless a play claims a digest, since no run here is compared with another.
+5. An exception ends only the trials that shared the session at that moment; each gets it as its outcome.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
 from capgame.game.config import RunConfig
+from capgame.game.crashes import describe_crash
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import build_move_script
 from capgame.game.operator.console import MoveRecord
@@ -54,13 +57,23 @@ def run_trials(
     traced = any("digest" in claim for trial in trials for claim in claimed.get(trial, ()))
     outcomes: OutcomeDict = {}
     for group in [started] if CAN_FORK else [[run] for run in started]:
-        session = Session(config, traced=traced)
-        try:
-            with gc.gc_paused():
-                outcomes |= _run_to_end(session, group)
-        finally:
-            session.close()
+        with (
+            _recording_crash(level, group, outcomes),
+            closing(Session(config, traced=traced)) as session,
+            gc.gc_paused(),
+        ):
+            _run_to_end(session, group, outcomes)
     return outcomes
+
+
+@contextmanager
+def _recording_crash(level: Level, runs: list[ActiveTrial], outcomes: OutcomeDict) -> Iterator[None]:
+    """Make a crash the outcome of each of these trials that has none yet."""
+    try:
+        yield
+    except Exception as error:
+        for run in runs:
+            outcomes.setdefault(run.trial, TrialOutcome(None, crash=describe_crash(level, run.trial, error)))
 
 
 def _start_trial(config: RunConfig, trial: LintTrial, run_to_end: bool, claimed: Iterable[str]) -> ActiveTrial:
@@ -69,9 +82,8 @@ def _start_trial(config: RunConfig, trial: LintTrial, run_to_end: bool, claimed:
     return ActiveTrial(trial, run_to_end, build_move_script(config, trial.moves), claims, hooks)
 
 
-def _run_to_end(session: Session, active: list[ActiveTrial]) -> OutcomeDict:
-    """Run these trials from the session's current state to their ends."""
-    outcomes: OutcomeDict = {}
+def _run_to_end(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> None:
+    """Run these trials from the session's current state to their ends, adding their results to `outcomes`."""
     while active:
         run_stepped(session.advance(_next_stop(session, active)))
         if _is_lost(session):
@@ -82,7 +94,8 @@ def _run_to_end(session: Session, active: list[ActiveTrial]) -> OutcomeDict:
             _run_due_hooks(session, run)
         if session.now >= session.duration:
             break
-    return outcomes | _finish_trials(session, active) if active else outcomes
+    if active:
+        outcomes |= _finish_trials(session, active)
 
 
 def _next_stop(session: Session, active: list[ActiveTrial]) -> int:
@@ -152,8 +165,11 @@ def _submit_due_moves(session: Session, branch: list[ActiveTrial]) -> bool:
 def _run_branch(session: Session, branch: list[ActiveTrial]) -> OutcomeDict | list[MoveRecord]:
     """Run a branch in a fork. Return its outcomes, or only the move records if every move was refused."""
     before = len(session.operator.records)
-    if not _submit_due_moves(session, branch):
-        return session.operator.records[before:]
-    for run in branch:
-        _run_due_hooks(session, run)
-    return _run_to_end(session, branch)
+    outcomes: OutcomeDict = {}
+    with _recording_crash(session.level, branch, outcomes):
+        if not _submit_due_moves(session, branch):
+            return session.operator.records[before:]
+        for run in branch:
+            _run_due_hooks(session, run)
+        _run_to_end(session, branch, outcomes)
+    return outcomes

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from capgame.game.config import find_offer
+from capgame.game.crashes import RunCrash
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import RunResult
@@ -25,17 +26,18 @@ LintTrial: TypeAlias = RunChoices  # with every default filled in, so that ident
 class TrialOutcome:
     """The result of a trial, and the claims that failed in it."""
 
-    summary: RunResult | None  # the result without its detail lists; None if it stopped early as lost
+    summary: RunResult | None  # the result without its detail lists; None if it stopped early as lost, or crashed
     failed: tuple[ClaimFailed, ...] = ()
+    crash: RunCrash | None = None
 
     @property
     def ended_early(self) -> bool:
-        return self.summary is None
+        return self.summary is None and self.crash is None
 
     @property
     def result(self) -> RunResult:
-        """The run's result. The trial must not have ended early."""
-        assert self.summary is not None, "the trial ended early"
+        """The run's result. The trial must not have ended early or crashed."""
+        assert self.summary is not None, "the trial ended early or crashed"
         return self.summary
 
     @property

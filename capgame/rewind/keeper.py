@@ -15,13 +15,16 @@ from __future__ import annotations
 
 import os
 from contextlib import ExitStack
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
-from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
+from capgame.game.crashes import RunCrash, describe_crash, is_crash
+from capgame.game.headless import RunChoices
 from capgame.game.session import Session
 from capgame.i18n import current_language
+from capgame.moves import Move
 from capgame.rewind.snapshots import (
     KeeperJob,
     RunPosition,
@@ -200,7 +203,8 @@ class ReplayKeeper:
 class KeeperRequest(NamedTuple):
     """A request to run `job` at time `now`, or `ahead_us` later.
 
-    `is_past` means that the live run is already beyond `now`, so the keeper must not rewind to it.
+    `is_past` means that the live run is already beyond `now`, so the keeper must not rewind to it. `trying` is a
+    move that the job submits, which a report of a crash must name.
     """
 
     moves: TimedMoves
@@ -208,6 +212,7 @@ class KeeperRequest(NamedTuple):
     job: KeeperJob[Any]
     ahead_us: int = 0
     is_past: bool = False
+    trying: Move | None = None
 
 
 class _KeeperCache:
@@ -235,14 +240,24 @@ _keeper_cache = _KeeperCache()
 
 
 def handle_request(setting: RunConfig, request: KeeperRequest) -> Any:
-    """Answer a request in the keeper's process. Return None if the simulation failed or a snapshot died."""
+    """Answer a request in the keeper's process. Return a `RunCrash` if the run crashed, None if a snapshot died."""
     try:
         keeper = _keeper_cache.keeper_for(setting)
         if request.is_past:
             return keeper.query_past(request.moves, request.now, request.job)
         return keeper.follow(request.moves, request.now, request.job, request.ahead_us)
-    except CapgameError:
-        return None
     except (EOFError, OSError):  # a snapshot died; the next request starts a new keeper
         _keeper_cache.close()
         return None
+    except Exception as error:
+        return _describe_crash(setting, request, error) if is_crash(error) else None
+
+
+def _describe_crash(setting: RunConfig, request: KeeperRequest, error: Exception) -> RunCrash:
+    level, values = setting.level, setting.told_knobs
+    moves = (*request.moves, *([(request.now, request.trying)] if request.trying else []))
+    knobs = tuple((name, values[name]) for name in level.plan_knobs if name in values)
+    choices = RunChoices(
+        setting.offer.name, setting.seed, knobs, tuple(replace(move, at=at).line for at, move in moves)
+    )
+    return describe_crash(level, choices, error)

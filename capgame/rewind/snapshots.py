@@ -21,6 +21,7 @@ from multiprocessing.connection import Connection, Pipe
 from typing import Any, NamedTuple, NoReturn, TypeVar, cast
 
 from capgame.errors import CapgameError, SimulationError
+from capgame.game.crashes import crash_reason, is_crash
 from capgame.game.session import Session
 from capgame.moves import Move
 from capgame.runtime.pools.fork import fork, wait_for_exit
@@ -194,11 +195,11 @@ def _run_job(session: Session, command: RunJobCommand) -> Any:
 
 
 def _send_result(connection: Connection, work: Callable[[], Any]) -> None:
-    """Run `work` under the timeout and send its result, or its error as a SimulationError."""
+    """Run `work` under the timeout and send its result, or its error. A crash is sent as a SimulationError."""
     signal.alarm(WORK_TIMEOUT_S)
     try:
         result = work()
-    except CapgameError as error:
-        result = SimulationError(str(error))
+    except Exception as error:
+        result = SimulationError(crash_reason(error)) if is_crash(error) else CapgameError(str(error))
     connection.send(result)
     signal.alarm(0)

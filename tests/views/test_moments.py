@@ -70,12 +70,13 @@ def test_where_memory_is_short_fewer_copies_tell_the_same(monkeypatch: pytest.Mo
         assert keeper.query_past(ASKED, 18 * S, state) == there(ASKED, 18 * S)
 
 
-def test_a_run_that_breaks_as_it_begins_has_no_answer_and_ends_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_run_that_crashes_at_its_start_is_reported_for_each_request(monkeypatch: pytest.MonkeyPatch) -> None:
     def breaks(_: RunConfig) -> RunKeeper:
         raise SimulationError("on_start: KeyError: 'n9'")
 
     monkeypatch.setattr(serve, "create_keeper", breaks)
-    assert [serve.handle_request(SETTING, serve.KeeperRequest((), at, state)) for at in (S, 2 * S)] == [None, None]
+    crashes = [serve.handle_request(SETTING, serve.KeeperRequest((), at, state)) for at in (S, 2 * S)]
+    assert [crash.reason for crash in crashes] == ["on_start: KeyError: 'n9'"] * 2
 
 
 def processes(keeper: SnapshotKeeper) -> list[int]:

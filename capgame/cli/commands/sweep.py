@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from itertools import islice
 from pathlib import Path
@@ -29,14 +30,18 @@ from capgame.cli.run_options import (
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game import sweep
 from capgame.game.config import find_offer
+from capgame.game.rerun import arguments_with_faults, rerun_command_for_choices
 from capgame.game.sweep import SweepPoint, SweepResult, enumerate_points
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
 from capgame.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
 from capgame.report.text import format_fraction
+from capgame.runtime import shell
 from capgame.runtime.named_files import write_text
+from capgame.runtime.user_files import load_arguments
 from capgame.values.seed import PRONOUNCEABLE_SEED_COUNT
 
 FORMAT = "capgame-sweep-1"
@@ -86,6 +91,8 @@ def run_sweep(options: argparse.Namespace) -> int:
     for run in results:
         if run.result is None:
             print_error(tr("cli.sweep-no-result", point=_describe_point(run.point), why=run.why))
+        if run.crashed:
+            print_error(tr("crashes.repeat", command=_repeat_command(run.point, options)))
     if write_error is not None:
         raise write_error
     if len(results) < len(points):
@@ -145,6 +152,26 @@ def _describe_point(point: SweepPoint) -> str:
     return ", ".join((pinned_name(point.level), point.offer, *chosen, tr("cli.night", seed=point.seed)))
 
 
+def _repeat_command(point: SweepPoint, options: argparse.Namespace) -> str:
+    """Return the `run` command for a point, or a `sweep` that ends with it if `run` may not set its knobs."""
+    level = point.level
+    shared = [
+        *point.level_arguments,
+        *(word for folder in options.levels for word in ("--levels", folder)),
+        *(("--policy", options.policy) if options.policy else ()),
+    ]
+    if point.chosen.keys() <= set(load_text(level.source, level.path).plan_knobs):
+        return rerun_command_for_choices(point.choices, level, shared)
+    seeds = sweep.sweep_seeds(level, _seed_count(options)).index(point.seed) + 1
+    knobs = (word for name, value in point.chosen.items() for word in ("--knob", f"{name}={value}"))
+    moves = (word for move in point.moves for word in ("--move", move))
+    return shell.join(["capgame", "sweep", *shared, "--strategies", point.offer, "--seeds", str(seeds), *knobs, *moves])
+
+
+def _seed_count(options: argparse.Namespace) -> int:
+    return arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, PRONOUNCEABLE_SEED_COUNT, tr("cli.in-digits"))
+
+
 def _print_summary(results: Sequence[SweepResult], names: Sequence[str]) -> None:
     print_table(
         (*column_headings("level", "strategy"), *names, *column_headings("won", "uptime", "truth", "score")),
@@ -168,9 +195,7 @@ def _resolve_levels(options: argparse.Namespace) -> list[EditionChoice[list[Swee
     """Return the runs of each level."""
     if not options.level:
         raise BadInput(Problem("LEVEL", "", tr("cli.given"), tr("cli.level-advice"), missing=True))
-    seeds = arguments.parse_count(
-        "--seeds", options.seeds, DEFAULT_SEEDS, PRONOUNCEABLE_SEED_COUNT, tr("cli.in-digits")
-    )
+    seeds = _seed_count(options)
     user_strategies = options.user_strategies
     offers = [offer for text in options.strategies for offer in text.split(",") if offer not in user_strategies]
     scripts = [*(RunArguments(offer=offer) for offer in offers), RunArguments(moves=tuple(options.move))]
@@ -198,7 +223,8 @@ def _level_points(
     points = enumerate_points(
         level, _offer_names(options.strategies, level), parse_knobs(options.knob), seeds, options.move
     )
-    return list(islice(points, MAX_POINTS + 1))
+    named = (*arguments_with_faults(edition, options.fault), *load_arguments())
+    return [replace(point, level_arguments=named) for point in islice(points, MAX_POINTS + 1)]
 
 
 def _offer_names(values: Sequence[str], level: Level) -> list[str]:

@@ -21,6 +21,7 @@ from textual.screen import Screen
 from textual.theme import Theme
 
 from capgame.errors import Crashed, sanitize
+from capgame.game.crashes import RunCrash
 from capgame.i18n import ENGLISH, current_language, set_language, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
 from capgame.levels.level import Level
@@ -54,7 +55,7 @@ from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configured_width
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.terminal.crashes import CrashRecord, save_crash_report
+from capgame.tui.terminal.crashes import CrashRecord, save_crash_report, save_run_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
 from capgame.tui.terminal.startup_locale import startup_environment
 from capgame.tui.widgets.appearance import (
@@ -69,6 +70,7 @@ from capgame.tui.widgets.appearance import (
 )
 from capgame.tui.widgets.game_screen import GameContext, GameScreen
 
+RUN_CRASH_NOTICE_S = 20
 _COLOUR_COUNTS = {None: 2, "standard": 16, "windows": 16, "256": 256, "truecolor": 1 << 24}
 
 
@@ -108,6 +110,13 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             crash = save_crash_report(error, self.progress.folder, "", tr("game.worker"))
             self.notify(sanitize(str(crash)), severity="warning", markup=False)
 
+        def on_run_crash(crash: RunCrash) -> None:
+            if crash.command not in reported_commands:  # a projection meets the same crash again and again
+                reported_commands.add(crash.command)
+                message = save_run_crash(crash, self.progress.folder)
+                self.notify(sanitize(message), severity="warning", timeout=RUN_CRASH_NOTICE_S, markup=False)
+
+        reported_commands: set[str] = set()
         if not os.environ.get("NO_COLOR"):
             os.environ.pop("NO_COLOR", None)  # an empty value means unset (no-color.org), but Textual obeys it
         super().__init__()
@@ -120,8 +129,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.clock = clock or FrameClock(self.options.map_fps)
         self.failure = CrashRecord()
         self.runs = RunHost(on_guest_died, self.options.kernel)
-        self.analysis = AnalysisWorker(on_analysis_error, self.platform.worker())
-        self.keeper = KeeperProcess(self.platform.worker())
+        self.analysis = AnalysisWorker(on_analysis_error, self.platform.worker(), on_run_crash)
+        self.keeper = KeeperProcess(self.platform.worker(), on_run_crash)
         self.projector = Projector(self.keeper)
         campaign = Campaign(level, progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(

@@ -48,7 +48,8 @@ class TrialRunner:
         copies = ((plan_trial(session, move), played) for move in wanted for played in (None, move))
         if missing := next((copy for copy in copies if copy not in outcomes), None):
             plan, move = missing
-            request = KeeperRequest(submitted_moves(session), session.now, partial(play_out, plan=plan, move=move))
+            job = partial(play_out, plan=plan, move=move)
+            request = KeeperRequest(submitted_moves(session), session.now, job, trying=move)
             self._task = asyncio.create_task(self._fetch(session.setting, request, outcomes, missing))
         if finished is not None:
             finished.result()  # an unexpected error must not pass unnoticed

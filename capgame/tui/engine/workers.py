@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
+from capgame.game.crashes import RunCrash, find_crash
 from capgame.game.frontier import Frontier, compute_frontier
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
@@ -36,6 +37,13 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
+CrashListener = Callable[[RunCrash], None]
+
+
+def ignore_crash(_: RunCrash) -> None:
+    """Do nothing; the default crash listener."""
+
+
 class KeeperUnavailable(Exception):
     """The keeper process has died or cannot be started."""
 
@@ -46,7 +54,8 @@ class KeeperProcess:
     The keeper holds one run, and starts over when asked about another configuration.
     """
 
-    def __init__(self, process: Pool | None = None) -> None:
+    def __init__(self, process: Pool | None = None, on_crash: CrashListener = ignore_crash) -> None:
+        self._on_crash = on_crash
         self._process = process or ProcessPool(1)
 
     def adopt(self, process: Pool) -> None:
@@ -56,9 +65,13 @@ class KeeperProcess:
     async def ask(self, config: RunConfig, request: KeeperRequest) -> Any:
         """Return the keeper's answer, or None if the run crashed. Raises KeeperUnavailable."""
         try:
-            return await asyncio.wrap_future(self._process.submit(partial(handle_request, config, request)))
+            answer = await asyncio.wrap_future(self._process.submit(partial(handle_request, config, request)))
         except (WorkerLost, OSError, RuntimeError) as error:  # a closed pool raises RuntimeError
             raise KeeperUnavailable from error
+        if isinstance(answer, RunCrash):
+            self._on_crash(answer)
+            return None
+        return answer
 
     def stop(self) -> None:
         """Close the process without waiting. Pending requests raise KeeperUnavailable."""
@@ -71,11 +84,14 @@ MAX_CACHED_RESULTS = 40
 class AnalysisWorker:
     """Runs and caches analysis jobs in one process, started on first use or by `warm`.
 
-    A job that fails returns None. `on_bug` is called with unexpected exceptions.
+    A job that fails returns None. `on_crash` is called for a run that crashed, and `on_bug` with other unexpected
+    exceptions.
     """
 
-    def __init__(self, on_bug: Callable[[Exception], None], process: Pool | None = None) -> None:
-        self._on_bug = on_bug
+    def __init__(
+        self, on_bug: Callable[[Exception], None], process: Pool | None = None, on_crash: CrashListener = ignore_crash
+    ) -> None:
+        self._on_bug, self._on_crash = on_bug, on_crash
         self._results: dict[Hashable, Any] = {}
         self._is_warm = False
         self._deferred_precompute: tuple[Level, str] | None = None  # level and seed to precompute once warm
@@ -87,7 +103,10 @@ class AnalysisWorker:
 
     async def frontier(self, level: Level, seed: str) -> Frontier | None:
         """Run every offer of the level unattended on this seed."""
-        return await self.run_on_level(compute_frontier, level, seed)
+        frontier = await self.run_on_level(compute_frontier, level, seed)
+        for crash in frontier.crashes if frontier else ():
+            self._on_crash(crash)
+        return frontier
 
     async def explanation(self, level: Level, result: RunResult) -> TradeOffExplanation | None:
         """Return one customer's experience of the run, as an illustration of the CAP theorem."""
@@ -162,18 +181,24 @@ class AnalysisWorker:
     async def run_on_level(self, job: Callable[..., T], level: Level, *args: Hashable | RunResult) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""
         key = job, level.hash, *(arg.digest if isinstance(arg, RunResult) else arg for arg in args)
-        return await self.run_cached(key, call_with_level, job, level.source, level.path, *args)
+        return await self.run_cached(key, call_with_level, job, level.source, level.path, *args, level=level)
 
-    async def run_cached(self, key: Hashable, job: Callable[..., T], *args: object) -> T | None:
-        """Run `job(*given)`, caching the result under the job, `key` and the current language."""
+    async def run_cached(
+        self, key: Hashable, job: Callable[..., T], *args: object, level: Level | None = None
+    ) -> T | None:
+        """Run `job(*given)`, caching the result under the job, `key` and the current language.
+
+        `level` is the one that the job plays, for the command that repeats a crashed run.
+        """
         key = current_language(), job, key
         if key not in self._results:
             try:
                 self._results[key] = await asyncio.wrap_future(self._process.submit(partial(job, *args)))
-            except (RuntimeError, OSError, CapgameError):
-                return None
             except Exception as error:
-                self._on_bug(error)
+                if level is not None and (crash := find_crash(level, error)):
+                    self._on_crash(crash)
+                elif not isinstance(error, RuntimeError | OSError | CapgameError):
+                    self._on_bug(error)
                 return None
             for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:
                 del self._results[oldest]

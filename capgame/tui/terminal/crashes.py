@@ -10,6 +10,7 @@ from pathlib import Path
 
 from capgame import __version__
 from capgame.errors import Crashed, shorten
+from capgame.game.crashes import RunCrash
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
@@ -58,6 +59,15 @@ def save_crash_report(error: BaseException, folder: Path, command: str, who: str
             write_atomically(directory / CRASH_REPORT_FILE, report)
             return Crashed(tr("game.crashed", who=who, what=summary, place=directory / CRASH_REPORT_FILE))
     return Crashed(tr("game.crashed-report", who=who, report=report))
+
+
+def save_run_crash(crash: RunCrash, folder: Path) -> str:
+    """Write down a background run that crashed, since a notice cannot be copied. Return the notice."""
+    with suppress(OSError):
+        folder.mkdir(parents=True, exist_ok=True)
+        write_atomically(folder / CRASH_REPORT_FILE, f"capgame {__version__}\n{crash}\n")
+        return tr("crashes.background", crash=crash, place=folder / CRASH_REPORT_FILE)
+    return str(crash)
 
 
 def format_crash_report(error: BaseException, command: str) -> str:

@@ -1,0 +1,47 @@
+"""Runs that raised an exception. Whatever plays many runs reports each such run and goes on with the others."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from capgame.errors import CapgameError, SimulationError
+from capgame.game.headless import ChoicesNote, RunChoices
+from capgame.game.rerun import rerun_command_for_choices
+from capgame.i18n import tr
+from capgame.levels.level import Level
+
+
+@dataclass(frozen=True, slots=True)
+class RunCrash:
+    """Why a run has no result, and the shell command that repeats it."""
+
+    offer: str
+    reason: str
+    command: str
+
+    def __str__(self) -> str:
+        return tr("crashes.run", offer=self.offer, reason=self.reason, command=self.command)
+
+
+def is_crash(error: Exception) -> bool:
+    """Return whether the error is a bug in a strategy or in capgame, as opposed to bad input or a lack of resources."""
+    return isinstance(error, SimulationError) or not isinstance(error, CapgameError | MemoryError | OSError)
+
+
+def crash_reason(error: Exception) -> str:
+    return str(error) if isinstance(error, CapgameError) else f"{type(error).__name__}: {error}"
+
+
+def describe_crash(level: Level, choices: RunChoices, error: Exception, arguments: Sequence[str] = ()) -> RunCrash:
+    """Describe the run that raised `error`, or raise it again if it is no crash. `arguments` name the level."""
+    if not is_crash(error):
+        raise error
+    command = rerun_command_for_choices(choices, level, arguments)
+    return RunCrash(choices.offer or level.offers[0].name, crash_reason(error), command)
+
+
+def find_crash(level: Level, error: Exception) -> RunCrash | None:
+    """Describe the run of `RunChoices.run` in which `error` was raised. Return None if it came from elsewhere."""
+    note = next((note for note in getattr(error, "__notes__", ()) if isinstance(note, ChoicesNote)), None)
+    return describe_crash(level, note.choices, error) if note is not None and is_crash(error) else None
