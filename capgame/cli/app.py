@@ -130,12 +130,18 @@ def run(argv: Sequence[str], language: str = "") -> int:
     except MemoryError:
         pass  # the traceback keeps the memory alive, so report it after this clause
     except Exception as error:  # Python's own exit code would be 1, which here means "invalid"
-        print_error(tr("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
+        print_error(_describe_crash(error))
         return Crashed.exit_code
     else:
         return code
     print_error(tr("cli.no-memory"))
     return Undecided.exit_code
+
+
+def _describe_crash(error: Exception) -> str:
+    from capgame.runtime.user_errors import as_user_error
+
+    return str(as_user_error(error) or tr("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
 
 
 def _is_broken_pipe(error: OSError) -> bool:

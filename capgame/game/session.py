@@ -72,6 +72,7 @@ class Session:
         self.timeline = timeline or _create_timeline(
             kernel, canonical_seed(setting.seed, "seed"), Trace(keep=keep_trace, wanted=traced)
         )
+        self.timeline.seed_as_typed = setting.seed.strip()
         self.log = events.EventLog()
         self.services = self._create_services()
         self.nemesis = Nemesis(

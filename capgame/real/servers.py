@@ -42,6 +42,7 @@ class ServerCluster:
         self.processes = processes
         seed = canonical_seed(config.seed, "seed")
         self.timeline = WallTimeline(seed, min(level.deadline_us.values()), self._follow_session)
+        self.timeline.seed_as_typed = config.seed.strip()
         self.server = ""  # the name and version
         self._nursery = nursery
         self._links = Links()

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 from capgame.history.operation import FAIL, INFO, OK, Completion, Operation
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import SHED_REASON, Arrival, ClientGroup, IdCounters, OperationRecorder, OperationSource
+from capgame.sim.misuse import not_a_reply
 from capgame.sim.requests import Ok, Read, Refused, Request, Write
 from capgame.sim.rng import chance, random_below
 from capgame.sim.timeline import RANK_TIMER
@@ -208,6 +209,8 @@ class RequestClients(ClientGroup):
             pending.session.context = reply.context or pending.session.context
             self._complete(pending, OK, reply if reply.node else Ok(reply.value, node, reply.no))
             return
+        if not hasattr(reply, "why"):
+            raise not_a_reply(node, reply)
         pending.why = reply.why
         if type(reply) is not Refused:
             pending.doubt = True  # a later refusal does not clear this

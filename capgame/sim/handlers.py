@@ -13,6 +13,8 @@ F = TypeVar("F", bound=Callable[..., Any])
 HandlerTable = Mapping[type, tuple[str, bool]]  # message type -> (method name, whether it is async)
 BoundHandler = tuple[Callable[..., Any], bool, TaskScope | None]
 
+HANDLED_MESSAGES: set[type] = set()  # by any node, role or component; never iterated
+
 
 class HandlerOwner(Protocol):
     @property
@@ -24,6 +26,7 @@ def on(*messages: type) -> Callable[[F], F]:
 
     def mark(handler: F) -> F:
         handler.handles = messages  # type: ignore[attr-defined]  # read only by `collect_handlers`
+        HANDLED_MESSAGES.update(messages)
         return handler
 
     return mark

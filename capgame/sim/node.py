@@ -25,9 +25,19 @@ from math import floor
 from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from capgame.i18n import Reason, ReasonCode
+from capgame.sim import misuse
 from capgame.sim.call import NoQuorum, PendingCall
 from capgame.sim.cluster import Cluster, Leadership
-from capgame.sim.handlers import BoundHandler, HandlerTable, NodeComponent, Role, bind_handlers, collect_handlers, on
+from capgame.sim.handlers import (
+    HANDLED_MESSAGES,
+    BoundHandler,
+    HandlerTable,
+    NodeComponent,
+    Role,
+    bind_handlers,
+    collect_handlers,
+    on,
+)
 from capgame.sim.machine import Machine
 from capgame.sim.network import Link
 from capgame.sim.requests import Ping, Read, Refused, Reply, Request, Unsure, Vitals, Write
@@ -236,6 +246,8 @@ class Node:
         self, call: PendingCall, others: Iterable[str], body: Any, within: int
     ) -> dict[str, Any]:
         """Send the request to `others` and wait until the call succeeds, fails or times out."""
+        if type(within) is not int:
+            misuse.check_microseconds("within", within)
         timeline = self._timeline
         timeline.calls = call_id = timeline.calls + 1
         self._calls[call_id] = call
@@ -249,8 +261,12 @@ class Node:
         return call.verdict(body, within)
 
     def _handle_locally(self, body: Any) -> Any:
-        handler, is_async, _ = self._dispatch[type(body)]
-        assert not is_async, f"{type(body).__name__} is a coordinator's: this node cannot answer it at once"
+        bound = self._dispatch.get(type(body))
+        if bound is None:
+            raise misuse.missing_handler(self, body)
+        handler, is_async, _ = bound
+        if is_async:
+            raise misuse.async_handler_in_quorum(body)
         return handler(self.name, body)
 
     def _expire(self, call: PendingCall) -> None:
@@ -311,6 +327,8 @@ class Node:
                 return
         bound = self._dispatch.get(kind)
         if bound is None:
+            if call_id and kind not in HANDLED_MESSAGES:
+                raise misuse.missing_handler(self, body)
             return  # meant for a previous role, such as a late reply to a deposed leader
         handler, is_async, scope = bound
         if is_async:
@@ -353,11 +371,15 @@ class Node:
 
     def after(self, us: int, function: Callable[[None], object]) -> None:
         """Call `function(None)` after `us` microseconds on this machine's clock, unless the node has crashed."""
+        if type(us) is not int:
+            misuse.check_microseconds("us", us)
         assert us >= 0, f"{self.name} wants something {-us} us ago"
         self._timeline.at(self._timeline.now + self.clock.duration(us), RANK_TIMER, self.owner, function, None)
 
     async def sleep(self, us: int) -> None:
         """Wait for `us` microseconds on this machine's clock."""
+        if type(us) is not int:
+            misuse.check_microseconds("us", us)
         timeline = self._timeline
         when = timeline.now + self.clock.duration(us)
         timeline.at(when, RANK_TIMER, self.owner, timeline.wake, timeline.current)

@@ -7,8 +7,10 @@ session's next request.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from capgame.sim.misuse import not_a_message
 from capgame.values.wire import wire, wire_name
 
 
@@ -96,5 +98,10 @@ def format_message(body: tuple[Any, ...]) -> str:
     try:
         template = _FORMATS[type(body)]
     except KeyError:  # first message of this type
+        if not isinstance(body, Iterable):
+            raise not_a_message(body) from None
         template = _FORMATS[type(body)] = " ".join([wire_name(type(body)), *("%s" for _ in body)])
-    return template % body
+    try:
+        return template % body
+    except TypeError:
+        raise not_a_message(body) from None

@@ -27,6 +27,7 @@ from heapq import heappop, heappush
 from typing import Any
 
 from capgame.errors import SimulationError
+from capgame.runtime.user_errors import locate_user_error
 from capgame.sim.rng import RandomStreams
 from capgame.sim.trace import Trace
 from capgame.values.units import SECOND_US
@@ -101,6 +102,7 @@ class Timeline(ABC):
 
     def __init__(self, seed: str, trace: Trace | None = None) -> None:
         self.seed = seed
+        self.seed_as_typed = seed  # for messages: KIWI, where `seed` is K1W1
         self.now = 0
         self.events = 0
         self.tickets = 0
@@ -252,9 +254,9 @@ class Timeline(ABC):
         """Move the clock to `until`, or raise SimulationError if a handler failed on the way."""
         if self._failure is not None:
             owner, error = self._failure
-            raise SimulationError(
-                f"{owner.name}: {type(error).__name__}: {error} — event {self.events}, {self.now} us, seed {self.seed}"
-            ) from error
+            instant = f"event {self.events}, {self.now} us, seed {self.seed_as_typed}"
+            message = f"{owner.name}: {type(error).__name__}: {error} — {instant}"
+            raise SimulationError(message + locate_user_error(error)) from error
         self.now = max(self.now, until)
 
     @abstractmethod

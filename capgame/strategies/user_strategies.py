@@ -16,6 +16,7 @@ from types import ModuleType
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.runtime.named_files import require_python_file
+from capgame.runtime.user_errors import STRATEGY_MODULES
 from capgame.runtime.user_files import LOADED_FILES, UserFile
 from capgame.strategies.registry import STRATEGIES
 from capgame.strategies.strategy import Strategy
@@ -115,8 +116,13 @@ def _register(strategy: type[Strategy]) -> str:
     for attribute, default in {"title": strategy.__name__, "paper": "", "promises": "", "fails": ""}.items():
         if not hasattr(strategy, attribute):  # a built-in strategy must define them all
             setattr(strategy, attribute, default)
+    STRATEGY_MODULES.update(base.__module__ for base in strategy.__mro__ if _is_users(base))
     STRATEGIES[strategy.id] = strategy
     return strategy.id
+
+
+def _is_users(base: type) -> bool:
+    return not is_built_in(base) and base.__module__.partition(".")[0] not in sys.stdlib_module_names
 
 
 def _is_strategy(value: object) -> bool:

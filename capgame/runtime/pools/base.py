@@ -23,6 +23,7 @@ from typing import Any, TypeVar
 
 from capgame.errors import CapgameError, Undecided
 from capgame.i18n import current_language, set_language, tr
+from capgame.runtime.user_errors import as_user_error
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 
 T = TypeVar("T")
@@ -117,7 +118,7 @@ def pack_outcome(task: Callable[[], object]) -> bytes:
         return pickle.dumps((True, task()))
     except Exception as error:  # `unpack_result` raises it in the caller
         error.add_note(traceback.format_exc())
-        return pickle.dumps((False, _picklable(error)))
+        return pickle.dumps((False, as_user_error(error) or _picklable(error)))
 
 
 def _picklable(error: Exception) -> Exception:

@@ -14,6 +14,7 @@ from capgame.game.crashes import RunCrash
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
+from capgame.runtime.user_errors import as_user_error
 
 CRASH_REPORT_FILE = "crash.txt"  # each crash overwrites it
 REPORTED_LIBRARIES = ("textual", "rich", "trio")
@@ -51,6 +52,8 @@ def save_crash_report(error: BaseException, folder: Path, command: str, who: str
 
     The report goes into `folder`, or else the temporary folder. If neither is writable, the message contains it.
     """
+    if user_error := as_user_error(error):
+        return Crashed(str(user_error))
     report = format_crash_report(error, command)
     summary = shorten(" ".join(traceback.format_exception_only(error)[-1].split()), 160)
     for directory in (folder, Path(tempfile.gettempdir())):

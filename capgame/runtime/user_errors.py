@@ -1,0 +1,31 @@
+"""Tells an exception in a user's strategy from a bug in capgame, and finds its line."""
+
+from __future__ import annotations
+
+import linecache
+import traceback
+
+from capgame.errors import CapgameError, SimulationError, sanitize
+from capgame.i18n import tr
+from capgame.runtime.user_files import LOADED_FILES
+
+STRATEGY_MODULES: set[str] = set()  # the modules that define the user's strategies and their base classes
+
+
+def locate_user_error(error: BaseException) -> str:
+    """Return the innermost line of a user's strategy that the error passed through, to append to its message, or ""."""
+    frames = traceback.walk_tb(error.__traceback__)
+    own = [(frame.f_code, line) for frame, line in frames if frame.f_globals.get("__name__") in STRATEGY_MODULES]
+    if not own:
+        return ""
+    code, line = own[-1]
+    loaded = LOADED_FILES.get(code.co_filename)
+    lines = loaded.source.decode(errors="replace").split("\n") if loaded else linecache.getlines(code.co_filename)
+    place = tr("authoring.in-strategy", file=loaded.name if loaded else code.co_filename, line=line, name=code.co_name)
+    return sanitize(f"\n{place}\n    {''.join(lines[line - 1 : line]).strip()}".rstrip())
+
+
+def as_user_error(error: BaseException) -> SimulationError | None:
+    """Return the error to report instead of a crash, if a user's strategy raised this one outside a handler."""
+    location = "" if isinstance(error, CapgameError) else locate_user_error(error)
+    return SimulationError(sanitize(f"{type(error).__name__}: {error}") + location) if location else None

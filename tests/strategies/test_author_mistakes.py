@@ -1,0 +1,67 @@
+"""A mistake in a user's strategy is reported with its line, and with what to write instead."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from command import CommandResult, capgame
+from quotes import quote
+
+CASES = Path(__file__).parents[1] / "api" / "cases"
+NIGHT, SOURCE = str(CASES / "abd-night.yaml"), (CASES / "lazy_abd.py").read_text()
+QUORUM = "within=500_000"
+VIEW = "    def view(self):\n"
+
+
+def run_changed(tmp_path: Path, old: str, new: str, *command: str) -> CommandResult:
+    assert old in SOURCE
+    (tmp_path / "mine.py").write_text(SOURCE.replace(old, new))
+    return capgame(*(command or ("run", NIGHT, "--until", "1s")), "--load", str(tmp_path / "mine.py"))
+
+
+def line_of(text: str) -> int:
+    return SOURCE[: SOURCE.index(text)].count("\n") + 1
+
+
+def test_an_exception_in_a_handler_shows_the_file_and_line(tmp_path: Path) -> None:
+    result = run_changed(tmp_path, ".values()", "")
+    assert result.returncode == 70
+    assert quote("authoring.in-strategy") in result.stderr
+    assert f"mine.py:{line_of('return Ok(newest.value')}" in result.stderr
+    assert "return Ok(newest.value, self.name)" in result.stderr
+    assert "seed KIWI" in result.stderr
+
+
+@pytest.mark.parametrize("command", [(), pytest.param(("sweep", NIGHT, "--jobs", "2"), marks=pytest.mark.slow)])
+def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path, command: tuple[str, ...]) -> None:
+    result = run_changed(tmp_path, VIEW, f"    def __init__(self, *args):\n        1 / 0\n{VIEW}", *command)
+    assert result.returncode != 0
+    assert f"mine.py:{line_of(VIEW) + 1}" in result.stderr
+    assert "Traceback" not in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        (QUORUM, "within=0.5", "seconds"),
+        (QUORUM, 'within="500ms"', "not-microseconds"),
+        (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
+        (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
+        ("    @on(Query)\n", "", "no-handler"),
+        (VIEW, f"    async def main(self):\n        await self.call('n5', Done(), 9_000)\n{VIEW}", "no-handler"),
+        ("    def query(", "    async def query(", "async-handler"),
+        ("return Ok(newest.value, self.name)", "return 5", "not-a-message"),
+        ("return Ok(newest.value, self.name)", "return 'five'", "not-a-message"),
+        ("return Ok(newest.value, self.name)", "return newest", "not-a-reply"),
+    ],
+)
+def test_a_misuse_of_the_node_says_what_to_write(tmp_path: Path, old: str, new: str, message: str) -> None:
+    result = run_changed(tmp_path, old, new)
+    assert result.returncode == 70
+    assert quote(f"authoring.{message}") in result.stderr
+
+
+@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
+def test_a_computed_float_is_still_a_duration(tmp_path: Path, within: str) -> None:
+    assert run_changed(tmp_path, QUORUM, f"within={within}").returncode == 0
