@@ -10,6 +10,7 @@ from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.nights import draw_night, force_cause, resolve_play
 from capgame.levels.spellings import describe_as_written, normalize_level
 from capgame.levels.validation.cross_checks import check_third_stars
+from capgame.levels.validation.endings import check_endings
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
 from capgame.levels.validation.requests import check_requests
@@ -49,6 +50,7 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
     level = draw_night(replace(level, hash=compute_level_hash(level)))
     check_plays(level, level.plays, tree, name)
     check_third_stars(level, tree, name)
+    check_endings(level, tree, name)
     check_requests(level, tree, name)
     for variant in [force_cause(level, cause.name) for cause in level.causes] or [level]:
         check_run_size(variant, tree, name)

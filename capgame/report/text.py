@@ -1,7 +1,8 @@
 """The postmortem as plain text, at most 40 lines of 80 cells.
 
-The sections are: outcome, summary, budgets, unserved requests, wrong answers, moves, the lesson (after a win), and the
-command that reproduces the run. The lists of causes and anomaly kinds are shortened to fit.
+The sections are: outcome, summary, budgets, unserved requests, wrong answers, moves, the lesson, and the command
+that reproduces the run. The lists of causes and anomaly kinds are shortened to fit, and the lesson is
+left out if that is not enough.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount
+from capgame.views.postmortem.lesson import lesson_view
 from capgame.views.postmortem.summary import summarize_run
 from capgame.views.postmortem.view import PostmortemSummary
 
@@ -60,23 +62,24 @@ def postmortem_text(result: RunResult, level: Level, fewest: str = "", lines: Po
         for causes in range(MAX_CAUSES, 0, -1)
         for wrongs in range(min(MAX_ANOMALY_KINDS, causes), 0, -1)
     ]
-    pages = (_build_page(result, level, fewest, lines, *limit) for limit in limits)
+    lesson = _lesson_lines(result, level, lines.luck if lines else "")
+    pages = (_build_page(result, level, fewest, lines, closing, *limit) for closing in (lesson, []) for limit in limits)
     # Leave one line for the command, which is never wrapped so that it can be pasted.
-    return next(
-        (text for text in pages if text.count("\n") < MAX_LINES - 1), _build_page(result, level, fewest, lines, 1, 1)
-    )
+    fitting = next((text for text in pages if text.count("\n") < MAX_LINES - 1), None)
+    return fitting or _build_page(result, level, fewest, lines, [], 1, 1)
 
 
 def _build_page(
-    result: RunResult, level: Level, fewest: str, lines: PostmortemSummary | None, causes: int, wrongs: int
-) -> str:
+    result: RunResult, level: Level, fewest: str, lines: PostmortemSummary | None, lesson: list[str], causes: int,
+    wrongs: int,
+) -> str:  # fmt: skip
     parts = (
         _outcome_lines(result, level),
         _summary_lines(lines) if lines is not None else [],
         [*_budget_table(result), *_count_lines(result)],
         _refusal_lines(result, causes),
         _anomaly_lines(result, fewest, wrongs),
-        [*_move_lines(result), *_lesson_lines(result, level)],
+        [*_move_lines(result), *lesson],
         [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
     )
     return "\n\n".join("\n".join(part) for part in parts if part)
@@ -178,13 +181,11 @@ def _format_move(move: MoveResult) -> str:
     return move.told + refused
 
 
-def _lesson_lines(result: RunResult, level: Level) -> list[str]:
-    """Return the lesson after a win only, since it gives away the solution."""
-    if not result.won:
+def _lesson_lines(result: RunResult, level: Level, luck: str) -> list[str]:
+    if result.outcome is RunOutcome.PENDING:
         return []
-    return wrap_document(tr_prose(level.debrief.aha), PAGE_WIDTH, 3) + wrap_document(
-        tr_prose(level.debrief.ask), PAGE_WIDTH, 2
-    )
+    lesson = lesson_view(level, result, luck)
+    return wrap_document(lesson.aha, PAGE_WIDTH, 5 if luck else 4) + wrap_document(lesson.ask, PAGE_WIDTH, 2)
 
 
 def _list_item(mark: str, text: str, lines: int = 2) -> list[str]:

@@ -1,4 +1,9 @@
-"""Which side of the CAP theorem a strategy is on, at given knobs."""
+"""The one definition of CP and AP, which the cards, the debrief's chart and the manual all use.
+
+Every strategy is judged by the same partitions: each node in turn is cut off from all the others, while customers keep
+asking every node. If the primary is the one that is cut off, it may be fenced and its most up-to-date backup promoted.
+Disks keep what they have synced, clocks run at the same rate, and a customer keeps to one region.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +17,8 @@ from capgame.values.sequential import Lock, SequentialSpec
 
 
 class CapLabel(Enum):
-    CP = "cp"  # linearizable; in a partition some nodes refuse
-    AP = "ap"  # in a partition every live node answers reads and writes
+    CP = "cp"  # the history is linearizable in all of these partitions
+    AP = "ap"  # every live node answers reads and writes in all of them
     NEITHER = "neither"
     UNKNOWN = "unknown"  # the strategy does not declare `when_cut`, or there is only one replica
 
@@ -21,7 +26,6 @@ class CapLabel(Enum):
 def cap_label(
     strategy: type[Strategy], geography: Geography, knobs: Mapping[str, Any], sequential: SequentialSpec
 ) -> CapLabel:
-    """Return the label. Like a strategy's own claim, it assumes honest disks and no forced reconfiguration."""
     if len(geography.copies) < 2:
         return CapLabel.UNKNOWN
     try:

@@ -80,8 +80,8 @@ hints:
 
 debrief:
   aha: >
-    The robot was right about the network but wrong about the cost. The blip did no harm. A primary on the far coast
-    made every response late, and now someone will be up all night reconciling the writes from that blip.
+    A failover robot can be right about the network and wrong about the cost. A blip does no harm. A primary on the far
+    coast makes every response late, and someone has to stay up all night reconciling the writes from that blip.
   ask: Your failover takes seconds. How long would it take to undo an unnecessary one?
   sources:
     - "GitHub 2018: October 21 post-incident analysis, on a 43-second partition and a day of recovery"

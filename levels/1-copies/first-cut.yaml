@@ -52,8 +52,8 @@ hints:
 
 debrief:
   aha: >
-    A partition cuts off replicas, but not always customers. On its own, n3 could only wait or be wrong. Its customers
-    had another route, so nobody had to choose. Try pb-async too: you'll lose almost every night, and hardly anyone will
+    A partition cuts off replicas, but not always customers. On its own, n3 can only wait or be wrong. Its customers
+    have another route, so nobody has to choose. With pb-async you'll lose almost every night, and hardly anyone will
     complain.
   ask: If one of your regions were cut off, which customers could still reach a healthy one?
   sources:

@@ -146,10 +146,10 @@ hints:
 
 debrief:
   aha: >
-    Writes on the right were acknowledged by stand-ins, not by the home replicas. That's a sloppy quorum: R + W
-    guarantees nothing once stand-ins count, and W = 1 is only as good as that one disk. Even an honest disk only helps
-    if its hints get home. With the cable spliced and everything green, the only copies were still sitting in somebody
-    else's data center. So were your customers.
+    In a sloppy quorum, stand-ins acknowledge writes for the home replicas. R + W guarantees nothing once they count,
+    and W = 1 is only as good as that one disk. Even an honest disk only helps if its hints get home. With the cable
+    spliced and everything green, the only copies can still be sitting in somebody else's data center. So can your
+    customers.
   ask: How long do your hints sit around after an outage? Who gets a heads-up before a machine holding them is replaced?
   sources:
     - "DeCandia et al. 2007: Dynamo, sections 4.6 and 4.7, on hints, and on hinted replicas that become unavailable before they are returned"

@@ -141,10 +141,10 @@ hints:
 
 debrief:
   aha: >
-    Nobody had to agree. Each replica kept its count in its own slot, and the total is their sum. If two messages disagree
-    about a slot, the higher count wins, so a repeat does no harm. "Add one" counts every time it's delivered. But
-    merging isn't a backup: until the next round of gossip gets through, a like lives on one disk. And a like is cheap.
-    Sometimes it's better to risk a few than to turn customers away.
+    A counter needs no agreement if each replica keeps its count in its own slot, and the total is their sum. If two
+    messages disagree about a slot, the higher count wins, so a repeat does no harm. "Add one" counts every time it's
+    delivered. But merging isn't a backup: until the next round of gossip gets through, a like lives on one disk. And a
+    like is cheap. Sometimes it's better to risk a few than to turn customers away.
   ask: Which of your counters would be off if one message in ten arrived twice?
   sources:
     - "Shapiro, Preguiça, Baquero and Zawirski 2011: A comprehensive study of convergent and commutative replicated data types"

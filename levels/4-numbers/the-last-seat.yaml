@@ -120,10 +120,10 @@ hints:
 
 debrief:
   aha: >
-    No machine can count to 1,200 alone, but each can count to 400. Selling only its own seats kept each one within the
-    limit, cable or no cable. The price is that seats get stranded. You didn't have to guess where the rush would hit:
-    seats parked on the continent with two cables could go either way. The others had to keep enough to last until
-    more arrived, and that's longer at the end of a slow cable.
+    No machine can count to 1,200 alone, but each can count to 400. Selling only its own seats keeps each one within the
+    limit, cable or no cable. The price is that seats get stranded. You don't have to guess where the rush will hit:
+    seats parked on the continent with two cables can go either way. The others have to keep enough to last until more
+    arrive, and that's longer at the end of a slow cable.
   ask: Which of your limits could be split into shares? If one ran low, who would notice in time?
   sources:
     - "O'Neil 1986: The escrow transactional method"

@@ -161,8 +161,8 @@ hints:
 debrief:
   aha: >
     No lock service can stop a worker that doesn't know its time is up. The ledger can, because it's seen the newer
-    token, and that makes short leases safe. But tokens have to keep going up. Without fsync, the reboot reset them, and
-    the ledger rejected everyone. With fencing off, you're betting on time again: the lease has to outlast a nap, and
+    token, and that makes short leases safe. But tokens have to keep going up. Without fsync, a reboot resets them, and
+    the ledger rejects everyone. With fencing off, you're betting on time again: the lease has to outlast a nap, and
     every extra second is a second of waiting on each dead robot. But you only need that bet until the new tokens pass
     the old ones, roughly when the ledger's job count has doubled.
   ask: >-

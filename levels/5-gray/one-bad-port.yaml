@@ -133,10 +133,10 @@ hints:
 
 debrief:
   aha: >
-    A majority was up all night, and it wasn't enough. Depending on the port, a follower keeps deposing leaders, or a
-    leader blocks elections. There's a knob for each, but you have to replace a slow leader yourself. And a dead link between
-    two followers stays hidden until one of them has to lead. By then, the only machine that could reach a majority was
-    the one you'd stopped trusting.
+    A majority can be up all night without being enough. Depending on the port, a follower keeps deposing leaders, or a
+    leader blocks elections. There's a knob for each, but you have to replace a slow leader yourself. And a dead link
+    between two followers stays hidden until one of them has to lead. By then, the only machine that can reach a
+    majority may be the one you've stopped trusting.
   ask: Do your elections check who a machine can reach, or just that it's alive?
   sources:
     - "Cloudflare 2020: A Byzantine failure in the real world, on a partial switch failure and a leaderless etcd"

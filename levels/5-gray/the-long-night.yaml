@@ -151,9 +151,9 @@ hints:
 
 debrief:
   aha: >
-    The carts never needed consensus; the fund needed it up front. A machine that has spent its share looks healthy for
-    as long as it can borrow, and two disks from one batch aren't two independent copies. The bad clock needed no action
-    at all. The theorem never made the call. You did, product by product and minute by minute.
+    Carts don't need consensus; a fund needs it up front. A machine that has spent its share looks healthy for as long
+    as it can borrow, and two disks from one batch aren't two independent copies. A bad clock may need no action at all.
+    The theorem never makes the call. You do, product by product and minute by minute.
   ask: Which of your products could keep serving on its own tonight? Which has a limit you can never exceed?
   sources:
     - "Brewer 2012: CAP twelve years later, how the rules have changed"

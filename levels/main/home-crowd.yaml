@@ -58,7 +58,7 @@ hints:
 debrief:
   aha: >
     Escrow does its coordinating before the partition. Each side then sells its own share, and refuses when that runs
-    out. It doesn't beat CAP: "never oversell" is an invariant, not linearizability, and seat maps were out of date.
+    out. It doesn't beat CAP: "never oversell" is an invariant, not linearizability, and seat maps can be out of date.
   ask: How would you split the seats if you didn't know where the fans were?
   sources:
     - "O'Neil 1986: The escrow transactional method"

@@ -61,8 +61,8 @@ hints:
 
 debrief:
   aha: >
-    Cut off from its backups, async kept printing receipts, and those payments burned with n1. Semi-sync printed none
-    until a backup had a copy, so the failover lost nothing. Sync lost nothing either, but kept waiting for n1.
+    Cut off from its backups, async keeps printing receipts, and those payments burn with the primary. Semi-sync prints
+    none until a backup has a copy, so a failover to that backup loses nothing. Sync also waits for the dead.
   ask: Here n1 was really dead. What if you had promoted n2 while n1 was only cut off?
   sources:
     - "GitHub 2018: October 21 post-incident analysis, on writes that had not been replicated before a failover"

@@ -5,8 +5,8 @@ title: Not for the Boss
 act: 1
 number: 10
 teaches: >
-  Causal consistency never shows an effect before its cause. It is weaker than CAP's C, and stays available to
-  customers who keep to one region.
+  Causal consistency never shows an effect before its cause. It is weaker than CAP's C, and stays available between
+  cut-off regions, if customers keep to one.
 story: >
   Alice removes her boss from her friends list, then posts what she really thinks. Lists and posts live on different
   machines, and tonight only the posts will cross the ocean on time. Feeds should keep loading, and may be old. But
@@ -59,9 +59,17 @@ hints:
 
 debrief:
   aha: >
-    Eventual consistency let a post overtake the list. Causal held it back and kept answering, with old feeds. Raft
-    keeps the order too, and wins once you move its leader to a node that all can reach. Ask for no more than the
-    business needs.
+    Eventual consistency can let a post overtake the list. Causal holds it back and keeps answering, with old feeds.
+    Raft keeps the order too, but needs a leader that all can reach. Ask for no more than the business needs.
+  endings:
+    - when: [offer is eventual, counts.leak is 0]
+      say: >
+        Nobody saw a new post with an old list tonight, but eventual consistency does nothing to prevent it. Causal
+        would hold the post back until its list arrived.
+    - when: [offer is eventual, counts.leak >= 1]
+      say: >
+        Eventual consistency let a post overtake the list. It promises that replicas agree in the end, and nothing about
+        the order in which changes show.
   ask: If the whole ocean cable were cut, which of the two winners would still serve Europe?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, scalable causal consistency for wide-area storage with COPS"

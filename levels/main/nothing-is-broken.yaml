@@ -47,8 +47,8 @@ hints:
 
 debrief:
   aha: >
-    Raft made every European request wait for a round trip to America, so all were late. The CRDT answered at once,
-    sometimes with old data. That is PACELC: in a Partition, Availability or Consistency; Else, Latency or Consistency.
+    Raft makes every European request wait for a round trip to America. A CRDT answers at once, sometimes with old data.
+    That is PACELC: in a Partition, Availability or Consistency; Else, Latency or Consistency.
   ask: If you moved the leader and the majority to Europe, who would wait instead?
   sources:
     - "Abadi 2012: Consistency tradeoffs in modern distributed database system design (PACELC)"

@@ -54,8 +54,8 @@ hints:
 
 debrief:
   aha: >
-    Staying available leaves conflicts to resolve. Last-write-wins threw away one side's additions. Merging siblings
-    kept them, but brought removed items back. The CRDT merged both kinds of change, though its views were old meanwhile.
+    Staying available leaves conflicts to resolve. Last-write-wins throws away one side's additions. Merging siblings
+    keeps them, but brings removed items back. A CRDT merges both kinds of change, though its views are old meanwhile.
   ask: Could any merge rule repair a seat that was sold on both sides?
   sources:
     - "DeCandia et al. 2007: Dynamo, Amazon's highly available key-value store, on carts and deleted items that come back"

@@ -59,8 +59,14 @@ hints:
 
 debrief:
   aha: >
-    With W = 1 and R = 2, a lone depot takes every scan and refuses every question: the airline's choice, reversed. R +
-    W is 3, no more than N, so after the storm a read can still miss a scan until the replicas catch up.
+    A lone depot takes scans only if W is 1, and answers questions only if R is 1. Unless R + W is more than N, a read
+    after the storm can still miss a scan until the replicas catch up.
+  endings:
+    - when: [strategy is quorum, outcome is won]
+      knobs: {r: 2, w: 1}
+      say: >
+        With W = 1 and R = 2, a lone depot takes every scan and refuses every question: the airline's choice, reversed.
+        R + W is 3, no more than N, so after the storm a read can still miss a scan until the replicas catch up.
   ask: With W = 1, what would R have to be for every read to meet every finished write?
   sources:
     - "DeCandia et al. 2007: Dynamo, Amazon's highly available key-value store, on choosing N, R and W"

@@ -45,13 +45,13 @@ lesson: {choice: on}
 
 hints:
   - Which can this business live with, a refusal or a seat sold twice? Compare the two promises.
-  - While the cable is cut, neither side knows what the other has sold. Only one of them can safely go on selling.
+  - While the cable is cut, neither side knows what the other has sold. If both sell from the same stock, they will clash.
   - Pick raft. It sells only where a majority of the replicas can agree.
 
 debrief:
   aha: >
-    Raft chose consistency: it acted as one copy, so Europe was refused until the cable was back. The CRDT chose
-    availability: both sides kept selling, and sold the same seats.
+    Raft chooses consistency: it acts as one copy, so Europe is refused until the cable is back. A CRDT chooses
+    availability: both sides keep selling, and can sell the same seat.
   ask: Would you choose the same if a wrong answer cost almost nothing?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"

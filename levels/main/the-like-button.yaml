@@ -51,7 +51,7 @@ hints:
 
 debrief:
   aha: >
-    The CRDT kept answering, with some old counts, and lost no like. Raft was never wrong, but refused Europe. The rule:
+    A CRDT keeps answering, with some old counts, and loses no like. Raft is never wrong, but refuses Europe. The rule:
     pick consistency (CP) when a wrong answer costs more than a refusal, and availability (AP) when a refusal costs
     more.
   ask: Likes from both sides can simply be added up. Why didn't that work for seats?

@@ -5,8 +5,8 @@ title: Two Out of Three
 act: 1
 number: 5
 teaches: >
-  Of N replicas, a read waits for R and a write for W. If R + W > N they always share one, so a read sees the last
-  finished write.
+  Of N replicas, a read waits for R and a write for W. If R + W > N they share one, so a read sees the last finished
+  write, as long as no other node stands in and the clocks agree.
 story: >
   You run a live auction for one very ugly vase. Bidders on three continents must see the latest bid, and be able to top
   it. Each continent has a replica, and Asia's has a flaky link to the other two. How many replicas should a read or a
@@ -61,8 +61,9 @@ hints:
 
 debrief:
   aha: >
-    Any two of three replicas overlap, so a majority read meets every finished write. Waiting for one missed bids;
-    waiting for all stopped every write. Overlap alone isn't linearizable: majority also writes back what it reads.
+    Any two of three replicas overlap, so a majority read meets every finished write. Waiting for one can miss bids;
+    waiting for all stops writes in any partition. Overlap alone isn't linearizable: majority also writes back what it
+    reads.
   ask: Asia's bidders could reach the majority. What if they had been cut off too?
   sources:
     - "Gifford 1979: Weighted voting for replicated data"

@@ -57,8 +57,8 @@ hints:
 
 debrief:
   aha: >
-    With `min-replicas-to-write 1`, n1 stopped taking writes a few seconds after the cut. Those few seconds were still
-    lost: the setting checks that a replica was recently in touch, not that it has this write.
+    With `min-replicas-to-write 1`, a primary stops taking writes a few seconds after a cut. A failover still loses
+    those few seconds: the setting checks that a replica was recently in touch, not that it has this write.
   ask: How many seconds of acknowledged writes could you lose? If none, what must each write wait for?
   sources:
     - "Redis documentation: Replication, on allowing writes only with N attached replicas"

@@ -52,7 +52,7 @@ hints:
 
 debrief:
   aha: >
-    Every write was on two machines, yet a restart could erase it from all three: replicas mirror their primary, even one
+    A write can be on two machines, yet a restart can erase it from all three: replicas mirror their primary, even one
     that has forgotten. Sync to disk before acknowledging, or fail over before the old primary returns.
   ask: Does anything restart your primary automatically? What does it load when it does?
   sources:

@@ -55,8 +55,8 @@ hints:
 
 debrief:
   aha: >
-    In etcd, "serializable" means reading one member's copy, however old. It kept the factory running on some outdated
-    flags. Writes still failed: the simulator soon refuses them, but real etcd lets them hang, outcome unknown.
+    In etcd, "serializable" means reading one member's copy, however old. That can keep a factory running, on some
+    outdated flags. Writes still fail: the simulator soon refuses them, but real etcd lets them hang, outcome unknown.
   ask: Which of your reads would be better stale than missing? Does your client ask for that?
   sources:
     - "etcd documentation: API guarantees"

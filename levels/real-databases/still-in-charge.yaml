@@ -54,8 +54,8 @@ hints:
 
 debrief:
   aha: >
-    A Redis primary never finds out by itself that it was replaced. With a healthy network, n1 would have kept taking
-    orders that nobody else saw. A failover has two steps: promote the new primary, and demote the old one.
+    A Redis primary never finds out by itself that it was replaced. Until it is told, it keeps taking orders that nobody
+    else sees. A failover has two steps: promote the new primary, and demote the old one.
   ask: In your failover, who demotes the old primary? What does it accept until then?
   sources:
     - "Redis documentation: REPLICAOF"

@@ -15,6 +15,7 @@ from capgame.views.analysis.claims import (
     ChargedTotal,
     Effect,
     FaultEffect,
+    LostOnOtherNights,
     MoveEffect,
     MoveReopensGap,
     RivalScore,
@@ -54,6 +55,7 @@ MESSAGES = {
         "summary.star-beyond summary.star-beyond-ahead"
     ),
     SpareMove: "verdict.all-stars",
+    LostOnOtherNights: "lesson.lucky",
 }
 
 
@@ -67,7 +69,8 @@ def check_ending(level, run, report):
 
 def check_postmortem(level, run, report):
     summary = summarize_run(level, run)
-    _check_lines(join_statements(summary.happened, summary.advice, summary.prevented), Night(level, run), report)
+    lines = join_statements(summary.happened, summary.advice, summary.prevented, summary.luck)
+    _check_lines(lines, Night(level, run), report)
 
 
 def _check_lines(lines, night, report):
@@ -205,6 +208,15 @@ def spare_move(claim, night):
     yield from differs("the stars", 3, night.without([claim.move]).result.stars)
 
 
+def lost_on_other_nights(claim, night):
+    results = [night.replay(choices).result for choices in claim.nights]
+    yield from differs("the nights", len(results), len({result.seed for result in results} - {night.result.seed}))
+    yield from differs("the losses", claim.lost, sum(not result.won for result in results))
+    for result in results:
+        yield from differs("the plan", (night.result.offer, night.result.knobs), (result.offer, result.knobs))
+        yield from differs("the moves", [move.text for move in night.result.moves_done], [m.text for m in result.moves])
+
+
 CHECKS = {
     UnservedTotal: unserved_total,
     ChargedTotal: charged_total,
@@ -216,4 +228,5 @@ CHECKS = {
     BetterChoices: better_choices,
     RivalScore: rival_score,
     SpareMove: spare_move,
+    LostOnOtherNights: lost_on_other_nights,
 }

@@ -117,10 +117,9 @@ def test_command_states_what_differs_from_the_level(level: Level) -> None:
     )
 
 
-def test_a_loss_gives_nothing_away(level: Level) -> None:
-    """What there is to learn is for whoever has found it."""
+def test_every_finished_run_shows_the_lesson(level: Level) -> None:
     assert "Someone waits" in postmortem_text(result(outcome="won"), level)
-    assert "Someone waits" not in postmortem_text(result(), level)
+    assert "Someone waits" in postmortem_text(result(), level)
     assert "Someone waits" not in postmortem_text(result(outcome="pending", virtual_s=12.5), level)
 
 

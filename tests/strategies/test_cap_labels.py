@@ -2,16 +2,26 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+from itertools import cycle
+
 import pytest
 
-from capgame.game.config import configure_run
-from capgame.game.headless import run_level
+from capgame.game.config import build_geography, configure_run
+from capgame.game.headless import RunChoices, run_level
 from capgame.history.operation import OK
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
+from capgame.levels.nights import freeze_night
+from capgame.levels.sections.cluster import RateStep
 from capgame.strategies.cap import CapLabel
-from capgame.views.briefing.cards import strategy_card
+from capgame.views.briefing.cards import offer_label, strategy_card
+from capgame.views.postmortem.cap_labels import run_label
 
 CP, AP, NEITHER = CapLabel.CP, CapLabel.AP, CapLabel.NEITHER
+S = 1_000_000
 REGISTER = "{kind: register, keys: 2, reads: 60%}"
 COUNTER = "{kind: counter, keys: 1, add: 50%, read: 50%}"
 SEATS = "{kind: tickets, seats: 120, reserve: 50%, list: 50%}"
@@ -96,3 +106,110 @@ def test_overlapping_quorums_without_a_write_back_are_neither(offer):
     assert strategy_card(configure_run(level)).label is NEITHER
     results = (run_level(level, seed=seed, traced=False).result for seed in ("A", "B", "C", "D"))
     assert any("new-old-inversion" in result.counts and result.uptime.refused for result in results)
+
+
+def shipped_offers():
+    """Yield each distinct configuration that a shipped level offers, with its test id."""
+    seen = []
+    for level in load_all_levels():
+        for offer in level.offers:
+            for part in configure_run(level, offer=offer.name).parts:
+                key = part.strategy, part.knobs, part.topology.homes, part.level.workload.kind, offer_label(part)
+                if key not in seen and key[-1] in (CP, AP):
+                    seen.append(key)
+                    yield pytest.param(part, id=f"{level.id}-{part.product}-{part.offer.name}")
+
+
+def run_with_each_node_cut_off(setting):
+    """Cut off each replica in turn for 4 s, while requests go round all replicas, under the strictest model."""
+    level = freeze_night(setting.level)
+    copies = build_geography(level).copies
+    cut = level_with("is: crdt", REGISTER).faults[0]
+    faults = [replace(cut, at=(1 + 5 * n) * S, for_us=4 * S, target=f"{node} | *") for n, node in enumerate(copies)]
+    rate = (RateStep(0, 12_000),)
+    regions = tuple(replace(region, clients=region.clients and rate) for region in level.cluster.regions)
+    level = replace(
+        level,
+        cluster=replace(level.cluster, regions=regions),
+        offers=(setting.offer,),
+        duration_us=(5 * len(copies) + 1) * S,
+        faults=tuple(faults),
+        pages=(),
+        requests=(),
+        score=replace(level.score, model="linearizable"),
+    )
+
+    def send_to(node, session):
+        for clients in session.service.clients.values():
+            clients.send_to(node)
+
+    turns = zip(range(0, level.duration_us, S // 10), cycle(copies))
+    return run_level(level, traced=False, hooks=[(at, partial(send_to, node)) for at, node in turns]), copies
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("setting", [*shipped_offers()])
+def test_shipped_cp_offers_stay_linearizable_and_ap_offers_answer_at_every_node(setting):
+    run, copies = run_with_each_node_cut_off(setting)
+    requests = run.service.judge.offered
+    if offer_label(setting) is CP:
+        assert any(op.completion is OK for op in requests)
+        assert not run.result.anomalies
+        return
+    # Sloppy quorums need a moment to notice a cut.
+    settled = [op for op in requests if 2 * S < (op.at - S) % (5 * S) < 4 * S]
+    assert {op.asked for op in settled} >= set(copies)
+    assert any(op.asked == copies[(op.at - S) // (5 * S)] for op in settled)
+    assert all(op.completion is OK for op in settled)
+
+
+@pytest.mark.parametrize(("nodes", "expected"), [("n2", AP), ("n2 n4", NEITHER)])
+def test_causal_is_ap_only_if_each_node_has_every_key(nodes, expected):
+    text = LEVEL.format(offer="is: causal", workload="{kind: register, keys: 8}", promote="")
+    level = load_text(text.replace("nodes: n2,", f"nodes: {nodes},").replace("cut: c | a b", "cut: n2 | *"))
+    assert offer_label(configure_run(level)) is expected
+    assert (not run_level(level, traced=False).result.refusals) == (expected is AP)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "play", "offered", "earned"),
+    [
+        ("the-last-two-seconds", "the copy that is further behind", NEITHER, NEITHER),
+        ("the-leap", "the button during a power cut", CP, NEITHER),
+        ("go-on-without-me", "best crdt", AP, NEITHER),
+        ("go-on-without-me", "reference", CP, CP),
+        ("the-like-button", "reference", AP, AP),
+    ],
+)
+def test_a_run_keeps_its_label_only_if_its_history_agrees(name, play, offered, earned):
+    level = find_level(name)
+    run = RunChoices.of_play(next(each for each in level.plays if each.name == play)).run(level, traced=False)
+    assert (offer_label(run.setting), run_label(run.setting, run.result)) == (offered, earned)
+
+
+@pytest.mark.parametrize(("drift", "expected"), [("", CP), ("  - {at: 1s, clock: n1, drift: -80%}\n", NEITHER)])
+def test_a_level_that_allows_stale_reads_cannot_vouch_for_a_lease_on_a_bad_clock(drift, expected):
+    text = LEVEL.format(offer="is: raft, leader: n1, reads: lease", workload=REGISTER, promote="")
+    run = run_level(load_text(text.replace("faults:\n", "faults:\n" + drift).replace("50%}", "50%, model: eventual}")))
+    assert not run.result.anomalies
+    assert run_label(run.setting, run.result) is expected
+
+
+def card_of(name, offer):
+    return strategy_card(configure_run(find_level(name), offer=offer))
+
+
+def test_offers_that_both_refuse_when_a_region_is_split_have_the_same_label():
+    assert card_of("not-for-the-boss", "causal").label is card_of("not-for-the-boss", "eventual").label is NEITHER
+
+
+def test_the_card_of_a_fixed_chain_says_that_reads_need_the_tail():
+    assert card_of("go-on-without-me", "chain").description.partition == tr("cards.chain-fixed-cut")
+    run = run_level(find_level("go-on-without-me"), strategy="chain", traced=False)
+    assert any(op.f == "read" and op.asked == "n1" and op.completion is not OK for op in run.service.judge.offered)
+
+
+def test_semi_sync_says_which_backup_to_promote():
+    assert tr("cards.promote-newest") in card_of("keep-the-receipt", "semi-sync").description.partition
+    assert tr("cards.promote-newest") not in card_of("keep-the-receipt", "sync").description.partition

@@ -139,6 +139,7 @@ def level_texts(level: Level) -> Iterator[tuple[str, str]]:
     yield from ((f"was-{cause.name}", cause.was) for cause in level.causes)
     yield from ((f"hint-{number}", text) for number, text in enumerate(level.hints, 1))
     yield from (("aha", level.debrief.aha), ("ask", level.debrief.ask))
+    yield from ((f"ending-{number}", ending.say) for number, ending in enumerate(level.debrief.endings, 1))
 
 
 def entry_states(language: str, english: dict[str, list[polib.POEntry]]) -> Iterator[tuple[str, str, polib.POEntry]]:

@@ -49,7 +49,13 @@ from capgame.levels.schema.vocabulary import (
     MODEL_NAMES,
 )
 from capgame.levels.sections.causes import read_cause_condition
-from capgame.levels.sections.offers import knob_name_schema, read_live_knob, read_offered_knob
+from capgame.levels.sections.offers import (
+    knob_name_schema,
+    knob_values_schema,
+    read_live_knob,
+    read_offered_knob,
+    sorted_knob_texts,
+)
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.moves import VERBS
 from capgame.nemesis.variation import StartTime, parse_start_time
@@ -300,14 +306,45 @@ class Lesson:
         return cls(without, foresight, choice)
 
 
-@wire("Debrief", "aha ask sources")
+def read_ending_knobs(node: YamlNode, _: ValidationInfo) -> tuple[tuple[str, str], ...]:
+    """Parse the mapping. `validation/endings.py` checks its names and values."""
+    if not isinstance(node, YamlMapping):
+        raise validation_error(Problem("", "", tr("loader.a-mapping"), tr("loader.write", example="{knob: value}")))
+    return sorted_knob_texts(dict(node))
+
+
+@wire("Ending", "say when knobs")
+@dataclass(frozen=True, slots=True)
+class Ending:
+    """A closing text for the runs that meet its conditions."""
+
+    say: Annotated[ProseField, FileKey("say", tr_lazy("lesson.say-key"), example="Europe was refused.")]
+    when: Annotated[
+        tuple[LineField, ...], FileKey("when", tr_lazy("lesson.when-key"), takes="`[offer is raft, outcome is won]`")
+    ] = ()
+    knobs: Annotated[
+        tuple[tuple[str, str], ...],
+        ValueType(read_ending_knobs, knob_values_schema),
+        FileKey("knobs", tr_lazy("lesson.knobs-key"), takes="`{r: 2, w: 1}`"),
+    ] = ()
+
+    @classmethod
+    def of_file(cls, say: str, when: tuple[str, ...], knobs: tuple[tuple[str, str], ...]) -> Self:
+        if not (when or knobs):
+            advice = tr("loader.example", example="when: [outcome is lost]")
+            raise validation_error(Problem("", "", tr("lesson.a-condition"), advice))
+        return cls(say, when, knobs)
+
+
+@wire("Debrief", "aha ask sources endings")
 @dataclass(frozen=True, slots=True)
 class Debrief:
-    """The closing text of the postmortem: the insight (`aha`), a question (`ask`) and further reading."""
+    """The closing text of the postmortem: the general lesson (`aha`), a question (`ask`) and further reading."""
 
-    aha: Annotated[ProseField, FileKey("aha", tr_lazy("reference.what-one-should-have"))] = ""
+    aha: Annotated[ProseField, FileKey("aha", tr_lazy("lesson.aha-key"))] = ""
     ask: Annotated[ProseField, FileKey("ask", tr_lazy("reference.a-question-to-take"))] = ""
     sources: Annotated[
         tuple[ProseField, ...],
         FileKey("sources", tr_lazy("reference.the-incident-the-paper"), takes=tr_lazy("reference.a-list-of-prose")),
     ] = ()
+    endings: Annotated[tuple[Ending, ...], FileKey("endings", tr_lazy("lesson.endings-key"))] = ()

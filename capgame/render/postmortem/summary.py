@@ -84,14 +84,14 @@ def draw_summary(
     (_draw_large_header if is_large else _draw_small_header)(canvas, x, report)
     bottom = canvas.height - 2 - (len(report.offers) > 1)
     width = min(_MAX_TEXT_WIDTH, canvas.width - 2 * x)
-    show_takeaway = report.outcome == "won" and not hints
+    show_takeaway = report.is_finished and not hints
     can_improve = _won_without_all_stars(report) or gap_to_best_text(report, partial_summary)
     max_takeaway_rows = (
         max(_MIN_TAKEAWAY_HEIGHT + 1, insight_height(report, width)) if can_improve else _MAX_TAKEAWAY_HEIGHT
     )
-    takeaway_rows = (
-        takeaway_height(report, width, min(max_takeaway_rows, _MAX_TAKEAWAY_HEIGHT)) + 1 if show_takeaway else 0
-    )
+    takeaway_rows = 0  # after a loss the advice comes first, and the takeaway gets what is left
+    if show_takeaway and report.outcome == "won":
+        takeaway_rows = takeaway_height(report, width, min(max_takeaway_rows, _MAX_TAKEAWAY_HEIGHT)) + 1
     sections_area = Rect(x, top, width, bottom - 1 - top - takeaway_rows)
     below = _draw_sections(
         canvas, sections_area, summary_sections(report, hints, waited, partial_summary), gap=2 if is_large else 1

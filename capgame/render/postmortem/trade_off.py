@@ -96,16 +96,16 @@ def draw_trade_off(
 
 
 def _fit_lesson(report: PostmortemView, view: TradeOffView, width: int, rows: int) -> PostmortemView:
-    """Keep as much of a win's lesson as leaves room for the chart: the rule and the example, or one of them."""
+    """Keep as much of the lesson as leaves room for the chart: the rule and the example, or one of them."""
     lesson = report.lesson
     text = ""
     table_rows = 3 + 2 * len(view.rivals)
     options = (
-        (join_sentences(lesson.teaches, lesson.aha), max(CHART_ROWS_MIN, table_rows)),
+        (lesson.with_rule, max(CHART_ROWS_MIN, table_rows)),
         (lesson.aha, CHART_ROWS_MIN),
         (lesson.teaches, CHART_ROWS_MIN),
     )
-    for candidate, chart_rows in options if report.outcome == "won" else ():
+    for candidate, chart_rows in options if report.is_finished else ():
         trial = replace(report, lesson=lesson._replace(aha=candidate))
         if candidate and insight_height(trial, width) + chart_rows <= rows:
             text = candidate

@@ -135,8 +135,8 @@ class Causal(GossipStrategy):
 
     @classmethod
     def always_answers(cls, geography: Geography, knobs: Mapping[str, Any], sequential: SequentialSpec) -> bool:
-        # As in COPS, a region is one replica of all keys, and partitions happen between regions.
-        return len({geography.nodes[node] for node in geography.copies}) > 1
+        # As in COPS, the nodes of a region divide its keys, so only a node that has a region to itself has them all.
+        return len({geography.nodes[node] for node in geography.copies}) == len(geography.copies)
 
     @classmethod
     def asked(cls, geography: Geography, knobs: Mapping[str, Any], node: str, f: str) -> BaselineLatency:

@@ -12,7 +12,6 @@ from textual.screen import Screen
 from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.results.schema import RunResult
-from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.render.canvas import Canvas
 from capgame.tui.messages import GoHome, OpenBriefing
@@ -22,6 +21,7 @@ from capgame.tui.real.logs import LOG_KEY, LogScreen
 from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.scrolling_page import ScrollScreen
 from capgame.values.units import format_clock
+from capgame.views.postmortem.lesson import lesson_view
 from capgame.views.postmortem.view import postmortem_view
 
 HINTS_BY_ACTION = {
@@ -50,7 +50,7 @@ class DebriefScreen(ScrollScreen):
         self._server = run.backend if run.session is None else run.session.server
         self._notes: list[str] = []
         self._columns: list[RunColumn] = []
-        self._lesson = ""  # only after a win: it describes the winning play
+        self._lesson = ""
         self._history_file: Path | None = None
         self._save_note = ""
 
@@ -65,8 +65,8 @@ class DebriefScreen(ScrollScreen):
                 self._notes.append(session.lag.explain(session.server))
             else:
                 self._notes.append(tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000))
-            if run.stopped_us >= session.duration and result is not None and result.outcome == RunOutcome.WON:
-                self._lesson = session.level.debrief.aha
+            if run.stopped_us >= session.duration and result is not None:
+                self._lesson = lesson_view(session.level, result).aha
             real = self._column(session.server, result, tr("servers.inconclusive"))
             self._columns = [real, RunColumn(tr("servers.simulator"), placeholder="…")]
             self.run_worker(self._simulate(run.stopped_us))
@@ -104,7 +104,7 @@ class DebriefScreen(ScrollScreen):
 
     def paint_page(self, width: int) -> Canvas:
         notes = [self._save_note, *self._notes] if self._save_note else self._notes
-        return draw_comparison_page(notes, self._columns, tr_prose(self._lesson), width, self.render_state())
+        return draw_comparison_page(notes, self._columns, self._lesson, width, self.render_state())
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         if action == "plan":

@@ -124,6 +124,14 @@ class RivalScore(Claim):
 
 
 @dataclass(frozen=True, slots=True)
+class LostOnOtherNights(Claim):
+    """`nights` are the run's choices with other seeds, and exactly `lost` of them lose."""
+
+    nights: tuple[RunChoices, ...]
+    lost: int
+
+
+@dataclass(frozen=True, slots=True)
 class SpareMove(Claim):
     """A replay without this move still earns three stars."""
 

@@ -53,10 +53,16 @@ def strategy_card(setting: RunConfig) -> StrategyCard:
     """Return the card for one product's configuration."""
     geography = build_geography(setting.level)
     sequential = build_workload(setting.level).sequential
-    label = cap_label(setting.strategy, geography, setting.knobs, sequential)
+    label = offer_label(setting)
     describe = DESCRIBERS.get(setting.strategy.id, _describe_from_declaration)
     description = describe(_OfferContext(setting, geography, sequential, label))
     return StrategyCard(str(setting.strategy.title), label, description, _describe_latency(setting, geography))
+
+
+def offer_label(setting: RunConfig) -> CapLabel:
+    """Return the label of one product's configuration, at its knob values."""
+    level = setting.level
+    return cap_label(setting.strategy, build_geography(level), setting.knobs, build_workload(level).sequential)
 
 
 def display_order(offers: Iterable[Offer]) -> list[Offer]:
@@ -159,7 +165,8 @@ def _describe_failover(context: _OfferContext) -> str:
     if strategy.failover_loses_writes(knobs):
         return tr("cards.auto-failover-loses" if automatic else "cards.failover-loses")
     if not automatic:
-        return ""
+        some_may_lag = knobs["replication"] == "semi-sync" and knobs["acks"] < len(context.geography.copies) - 1
+        return tr("cards.promote-newest") if some_may_lag else ""
     return tr("cards.auto-failover" if context.label is CapLabel.CP else "cards.auto-failover-unsafe")
 
 
@@ -214,12 +221,15 @@ def _describe_crdt(context: _OfferContext) -> StrategyDescription:
 def _describe_causal(context: _OfferContext) -> StrategyDescription:
     healthy = tr("cards.causal")
     systems = tr("cards.causal-systems")
-    if context.label is not CapLabel.AP:
+    geography = context.geography
+    regions = len({geography.nodes[node] for node in geography.copies})
+    if regions == 1:
         return StrategyDescription(tr("cards.causal-one-region"), healthy, systems)
+    partition = tr("cards.causal-cut" if regions == len(geography.copies) else "cards.causal-sharded-cut")
     roaming = ""
     if context.setting.level.workload.parameters.get("roaming"):
         roaming = tr("cards.roaming-waits" if context.knobs["dependency-wait"] else "cards.roaming-goes-back")
-    return StrategyDescription(join_sentences(tr("cards.causal-cut"), roaming), healthy, systems)
+    return StrategyDescription(join_sentences(partition, roaming), healthy, systems)
 
 
 def _describe_escrow(context: _OfferContext) -> StrategyDescription:
@@ -233,8 +243,12 @@ def _describe_escrow(context: _OfferContext) -> StrategyDescription:
 
 def _describe_chain(context: _OfferContext) -> StrategyDescription:
     detect_us = context.knobs["detect"]
-    partition = tr("cards.chain-cut", detect=format_duration(detect_us)) if detect_us else tr("cards.chain-fixed-cut")
-    if context.knobs["reads"] == "tail":
+    at_tail = context.knobs["reads"] == "tail"
+    if detect_us:
+        partition = tr("cards.chain-cut", detect=format_duration(detect_us))
+    else:
+        partition = tr("cards.chain-fixed-cut" if at_tail else "cards.craq-fixed-cut")
+    if at_tail:
         return StrategyDescription(partition, tr("cards.chain"), tr("cards.chain-systems"))
     return StrategyDescription(partition, tr("cards.craq"), tr("cards.craq-systems"))
 

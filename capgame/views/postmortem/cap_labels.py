@@ -1,34 +1,64 @@
-"""The CAP label of a run before and after the player's moves, which can give up what the strategy guaranteed."""
+"""The CAP label of a finished run: its offer's label, if that held from start to end, and otherwise neither."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from capgame.game.config import RunConfig, build_geography, build_workload
+from capgame.game.config import RunConfig, build_workload
+from capgame.game.results.schema import ProductResult, RunResult
 from capgame.moves import Move, MoveKind
-from capgame.strategies.cap import CapLabel, cap_label
+from capgame.nemesis.kinds import WIPE
+from capgame.strategies.cap import CapLabel
+from capgame.views.briefing.cards import offer_label
+
+STRICT_MODELS = ("linearizable", "invariant")  # under these a stale read is a wrong answer
+REFUSING_MOVES = (MoveKind.FENCE, MoveKind.FREEZE)  # these make a live node refuse requests
 
 
-def cap_label_after(setting: RunConfig, moves: Iterable[Move]) -> CapLabel:
-    """Return the label of one product once `moves` have taken effect.
-
-    A node that serves stale reads is not linearizable, and a frozen node refuses writes although it is live.
-    """
-    knobs = dict(setting.knobs)
-    read_modes: dict[str, str] = {}
-    frozen: dict[str, bool] = {}
-    for move in moves:
-        if move.verb == MoveKind.TUNE and move.args[0].startswith(setting.begins):
-            name = move.args[0].removeprefix(setting.begins)
-            knobs[name] = setting.strategy.knobs[name].parse(move.args[1])
-        elif move.verb == MoveKind.READS:
-            read_modes[move.args[0]] = move.args[1]
-        elif move.verb in (MoveKind.FREEZE, MoveKind.THAW):
-            frozen[move.args[0]] = move.verb == MoveKind.FREEZE
-    level = setting.level
-    label = cap_label(setting.strategy, build_geography(level), knobs, build_workload(level).sequential)
-    if label is CapLabel.CP and "stale" in read_modes.values():
+def run_label(setting: RunConfig, result: RunResult) -> CapLabel:
+    """Return the label of one product's run. A run can lose its offer's label, but never gain another."""
+    label = offer_label(setting)
+    judged = next((entry for entry in result.products if entry.name == setting.product), result)
+    moves = [played.move for played in result.moves_done]
+    if any(offer_label(tuned) is not label for tuned in _tuned_settings(setting, moves)):
         return CapLabel.NEITHER
-    if label is CapLabel.AP and any(frozen.values()):
+    if label is CapLabel.CP and not _stayed_linearizable(setting, judged, moves):
+        return CapLabel.NEITHER
+    if label is CapLabel.AP and not _stayed_available(judged, moves):
         return CapLabel.NEITHER
     return label
+
+
+def _tuned_settings(setting: RunConfig, moves: Sequence[Move]) -> Iterator[RunConfig]:
+    """Yield the configuration after each `tune` of this product."""
+    for name, text in filter(None, (move.knob_change for move in moves)):
+        if name.startswith(setting.begins):
+            knob = setting.strategy.knobs[name.removeprefix(setting.begins)]
+            setting = replace(setting, knobs={**setting.knobs, knob.name: knob.parse(text)})
+            yield setting
+
+
+def _stayed_linearizable(setting: RunConfig, judged: RunResult | ProductResult, moves: Sequence[Move]) -> bool:
+    """Under a weak model the checker does not report stale reads, so only the strategy's own guarantee counts."""
+    reads_stale = any(move.verb == MoveKind.READS and move.args[1] == "stale" for move in moves)
+    if judged.anomalies or (reads_stale and MoveKind.READS in setting.strategy.verbs):
+        return False
+    level = setting.level
+    workload = build_workload(level)
+    if workload.checked_as(level.score.model) in STRICT_MODELS:
+        return True
+    events = [
+        *(move.verb for move in moves),
+        *(fault.word for fault in level.faults),
+        *(WIPE for fault in level.faults if fault.wipes_disk),
+        *(["retry"] if level.workload.retry else []),
+    ]
+    settings = (setting, *_tuned_settings(setting, moves))
+    return not any(word in events for each in settings for word in each.strategy.voids(each.knobs, workload.sequential))
+
+
+def _stayed_available(judged: RunResult | ProductResult, moves: Sequence[Move]) -> bool:
+    """A timeout does not count against availability, which has no deadline. An error does."""
+    got_errors = any(cause.cause != cause.fate.value for cause in judged.refusals)
+    return not got_errors and not any(move.verb in REFUSING_MOVES for move in moves)

@@ -47,6 +47,7 @@ from capgame.views.analysis.impacts import (
     ranked_impacts,
     worst_avoided_impact,
 )
+from capgame.views.analysis.luck import describe_luck
 from capgame.views.analysis.mechanism import SELF_EXPLANATORY_KINDS, explain_impact, lost_to_last_writer
 from capgame.views.analysis.move_review import (
     correct_moves,
@@ -103,6 +104,7 @@ def summarize_run(
         cause_start_us=cause.start_us,
         prevented=_describe_prevented_harm(run, cause) if run.result.won else "",
         distance_to_best=gain.distance_to_best,
+        luck=describe_luck(level, run.result, RerunBudget(events, run.result.events)),
     )
 
 

@@ -26,11 +26,10 @@ from capgame.strategies.cap import CapLabel
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock, format_ms
-from capgame.views.postmortem.cap_labels import cap_label_after
+from capgame.views.postmortem.cap_labels import STRICT_MODELS, run_label
 from capgame.views.shift.workload_state import spare_share
 from capgame.views.wording.anomalies import anomaly_name
 
-STRICT_MODELS = ("linearizable", "invariant")  # under these a stale read is a wrong answer
 CUSTOMER_MESSAGE_IDS = {
     AnomalyKind.STALE_READ: "tradeoff.customer-stale",
     AnomalyKind.NEW_OLD_INVERSION: "tradeoff.customer-inversion",
@@ -156,7 +155,7 @@ def _describe_partitioned_run(
     if weak and not unanswered:
         return tr("tradeoff.weak-and-available")
     if weak:
-        label = cap_label_after(service.setting, (played.move for played in run.result.moves_done))
+        label = run_label(service.setting, run.result)
         return tr("tradeoff.weak-and-unanswered" if label is CapLabel.CP else "tradeoff.weak-and-stale", **counts)
     if not unanswered:
         return tr("tradeoff.unreached" if failed else "tradeoff.unharmed")

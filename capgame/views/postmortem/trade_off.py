@@ -22,9 +22,9 @@ from capgame.levels.sections.plays import Play
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import WHOLE_PPM
 from capgame.views.analysis.rerun import rerun_night
-from capgame.views.briefing.cards import offer_names_by_product
-from capgame.views.postmortem.cap_labels import cap_label_after
-from capgame.views.postmortem.theorem import STRICT_MODELS, CustomerExample, failed_customer, theorem_sentence
+from capgame.views.briefing.cards import offer_label, offer_names_by_product
+from capgame.views.postmortem.cap_labels import STRICT_MODELS, run_label
+from capgame.views.postmortem.theorem import CustomerExample, failed_customer, theorem_sentence
 from capgame.views.postmortem.view import OfferView, weakest_product
 
 
@@ -49,7 +49,7 @@ class TradeOffPoint:
     broken: tuple[str, ...]  # names of the broken contracts
     moves: tuple[str, ...] = ()  # only the verb of each: its targets would give the solution away
     knobs: Mapping[str, str] = field(default_factory=dict)  # as planned
-    changed_label: CapLabel | None = None  # the label after the moves, if they changed it
+    changed_label: CapLabel | None = None  # the run's label, if its moves or its history contradict the offer's
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,8 +162,8 @@ def _has_other_moves(level: Level, result: RunResult) -> bool:
 def _trade_off_point(level: Level, result: RunResult, product: str, played: PlaySource) -> TradeOffPoint:
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
     setting = next(part for part in RunChoices.of_result(result, level).setting(level).parts if part.product == product)
-    label = cap_label_after(setting, ())
-    final_label = cap_label_after(setting, (played.move for played in result.moves_done))
+    label = offer_label(setting)
+    final_label = run_label(setting, result)
     broken = tuple(name for name, state in judged.contracts.items() if state == "broken")
     uptime, correctness = (round(budget.value * WHOLE_PPM) for budget in (judged.uptime, judged.truth))
     moves = tuple(played.move.verb for played in result.moves_done)

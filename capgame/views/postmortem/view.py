@@ -30,6 +30,7 @@ from capgame.views.briefing.cards import display_order, find_matching_offer
 from capgame.views.claims import Claim
 from capgame.views.postmortem.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
 from capgame.views.postmortem.ending import describe_ending, displayed_uptime_budget, format_score
+from capgame.views.postmortem.lesson import LessonView, lesson_view
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
@@ -116,15 +117,6 @@ class WinScore(NamedTuple):
 
     stars: int
     score: int
-
-
-class LessonView(NamedTuple):
-    """The closing lesson of a level: its insight, a question to think about, and a source."""
-
-    aha: str  # the insight
-    ask: str  # the question
-    source: str
-    teaches: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -239,12 +231,7 @@ def postmortem_view(
             tr("postmortem.watched") if watched else tr("postmortem.you"),
         ),
         frontier_note=_frontier_note(result, frontier),
-        lesson=LessonView(
-            tr_prose(level.debrief.aha).strip(),
-            tr_prose(level.debrief.ask).strip(),
-            next(iter(level.debrief.sources), "").strip(),
-            tr_prose(level.teaches).strip(),
-        ),
+        lesson=lesson_view(level, result, lines.luck if lines else ""),
         duration=level.duration_us,
         seconds=tuple(_second_view(row) for row in result.timeline),
         faults=_fault_spans(level, result),
@@ -384,11 +371,12 @@ class PostmortemSummary:
     cause_start_us: int = 0  # when the blamed move or fault began
     prevented: str = ""  # after a win: how the night goes without the move that saved it
     distance_to_best: str = ""  # after a win: the part of `advice` that says how far ahead the best run is
+    luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
 
     @property
     def claims(self) -> tuple[Claim, ...]:
         """What the counts, praise, blame and advice in these lines assert."""
-        lines = self.happened, self.cost, self.advice, self.prevented
+        lines = self.happened, self.cost, self.advice, self.prevented, self.luck
         return tuple(claim for line in lines for claim in claims_of(line))
 
     @property

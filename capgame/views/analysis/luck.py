@@ -1,0 +1,67 @@
+"""Tells a lucky win from an earned one, by making the same choices on other nights."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.game.results.schema import MoveResult, RunResult
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
+from capgame.levels.paging import page_times
+from capgame.levels.reference_plays import winning_plays
+from capgame.levels.sections.plays import Play, moves_for_cause
+from capgame.moves.parser import parse_timed_move
+from capgame.values.page_instants import resolve_page_instant
+from capgame.values.units import format_duration
+from capgame.views.analysis.claims import LostOnOtherNights, Statement
+from capgame.views.analysis.move_review import winning_plays_tonight
+from capgame.views.analysis.rerun import RerunBudget
+
+MIN_NIGHTS, MAX_NIGHTS = 3, 5
+
+
+def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
+    """Return how an unexpected win goes on other nights, if it loses most of them; otherwise ""."""
+    if not result.won or not _is_unexpected(level, result):
+        return ""
+    night = draw_night(level, result.seed)
+    pages = page_times(night)
+    moves = tuple(_timed_from_page(move, pages) for move in result.moves_done)
+    seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)
+    won: dict[RunChoices, bool] = {}
+    for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
+        if not budget.try_spend() and len(won) >= MIN_NIGHTS:
+            break
+        choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
+        try:
+            won[choices] = choices.run(level, traced=False).result.won
+        except BadInput:  # a move would come after the end of that night
+            continue
+    lost = len(won) - sum(won.values())
+    if 2 * lost <= len(won):
+        return ""
+    return Statement(tr("lesson.lucky", lost=lost, count=len(won)), LostOnOtherNights(tuple(won), lost))
+
+
+def _is_unexpected(level: Level, result: RunResult) -> bool:
+    """Return whether the level has winning plays, and the run is like none of them."""
+    made = {played.move.verb for played in result.moves_done}  # membership tests only
+    night = draw_night(level, result.seed)
+    needed = [_lesson_verbs(night, play) for play in winning_plays_tonight(night, result.offer)]
+    return bool(winning_plays(level)) and not any(not verbs or any(verb in made for verb in verbs) for verbs in needed)
+
+
+def _lesson_verbs(night: Level, play: Play) -> list[str]:
+    """Return the verbs of the play's moves; only those of `lesson.without` if the level has that key."""
+    lines = moves_for_cause(play.written or play.moves, night.cause)
+    verbs = [parse_timed_move(resolve_page_instant(line, None)).verb for line in lines]
+    return [verb for verb in verbs if verb in night.lesson.without or not night.lesson.without]
+
+
+def _timed_from_page(move: MoveResult, pages: tuple[int, ...]) -> str:
+    """Return the move's script line, timed from the last page before it, because pages ring at other times."""
+    rung = [at for at in pages if at <= move.at_us]
+    return f"page {len(rung)} + {format_duration(move.at_us - rung[-1])} {move.text}" if rung else move.line

@@ -1,0 +1,71 @@
+"""A level's closing text: the ending that fits the run, or else the general lesson, marked as such."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import join_sentences, tr, tr_prose
+from capgame.levels.expectations import ClaimHeld, Expectation
+from capgame.levels.level import Level
+from capgame.levels.sections.rules import Ending
+
+
+class LessonView(NamedTuple):
+    """The closing text of a run, a question to think about, and a source."""
+
+    aha: str
+    ask: str
+    source: str
+    teaches: str = ""  # the level's rule alone, for when `aha` does not fit
+    with_rule: str = ""  # `aha` together with the rule, for when there is room
+
+
+def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
+    """`luck` says how a lucky win goes on other nights. It comes first in every version of the text."""
+    rule, general = tr_prose(level.teaches).strip(), tr_prose(level.debrief.aha).strip()
+    if ending := find_ending(level, result):
+        aha = tr_prose(ending.say).strip()
+        with_rule = join_sentences(aha, _as_general(rule))
+    else:
+        aha, with_rule = _as_general(general), _as_general(join_sentences(rule, general))
+    return LessonView(
+        aha=join_sentences(luck, aha),
+        ask=tr_prose(level.debrief.ask).strip(),
+        source=next(iter(level.debrief.sources), "").strip(),
+        teaches=join_sentences(luck, _as_general(rule)),
+        with_rule=join_sentences(luck, with_rule),
+    )
+
+
+def find_ending(level: Level, result: RunResult) -> Ending | None:
+    """Return the first ending whose conditions the run meets. A run that was stopped early has none."""
+    if result.outcome is RunOutcome.PENDING:
+        return None
+    for ending in level.debrief.endings:
+        claims_hold = all(isinstance(Expectation.parse(text).judge(result), ClaimHeld) for text in ending.when)
+        if claims_hold and all(_ended_with(level, result, name, value) for name, value in ending.knobs):
+            return ending
+    return None
+
+
+def _ended_with(level: Level, result: RunResult, name: str, value: str) -> bool:
+    """Return whether a knob had this value at the end of the shift, as preset, planned or tuned."""
+    parts = RunChoices.of_result(result, level).setting(level).parts
+    setting = next(part for part in parts if name.startswith(part.begins))
+    knob = setting.strategy.knobs.get(name.removeprefix(setting.begins))
+    if knob is None:
+        return False
+    tuned = dict(filter(None, (played.move.knob_change for played in result.moves_done)))
+    final = knob.parse(tuned[name]) if name in tuned else setting.knobs[knob.name]
+    try:
+        return final == knob.parse(value)
+    except BadInput:  # the value belongs to another strategy's knob of this name
+        return False
+
+
+def _as_general(text: str) -> str:
+    return tr("lesson.general", text=text) if text else ""

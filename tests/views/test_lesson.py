@@ -1,0 +1,107 @@
+"""The closing text never describes a run that did not happen."""
+
+from __future__ import annotations
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.report.text import text_report
+from capgame.views.analysis.claims import LostOnOtherNights
+from capgame.views.postmortem.lesson import lesson_view
+from capgame.views.postmortem.summary import summarize_run
+from capgame.views.postmortem.view import postmortem_view
+
+LEVEL = """
+capgame: 1
+id: endings
+cluster: {regions: {a: {nodes: n1 n2, clients: 5/s}, b: {nodes: n3, clients: 5/s}}}
+strategies: {raft: {leader: n1}, quorum: {r: 1, w: 1}}
+workload: {kind: register}
+duration: 4s
+faults: [{at: 1s, cut: a | b}]
+moves: {allow: [tune], knobs: [r]}
+plan: {knobs: [r]}
+score: {uptime: 90%, model: eventual}
+debrief:
+  aha: Somebody waits.
+  endings:
+    - {when: [offer is raft, outcome is lost], say: B waited.}
+    - {knobs: {r: 2}, say: R was 2.}
+"""
+
+
+@pytest.mark.parametrize(
+    ("choices", "expected"),
+    [
+        ({"strategy": "raft"}, "B waited."),
+        ({"strategy": "raft", "until_us": 3_000_000}, None),
+        ({"strategy": "quorum"}, None),
+        ({"strategy": "quorum", "knobs": {"r": "2"}}, "R was 2."),
+        ({"strategy": "quorum", "moves": ["1s tune r 2"]}, "R was 2."),
+        ({"strategy": "quorum", "knobs": {"r": "2"}, "moves": ["1s tune r 3"]}, None),
+    ],
+)
+def test_a_run_gets_the_ending_that_fits_it_or_else_the_general_lesson(choices, expected):
+    level = load_text(LEVEL)
+    lesson = lesson_view(level, run_level(level, **choices).result)
+    assert lesson.aha == (expected or tr("lesson.general", text="Somebody waits."))
+
+
+def test_the_report_of_a_loss_has_its_lesson():
+    run = run_level(load_text(LEVEL), strategy="raft")
+    assert not run.result.won
+    assert "B waited." in text_report(run)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "named"),
+    [
+        ("offer is raft", "offer is rafts", "rafts"),
+        ("outcome is lost", "outcome is lose", "lose"),
+        ("outcome is lost", "2s leader is n1", "2s leader is n1"),
+        ("{r: 2}, say", "{w: 2}, say", "w"),
+        ("{r: 2}, say", "{r: many}, say", "many"),
+        ("knobs: {r: 2}, say", "say", "endings[1]"),
+    ],
+)
+def test_an_ending_that_could_never_apply_is_refused(old, new, named):
+    with pytest.raises(BadInput) as caught:
+        load_text(LEVEL.replace(old, new))
+    assert named in str(caught.value)
+    assert "debrief.endings" in str(caught.value)
+
+
+def test_endings_do_not_change_the_hash():
+    assert load_text(LEVEL).hash == load_text(LEVEL.partition("  endings:")[0]).hash
+
+
+@pytest.mark.slow
+def test_a_lucky_win_says_how_other_nights_go():
+    level = find_level("not-for-the-boss")
+    run = run_level(level, strategy="eventual", seed="DERI6")
+    summary = summarize_run(level, run)
+    (claim,) = (claim for claim in summary.claims if isinstance(claim, LostOnOtherNights))
+    assert run.result.won
+    assert claim.lost == sum(not night.run(level, traced=False).result.won for night in claim.nights)
+    aha = postmortem_view(run.result, level, None, None, lines=summary).lesson.aha
+    assert aha == f"{summary.luck} {level.debrief.endings[0].say.strip()}"
+    assert not summarize_run(level, run_level(level, strategy="causal", seed="DERI6")).luck
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "offer", "moves", "is_general"),
+    [
+        ("scan-now-ask-later", "loose", ["page 1 + 1s tune r 2"], False),
+        ("scan-now-ask-later", "loose", ["page 1 + 1s tune r 3"], True),
+        ("ten-million-likes", "write-the-total", ["page 1 + 2s route eu n3", "page 4 + 0s route us n3"], True),
+    ],
+)
+def test_another_way_to_play_gets_the_general_lesson(name, offer, moves, is_general):
+    level = find_level(name)
+    lesson = lesson_view(level, run_level(level, strategy=offer, moves=moves, traced=False).result)
+    assert (lesson.aha == tr("lesson.general", text=level.debrief.aha.strip())) is is_general
