@@ -138,6 +138,8 @@ def level_texts(level: Level) -> Iterator[tuple[str, str]]:
     yield from ((f"page-{number}", text) for number, text in enumerate(pages, 1))
     yield from ((f"was-{cause.name}", cause.was) for cause in level.causes)
     yield from ((f"hint-{number}", text) for number, text in enumerate(level.hints, 1))
+    settings = level.show.settings if level.show else ()
+    yield from ((f"setting-{setting.name}", setting.say) for setting in settings)
     yield from (("aha", level.debrief.aha), ("ask", level.debrief.ask))
     yield from ((f"ending-{number}", ending.say) for number, ending in enumerate(level.debrief.endings, 1))
 

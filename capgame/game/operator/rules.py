@@ -11,12 +11,12 @@ from dataclasses import replace
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.operator.handlers import HANDLERS
 from capgame.game.service import Service
+from capgame.game.settings import initial_stock
 from capgame.i18n import join_with_and, tr
 from capgame.moves import VERBS, LegalMoves, Move
 from capgame.moves.validation import validate_move
 from capgame.moves.verbs import MoveArgument, NodeDuty
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch
-from capgame.values.sequential import Tickets
 
 
 def allowed_moves(setting: RunConfig) -> LegalMoves:
@@ -51,8 +51,7 @@ def offered_moves(setting: RunConfig) -> LegalMoves:
         in_vain={
             verb: tuple(node for node in allowed.nodes if why_inapplicable(setting, verb, node)) for verb in VERBS
         },
-        amounts=_round_amounts(_initial_stock(setting) // len(build_geography(setting.level).copies))
-        or allowed.amounts,
+        amounts=_round_amounts(initial_stock(setting) // len(build_geography(setting.level).copies)) or allowed.amounts,
         merges=merges,
     )
 
@@ -123,8 +122,10 @@ def _knob_examples(setting: RunConfig, name: str) -> tuple[str, ...]:
     part = next(part for part in setting.parts if name.startswith(part.begins))
     local_name = name.removeprefix(part.begins)
     knob, value = part.strategy.knobs[local_name], part.knobs[local_name]
-    if isinstance(knob, Count) and knob.counts == "stock" and _initial_stock(part):
-        return (str(knob.low), *_round_amounts(_initial_stock(part)))
+    if setting.level.show and (listed := setting.level.show.setting(name)) and listed.values:
+        return listed.values
+    if isinstance(knob, Count) and knob.counts == "stock" and initial_stock(part):
+        return (str(knob.low), *_round_amounts(initial_stock(part)))
     steps = knob.steps(setting.level.cluster.nodes)
     if isinstance(knob, Duration) and isinstance(value, int) and value:
         return _nearby_durations(knob, value, steps)
@@ -141,14 +142,6 @@ def _nearby_durations(knob: Duration, current_us: int, steps: Sequence[str]) -> 
 def _merge_policies(setting: RunConfig) -> tuple[str, ...]:
     per_product = [part.strategy.merges(part.knobs, build_workload(part.level).sequential) for part in setting.parts]
     return tuple(dict.fromkeys(policy for policies in per_product for policy in policies))
-
-
-def _initial_stock(setting: RunConfig) -> int:
-    """Return the initial amount that the strategy divides among its nodes, or 0 if it divides nothing."""
-    objects = (build_workload(part.level).sequential for part in setting.parts if part.strategy.divides)
-    divided = next(objects, None)
-    stock = divided.seats if isinstance(divided, Tickets) else getattr(divided, "initial", 0)
-    return stock if isinstance(stock, int) else 0
 
 
 def _round_amounts(limit: int) -> tuple[str, ...]:

@@ -1,14 +1,14 @@
-"""The `show` key: what the screen of a running shift displays. It changes no run, so it is not hashed."""
+"""The `show` key: what the choice page and a running shift display. It changes no run, so it is not hashed."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Annotated
 
 from capgame.i18n import tr_lazy
-from capgame.levels.schema.keys import FileKey
-from capgame.levels.schema.value_types import DISTINCT_ITEMS, as_inline_code, choice_type
+from capgame.levels.schema.keys import ConvertedFrom, FileKey
+from capgame.levels.schema.value_types import DISTINCT_ITEMS, LineField, as_inline_code, choice_type
 from capgame.values.wire import wire
 
 
@@ -31,7 +31,35 @@ WORKLOADS_BY_VALUE_LABEL = {
 }
 
 
-@wire("Show", "details values")
+VALUE_PLACEHOLDER = "{}"
+
+
+@wire("KnobSetting", "say values name")
+@dataclass(frozen=True, slots=True)
+class KnobSetting:
+    """How the choice page presents a knob: a sentence with `{}` for its value, and the values to choose from."""
+
+    say: Annotated[
+        LineField, FileKey("say", tr_lazy("display.setting-say-key"), example='"Machines may overdraw by ${}"')
+    ]
+    values: Annotated[
+        tuple[LineField, ...],
+        *DISTINCT_ITEMS,
+        FileKey(
+            "values",
+            tr_lazy("display.setting-values-key"),
+            takes="`[0, 50, 100]`",
+            unset=tr_lazy("display.setting-values-unset"),
+        ),
+    ] = ()
+    name: str = ""
+
+
+def name_settings(settings: dict[str, KnobSetting]) -> tuple[KnobSetting, ...]:
+    return tuple(replace(setting, name=str(name)) for name, setting in settings.items())
+
+
+@wire("Show", "details values settings")
 @dataclass(frozen=True, slots=True)
 class DisplaySpec:
     """A simpler shift screen, on which replicas display their data."""
@@ -48,6 +76,14 @@ class DisplaySpec:
             "values", tr_lazy("display.values-key"), takes=", ".join(map(as_inline_code, WORKLOADS_BY_VALUE_LABEL))
         ),
     ] = ()
+    settings: Annotated[
+        tuple[KnobSetting, ...],
+        ConvertedFrom(dict[str, KnobSetting], name_settings),
+        FileKey("settings", tr_lazy("display.settings-key"), takes="`{r: ..., w: ...}`"),
+    ] = ()
+
+    def setting(self, knob: str) -> KnobSetting | None:
+        return next((setting for setting in self.settings if setting.name == knob), None)
 
     def value_for(self, workload_kind: str) -> str:
         """Return the first of `values` that fits a workload, or an empty string."""

@@ -67,7 +67,8 @@ if TYPE_CHECKING:
 
 
 PLAN_KEYWORD = "plan"
-THIRD_STAR_MIN = 800
+SECOND_STAR_MIN = 500  # the lowest score that wins
+THIRD_STAR_MIN = SECOND_STAR_MIN + 1
 LESSON_WITHOUT_SCHEMA = any_of_schema({"type": "array", "items": enum_schema(VERBS)}, enum_schema([PLAN_KEYWORD]))
 
 
@@ -105,20 +106,11 @@ def read_moves_from(text: str) -> bool:
 
 
 def check_star_thresholds(stars: tuple[int, ...]) -> tuple[int, int]:
-    """Check that there are two ascending score thresholds, and that the third star's is high enough."""
+    """Check that there are two ascending score thresholds."""
     if len(stars) != 2 or not stars[0] < stars[1]:
         shown = ", ".join(map(str, stars))
         raise validation_error(
             Problem("", f"[{shown}]", tr("loader.two-scores"), tr("loader.example", example="[700, 850]"))
-        )
-    if stars[1] < THIRD_STAR_MIN:
-        raise validation_error(
-            Problem(
-                "",
-                str(stars[1]),
-                tr("loader.third-star", third_star_min=THIRD_STAR_MIN),
-                tr("loader.third-star-advice"),
-            )
         )
     return stars[0], stars[1]
 
@@ -275,7 +267,7 @@ class ScoreRules:
     ] = ()
     stars: Annotated[
         tuple[int, int],
-        ConvertedFrom(tuple[Annotated[int, integer_type(500, 1000)], ...], check_star_thresholds),
+        ConvertedFrom(tuple[Annotated[int, integer_type(SECOND_STAR_MIN, 1000)], ...], check_star_thresholds),
         SchemaExtras({"minItems": 2, "maxItems": 2, "contains": {"minimum": THIRD_STAR_MIN}}),
         FileKey("stars", tr_lazy("reference.the-second-star-s"), takes=tr_lazy("reference.two-scores")),
     ] = (700, 850)

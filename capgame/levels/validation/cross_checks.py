@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import combinations
 
 from capgame.errors import BadInput, Problem, suggest_name
@@ -16,12 +17,14 @@ from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector, locate_problem, node_at
 from capgame.levels.schema.vocabulary import FROM_FIRST_PAGE, SWITCH_SPELLINGS
 from capgame.levels.sections.cluster import INSIDE_REGION, RTT_BETWEEN_DEFAULT_US
+from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.levels.sections.workload import WorkloadSpec, try_read_workload
 from capgame.levels.validation.relative_times import check_fault_relative_times
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.nemesis.partitions.parser import NAME_PATTERN
 from capgame.nemesis.partitions.topology import RESERVED_NAMES
 from capgame.strategies import STRATEGIES
+from capgame.strategies.knob import parse_knob
 from capgame.values.sequential import SequentialSpec
 from capgame.values.units import format_duration
 from capgame.workloads import WORKLOADS
@@ -42,6 +45,7 @@ def check_across_keys(tree: YamlMapping, names: DeclaredNames, name: str) -> lis
         *_check_something_pages(tree),
         *_check_puzzle_has_no_causes(tree),
         *_check_locks_have_resource(tree, names),
+        *_check_knob_settings(tree, names),
     ]
     if isinstance(cluster, YamlMapping):
         problems += [
@@ -67,6 +71,32 @@ def _check_something_pages(tree: YamlMapping) -> Iterator[MarkedProblem]:
     ):
         problem = Problem("moves.from", FROM_FIRST_PAGE, tr("loader.nothing-pages"), tr("loader.add-fault"))
         yield moves["from"].mark, problem
+
+
+def _check_knob_settings(tree: YamlMapping, names: DeclaredNames) -> Iterator[MarkedProblem]:
+    """Require each of `show.settings` to have a place for the value, and values that every offer's knob accepts."""
+    show = tree.get("show")
+    settings = show.get("settings") if isinstance(show, YamlMapping) else None
+    for name, setting in settings.items() if isinstance(settings, YamlMapping) else ():
+        if not isinstance(setting, YamlMapping):
+            continue
+        path, say, values = f"show.settings.{name}", setting.get("say"), setting.get("values")
+        if isinstance(say, YamlScalar) and say.count(VALUE_PLACEHOLDER) != 1:
+            advice = tr("display.setting-say-advice", mark=VALUE_PLACEHOLDER)
+            yield say.mark, Problem(f"{path}.say", say, tr("display.a-setting-sentence"), advice)
+        for value in values if isinstance(values, YamlSequence) else ():
+            if isinstance(value, YamlScalar) and (problem := _knob_problem(name.rpartition(".")[2], value, names)):
+                yield value.mark, replace(problem, thing=f"{path}.values")
+
+
+def _knob_problem(knob: str, text: str, names: DeclaredNames) -> Problem | None:
+    for strategy in (STRATEGIES[offered] for offered in names.offers.values() if offered in STRATEGIES):
+        if knob in strategy.knobs:
+            try:
+                parse_knob(strategy.knobs, knob, text, names.topology.homes)
+            except BadInput as error:
+                return error.problems[0]
+    return None
 
 
 def _check_puzzle_has_no_causes(tree: YamlMapping) -> Iterator[MarkedProblem]:

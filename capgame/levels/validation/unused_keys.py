@@ -188,6 +188,9 @@ def _unused_in_show(level: Level) -> Iterator[UnusedKey]:
                 ("show", "values", index),
                 tr("display.unused-value", kinds=join_names(WORKLOADS_BY_VALUE_LABEL[value], "or")),
             )
+    for setting in level.show.settings:
+        if setting.name not in (*level.plan_knobs, *level.moves.knobs):
+            yield UnusedKey(("show", "settings", setting.name), tr("display.unused-setting"))
 
 
 def _rates_after_shift(level: Level, tree: YamlMapping) -> Iterator[UnusedKey]:

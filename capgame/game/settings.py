@@ -1,0 +1,78 @@
+"""The values of a knob or a move's amount that are worth offering to a player, or trying in a search."""
+
+from __future__ import annotations
+
+from capgame.game.config import RunConfig, build_geography, build_workload
+from capgame.moves.verbs import MoveArgument
+from capgame.strategies.knob import Count, Knob, Shares
+from capgame.values.sequential import Tickets
+
+STEP_COUNT = 20  # into how many steps a stock or a percentage is divided
+SHARE_PERCENTS = range(10, 100, 10)
+
+
+def plan_settings(config: RunConfig) -> dict[str, tuple[str, ...]]:
+    """Return the settings of each knob that the plan opens and this offer has, by its level-wide name."""
+    return {
+        part.begins + name: knob_settings(config, part.begins + name)
+        for part in config.parts
+        for name in part.level.plan_knobs
+        if name in part.strategy.knobs
+    }
+
+
+def knob_settings(config: RunConfig, name: str) -> tuple[str, ...]:
+    """Return a knob's settings in order, including its current value. The level's `show.settings` may list them."""
+    part = next(part for part in config.parts if name.startswith(part.begins))
+    knob = part.strategy.knobs[name.removeprefix(part.begins)]
+    listed = config.level.show.setting(name) if config.level.show else None
+    texts = listed.values if listed and listed.values else _default_settings(part, knob)
+    current = part.knobs[knob.name]
+    values = list(dict.fromkeys(map(knob.parse, texts)))
+    if current not in values and current != "":  # an empty node name leaves the choice to the strategy
+        values.append(current)
+        if all(isinstance(value, int) for value in values):
+            values.sort()
+    return tuple(map(knob.show, values))
+
+
+def amounts_of(config: RunConfig, argument: MoveArgument) -> tuple[str, ...]:
+    """Return evenly spaced values for a move's argument, or none if it is not an amount."""
+    if argument is MoveArgument.PERCENT:
+        return _round_steps(100)[1:]
+    return _round_steps(initial_stock(config))[1:] if argument is MoveArgument.COUNT else ()
+
+
+def initial_stock(config: RunConfig) -> int:
+    """Return the initial amount that the strategy divides among its nodes, or 0 if it divides nothing."""
+    objects = (build_workload(part.level).sequential for part in config.parts if part.strategy.divides)
+    divided = next(objects, None)
+    stock = divided.seats if isinstance(divided, Tickets) else getattr(divided, "initial", 0)
+    return stock if isinstance(stock, int) else 0
+
+
+def _default_settings(part: RunConfig, knob: Knob) -> tuple[str, ...]:
+    if isinstance(knob, Count) and knob.counts == "stock" and initial_stock(part):
+        return _round_steps(initial_stock(part))
+    geography = build_geography(part.level)
+    regions = list(dict.fromkeys(geography.nodes[node] for node in geography.copies))
+    if isinstance(knob, Shares) and len(regions) > 1:
+        return _regional_shares(regions)
+    return knob.steps(part.level.cluster.nodes)
+
+
+def _round_steps(limit: int) -> tuple[str, ...]:
+    """Return 0 and the multiples of a round step (1, 2, 5, 10, 20...) up to `limit`."""
+    steps = (digit * 10**zeros for zeros in range(7) for digit in (1, 2, 5))
+    step = next(step for step in steps if step * STEP_COUNT >= limit)
+    return tuple(map(str, range(0, limit + 1, step)))
+
+
+def _regional_shares(regions: list[str]) -> tuple[str, ...]:
+    """Return splits in which one region's share grows while the others divide the rest evenly."""
+    growing = regions[-1:] if len(regions) == 2 else regions
+    return tuple(
+        " ".join(f"{name}:{percent if name == region else (100 - percent) // (len(regions) - 1)}" for name in regions)
+        for region in growing
+        for percent in SHARE_PERCENTS
+    )
