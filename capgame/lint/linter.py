@@ -192,19 +192,21 @@ def _ignore_progress(level: str, done: int, total: int) -> None:
 TRIALS_PER_TASK_MAX = 40
 
 
-def submit_trials(pool: Pool, level: Level, trials: Mapping[LintTrial, bool]) -> list[Future[OutcomeDict]]:
+def submit_trials(
+    pool: Pool, level: Level, trials: Mapping[LintTrial, bool], per_task: int = TRIALS_PER_TASK_MAX
+) -> list[Future[OutcomeDict]]:
     """Submit trials as pool tasks, largest first to balance the workers. True means run to the end even if lost."""
-    tasks = sorted(_group_by_setting(trials), key=len, reverse=True)
+    tasks = sorted(_group_by_setting(trials, per_task), key=len, reverse=True)
     return [pool.submit(partial(_run_task, level.source, level.path, task)) for task in tasks]
 
 
-def _group_by_setting(trials: Mapping[LintTrial, bool]) -> Iterator[dict[LintTrial, bool]]:
-    """Group trials by offer, seed and knobs, splitting groups larger than `TRIALS_PER_TASK_MAX`."""
+def _group_by_setting(trials: Mapping[LintTrial, bool], per_task: int) -> Iterator[dict[LintTrial, bool]]:
+    """Group trials by offer, seed and knobs, splitting groups larger than `per_task`."""
     groups: dict[tuple[object, ...], dict[LintTrial, bool]] = {}
     for trial, run_to_end in trials.items():
         groups.setdefault((trial.offer, trial.seed, trial.knobs), {})[trial] = run_to_end
     for group in groups.values():
-        parts = -(-len(group) // TRIALS_PER_TASK_MAX)
+        parts = -(-len(group) // per_task)
         for part in range(parts):  # interleaved, so that the parts take about equally long
             yield dict(islice(group.items(), part, None, parts))
 

@@ -259,6 +259,7 @@ def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Ite
             _label_with_cause(level, play, tr("linter.the-reference-play")),
             outcome,
             where=play.where,
+            advice=tr("search.third-star-advice") if outcome.won else "",
         )
     for at, move in timed_moves(level, play):
         if latest_page_time(level, at, play.seed) is None:  # a move at the page's instant is fair: the clock pauses

@@ -1,4 +1,4 @@
-"""`capgame frontier`: run every offer on one seed without moves, and compare uptime against truth."""
+"""`capgame frontier`: compare a level's offers by uptime and correctness, left alone or with `--search`."""
 
 from __future__ import annotations
 
@@ -8,10 +8,11 @@ import sys
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
+from capgame.cli.frontier_search import run_search
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.cli.run_options import load_level
-from capgame.errors import SimulationError
+from capgame.cli.run_options import DASK, load_level
+from capgame.errors import BadInput, Problem, SimulationError
 from capgame.game.frontier import UnattendedResult, compute_frontier
 from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
@@ -20,17 +21,30 @@ from capgame.report.frontier_chart import frontier_svg, frontier_text
 from capgame.report.text import format_fraction
 from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
+from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
 
 SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE")
-FRONTIER_ARGUMENTS = (arguments.LEVEL, arguments.SEED, SVG, arguments.JSON, arguments.LEVELS, arguments.LOAD)
-FRONTIER_EXAMPLES = ("capgame frontier first-cut --svg frontier.svg", "capgame frontier first-cut --seed MANGO --json")
+SEARCH = arguments.CliArgument("--search", tr_lazy("search.usage-search"))
+SEARCH_ARGUMENTS = (
+    arguments.CliArgument("--runs", tr_lazy("search.usage-runs", runs=DEFAULT_RUNS), "N"),
+    arguments.CliArgument("--seeds", tr_lazy("search.usage-seeds", seeds=DEFAULT_SEEDS), "N"),
+    arguments.JOBS,
+    DASK,
+)
+FRONTIER_ARGUMENTS = (
+    arguments.LEVEL, arguments.SEED, SEARCH, *SEARCH_ARGUMENTS, SVG, arguments.JSON, arguments.LEVELS, arguments.LOAD
+)  # fmt: skip
+FRONTIER_EXAMPLES = ("capgame frontier first-cut --svg frontier.svg", "capgame frontier just-looking --search")
 COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
 
 
 def run_frontier(options: argparse.Namespace) -> int:
     """Return 70 if an offer's run crashed. The others are still reported."""
+    _reject_unused_search_options(options)
     loaded = load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
+    if options.search:
+        return run_search(level, options)
     named = (*arguments_with_faults(loaded, ()), *load_arguments())
     runs = RunProgress(len(level.offers))
     with DelayedProgressBar(level.id, runs.fraction):
@@ -46,6 +60,12 @@ def run_frontier(options: argparse.Namespace) -> int:
     for crash in frontier.crashes:
         print_error(str(crash))
     return SimulationError.exit_code if frontier.crashes else 0
+
+
+def _reject_unused_search_options(options: argparse.Namespace) -> None:
+    for argument in SEARCH_ARGUMENTS:
+        if not options.search and (value := getattr(options, argument.dest)) is not None:
+            raise BadInput(Problem(argument.name, value, tr("search.only-with-search"), tr("search.add-search")))
 
 
 def _frontier_row(result: UnattendedResult) -> tuple[str, ...]:

@@ -166,7 +166,7 @@ def _draw_runs(plot: FrontierPlot, points: _FrontierPoints, truth_promised: str)
 
 def _draw_run_label(plot: FrontierPlot, x: int, y: int, runs: _FrontierPoints) -> None:
     is_player = runs[0].kind is FrontierPointKind.YOU
-    text = clip(join_names([point.name for point in runs], ""), plot.area.width // 2)
+    text = clip(join_names([point.name for point in runs if point.name], ""), plot.area.width // 2)
     colour = plot.canvas.palette.you if is_player else plot.canvas.palette.muted
     for column, row in _label_positions(x, y, text_width(text)):
         if plot.write_if_free(column, row, text, colour, bold=is_player):

@@ -1,0 +1,159 @@
+"""`capgame frontier --search`: runs the search with a progress bar, and prints what it found as text or JSON."""
+
+from __future__ import annotations
+
+import argparse
+
+from capgame.cli import arguments
+from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
+from capgame.cli.progress import DelayedProgressBar, ProgressStatus
+from capgame.cli.run_options import make_pool
+from capgame.errors import SimulationError
+from capgame.game.results.schema import RULES_VERSION
+from capgame.i18n import join_names, join_sentences, tr
+from capgame.levels.level import Level
+from capgame.levels.yaml.writer import format_flow
+from capgame.render.text import to_printable, wrap
+from capgame.report.frontier_chart import searched_frontier_svg
+from capgame.report.text import format_fraction
+from capgame.runtime.named_files import write_text
+from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS, FoundPlay, SearchResult, expected_runs, search_frontier
+from capgame.search.measurements import Measurement
+from capgame.search.targets import Obstacle, Targets
+from capgame.values.units import WHOLE_PPM, format_share
+
+FORMAT = "capgame-frontier-search-1"
+RUNS_MAX = 100_000
+SEEDS_MAX = 100
+
+
+def run_search(level: Level, options: argparse.Namespace) -> int:
+    """Return 70 if a run crashed; the others are still reported."""
+    budget = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, RUNS_MAX, tr("cli.in-digits"))
+    seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX, tr("cli.in-digits"))
+    expected = expected_runs(level, budget, seed_count)
+    status = ProgressStatus()
+
+    def show_progress(runs: int) -> None:
+        status.update(tr("search.progress", level=level.id, runs=runs, most=expected), runs / expected)
+
+    with make_pool(options) as pool, DelayedProgressBar(status.text, status.fraction):
+        result = search_frontier(
+            level, pool, seed=options.seed or "", budget=budget, seed_count=seed_count, on_progress=show_progress
+        )
+    if options.svg is not None:
+        write_text(options.svg, "--svg", [searched_frontier_svg(level, result)])
+    if options.json:
+        print_json(_document(level, result))
+    else:
+        _print_text(result)
+    for crash in result.crashes:
+        print_error(crash)
+    return SimulationError.exit_code if result.crashes else 0
+
+
+def _print_text(result: SearchResult) -> None:
+    tried = "search.tried-all" if result.exhausted else "search.tried"
+    _print_paragraph(
+        tr(tried, count=result.runs, budget=result.budget, seed=result.seeds[0]),
+        tr("search.not-a-proof"),
+        tr("search.legend", count=len(result.frontier), shown=sum(play.on_frontier for play in result.plays)),
+        tr("search.medians", count=len(result.seeds), seeds=join_names(result.seeds, "")),
+    )
+    head = ("", tr("search.head-play"), *column_headings("won", "score", "uptime", "truth"), tr("search.head-how"))
+    print_table(head, map(_row, result.plays))
+    print()
+    if isinstance(result.targets, Obstacle):
+        idle = (play for play in result.plays if not play.moves and not play.knobs)
+        strongest = max(idle, key=lambda play: play.median_score, default=None)
+        reason = tr(f"search.obstacle-{result.targets}", offer=strongest.offer if strongest else "")
+        _print_paragraph(tr("search.no-targets"), reason)
+    else:
+        offers = join_names(result.targets.winning_offers)
+        _print_paragraph(tr("search.targets", count=len(result.seeds), offers=offers))
+        print("\n".join(_score_lines(result.targets)))
+    print("plays:")
+    for play in result.plays:
+        print(to_printable(f"  - {format_flow(_play_keys(play, result.targets))}"))
+
+
+def _print_paragraph(*sentences: str) -> None:
+    print("\n".join(wrap(to_printable(join_sentences(*sentences)), TABLE_WIDTH)), end="\n\n")
+
+
+def _row(play: FoundPlay) -> tuple[str, ...]:
+    return (
+        "*" if play.on_frontier else "",
+        play.name,
+        tr("cli.won-of", won=play.wins, runs=len(play.nights)),
+        str(play.median_score),
+        format_fraction(play.median_uptime),
+        format_fraction(play.median_correctness),
+        ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves]),
+    )
+
+
+def _score_lines(targets: Targets) -> list[str]:
+    promises = targets.promises
+    uptime, correctness = (format_share(round(share * WHOLE_PPM)) for share in (promises.uptime, promises.correctness))
+    return ["score:", f"  uptime: {uptime}", f"  correctness: {correctness}", f"  stars: {list(targets.stars)}"]
+
+
+def _play_keys(play: FoundPlay, targets: Targets | Obstacle) -> dict[str, object]:
+    keys = {"name": play.name, "strategy": play.offer, "knobs": dict(play.knobs), "moves": list(play.moves)}
+    return {key: value for key, value in {**keys, "expect": _claims(play, targets)}.items() if value}
+
+
+def _claims(play: FoundPlay, targets: Targets | Obstacle) -> list[str]:
+    """Return what the play does on the level's own seed under the proposed targets, or else under the level's."""
+    night = play.own_night
+    if night is None:
+        return []
+    stars = night.stars if isinstance(targets, Obstacle) else targets.stars_for(night)
+    return [f"stars is {stars}" if stars else "outcome is lost"]
+
+
+def _document(level: Level, result: SearchResult) -> dict[str, object]:
+    targets = result.targets
+    return {
+        "format": FORMAT,
+        "rules": RULES_VERSION,
+        "level": level.id,
+        "seeds": result.seeds,
+        "budget": result.budget,
+        "runs": result.runs,
+        "exhausted": result.exhausted,
+        "frontier": [
+            {"strategy": point.offer, "knobs": dict(point.knobs), "moves": point.moves, **_night(point.result)}
+            for point in result.frontier
+        ],
+        "plays": [_play_document(play, targets) for play in result.plays],
+        "targets": None if isinstance(targets, Obstacle) else _targets_document(targets),
+        "obstacle": targets if isinstance(targets, Obstacle) else None,
+        "crashes": result.crashes,
+    }
+
+
+def _play_document(play: FoundPlay, targets: Targets | Obstacle) -> dict[str, object]:
+    return {
+        "name": play.name,
+        "strategy": play.offer,
+        "knobs": dict(play.knobs),
+        "moves": play.moves,
+        "expect": _claims(play, targets),
+        "on_frontier": play.on_frontier,
+        "nights": [_night(night) for night in play.nights],
+    }
+
+
+def _targets_document(targets: Targets) -> dict[str, object]:
+    return {
+        "uptime": targets.promises.uptime,
+        "correctness": targets.promises.correctness,
+        "stars": targets.stars,
+        "winning_offers": targets.winning_offers,
+    }
+
+
+def _night(night: Measurement) -> dict[str, object]:
+    return {name: getattr(night, name) for name in ("seed", "won", "stars", "score", "uptime", "correctness")}

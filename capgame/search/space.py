@@ -1,0 +1,161 @@
+"""What a player can vary in a level: the offer, the plan's knobs, and the moves with their amounts and times."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from capgame.errors import BadInput
+from capgame.game.config import configure_run
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.operator.rules import offered_moves
+from capgame.game.settings import amounts_of, knob_settings, plan_settings
+from capgame.levels.level import Level
+from capgame.levels.nights import draw_night
+from capgame.levels.paging import page_times
+from capgame.lint.variations import useful_first_moves
+from capgame.moves import Move, MoveKind
+from capgame.moves.attention import Attention
+from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
+from capgame.values.units import SECOND_US, format_duration
+
+MOVES_MAX = 4
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A play under consideration. `knobs` omits defaults, and `moves` are timed for the searched night."""
+
+    offer: str
+    knobs: tuple[tuple[str, str], ...] = ()
+    moves: tuple[Move, ...] = ()
+
+    @property
+    def is_idle(self) -> bool:
+        return not self.knobs and not self.moves
+
+    @property
+    def complexity(self) -> tuple[int, int]:
+        return len(self.moves), len(self.knobs)
+
+    def with_moves(self, moves: Sequence[Move]) -> Candidate:
+        return replace(self, moves=tuple(sorted(moves, key=lambda move: move.at or 0)))
+
+    def with_move_replaced(self, index: int, move: Move) -> Candidate:
+        return self.with_moves([*self.moves[:index], move, *self.moves[index + 1 :]])
+
+
+class PlaySpace:
+    """The plays of one level on one night. Moves start at the first page, because nobody can foresee it."""
+
+    def __init__(self, level: Level, seed: str) -> None:
+        self.level = level
+        self._seed = seed
+        self._pages = page_times(draw_night(level, seed))
+        self._instants = _whole_seconds_after(self._pages or (0,), level.duration_us)
+        self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
+        self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
+        self._first_moves = {name: self._list_first_moves(name) for name in self._configs}
+
+    def script(self, candidate: Candidate) -> tuple[str, ...]:
+        """Return the moves as a play writes them, counted from the latest page so that they fit other nights."""
+        return tuple(self._script_line(move) for move in candidate.moves)
+
+    def choices(self, candidate: Candidate, seed: str) -> RunChoices:
+        return RunChoices(candidate.offer, seed, candidate.knobs, self.script(candidate))
+
+    def is_playable(self, candidate: Candidate) -> bool:
+        """Return whether the level accepts the knobs and the moves, and the attention pays for them."""
+        rules = self.level.moves
+        attention = Attention.full(rules.budget, rules.refill_us)
+        for move in candidate.moves:
+            if not attention.affords(move.cost, move.at or 0):
+                return False
+            attention = attention.spend(move.cost, move.at or 0)
+        choices = self.choices(candidate, self._seed)
+        try:
+            build_move_script(choices.setting(self.level), choices.moves)
+        except BadInput:
+            return False
+        return True
+
+    def dials(self, candidate: Candidate) -> Iterator[list[Candidate]]:
+        """Yield, for each knob, amount and time, the candidate at each setting in order. Each list contains it."""
+        defaults = self._configs[candidate.offer].told_knobs
+        for name, values in self._plans[candidate.offer].items():
+            yield [_with_knob(candidate, name, value, defaults) for value in values]
+        for index, move in enumerate(candidate.moves):
+            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self._instants]
+            if amounts := self._amounts(candidate.offer, move):
+                variants = (replace(move, args=(*move.args[:-1], amount)) for amount in amounts)
+                yield [candidate.with_move_replaced(index, variant) for variant in variants]
+
+    def with_one_more_move(self, candidate: Candidate) -> Iterator[Candidate]:
+        """Yield the candidate with a move undone later, and then with each other move at each page."""
+        if len(candidate.moves) >= MOVES_MAX:
+            return
+        for move in candidate.moves:
+            if undo := self._undo(candidate, move):
+                later = [at for at in self._instants if at > (move.at or 0)]
+                for at in [*(page for page in self._pages if page in later), *later[len(later) // 2 :][:1]]:
+                    yield candidate.with_moves([*candidate.moves, replace(undo, at=at)])
+        made = [move.text for move in candidate.moves]
+        for at in self._pages or (0,):
+            for move in self._first_moves[candidate.offer]:
+                if move.text not in made:
+                    yield candidate.with_moves([replace(move, at=at), *candidate.moves])
+
+    def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
+        for index in range(len(candidate.moves)):
+            yield candidate.with_moves([*candidate.moves[:index], *candidate.moves[index + 1 :]])
+
+    def _list_first_moves(self, offer: str) -> list[Move]:
+        """Return the moves worth adding. One with an amount starts in the middle of its range, for its dial to vary."""
+        config = self._configs[offer]
+        legal = offered_moves(config)
+        tunes = [Move(MoveKind.TUNE, (knob, "")) for knob in legal.examples if MoveKind.TUNE in legal.allow]
+        moves = []
+        for move in [*useful_first_moves(self.level, offer), *tunes]:
+            if amounts := self._amounts(offer, move):
+                others = [amount for amount in amounts if amount != config.told_knobs.get(move.args[0])] or amounts
+                move = replace(move, args=(*move.args[:-1], others[(len(others) - 1) // 2]))
+            moves.append(move)
+        return list(dict.fromkeys(moves))
+
+    def _amounts(self, offer: str, move: Move) -> Sequence[str]:
+        """Return the values of the move's last argument if it is a quantity, lowest first."""
+        config = self._configs[offer]
+        if move.knob_change:
+            name = move.args[0]
+            return knob_settings(config, name) if name in offered_moves(config).examples else ()
+        return amounts_of(config, move.row.arguments[-1]) if move.args else ()
+
+    def _undo(self, candidate: Candidate, move: Move) -> Move | None:
+        if opposite := move.row.undone_by:
+            return Move(opposite.name, move.args)
+        last = move.row.arguments[-1]
+        if last is MoveArgument.MANNER:
+            restored = next(mode for mode in READ_MODES if mode != move.args[-1])
+        elif move.knob_change:
+            restored = (self._configs[candidate.offer].told_knobs | dict(candidate.knobs)).get(move.args[0], "")
+        else:
+            restored = HOME if last is MoveArgument.WAY else move.row.resets
+        return Move(move.verb, (*move.args[:-1], restored)) if restored and restored != move.args[-1] else None
+
+    def _script_line(self, move: Move) -> str:
+        at = move.at or 0
+        number = sum(page <= at for page in self._pages)
+        if not number:
+            return move.line
+        return f"page {number} + {format_duration(at - self._pages[number - 1])} {move.text}"
+
+
+def _whole_seconds_after(starts: Sequence[int], end_us: int) -> list[int]:
+    """Return each start, and every whole second after it until the next one."""
+    ends = [*starts[1:], end_us]
+    return [at for start, end in zip(starts, ends, strict=True) for at in range(start, end, SECOND_US)]
+
+
+def _with_knob(candidate: Candidate, name: str, value: str, defaults: Mapping[str, str]) -> Candidate:
+    knobs = dict(candidate.knobs) | {name: value}
+    return replace(candidate, knobs=tuple(sorted(item for item in knobs.items() if item[1] != defaults.get(item[0]))))

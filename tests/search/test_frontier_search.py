@@ -1,0 +1,150 @@
+"""`capgame frontier --search`."""
+
+import json
+from functools import cache
+from itertools import permutations
+
+import pytest
+from command import capgame
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.loader import load_text
+from capgame.lint.trials import run_play
+from capgame.moves import Move
+from capgame.runtime.pools.base import InlinePool
+from capgame.runtime.pools.processes import ProcessPool
+from capgame.search.frontier import search_frontier
+from capgame.search.measurements import Measurement
+from capgame.search.space import Candidate, PlaySpace
+from capgame.search.targets import ConfirmedPlay, Obstacle, Promises, propose_targets
+from capgame.values.units import SECOND_US
+
+SCENARIO = """
+capgame: 1
+id: seats
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 3/s}
+    eu: {nodes: n3, clients: 9/s}
+strategies: {raft: {leader: n1}, crdt: {}}
+workload: {kind: tickets, seats: 56, reserve: 60%, list: 40%}
+duration: 14s
+faults: [{at: 1s..2s, for: 11s, cut: us | eu, page: 1s}]
+moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}
+"""
+LEVEL = SCENARIO + "score: {model: eventual, uptime: 60%, correctness: 90%}\n"
+
+
+@cache
+def searched():
+    return search_frontier(load_text(LEVEL, "seats.yaml"), InlinePool(), budget=40, seed_count=2)
+
+
+def write_level(tmp_path, text=LEVEL):
+    path = tmp_path / "seats.yaml"
+    path.write_text(text, encoding="utf-8")
+    return str(path)
+
+
+def confirmed(offer, *nights, idle=False, keeps_contracts=True):
+    candidate = Candidate(offer, moves=() if idle else (Move("freeze", ("n3",), 0),))
+    results = (Measurement("A", *night, True, 0, 0, keeps_contracts, (0, 0), False) for night in nights)
+    return ConfirmedPlay(candidate, tuple(results))
+
+
+@pytest.mark.slow
+def test_the_best_moment_is_found_between_too_early_and_too_late():
+    level = load_text(LEVEL, "seats.yaml")
+    scores = [run_level(level, strategy="crdt", moves=[f"page 1 + {s}s freeze n3"]).result.score for s in range(10)]
+    assert max(scores) > max(scores[0], scores[-1])
+    assert max(play.nights[0].score for play in searched().plays) >= max(scores)
+
+
+@pytest.mark.slow
+def test_no_play_on_the_frontier_beats_another():
+    points = [(play.result.uptime, play.result.correctness) for play in searched().frontier]
+    assert len(points) > 2
+    assert not any(first[0] >= second[0] and first[1] >= second[1] for first, second in permutations(points, 2))
+
+
+@pytest.mark.slow
+def test_reported_results_equal_ordinary_runs_of_the_plays():
+    level = load_text(LEVEL, "seats.yaml")
+    for play in searched().plays[:4]:
+        for night in play.nights:
+            result = run_level(level, strategy=play.offer, moves=play.moves, seed=night.seed).result
+            assert Measurement.of_result(result) == night
+
+
+@pytest.mark.slow
+def test_the_search_keeps_its_budget_and_does_not_depend_on_the_workers():
+    with ProcessPool(2) as pool:
+        parallel = search_frontier(load_text(LEVEL, "seats.yaml"), pool, budget=40, seed_count=2)
+    assert parallel == searched()
+    assert parallel.runs == 40
+
+
+@pytest.mark.slow
+def test_the_printed_keys_make_a_level_whose_claims_hold(tmp_path):
+    svg = tmp_path / "chart.svg"
+    done = capgame("frontier", write_level(tmp_path), "--search", "--runs=30", "--seeds=2", "--jobs=1", f"--svg={svg}")
+    assert tr("search.not-a-proof") in " ".join(done.stdout.split())
+    keys = done.stdout[done.stdout.index("score:\n") :].replace("score:\n", "score:\n  model: eventual\n")
+    level = load_text(SCENARIO + keys, "seats.yaml")
+    outcomes = {play.name: run_play(level, play) for play in level.plays}
+    assert all(play.expect for play in level.plays)
+    assert [name for name, outcome in outcomes.items() if outcome.failed] == []
+    assert outcomes["reference"].run.result.stars == 3
+    assert not any(outcomes[play.name].run.result.won for play in level.plays if not play.moves)
+    assert "<svg" in svg.read_text(encoding="utf-8")
+
+
+def test_a_level_without_moves_or_knobs_gets_no_targets(tmp_path):
+    text = "".join(line for line in LEVEL.splitlines(keepends=True) if not line.startswith("moves"))
+    done = capgame("frontier", write_level(tmp_path, text), "--search", "--seeds=1", "--jobs=1", "--json")
+    document = json.loads(done.stdout)
+    assert (document["runs"], document["exhausted"]) == (2, True)
+    assert (document["targets"], document["obstacle"]) == (None, "nothing-to-vary")
+
+
+@pytest.mark.parametrize("option", ["--runs", "--seeds", "--jobs", "--dask"])
+def test_a_search_option_without_search_is_refused(option):
+    done = capgame("frontier", "first-cut", option, "2")
+    assert done.returncode == 2
+    assert tr("search.add-search") in done.stderr
+
+
+def test_moves_count_from_the_latest_page_and_must_be_affordable():
+    space = PlaySpace(load_text(LEVEL, "seats.yaml"), "KIWI")
+    (first, *_) = space.with_one_more_move(Candidate("crdt"))
+    assert space.script(first) == ("page 1 + 0s freeze n1",)
+    second = Move("freeze", ("n2",), 9 * SECOND_US)
+    assert space.is_playable(first)
+    assert not space.is_playable(first.with_moves([*first.moves, second]))
+
+
+def test_proposed_promises_lie_between_idling_and_good_play():
+    plays = [
+        confirmed("raft", (0.50, 1), (0.52, 1), idle=True),
+        confirmed("crdt", (1, 0.80), (1, 0.84), idle=True),
+        confirmed("raft", (0.70, 1), (0.72, 1)),
+        confirmed("crdt", (0.90, 0.97), (0.88, 0.95)),
+    ]
+    targets = propose_targets(plays, Promises(0.99, 0.99))
+    assert 0.52 < targets.promises.uptime <= 0.70
+    assert 0.84 < targets.promises.correctness <= 0.95
+    assert set(targets.winning_offers) == {"raft", "crdt"}
+    best = next(play for play in plays if play.candidate == targets.reference)
+    assert [targets.stars_for(night) for night in best.nights] == [3, 3]
+    assert propose_targets(plays, Promises(0.69, 0.85)).promises == Promises(0.69, 0.85)
+
+
+def test_no_promises_are_proposed_if_idling_is_as_good_on_one_seed():
+    plays = [confirmed("crdt", (1, 0.80), (1, 0.96), idle=True), confirmed("crdt", (0.9, 0.95), (0.9, 0.99))]
+    assert propose_targets(plays, Promises(0.5, 0.9)) is Obstacle.IDLE_AS_GOOD
+
+
+def test_no_promises_are_proposed_if_every_play_breaks_a_contract():
+    plays = [confirmed("crdt", (0.5, 1), idle=True), confirmed("crdt", (1, 0.99), keeps_contracts=False)]
+    assert propose_targets(plays, Promises(0.5, 0.9)) is Obstacle.CONTRACT_BROKEN
