@@ -30,7 +30,7 @@ from capgame.soak.generation.moves import generate_move
 from capgame.soak.generation.rng import CaseRng
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import FuzzScenario, Strategy
-from capgame.values.units import PER_SECOND_MILLI, SECOND_US
+from capgame.values.units import PER_SECOND_MILLI, SECOND_US, TENTH_US
 from capgame.workloads import WORKLOADS
 
 HOLDER_FAULT = "holder"  # needs the lock workload
@@ -55,10 +55,11 @@ def generate_combination(strategy_id: str, seed: str, number: int) -> Level:
     rng = CaseRng(RandomStreams(seed).draw(f"combination/{strategy_id}"))
     workload = WORKLOADS[LOCK_WORKLOAD if kind == HOLDER_FAULT else rng.choice(weighted_workloads(strategy))]
     setup = generate_setup(rng, strategy, workload, seed, _draw_knobs(rng, strategy), unrestricted=True)
-    until_us = rng.between(5, 12) * SECOND_US
-    setup = replace(_with_few_clients(setup), duration_us=until_us + rng.between(2, 6) * SECOND_US)
-    faults = sorted(_generate_faults(rng, setup, kind, until_us), key=lambda fault: fault.at)
-    others = rng.sample(_verbs(strategy), rng.between(0, 3)) + rng.sample(_drastic_verbs(strategy), rng.between(0, 2))
+    until_us = rng.between(6, 12) * SECOND_US
+    setup = replace(_with_few_clients(setup), duration_us=until_us + rng.between(3, 6) * SECOND_US)
+    drawn = _generate_faults(rng, setup, kind, until_us)
+    faults = sorted((fault for fault in drawn if fault.at < setup.duration_us), key=lambda fault: fault.at)
+    others = rng.sample(_verbs(strategy), rng.choice((0, 0, 1, 3))) + rng.sample(_drastic_verbs(strategy), rng.between(0, 2))
     verbs = [verb, *(other for other in others for _ in range(rng.between(1, 2)))]
     moves = [move for name in verbs for move in _generate_moves(rng, setup, name, until_us)]
     case = with_moves(replace(setup, faults=tuple(faults)), moves)
@@ -94,16 +95,42 @@ def _generate_faults(rng: CaseRng, level: Level, kind: str, until_us: int) -> It
     mix = FaultMix(SECOND_US // 2, until_us, shortest_us=300_000, longest_us=12 * SECOND_US, disks=DISK_FATES)
     sampler = FaultSampler(build_topology(level), mix, rng.draw)
     kinds = [name for name in sorted(FAULT_MAKERS) if name != HOLDER_FAULT or level.workload.kind == LOCK_WORKLOAD]
-    for name in (kind, *rng.sample(kinds, rng.between(0, 3))):
+    for name in (kind, *rng.sample(kinds, rng.choice((0, 0, 1, 3)))):
         yield from (FAULT_MAKERS[name](sampler) for _ in range(rng.between(1, 2)))
     if rng.chance(AMNESIA_PERCENT):
-        nodes = strategy_nodes(level)
-        liars = rng.sample(nodes, rng.between(1, len(nodes)))
-        yield Fault(rng.choice((0, 0, 2 * SECOND_US)), FaultKind.LOSE_SYNC, " ".join(liars))
-        for _ in range(rng.between(1, 3)):
-            target = rng.choice((*liars, "leader", " ".join(liars)))
-            yield Fault(sampler.begins(), FaultKind.CRASH, target, sampler.lasts(), (("disk", "lose"),))
-        yield from (FAULT_MAKERS[name](sampler) for name in rng.sample(("cut", "isolate", "pause"), rng.between(0, 3)))
+        yield from _generate_amnesia(rng, strategy_nodes(level), until_us)
+
+
+def _generate_amnesia(rng: CaseRng, nodes: tuple[str, ...], until_us: int) -> Iterator[Fault]:
+    """Make some nodes forget what they acknowledged and go on without the others, which then return and may lead.
+
+    Independent random faults hardly ever do all of this in order, and only then do logs contradict each other.
+    """
+
+    def tenths(low: int, high: int) -> int:
+        return rng.between(low, high) * TENTH_US
+
+    forgetful = rng.sample(nodes, rng.between(1, len(nodes)))
+    others = " ".join(node for node in nodes if node not in forgetful)
+    crash_at = tenths(15, until_us // TENTH_US // 2)
+    yield Fault(rng.choice((0, 0, SECOND_US)), FaultKind.LOSE_SYNC, " ".join(forgetful))
+    for node in forgetful:
+        disk = (("disk", rng.choice(("lose", "lose", "lose", WIPE))),)
+        yield Fault(crash_at + tenths(0, 2), FaultKind.CRASH, node, tenths(1, rng.choice((5, 5, 40))), disk)
+    back_at = crash_at + tenths(5, 45)
+    if others and rng.chance(80):
+        word, target = rng.choice(((FaultKind.PAUSE, others), (FaultKind.CUT, f"{others} | *")))
+        yield Fault(crash_at, word, target, back_at - crash_at)
+    for _ in range(rng.between(0, 3)):
+        back_at += tenths(2, 12)
+        node = rng.choice(nodes)
+        yield rng.choice(
+            (
+                Fault(back_at, FaultKind.TRANSFER, node),
+                Fault(back_at, FaultKind.PAUSE, "leader", tenths(10, 30)),
+                Fault(back_at, FaultKind.CRASH, rng.choice((node, "leader")), tenths(1, 30), (("disk", "lose"),)),
+            )
+        )
 
 
 def _generate_moves(rng: CaseRng, level: Level, verb: str, until_us: int) -> list[Move]:
