@@ -113,6 +113,9 @@ class SettlePhase:
 
     async def _audit_round(self, audits: Sequence[ReplicaAudit]) -> bool:
         """Read every replica, wait one second, and return whether all services have settled."""
+        for machine in self._services[0].cluster.machines.values():  # the first service's are the hosts
+            if machine.aborted:
+                machine.boot()
         # agreement only counts if nothing was in flight when the reads began
         quiet = [audit.begin() for audit in audits]
         await self._timeline.advance(self._timeline.now + SECOND_US)

@@ -64,6 +64,7 @@ class Cluster:
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move
         self.news: list[tuple[int, str]] = []  # (time, text) of moves that finished later
+        self.aborts: list[tuple[int, str]] = []  # (time, node) for each node that stopped on a corrupt log
         self.network = _build_network(timeline, geography, product)
         sites = dedicated_sites(geography)
         if host is not None:

@@ -52,6 +52,7 @@ class Machine:
         self.reads = ""  # set by the operator: "stale", "strong", or "" for the strategy's default
         self.frozen = False  # set by the operator: writes are refused
         self.fenced = False  # set by the operator: all requests are refused
+        self.aborted = False  # a node stopped it, and it has not been booted since
         self.boots = 0
         self.slowness = 1  # current slowdown factor
         self.queue: ServiceQueue | None = ServiceQueue(self, capacity) if capacity.service_us else None
@@ -69,6 +70,7 @@ class Machine:
     def boot(self) -> None:
         assert self.node is None, f"{self.name} is up already"
         self.boots += 1
+        self.aborted = False
         self.node = self._make_node(self, self.boots)
         self.tend()
         self.node.start()
@@ -87,6 +89,12 @@ class Machine:
         self.disk.crash(fate)
         for tenant in self.tenants:
             tenant.crash(fate)
+
+    def abort(self) -> None:
+        """Crash at the node's own request, until it is restarted. Tenants stop too, since they share the queue."""
+        host = self._host or self
+        host.crash()
+        host.aborted = True
 
     def pause(self) -> None:
         """Freeze the node without its knowledge, like a long garbage-collection pause."""

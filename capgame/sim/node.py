@@ -24,7 +24,7 @@ from collections.abc import Callable, Coroutine, Iterable, Mapping
 from math import floor
 from typing import Any, ClassVar, NamedTuple, TypeVar
 
-from capgame.i18n import Reason, ReasonCode
+from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim import misuse
 from capgame.sim.call import NoQuorum, PendingCall
 from capgame.sim.cluster import Cluster, Leadership
@@ -46,6 +46,7 @@ from capgame.sim.stream import ReliableStream, StreamAck, StreamSegment
 from capgame.sim.timeline import RANK_TIMER, EventOwner, Task
 from capgame.sim.timeouts import TimeoutQueue
 from capgame.sim.waiting import WaitQueue, WatermarkGoal
+from capgame.values.log import CorruptLog
 
 P = TypeVar("P", bound=NodeComponent)
 T = TypeVar("T")
@@ -66,6 +67,8 @@ class Node:
 
     handlers: ClassVar[HandlerTable] = {}
     weights: ClassVar[MessageWeights] = {}  # cost of a message to its receiver, in operations
+    # Whether `CorruptLog` stops this node, as a panic stops a real server. Otherwise it is a bug that fails the run.
+    aborts_on_corrupt_log: ClassVar[bool] = False
 
     def __init_subclass__(cls) -> None:
         cls.handlers = collect_handlers(cls)
@@ -79,6 +82,7 @@ class Node:
         self.clock = machine.clock
         self.sequential = cluster.sequential
         self.owner = EventOwner(machine.name)
+        self.owner.abort = self._abort if self.aborts_on_corrupt_log else None
         self.ready = False
         self.role: Role | None = None
         self.office = LeaderTerm(0, 0)  # the latest term in which this node became leader
@@ -118,6 +122,13 @@ class Node:
         self.ready = True  # no message can be handled before `main` first parks or returns
         self.machine.tend()
         await self.main()
+
+    def _abort(self) -> None:
+        if self.owner.alive:
+            self.note("aborts: its log is corrupt")
+            self.tell_console(tr("crashes.aborted", node=self.name))
+            self.cluster.aborts.append((self._timeline.now, self.name))
+            self.machine.abort()
 
     async def main(self) -> None:
         """Run the node's background work from boot on. The default does nothing."""
@@ -307,7 +318,7 @@ class Node:
 
     # Receiving.
 
-    def receive(self, envelope: tuple[str, int, Any]) -> None:
+    def receive(self, envelope: tuple[str, int, Any]) -> None:  # noqa: C901 (one call less for every message)
         """Route an incoming message: a reply to its pending call, anything else to its handler."""
         source, call_id, body = envelope
         if call_id < 0:
@@ -334,7 +345,11 @@ class Node:
         if is_async:
             self._timeline.spawn(self.owner, self._run_async_handler, handler, source, call_id, body, scope=scope)
         else:
-            reply = handler(source, body)
+            try:
+                reply = handler(source, body)
+            except CorruptLog as error:
+                error.owner = self.owner  # a delivery belongs to the network
+                raise
             if reply is not None and call_id:
                 self._reply(source, reply, -call_id)
 

@@ -30,6 +30,7 @@ from capgame.errors import SimulationError
 from capgame.runtime.user_errors import locate_user_error
 from capgame.sim.rng import RandomStreams
 from capgame.sim.trace import Trace
+from capgame.values.log import CorruptLog
 from capgame.values.units import SECOND_US
 
 # Ranks order the events of one instant, lowest first.
@@ -48,10 +49,11 @@ class EventOwner:
     Events of a dead owner are dropped. Events of a paused owner are kept in `held` until it resumes.
     """
 
-    __slots__ = ("alive", "awake", "held", "name", "paused", "tasks")
+    __slots__ = ("abort", "alive", "awake", "held", "name", "paused", "tasks")
 
     def __init__(self, name: str) -> None:
         self.name = name
+        self.abort: Callable[[], None] | None = None  # stops it if it finds its log corrupt; None fails the run
         self.alive = True
         self.paused = False
         self.awake = True  # alive and not paused
@@ -194,7 +196,9 @@ class Timeline(ABC):
             task.scope.tasks.pop(task.number, None)
 
     def _fail(self, owner: EventOwner, error: Exception) -> None:
-        if self._failure is None and not self.closed:
+        if isinstance(error, CorruptLog) and (abort := (error.owner or owner).abort) is not None:
+            abort()
+        elif self._failure is None and not self.closed:
             self._failure, self._halted = (owner, error), True
 
     def pause(self, owner: EventOwner) -> None:

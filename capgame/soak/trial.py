@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from capgame.attack.claims import ClaimViolation, violation_from_crash
+from capgame.attack.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import build_move_script, run_level
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.sim.stepped import run_headless
 from capgame.soak.case import case_moves
@@ -48,6 +49,9 @@ def run_case(case: Level) -> CaseOutcome:
         )
     recovery = recovery_window(config) if claim.model else None
     violation = claim.first_violation(session.judge.charges, live_charges)
+    if violation is None and claim.model and session.cluster.aborts:  # only a broken assumption may corrupt a log
+        at, node = session.cluster.aborts[0]
+        violation = ClaimViolation(CRASH_VIOLATION, tr("crashes.aborted", node=node), at)
     if violation is None and recovery is not None:
         why = find_liveness_failure(config, recovery, session.judge.history.operations)
         violation = ClaimViolation(STUCK, why, case.duration_us) if why else None

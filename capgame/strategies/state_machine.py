@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from capgame.sim.requests import Ok, Read, Write
-from capgame.values.log import LogEntry
+from capgame.values.log import CorruptLog, LogEntry
 from capgame.values.sequential import SequentialSpec, State, StepResult, apply_operation
 
 
@@ -70,8 +70,11 @@ class StateMachine:
         return self._answers
 
     def answer(self, write: Write, node: str) -> Ok:
-        """Return the reply from `node` to a write that has been applied."""
-        value, no = self.answers[write.identity]
+        """Return the reply from `node` to a write that has been applied. Raise CorruptLog if it has not."""
+        try:
+            value, no = self.answers[write.identity]
+        except KeyError:
+            raise CorruptLog(f"write {write.identity} has not been applied") from None
         return Ok(value, node, no)
 
     def read(self, read: Read, node: str) -> Ok:

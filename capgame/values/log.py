@@ -17,6 +17,15 @@ from typing import Any, NamedTuple, Protocol
 from capgame.values.wire import wire
 
 
+class CorruptLog(LookupError):
+    """A replica lacks an entry that it has committed, or that a peer has acknowledged to it.
+
+    With a correct protocol this takes a broken assumption, such as a disk that lied. See `Node.aborts_on_corrupt_log`.
+    """
+
+    owner: Any = None  # the `EventOwner` of the node whose message handler raised it
+
+
 @wire("Entry", "term command")
 class LogEntry(NamedTuple):
     """A command and the term of the leader that created it. The command is None in a new leader's no-op entry."""
@@ -65,6 +74,8 @@ class TermLog:
             return self.last_term
         offset = index - self.start
         assert offset >= 0, f"entry {index} was dropped: the log begins behind {self.start}"
+        if index > self.last:
+            raise CorruptLog(f"entry {index} is missing: the log ends at {self.last}")
         term: int = self._storage[offset - 1].term if offset else self.start_term
         return term
 

@@ -27,7 +27,7 @@ from capgame.real import SIMULATOR
 from capgame.records import replay_file
 from capgame.report.text import text_report
 from capgame.runtime.named_files import write_text
-from capgame.values.units import parse_instant
+from capgame.values.units import format_seconds, parse_instant
 
 RUN_ARGUMENTS = (
     arguments.LEVEL,
@@ -80,6 +80,8 @@ def run_headless(options: argparse.Namespace) -> int:
         print(report)
         if options.save is not None:
             print_notice(tr("cli.saved", path=Path(options.save).absolute()))
+    for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
+        print_error(tr("crashes.at", at=format_seconds(at), event=tr("crashes.aborted", node=node)))
     failed = claims.failed(run.result)
     for judgement in failed:
         print_error(f"{judgement}\n  {rerun_command_for_run(run)}")

@@ -36,6 +36,7 @@ from capgame.workloads import WORKLOADS
 HOLDER_FAULT = "holder"  # needs the lock workload
 AMNESIA_PERCENT = 60  # of the cases, in which nodes also forget what they have acknowledged
 MAX_RATE_MILLI = 8 * PER_SECOND_MILLI  # per region
+PAIR_STRIDE = 1_009  # a prime above the number of pairs, so that none is skipped
 DISK_FATES = ("keep", "lose", "lose", WIPE)
 
 
@@ -48,10 +49,13 @@ def fault_move_pairs(strategy: type[Strategy]) -> tuple[tuple[str, str], ...]:
 
 
 def generate_combination(strategy_id: str, seed: str, number: int) -> Level:
-    """Return a case with pair `number` of `fault_move_pairs`, counting round, among other random faults and moves."""
+    """Return a case with one of `fault_move_pairs` among other random faults and moves.
+
+    Consecutive numbers go through all the pairs, in an order that changes both the fault and the move each time.
+    """
     strategy = STRATEGIES[strategy_id]
     pairs = fault_move_pairs(strategy)
-    kind, verb = pairs[number % len(pairs)]
+    kind, verb = pairs[number * PAIR_STRIDE % len(pairs)]
     rng = CaseRng(RandomStreams(seed).draw(f"combination/{strategy_id}"))
     workload = WORKLOADS[LOCK_WORKLOAD if kind == HOLDER_FAULT else rng.choice(weighted_workloads(strategy))]
     setup = generate_setup(rng, strategy, workload, seed, _draw_knobs(rng, strategy), unrestricted=True)
@@ -59,7 +63,8 @@ def generate_combination(strategy_id: str, seed: str, number: int) -> Level:
     setup = replace(_with_few_clients(setup), duration_us=until_us + rng.between(3, 6) * SECOND_US)
     drawn = _generate_faults(rng, setup, kind, until_us)
     faults = sorted((fault for fault in drawn if fault.at < setup.duration_us), key=lambda fault: fault.at)
-    others = rng.sample(_verbs(strategy), rng.choice((0, 0, 1, 3))) + rng.sample(_drastic_verbs(strategy), rng.between(0, 2))
+    others = rng.sample(_verbs(strategy), rng.choice((0, 0, 1, 3)))
+    others += rng.sample(_drastic_verbs(strategy), rng.between(0, 2))
     verbs = [verb, *(other for other in others for _ in range(rng.between(1, 2)))]
     moves = [move for name in verbs for move in _generate_moves(rng, setup, name, until_us)]
     case = with_moves(replace(setup, faults=tuple(faults)), moves)

@@ -28,7 +28,8 @@ class CommittedLog:
         self.committed = Watermark(lambda: self.commit)
         self.newest_of: dict[str, int] = {}  # key -> index of its latest write
         self.index_keys(self.entries.start + 1)
-        self.advance(disk.get("commit", self.entries.start))
+        # The log can end before the commit index if a predecessor whose disk lied has had it truncated.
+        self.advance(min(disk.get("commit", self.entries.start), self.entries.last))
 
     def append(self, *entries: LogEntry) -> None:
         self.replace(self.entries.last, entries, cut=False)

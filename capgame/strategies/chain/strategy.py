@@ -49,6 +49,7 @@ class Chain(Strategy):
     cluster_keys = ("chain",)
     title = "Chain"
     paper = "van Renesse & Schneider 2004; Terrace & Freedman 2009 (CRAQ); Rystsov 2018"
+    aborts_on_corrupt_log = True
     promises = tr_lazy("strategies.chain-promises")
     fails = tr_lazy("strategies.chain-fails")
     in_line = True

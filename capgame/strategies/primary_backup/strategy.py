@@ -62,6 +62,7 @@ class PrimaryBackup(Strategy):
     cluster_keys = ("lag",)
     title = "Primary-backup"
     paper = "Alsberg & Day 1976"
+    aborts_on_corrupt_log = True
     promises = tr_lazy("strategies.pb-promises")
     fails = tr_lazy("strategies.pb-fails")
     sin = FailureMode.WRONG

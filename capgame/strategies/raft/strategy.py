@@ -38,6 +38,7 @@ class Raft(Strategy):
     id = "raft"
     title = "Raft"
     paper = "Ongaro & Ousterhout 2014; Ongaro's dissertation 2014"
+    aborts_on_corrupt_log = True
     promises = tr_lazy("strategies.raft-promises")
     fails = tr_lazy("strategies.raft-fails")
     epoch_letter = "t"
