@@ -5,8 +5,8 @@ A play is a script of moves with claims about its result, such as `stars is 3`.
 What is collected:
 1. `*.playtest.yaml` and `.yml`, everywhere, if it is recognizably capgame's: other tools use the same suffix.
 2. The plays inside a level (a `.yaml` with the line `capgame: 1`), if the file is named on the command line, is in
-   the working directory (where `capgame new` writes it), or is in a folder listed in the ini option `capgame_levels`
-   (by default `levels`, relative to the root directory). Other YAML files are not opened.
+   the working directory (where `capgame new` writes it), or is in a pack, or in a folder listed in the ini option
+   `capgame_levels` (by default `levels`, relative to the root directory). Other YAML files are not opened.
 
 A collection error aborts the whole run, so a file that cannot be read or is another tool's is skipped in silence. If
 a playtest cannot be loaded and is probably ours, it becomes a failing test; if that is less likely, a skipped one.
@@ -23,7 +23,9 @@ nothing of ours until it collects a file or a test asks for a fixture, and every
 
 from __future__ import annotations
 
+import os
 import re
+import sys
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from difflib import get_close_matches
@@ -35,9 +37,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 if TYPE_CHECKING:
-    from capgame.api.game import Game
+    from capgame.api.fixture_types import RunFixture, StartFixture
     from capgame.api.pytest_support import GameRecorder
-    from capgame.api.result import Result
     from capgame.levels.expectations import ClaimFailed
     from capgame.levels.level import Level
     from capgame.levels.playtest import Playtest
@@ -49,8 +50,11 @@ SUFFIX = ".yaml"  # the suffix of level files
 FOLDERS = "capgame_levels"  # the ini option that lists folders of levels
 UPDATE = "--capgame-update"  # the option that rewrites outdated numbers in claims
 SEEDS_OPTION, SEED_OPTION, REPLAYS_OPTION = "--capgame-seeds", "--capgame-seed", "--capgame-replays"
+LOAD_OPTION, LOAD_SETTING = "--capgame-load", "capgame_load"  # files of the user's strategies
+MANIFEST = "pack.toml"  # marks a folder of levels
 STALE = "capgame-stale"  # report property: a claim to rewrite
 NOTICE = "capgame-notice"  # report property: a line for the summary. A warning would fail under `-W error`
+REPORT_KINDS = ("passed", "failed", "skipped", "xfailed", "xpassed", "error", "")  # "" is a set-up or teardown
 BEGINNING = 10_000  # bytes read to recognize a file
 BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
 # Patterns instead of a parser: a file of ours with broken YAML has to be reported, and other projects import nothing.
@@ -88,6 +92,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         help="write today's figures into claims of capgame plays whose numbers are stale, and say which",
     )
     parser.addini(FOLDERS, "folders of capgame levels whose plays are tests", type="args", default=["levels"])
+    load_help = "execute this file, so that capgame levels can use its strategies"
+    parser.addoption(LOAD_OPTION, metavar="FILE.py", action="append", default=[], help=f"{load_help}; may be repeated")
+    parser.addini(LOAD_SETTING, f"like {LOAD_OPTION}, for any number of files", type="args")
     parser.addoption(SEEDS_OPTION, metavar="N", help="run each test that uses a capgame fixture with N seeds")
     parser.addoption(
         SEED_OPTION, metavar="SEED", action="append", help="run those tests with this seed; may be repeated"
@@ -102,6 +109,29 @@ def pytest_configure(config: pytest.Config) -> None:
     folder = config.getoption(REPLAYS_OPTION, None)
     if folder and (config.invocation_params.dir / folder).is_file():
         raise pytest.UsageError(f"{REPLAYS_OPTION}: {folder!r} is a file; name a folder")
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """Load the strategies that the user has named, before any level is collected."""
+    config = session.config
+    files = [(LOAD_SETTING, str(config.rootpath / path)) for path in config.getini(LOAD_SETTING)]
+    files += [(LOAD_OPTION, path) for path in config.getoption(LOAD_OPTION)]
+    for source, path in files:
+        from capgame.errors import BadInput
+        from capgame.strategies.user_strategies import load_strategies
+
+        try:
+            load_strategies(path)
+        except BadInput as error:
+            raise pytest.UsageError(*(str(replace(problem, thing=source)) for problem in error.problems)) from None
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_makereport(item: pytest.Item) -> None:
+    """Put the test's misleading assertions in its report, which also reaches the summary from a worker of xdist."""
+    if assertions := sys.modules.get("capgame.api.assertions"):
+        folder = f"{item.config.invocation_params.dir}{os.sep}"
+        item.user_properties += [(NOTICE, notice.removeprefix(folder)) for notice in assertions.take_notices()]
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -134,13 +164,13 @@ def _requested_seeds(config: pytest.Config) -> list[str]:
 
 # The fixtures have session scope because Hypothesis refuses function-scoped ones.
 @pytest.fixture(scope="session")
-def capgame_start(_capgame_recorder: GameRecorder, capgame_seed: str) -> Callable[..., Game]:
+def capgame_start(_capgame_recorder: GameRecorder, capgame_seed: str) -> StartFixture:
     """`capgame.start`, with `capgame_seed` as the default seed. A failed test saves the game's replay."""
     return _capgame_recorder.starter(capgame_seed)
 
 
 @pytest.fixture(scope="session")
-def capgame_run(_capgame_recorder: GameRecorder, capgame_seed: str) -> Callable[..., Result]:
+def capgame_run(_capgame_recorder: GameRecorder, capgame_seed: str) -> RunFixture:
     """`capgame.run`, with `capgame_seed` as the default seed. A failed test saves the run's replay."""
     return _capgame_recorder.runner(capgame_seed)
 
@@ -186,7 +216,8 @@ def _is_in_collection_scope(path: Path, parent: pytest.Collector) -> bool:
     if parent.session.isinitpath(path) or path.parent == parent.config.invocation_params.dir:
         return True
     folders = [parent.config.rootpath / folder for folder in parent.config.getini(FOLDERS)]
-    return any(path.is_relative_to(folder) for folder in folders)
+    # Unlike `Path.is_file`, `isfile` doesn't raise for a folder that can't be read.
+    return any(folder in folders or os.path.isfile(folder / MANIFEST) for folder in path.parents)  # noqa: PTH113
 
 
 def _is_level(path: Path) -> bool:
@@ -253,7 +284,7 @@ def _read_start(path: Path) -> str:
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    """Print the notices of the plays, and rewrite the outdated numbers in claims."""
+    """Print the notices about plays and assertions, and rewrite the outdated numbers in claims."""
     if notices := _properties(terminalreporter, NOTICE):
         terminalreporter.section("capgame")
         for notice in dict.fromkeys(notices):
@@ -264,7 +295,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
 
 def _properties(terminalreporter: Any, wanted: str) -> list[Any]:
     """Return the values that plays attached to their reports. Reports of other plugins may have any shape."""
-    reports = [report for kind in ("passed", "failed", "skipped") for report in terminalreporter.stats.get(kind, ())]
+    reports = [report for kind in REPORT_KINDS for report in terminalreporter.stats.get(kind, ())]
     pairs = [pair for report in reports for pair in getattr(report, "user_properties", ())]
     return [pair[1] for pair in pairs if isinstance(pair, tuple | list) and list(pair[:1]) == [wanted]]
 

@@ -6,8 +6,10 @@ the module that it needs.
 - `runs`: `run`, `start` and `verify`.
 - `real_runs`: `run` on real servers.
 - `game`, `policy`: what a test and what a bot can do to a running level. Both step a `simulation`.
-- `observation`, `result`: what they get back.
+- `observation`, `result`, `request_result`, `tables`: what they get back.
+- `assertions`: notices tests that assert something which is always true.
+- `strategies`: registers the user's own.
 - `levels`, `faults`, `durations`: their arguments.
 - `histories`, `history_export`: reading, checking and writing histories.
-- `pytest_support`: the implementation of the pytest fixtures.
+- `pytest_support`, `fixture_types`: the implementation and the types of the pytest fixtures.
 """

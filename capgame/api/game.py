@@ -12,19 +12,20 @@ from capgame.api.durations import TimeSpan, to_microseconds
 from capgame.api.faults import FaultSource, add_faults, parse_fault_keys, shorten_faults
 from capgame.api.levels import with_events
 from capgame.api.observation import Observation, Page, observe, product_index, read_page
+from capgame.api.request_result import RequestResult
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
 from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.operator.console import MoveResponse
 from capgame.game.operator.rules import check_move
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.levels.nights import draw_night, with_all_causes
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.moves.parser import parse_immediate_move
 from capgame.values.units import MILLISECOND_US, SECOND_US, format_duration
 
+DEFAULT_INTERVAL = "100ms"  # between the tests of `advance_until`
 _POSITION_IN_REQUESTS = re.compile(r"\Arequests\[\d+\]\.?")
 _ARGUMENT_BY_REQUEST_KEY = {"": "request", "at": "request.at", "to": "node", "op": "operation", "from": "group"}
 
@@ -130,7 +131,7 @@ class Game:
         condition: Callable[[Observation], object],
         *,
         within: TimeSpan | None = None,
-        every: TimeSpan = "100ms",
+        every: TimeSpan | None = DEFAULT_INTERVAL,
         product: str | None = None,
     ) -> Observation:
         """Return the first observation that satisfies `condition`, testing now and then at intervals of `every`.
@@ -138,7 +139,7 @@ class Game:
         Raises ConditionNotMet after `within`, or at the end of the shift.
         """
         require_type(condition, Callable, "condition", 'lambda seen: seen.leader == "n2"')  # type: ignore[arg-type]
-        start_us, step_us = self._now_us, to_microseconds(every, "every")
+        start_us, step_us = self._now_us, to_microseconds(DEFAULT_INTERVAL if every is None else every, "every")
         if not step_us:
             raise BadInput(Problem("every", str(every), tr("faults.no-time"), tr("moves.for-example", example="100ms")))
         limit_us = self._session.duration
@@ -213,11 +214,13 @@ class Game:
             self._simulation.change_level(shorten_faults(self._simulation.level, durations_us))
         return len(indices)
 
-    def read(self, node: str, key: str, *, group: str = "", product: str | None = None) -> Operation:
+    def read(self, node: str, key: str, *, group: str | None = "", product: str | None = None) -> RequestResult:
         """Send one read to a node and wait for its outcome. See `send`."""
         return self.send(node, "read", key, group=group, product=product)
 
-    def write(self, node: str, key: str, value: int, *, group: str = "", product: str | None = None) -> Operation:
+    def write(
+        self, node: str, key: str, value: int, *, group: str | None = "", product: str | None = None
+    ) -> RequestResult:
         """Send one write to a node and wait for its outcome. Each value can be written only once. See `send`."""
         return self.send(node, "write", key, value, group=group, product=product)
 
@@ -228,9 +231,9 @@ class Game:
         key: str,
         value: RequestValue = None,
         *,
-        group: str = "",
+        group: str | None = "",
         product: str | None = None,
-    ) -> Operation:
+    ) -> RequestResult:
         """Send one of the workload's operations to a node, and advance until it is answered or times out.
 
         The client is in the region `group`, by default the node's. The returned operation's `completion` is `ok`,
@@ -240,10 +243,10 @@ class Game:
         require_type(node, str, "node", '"n1"')
         require_type(operation, str, "operation", '"read"')
         require_type(key, str, "key", '"price"')
-        require_type(group, str, "group", '"eu"')
+        require_type(group, str | None, "group", '"eu"')
         names = [service.name for service in self._session.services]
         product = names[product_index(names, product)]
-        request = ManualRequest(self._now_us + 1, node, operation, key, value, group, product)
+        request = ManualRequest(self._now_us + 1, node, operation, key, value, group or "", product)
         level = self._simulation.level
         requests = [request.as_keys() for request in (*level.requests, request)]
         try:
@@ -256,7 +259,7 @@ class Game:
             assert report is not None, "the loader accepts only requests within the shift"
             # Stop after the reply's instant, so that a fault injected next cannot come before the reply.
             if self.ended or (report.operation.ended or self._now_us) < self._now_us:
-                return replace(report.operation)
+                return RequestResult.of(report.operation)
 
     def result(self) -> Result:
         """Return the result so far, without changing the game. This also works after `finish` and `close`.

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import re
-import sys
 from collections import deque
 from collections.abc import Callable, Generator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -19,10 +18,10 @@ from capgame.api.game import Game
 from capgame.api.policy import load_policy
 from capgame.api.result import Result
 from capgame.errors import CapgameError, describe_os_error
+from capgame.game.rerun import load_arguments_for
 from capgame.i18n import tr
 from capgame.records.replay_file import REPLAY_SUFFIX
 from capgame.runtime import shell
-from capgame.strategies.user_strategies import is_built_in
 
 Played = TypeVar("Played", Game, Result)
 
@@ -31,18 +30,12 @@ MAX_FILE_STEM = 100  # characters
 REPORT_SECTION = "capgame"
 
 
-@dataclass(frozen=True, slots=True)
-class _RecordedGame:
-    played: Game | Result
-    strategy_file: str  # defines the user's own strategy; empty for a built-in one
-
-
 class GameRecorder:
     """A pytest plugin that remembers the current test's games, and saves their replays if it fails."""
 
     def __init__(self, replay_folder: Callable[[], Path]) -> None:
         self._replay_folder = replay_folder
-        self._games: deque[_RecordedGame] = deque(maxlen=MAX_REPORTED_GAMES)
+        self._games: deque[Game | Result] = deque(maxlen=MAX_REPORTED_GAMES)
 
     def starter(self, default_seed: str) -> Callable[..., Game]:
         return partial(self._record, runs.start, default_seed)
@@ -52,17 +45,13 @@ class GameRecorder:
 
     def _record(self, play: Callable[..., Played], default_seed: str, level: Any, **options: Any) -> Played:
         __tracebackhide__ = True
-        remember = partial(self._remember, _defining_file(options.get("strategy", "")))
         if options.get("seed") in (None, ""):  # 0 is a seed
             options["seed"] = default_seed
         if options.get("policy") is not None:
-            options["policy"] = replace(load_policy(options["policy"]), on_error=remember)
+            options["policy"] = replace(load_policy(options["policy"]), on_error=self._games.append)
         played = play(level, **options)
-        remember(played)
+        self._games.append(played)
         return played
-
-    def _remember(self, strategy_file: str, played: Game | Result) -> None:
-        self._games.append(_RecordedGame(played, strategy_file))
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, Any, None]:
@@ -75,23 +64,15 @@ class GameRecorder:
         if report.failed or report.when == "teardown":
             self._games.clear()
 
-    def _describe(self, game: _RecordedGame, test_id: str) -> str:
-        played = game.played
+    def _describe(self, played: Game | Result, test_id: str) -> str:
         try:
             result = played.result() if isinstance(played, Game) else played
             path = result.save_replay(_reserve_path(self._replay_folder(), test_id))
         except (CapgameError, OSError) as error:  # such as a strategy that raises again
             why = describe_os_error(error) if isinstance(error, OSError) else str(error)
             return tr("api.no-replay", seed=played.seed, why=why)
-        load = ["--load", game.strategy_file] if game.strategy_file else []
-        command = shell.join(["capgame", "replay", "--look", *load, str(path)])
+        command = shell.join(["capgame", "replay", "--look", *load_arguments_for(result._level), str(path)])
         return tr("api.failed-game", level=result.level.id, offer=result.offer, seed=result.seed) + f"\n  {command}"
-
-
-def _defining_file(strategy: object) -> str:
-    if not isinstance(strategy, type) or is_built_in(strategy):
-        return ""
-    return getattr(sys.modules.get(strategy.__module__), "__file__", None) or ""
 
 
 def _reserve_path(folder: Path, test_id: str) -> Path:

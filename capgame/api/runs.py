@@ -38,25 +38,25 @@ class LevelWarning(UserWarning):
 def run(
     level: LevelSource,
     *,
-    strategy: str | type[Strategy] = "",
+    strategy: str | type[Strategy] | None = "",
     knobs: Knobs | None = None,
-    seed: str = "",
-    moves: Sequence[str] = (),
-    faults: Sequence[FaultSource] = (),
+    seed: str | None = "",
+    moves: Sequence[str] | None = (),
+    faults: Sequence[FaultSource] | None = (),
     policy: PolicySource | None = None,
     until: TimeSpan | None = None,
-    backend: str = SIMULATOR,
+    backend: str | None = SIMULATOR,
 ) -> Result:
     """Play a level and return its result, as `capgame run` does. Raises BadInput or SimulationError.
 
     `level` is an id, a path, YAML text or a dict. `strategy` is one of the level's offers, or your own class. `moves`
     and `faults` start with their time: `16s route eu n1`, `2s cut: n1 | n2 n3, for: 6s`. A run that stops at `until`
-    has the outcome `pending`.
+    has the outcome `pending`. None means the default, for every optional argument.
 
     With `backend` "etcd" or "redis", the level is played in real time on real servers, without `policy` or `until`.
     That raises Undecided if a server fails, or if the machine is too busy for a fair score.
     """
-    if backend != SIMULATOR:
+    if backend is not None and backend != SIMULATOR:
         from capgame.api.real_runs import play_real, real_result, reject_simulator_options
 
         reject_simulator_options(backend, {"policy": policy, "until": until})
@@ -69,11 +69,11 @@ def run(
 def start(
     level: LevelSource,
     *,
-    strategy: str | type[Strategy] = "",
+    strategy: str | type[Strategy] | None = "",
     knobs: Knobs | None = None,
-    seed: str = "",
-    moves: Sequence[str] = (),
-    faults: Sequence[FaultSource] = (),
+    seed: str | None = "",
+    moves: Sequence[str] | None = (),
+    faults: Sequence[FaultSource] | None = (),
 ) -> Game:
     """Return a game at time 0, to be stepped. The arguments are those of `run`. Raises BadInput."""
     return Game(Simulation(*_prepare(level, strategy, knobs, seed, moves, faults)))
@@ -125,14 +125,15 @@ def play(
 
 def _prepare(
     source: LevelSource,
-    strategy: str | type[Strategy],
+    strategy: str | type[Strategy] | None,
     knobs: Knobs | None,
-    seed: str,
-    moves: Sequence[str],
-    faults: Sequence[FaultSource],
+    seed: str | None,
+    moves: Sequence[str] | None,
+    faults: Sequence[FaultSource] | None,
     backend: str = SIMULATOR,
 ) -> tuple[Level, RunChoices]:
     """Validate the arguments, and return the edition that accepts them with the added faults and strategy."""
+    strategy, seed = ("" if strategy is None else strategy), ("" if seed is None else seed)
     require_type(seed, str | int, "seed", '"KIWI"')
     require_type(knobs, Mapping | None, "knobs", '{"r": 2}')
     moves, faults = _as_tuple(moves, "moves"), _as_tuple(faults, "faults")
@@ -157,8 +158,10 @@ def _prepare(
     return resolved.value
 
 
-def _as_tuple(items: Sequence[T], argument: str) -> tuple[T, ...]:
+def _as_tuple(items: Sequence[T] | None, argument: str) -> tuple[T, ...]:
     """Take a lone string or dict as one item, not as a sequence of its letters or keys."""
+    if items is None:
+        return ()
     require_type(items, Iterable, argument, "[]")
     return (items,) if isinstance(items, str | Mapping) else tuple(items)  # type: ignore[return-value]
 

@@ -10,7 +10,8 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.runtime import shell
-from capgame.runtime.user_files import load_arguments
+from capgame.strategies.registry import STRATEGIES
+from capgame.strategies.user_strategies import defining_file
 from capgame.values.units import format_duration
 
 
@@ -23,7 +24,7 @@ def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str
 
 def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
     """Return the command for a run that may have no result."""
-    argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *_load_arguments(level)])]
+    argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *load_arguments_for(level)])]
     if choices.offer not in ("", level.offers[0].name):
         argv += ["--strategy", choices.offer]
     if choices.seed not in ("", level.seed):
@@ -44,7 +45,7 @@ def rerun_command_for_run(run: HeadlessRun) -> str:
 
 def rerun_command_for_play(level: Level, name: str) -> str:
     """Return the command that runs one of the level's plays and checks its expectations."""
-    return shell.join(["capgame", "run", _level_argument(level), *_load_arguments(level), "--play", name])
+    return shell.join(["capgame", "run", _level_argument(level), *load_arguments_for(level), "--play", name])
 
 
 def arguments_with_faults(level: Level, faults: Sequence[str]) -> tuple[str, ...]:
@@ -52,9 +53,11 @@ def arguments_with_faults(level: Level, faults: Sequence[str]) -> tuple[str, ...
     return _level_argument(level), *(word for fault in faults for word in ("--fault", fault))
 
 
-def _load_arguments(level: Level) -> list[str]:
-    """Return the `--load` arguments that a level may need."""
-    return [] if level.shipped else load_arguments()
+def load_arguments_for(level: Level) -> list[str]:
+    """Return the `--load` arguments without which a command can't open the level."""
+    offers = [*level.offers, *(part for offer in level.offers for _, part in offer.parts)]
+    files = dict.fromkeys(defining_file(STRATEGIES.get(offer.strategy)) for offer in offers)
+    return [word for file in files if file for word in ("--load", file)]
 
 
 def _level_argument(level: Level) -> str:

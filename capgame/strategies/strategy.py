@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
-from typing import Any, ClassVar, NamedTuple, overload
+from typing import Any, ClassVar, Literal, NamedTuple, overload
 
+from capgame.errors import SimulationError
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.cluster import Cluster
 from capgame.sim.geography import Geography
@@ -69,11 +70,15 @@ class FuzzScenario(NamedTuple):
 Haunt = FuzzScenario  # former name; user strategies may also declare `haunts` instead of `scenarios`
 
 
+class MissingMethod(SimulationError, NotImplementedError):
+    """A user's strategy lacks a required method. Screens and commands report it as the strategy's error."""
+
+
 class Strategy(Node):
     """A node that runs a replication protocol.
 
-    A subclass adds message handlers, sets the class attributes that describe it, and implements at least `view`,
-    `asked` and `when_cut`. The other hooks have defaults.
+    A subclass adds message handlers, sets the class attributes that describe it, and implements at least `view`.
+    Without `asked` and `when_cut`, the screens predict no latency or CAP label. The other hooks have defaults.
 
     To refuse a request, a handler returns `Refused(why)` if the operation did not happen and never will, or
     `Unsure(why)` if it may have. To refuse a move or a fault, `moot`, `operate` and `stale_plan` return `why` itself.
@@ -86,10 +91,10 @@ class Strategy(Node):
     """
 
     id: ClassVar[str]  # the registry name, such as "raft"
-    title: ClassVar[str]
-    paper: ClassVar[str]  # the citation of the protocol
-    promises: ClassVar[str]  # its guarantee, in words for the player
-    fails: ClassVar[str]  # how it fails, in words for the player
+    title: ClassVar[str]  # by default, the name of the class
+    paper: ClassVar[str] = ""  # the citation of the protocol
+    promises: ClassVar[str] = ""  # its guarantee, in words for the player
+    fails: ClassVar[str] = ""  # how it fails, in words for the player
     sin: ClassVar[FailureMode] = FailureMode.UNANSWERED  # its typical failure mode
     epoch_letter: ClassVar[str] = "e"  # shown before the epoch number: "t" (term), "e" (epoch) or "v" (version)
     in_line: ClassVar[bool] = False  # replicas form a chain, whose order a level can set in `cluster.chain`
@@ -117,6 +122,7 @@ class Strategy(Node):
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
         cls.scenarios = vars(cls).get("haunts", cls.scenarios)  # accept the former name
+        cls.title = getattr(cls, "title", cls.__name__)
 
     @overload
     def knob(self, knob: TypedKnob[V]) -> V: ...
@@ -135,7 +141,7 @@ class Strategy(Node):
 
     def view(self) -> NodeStatus:
         """Return this node's status for display. Every strategy must implement this."""
-        raise NotImplementedError
+        raise MissingMethod(tr("authoring.no-view", strategy=type(self).__name__))
 
     def copy_of(self, key: str) -> State:
         """Return this replica's local state of `key`, whether or not it would serve it; None if it is not exposed."""
@@ -323,6 +329,11 @@ class Strategy(Node):
         return 10_000_000
 
     # Predictions made without running the simulation.
+
+    @classmethod
+    def implements(cls, prediction: Literal["asked", "when_cut"]) -> bool:
+        """Return whether the strategy overrides this method, which a user's need not."""
+        return any(prediction in vars(base) for base in cls.__mro__ if base is not Strategy)
 
     @classmethod
     def first_leader(cls, knobs: Mapping[str, Any], members: Sequence[str]) -> str:

@@ -6,9 +6,11 @@ A class without its own `id`, or whose `id` is taken by another strategy, is reg
 
 from __future__ import annotations
 
+import os
 import re
 import sys
 import traceback
+import zlib
 from dataclasses import dataclass
 from pathlib import Path
 from types import ModuleType
@@ -52,7 +54,8 @@ class StrategyFile(UserFile):
                 STRATEGIES[name] = earlier
 
     def _execute(self) -> ModuleType:
-        module = ModuleType(f"capgame_loaded_{re.sub(r'[^0-9A-Za-z]', '_', Path(self.path).stem)}")
+        stem = re.sub(r"[^0-9A-Za-z]", "_", Path(self.path).stem)
+        module = ModuleType(f"capgame_loaded_{stem}_{zlib.crc32(os.fsencode(self.path)):08x}")  # stems may be equal
         module.__file__ = self.path
         sys.modules[module.__name__] = module
         try:
@@ -105,6 +108,14 @@ def is_built_in(strategy: type) -> bool:
     return strategy.__module__.startswith("capgame.")
 
 
+def defining_file(strategy: type | None) -> str:
+    """Return the file of a user's strategy, as the user named it if it was loaded. "" for any other."""
+    if strategy is None or is_built_in(strategy):
+        return ""
+    path = getattr(sys.modules.get(strategy.__module__), "__file__", None) or ""
+    return LOADED_FILES[path].name if path in LOADED_FILES else path
+
+
 def load_strategies_once(path: str) -> None:
     """Load a file unless this process has loaded it."""
     if str(Path(path).resolve()) not in LOADED_FILES:
@@ -113,9 +124,6 @@ def load_strategies_once(path: str) -> None:
 
 def _register(strategy: type[Strategy]) -> str:
     strategy.id = _registry_name(strategy)
-    for attribute, default in {"title": strategy.__name__, "paper": "", "promises": "", "fails": ""}.items():
-        if not hasattr(strategy, attribute):  # a built-in strategy must define them all
-            setattr(strategy, attribute, default)
     STRATEGY_MODULES.update(base.__module__ for base in strategy.__mro__ if _is_users(base))
     STRATEGIES[strategy.id] = strategy
     return strategy.id

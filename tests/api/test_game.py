@@ -212,7 +212,7 @@ def test_bad_input_is_refused_and_changes_nothing(call, message):
 
 @pytest.mark.parametrize(
     "arguments",
-    [{"level": None}, {"seed": None}, {"knobs": ["r=2"]}, {"moves": [(2, "route eu n1")]}, {"faults": None}],
+    [{"level": None}, {"seed": 1.5}, {"knobs": ["r=2"]}, {"moves": [(2, "route eu n1")]}, {"faults": 5}],
     ids=str,
 )
 def test_an_argument_of_the_wrong_type_is_named(arguments):

@@ -79,6 +79,8 @@ def _describe_latency_cost(setting: RunConfig, knob: Knob) -> str:
     """Describe the latency that the value adds over the fastest value for the worst-hit group: `+80 ms a read`."""
     if isinstance(knob, NodeName):
         return ""  # a node that is far from some groups is near others; the latency bars show that
+    if not setting.strategy.implements("asked"):
+        return ""
     geography = build_geography(setting.level)
     values = [knob.parse(step) for step in knob.steps(setting.level.cluster.nodes)]
     costs = []

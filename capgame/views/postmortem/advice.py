@@ -182,6 +182,8 @@ def _distance_advice(run: HeadlessRun, trials: Trials, impact: Impact, span: Tim
         routes = _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))
         yield from trials.confirm(tr("advice.far", node=node, ms=round_trip_ms), routes)
     strategy = service.setting.strategy
+    if not strategy.implements("asked"):
+        return
     geography = service.cluster.geography
     f = "read" if late_ops[0].f in READ_OPERATIONS else "write"
     baseline_ms = strategy.good_day(geography, service.setting.knobs, impact.kind, f).total_us // 1000

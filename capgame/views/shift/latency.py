@@ -19,9 +19,9 @@ if TYPE_CHECKING:
 def describe_detour(session: Session, group: str, node: str) -> str:
     """Return `112 ms a read instead of 84`, or "" if the node is no slower than the group's home."""
     f = next((f for f in (READ, WRITE) if f in session.service.level.deadline_us), None)
-    if f is None:
-        return ""
     setting = session.service.setting
+    if f is None or not setting.strategy.implements("asked"):
+        return ""
     geography = session.cluster.geography
     routed_us = latency_at_node_us(session, group, node, f)
     home_us = setting.strategy.good_day(geography, setting.knobs, group, f).total_us
@@ -48,6 +48,8 @@ def latency_at_node_us(session: Session, group: str, node: str, f: str, leader: 
     A caller that has looked up the current `leader` may pass it, which saves asking every node again.
     """
     strategy = session.service.setting.strategy
+    if not strategy.implements("asked"):
+        return session.round_trip_us(group, node)  # a lower bound
     leader = leader or session.service.leader_named()
     leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
     baseline = strategy.asked(session.cluster.geography, {**session.cluster.knobs, **leads}, node, f)
