@@ -3,11 +3,11 @@
 1. A command's module is imported only when that command runs, which keeps start-up fast.
 2. Results go to standard output, everything else to standard error.
 3. A traceback means a bug in capgame. Bad input raises a `CapgameError`, which carries its exit code.
+4. The exit code and the files written do not depend on whether anybody reads the output.
 """
 
 from __future__ import annotations
 
-import errno
 import os
 import sys
 import traceback
@@ -20,6 +20,7 @@ from capgame.cli.arguments import EXIT_INTERRUPTED
 from capgame.cli.language import choose_language
 from capgame.cli.load_option import apply_load_option
 from capgame.cli.output import print_error
+from capgame.cli.streams import guarded_streams, is_broken_pipe
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, suggest_name
 from capgame.i18n import set_language, tr, tr_lazy
 from capgame.runtime import gc
@@ -110,30 +111,34 @@ def run(argv: Sequence[str], language: str = "") -> int:
     _replace_unencodable_output()
     if COMPLETION_VARIABLE in os.environ:
         return _answer_completion()
+    with guarded_streams() as stdout:
+        code = _run_reporting_errors(argv, language)
+        stdout.flush()
+        if stdout.error is None or is_broken_pipe(stdout.error):
+            return code
+        print_error(tr("cli.stdout-failed", strerror=stdout.error.strerror or stdout.error))
+        return code or CapgameError.exit_code  # the results are lost, so this is no success
+
+
+def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
     try:
         chosen, argv = choose_language(argv)
         set_language(language or chosen)
-        code = _dispatch(argv)
-        sys.stdout.flush()
+        return _dispatch(argv)
     except CapgameError as error:
         print_error(str(error))
         return error.exit_code
     except KeyboardInterrupt:
         print_error(tr("cli.interrupted"))
         return EXIT_INTERRUPTED
-    except OSError as error:  # errors of other files are handled where they are opened, so this is standard output
-        _discard_stdout()
-        if _is_broken_pipe(error):
-            return 0
-        print_error(tr("cli.stdout-failed", strerror=error.strerror or error))
+    except OSError as error:  # such as a full disk under a temporary file; named files have errors of their own
+        print_error(f"capgame: {error}")
         return CapgameError.exit_code
     except MemoryError:
         pass  # the traceback keeps the memory alive, so report it after this clause
     except Exception as error:  # Python's own exit code would be 1, which here means "invalid"
         print_error(_describe_crash(error))
         return Crashed.exit_code
-    else:
-        return code
     print_error(tr("cli.no-memory"))
     return Undecided.exit_code
 
@@ -142,16 +147,6 @@ def _describe_crash(error: Exception) -> str:
     from capgame.runtime.user_errors import as_user_error
 
     return str(as_user_error(error) or tr("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
-
-
-def _is_broken_pipe(error: OSError) -> bool:
-    """Return whether the reader has closed the pipe, as in `capgame levels | head -1`. Windows may report EINVAL."""
-    return isinstance(error, BrokenPipeError) or (sys.platform == "win32" and error.errno == errno.EINVAL)
-
-
-def _discard_stdout() -> None:
-    """Redirect standard output to the null device, so that Python's flush at exit does not fail again."""
-    os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
 def _replace_unencodable_output() -> None:

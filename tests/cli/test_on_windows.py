@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from capgame.cli import app, terminal
+from capgame.cli import streams, terminal
 
 
 @pytest.fixture
@@ -30,8 +30,8 @@ def test_nul_is_no_terminal(windows: None) -> None:
 
 def test_a_reader_that_has_left_is_no_error(windows: None, monkeypatch: pytest.MonkeyPatch) -> None:
     """`capgame levels | more`, and then q; elsewhere an invalid argument is an error."""
-    assert app._is_broken_pipe(OSError(errno.EINVAL, "Invalid argument"))
-    assert not app._is_broken_pipe(OSError(errno.ENOSPC, "No space left on device"))
+    assert streams.is_broken_pipe(OSError(errno.EINVAL, "Invalid argument"))
+    assert not streams.is_broken_pipe(OSError(errno.ENOSPC, "No space left on device"))
     monkeypatch.setattr(sys, "platform", "linux")
-    assert not app._is_broken_pipe(OSError(errno.EINVAL, "Invalid argument"))
-    assert app._is_broken_pipe(BrokenPipeError(errno.EPIPE, "Broken pipe"))
+    assert not streams.is_broken_pipe(OSError(errno.EINVAL, "Invalid argument"))
+    assert streams.is_broken_pipe(BrokenPipeError(errno.EPIPE, "Broken pipe"))

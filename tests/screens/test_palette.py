@@ -27,3 +27,15 @@ async def test_a_keyboard_without_our_letters_opens_everything_and_ascii_stays_a
         await player.until(lambda: _highlighted(player) == name)
         await player.press("enter")
         await player.until(lambda: quote("screens.deeds") in player.text)
+
+
+@pytest.mark.slow
+async def test_the_palette_reopens_while_the_dismissed_one_is_still_mounted(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await player.press("ctrl+p")
+        await player.until(lambda: quote("game.quit-help") in player.text)
+        dismissed = player.app.screen
+        dismissed.dismiss()
+        player.app.action_command_palette()
+        await player.until(lambda: quote("game.quit-help") in player.text and not dismissed.is_attached)
+        assert player.app.failure.error is None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import random
+import re
 import signal
 import time
 from pathlib import Path
@@ -230,3 +231,22 @@ def test_whatever_was_pressed_the_terminal_is_given_back(tmp_path: Path, opened:
     while terminal.left_behind() and time.monotonic() < end:
         time.sleep(0.1)
     assert not terminal.left_behind()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("columns", "lines"), [("70", "20"), ("200", "60")])
+def test_stale_size_variables_are_ignored(tmp_path: Path, columns: str, lines: str) -> None:
+    terminal = Terminal(tmp_path, COLUMNS=columns, LINES=lines)
+    assert terminal.shows(tr("tutorial.no-price"))
+    terminal.type(b"q")
+    assert terminal.ended()[0] == 0
+    assert max(map(int, re.findall(rb"\x1b\[(\d+);\d+H", terminal.shown)), default=0) <= 24
+
+
+@pytest.mark.slow
+def test_the_game_draws_on_the_terminal_when_standard_error_is_redirected(tmp_path: Path) -> None:
+    script = "import os; os.dup2(os.open('log', os.O_CREAT | os.O_WRONLY), 2); import capgame.__main__ as m; m.main([])"
+    terminal = Terminal(tmp_path, "-c", script)
+    assert terminal.shows(tr("tutorial.no-price"))
+    terminal.type(b"q")
+    assert (terminal.ended()[0], (tmp_path / "log").read_bytes()) == (0, b"")

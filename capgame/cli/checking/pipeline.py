@@ -69,8 +69,6 @@ def check_history(
         return CheckedHistory(name, plan.model_id, input_error=bad_input)
     except MemoryError:
         pass  # the traceback keeps the history alive, so build the result after this clause
-    except OSError:
-        raise  # from standard output; `_read_history` turns the history's own into BadInput
     except Exception as error:
         why = tr("check.crashed", name=type(error).__name__, error=error)
         return undecided_result(name, plan.model, why)._replace(traceback=traceback.format_exc())

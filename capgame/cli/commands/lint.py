@@ -14,6 +14,7 @@ from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
+from capgame.cli.streams import is_output_gone
 from capgame.errors import BadInput, Problem
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level, load_with_id, problems_by_file
@@ -220,12 +221,12 @@ POLL_INTERVAL_S = 0.3
 
 
 def watch_files(paths: Callable[[], Sequence[str]]) -> Iterator[list[str]]:
-    """Yield all of `paths()`, then each batch of new or changed files, forever.
+    """Yield all of `paths()`, then each batch of new or changed files, for as long as anybody reads the output.
 
     It polls, which needs no dependency and works on every file system.
     """
     seen: dict[str, tuple[int, int]] = {}
-    while True:
+    while not is_output_gone():
         stamps = {path: _file_stamp(path) for path in paths()}
         changed = [path for path, stamp in stamps.items() if stamp != seen.get(path)]
         seen = stamps

@@ -79,8 +79,6 @@ def main(argv: Sequence[str]) -> int:
     except CapgameError as error:
         print_error(str(error))
         return EXIT_CRASHED if isinstance(error, Crashed) else EXIT_BAD_ARGUMENTS
-    except BrokenPipeError:
-        raise
     except Exception as error:
         print_error(tr("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
         return EXIT_CRASHED

@@ -57,6 +57,7 @@ from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configu
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import CrashRecord, save_crash_report, save_run_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
+from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
 from capgame.tui.widgets.appearance import (
     ASCII_FILTER,
@@ -119,12 +120,14 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         reported_commands: set[str] = set()
         if not os.environ.get("NO_COLOR"):
             os.environ.pop("NO_COLOR", None)  # an empty value means unset (no-color.org), but Textual obeys it
+        self.platform = platform or Platform()
+        if self.platform.desktop:
+            forget_stale_size()
         super().__init__()
         self.title = "capgame"
         self._folders = folders
         self.progress = progress
         self.options = options or default_options()
-        self.platform = platform or Platform()
         self.settings = PreferenceStore(progress, self.options, overrides or {})
         self.clock = clock or FrameClock(self.options.map_fps)
         self.failure = CrashRecord()
@@ -354,8 +357,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         return all(binding.key != "ctrl+c" for binding in bindings)
 
     def action_command_palette(self) -> None:
+        """Open the palette. It has no id, because a dismissed one with the same id may still be mounted."""
         if not any(isinstance(screen, SafeCommandPalette) for screen in self.screen_stack):
-            self.push_screen(SafeCommandPalette(placeholder=tr("game.search"), id="--command-palette"))
+            self.push_screen(SafeCommandPalette(placeholder=tr("game.search")))
 
     def action_help(self) -> None:
         from capgame.tui.widgets.game_screen import GameScreen

@@ -5,10 +5,13 @@ from __future__ import annotations
 import codecs
 import selectors
 import signal
+import sys
 import threading
 import time
 from types import SimpleNamespace
+from typing import Any
 
+from textual.app import App
 from textual.drivers import linux_driver
 
 EOF_SLEEP_S = 0.1
@@ -51,6 +54,12 @@ vars(linux_driver)["selectors"] = SimpleNamespace(**vars(selectors) | {"SelectSe
 
 class PosixDriver(linux_driver.LinuxDriver):
     """A driver that also turns off pixel mouse reporting on exit; Textual leaves it on for the next program."""
+
+    def __init__(self, app: App[Any], **options: Any) -> None:
+        """Draw on standard output if standard error, which Textual uses, is redirected: `capgame 2>errors.log`."""
+        super().__init__(app, **options)
+        if sys.__stderr__ is None or not sys.__stderr__.isatty():
+            self._file = sys.__stdout__
 
     def stop_application_mode(self) -> None:
         """Stop reading input first: a late terminal reply could re-enable a mode that was just turned off."""
