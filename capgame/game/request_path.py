@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from bisect import insort
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from capgame.history.events import History
@@ -42,6 +42,7 @@ class RequestHop:
     message: str  # its type in the protocol: "Append"
     lost: bool  # the network dropped it, or its target was down when it was sent
     carries_request: bool  # it holds the request or its update, unlike an acknowledgement or a vote
+    class_name: str = field(default="", compare=False)  # the type as the strategy's source names it: "AppendEntries"
 
 
 class PathTracer:
@@ -74,9 +75,8 @@ class PathTracer:
         carries = self._carries_request(source, target, sent_us, body)
         machine = self._cluster.machines.get(target)
         lost = lost or (machine is not None and machine.node is None)
-        hop = RequestHop(
-            _node_name(source), _node_name(target), sent_us, arrives_us, wire_name(type(body)), lost, carries
-        )
+        ends = _node_name(source), _node_name(target)
+        hop = RequestHop(*ends, sent_us, arrives_us, wire_name(type(body)), lost, carries, type(body).__name__)
         if not (carries or self._follows_from_path(source, target, sent_us, call_id, body)):
             if hop.source and hop.target and type(body) not in (Read, Write):
                 self._other_hops.append(hop)

@@ -150,6 +150,10 @@ class Nemesis:
         self.faults = (*self.faults, fault)
         self._schedule_start(fault)
 
+    def end_early(self, active: ActiveFault, at: int) -> None:
+        """End a running fault at a future time, as if its script had said so."""
+        self._schedule(at, RANK_FAULT_END, self._expire, active)
+
     def _schedule_start(self, fault: Fault) -> None:
         self._pending_starts[fault.at] += 1
         self._schedule(fault.at, RANK_FAULT, self._begin, fault)

@@ -35,8 +35,9 @@ from capgame.workloads.tickets import TicketsWorkload
 REGION_NAMES = ("us", "eu", "asia", "africa")
 FORM_DEFAULTS = {
     "strategy": "raft", "machines": "2+1", "apart": "80ms", "customers": "20/s", "workload": "register",
-    "length": "90s", "night": "KIWI",
+    "model": "", "length": "90s", "night": "KIWI",
 }  # fmt: skip
+NEW_PLAYGROUND = {"machines": "3+2"}  # a cut between the regions leaves a majority and a minority of several nodes
 CLUSTER_FIELDS = ("machines", "apart", "customers")
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")
@@ -51,7 +52,10 @@ WORKLOAD_OVERRIDES = {
 
 
 def level_text_from_form(form: Mapping[str, str]) -> str:
-    """Return the text of a new level without faults. A strategy given without a workload gets one that it supports."""
+    """Return the text of a new level without faults. A strategy given without a workload gets one that it supports.
+
+    Unless the form names a model, the workload's own judges the answers, whatever the strategy promises.
+    """
     if "strategy" in form and "workload" not in form:
         form = {**form, "workload": supported_workloads(form["strategy"])[0]}
     head = {"capgame": "1", "id": UNNAMED_LEVEL_ID, "title": "Playground", "act": "1"}
@@ -64,11 +68,8 @@ def level_text_from_form(form: Mapping[str, str]) -> str:
 
 
 def _model_keys(form: Mapping[str, str]) -> dict[str, Any]:
-    """Return the `score` keys that judge answers by the strategy's own model, if that is weaker than the default."""
-    workload = WORKLOADS[form["workload"]]
-    claimed = STRATEGIES[form["strategy"]].model(_default_knob_values(form["strategy"]))
-    model = workload.checked_as(claimed or "eventual")
-    return {} if model in (workload.models[0], "linearizable") else {"model": model}
+    """Return the `score` keys for the form's model; none if it is the workload's default."""
+    return {} if form["model"] in ("", WORKLOADS[form["workload"]].models[0]) else {"model": form["model"]}
 
 
 def _default_deadline(form: Mapping[str, str]) -> str:
@@ -88,6 +89,7 @@ def form_from_level(level: Level) -> dict[str, str]:
         "apart": format_duration(max(round_trips)) if round_trips else FORM_DEFAULTS["apart"],
         "customers": format_rate(max(rates)) if rates else FORM_DEFAULTS["customers"],
         "workload": level.workload.kind,
+        "model": WORKLOADS[level.workload.kind].checked_as(level.score.model),
         "length": format_duration(level.duration_us),
         "night": level.seed,
         **{name: knob.default for name, knob in STRATEGIES[offer.strategy].knobs.items()},
@@ -96,19 +98,39 @@ def form_from_level(level: Level) -> dict[str, str]:
 
 
 def apply_form(text: str, before: Mapping[str, str], form: Mapping[str, str]) -> str:
-    """Apply the fields that differ between `before` and `form`. Other offers are kept, after the chosen one."""
+    """Apply the fields that differ between `before` and `form`. Other offers are kept, after the chosen one.
+
+    Fields missing from `form` stay as they were, except another strategy's knobs and another workload's model.
+    """
     tree = read_level_tree(text.encode(), "level")
+    form = {**_surviving_fields(before, form), **form}
     keys = _keys_for_changes(form, before, tree.get("cluster"))
     offers = tree.get("strategies")
-    score = tree.get("score")
-    if "workload" in keys and isinstance(score, Mapping):  # the model, prices and deadline depend on the workload
-        kept_score = {name: text for name, text in score.items() if name not in ("model", "prices")}
-        keys |= {"deadline": _default_deadline(form), "score": InlineMapping({**_model_keys(form), **kept_score})}
+    written_score = tree.get("score")
+    score: dict[str, Any] = dict(written_score) if isinstance(written_score, Mapping) else {}
+    if "workload" in keys:  # the prices and the deadline depend on the workload
+        score = {name: value for name, value in score.items() if name != "prices"}
+        keys["deadline"] = _default_deadline(form)
+    if "workload" in keys or form["model"] != before["model"]:
+        others = {name: value for name, value in score.items() if name != "model"}
+        keys["score"] = InlineMapping({**_model_keys(form), **others})
     if "strategies" in keys and isinstance(offers, Mapping) and len(offers) > 1:
         keys["strategies"] = keys["strategies"] | {
             name: offer for name, offer in _inline_mappings(offers).items() if name != form["strategy"]
         }
     return drop_invalid_plays_and_requests(replace_keys(text, keys)) if keys else text
+
+
+def _surviving_fields(before: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:
+    same_strategy = form.get("strategy", before["strategy"]) == before["strategy"]
+    fields = {name: text for name, text in before.items() if same_strategy or name in FORM_DEFAULTS}
+    return fields if form.get("workload", before["workload"]) == before["workload"] else fields | {"model": ""}
+
+
+def node_names(machines: str) -> tuple[str, ...]:
+    """Return the nodes of a new cluster such as `3+2`; none if the text is not of that form."""
+    count = sum(map(int, machines.split("+"))) if _MACHINE_COUNTS.fullmatch(machines) else 0
+    return tuple(f"n{number}" for number in range(1, count + 1))
 
 
 def supported_workloads(strategy: str) -> tuple[str, ...]:
@@ -144,10 +166,10 @@ def _sequential_model(kind: str) -> SequentialSpec:
     return sequential_model_of(spec)
 
 
-def initial_knob_texts(strategy: str) -> dict[str, str]:
-    """Return a strategy's knob values for a new cluster: the defaults, with n1 as the initial leader."""
+def initial_knob_texts(strategy: str, first_node: str = "n1") -> dict[str, str]:
+    """Return a strategy's knob values for a new cluster: the defaults, with `first_node` as the initial leader."""
     declared = STRATEGIES[strategy].knobs.values()
-    return {knob.name: knob.default or ("n1" if isinstance(knob, NodeName) else "") for knob in declared}
+    return {knob.name: knob.default or (first_node if isinstance(knob, NodeName) else "") for knob in declared}
 
 
 def _keys_for_changes(form: Mapping[str, str], before: Mapping[str, str], cluster: Any = None) -> dict[str, Any]:

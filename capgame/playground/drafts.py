@@ -18,6 +18,7 @@ from typing import Any
 from capgame.errors import BadInput
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
+from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.runtime import files
@@ -69,8 +70,8 @@ class DraftStore:
         return []
 
     def save(self, state: PlaygroundState, *, leaving: bool = False) -> None:
-        """Write the draft if its text or moves have changed. When `leaving`, always write, to store the clock too."""
-        if self._last_saved is not None and self._last_saved[:2] == state[:2] and not leaving:
+        """Write the draft if more than its clock has changed. When `leaving`, always write, to store the clock too."""
+        if self._last_saved is not None and self._last_saved._replace(at=state.at) == state and not leaving:
             return
         with suppress(OSError):
             self._path.parent.mkdir(parents=True, exist_ok=True)
@@ -136,6 +137,7 @@ def _state_to_row(number: int, state: PlaygroundState) -> dict[str, Any]:
         "text": state.text,
         "moves": [[at, move.text] for at, move in state.moves],
         "at": state.at,
+        "pins": [{"strategy": pin.strategy, "knobs": dict(pin.knobs)} for pin in state.pins],
     }
 
 
@@ -144,4 +146,10 @@ def _state_from_row(row: Mapping[str, Any]) -> PlaygroundState:
     moves = tuple((int(at), parse_immediate_move(text)) for at, text in row["moves"])
     text = str(row["text"])
     load_text(text, DRAFTS_FILE)
-    return PlaygroundState(text, moves, max(0, int(row["at"])))
+    pins = tuple(
+        StrategySetting(
+            str(pin["strategy"]), tuple((str(name), str(value)) for name, value in dict(pin["knobs"]).items())
+        )
+        for pin in row.get("pins", ())
+    )
+    return PlaygroundState(text, moves, max(0, int(row["at"])), pins)

@@ -10,21 +10,29 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.levels.sections.display import DisplaySpec, ScreenDetail
 from capgame.levels.sections.rules import MoveRules
 from capgame.moves import VERBS, Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.playground.settings import StrategySetting
 from capgame.rewind.past import RewindableRun
 from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
 
+SHOWN_DETAILS = (ScreenDetail.PAGER.value, ScreenDetail.KNOBS.value)  # until the player asks for all
+
 
 class PlaygroundState(NamedTuple):
-    """The level's text, the moves made so far, and the current time `at` in microseconds."""
+    """The level's text, the moves made so far, and the current time `at` in microseconds.
+
+    `pins` are the player's own points in the comparison of strategies. They are not part of the level.
+    """
 
     text: str
     moves: TimedMoves = ()
     at: int = 0
+    pins: tuple[StrategySetting, ...] = ()
 
     @property
     def level(self) -> Level:
@@ -77,6 +85,17 @@ def resume_time_after_edit(state: PlaygroundState, text: str) -> int:
     return state.at if any(at > resume_at for at, _ in state.moves) else resume_at
 
 
+def without_overruled_tuning(state: PlaygroundState, text: str) -> TimedMoves:
+    """Return the moves, except `tune` moves that would undo the choice of strategy or knob that `text` makes."""
+    old, new = state.setting, PlaygroundState(text).setting
+    changed = {name for name, value in old.told_knobs.items() if new.told_knobs.get(name) != value}
+    return tuple(
+        (at, move)
+        for at, move in state.moves
+        if not (move.knob_change and (old.strategy is not new.strategy or move.args[0] in changed))
+    )
+
+
 def _is_legal(config: RunConfig, move: Move) -> bool:
     try:
         check_move(config, move)
@@ -86,8 +105,9 @@ def _is_legal(config: RunConfig, move: Move) -> bool:
 
 
 def with_unlimited_moves(level: Level) -> Level:
-    """Return the level with every verb and live knob allowed, and unlimited attention."""
-    return replace(level, moves=MoveRules(UNLIMITED_ATTENTION, SECOND_US, tuple(VERBS), live_knobs(level)))
+    """Return the level with every verb and live knob allowed, unlimited attention, and the playground's display."""
+    moves = MoveRules(UNLIMITED_ATTENTION, SECOND_US, tuple(VERBS), live_knobs(level))
+    return replace(level, moves=moves, show=DisplaySpec(SHOWN_DETAILS, level.show.values if level.show else ()))
 
 
 def live_knobs(level: Level) -> tuple[str, ...]:

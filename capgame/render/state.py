@@ -103,6 +103,8 @@ class RenderState:
     keys: tuple[tuple[str, str], ...] = SHIFT_KEYS
     rival: RivalSample | None = None  # the run being compared with, at this time
     script: tuple[PlannedFault, ...] | None = None  # the playground's whole fault script
+    actions: tuple[tuple[str, str], ...] = ()  # the playground's common actions, as (key, label)
+    scored: bool = True  # False once a run on real servers has lost its score
     playhead: int | None = None  # the requested time, while the view still shows another one
     latest_view: ShiftView | None = None  # the end of the run so far, if the view shows its past
     reduced_motion: bool = False  # show traffic as link brightness instead of moving dots
@@ -121,8 +123,6 @@ class RenderState:
             if self.targets
             else self.key_labels
         )
-
-    fault_kinds: tuple[str, ...] | None = None  # those that the playground offers; None for all
 
     def canvas(self, width: int, height: int) -> Canvas:
         """Return an empty canvas with this state's palette, mode and key labels."""

@@ -251,11 +251,12 @@ def test_a_test_of_somebody_s_own_nodes(tour: Tour, tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_the_playground_and_its_sheets(tour: Tour) -> None:
     async def way(player: Player) -> None:
-        await player.press("b", *["down"] * 8)
-        await reach(player, PlaygroundScreen, "enter")
+        await reach(player, PlaygroundScreen, "b")
         await player.until(lambda: not player.shift.live.busy)
         await player.frames(2, SECOND_US)
         for keys in ("?",), ("W", *["down"] * 16), ("F", *["right"] * 14, *["down"] * 6), ("ctrl+s",):
+            await look_at(player, *keys)
+        for keys in ("4", *["down"] * 6), ("M", *["down"] * 4), ("A", *["down"] * 11), ("N",), ("V",):
             await look_at(player, *keys)
         await player.press("C")
         await player.frames(1)

@@ -19,7 +19,6 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.playground.calibration import calibrate_slos
 from capgame.playground.cleanup import describe_dropped
 from capgame.playground.cluster_form import (
-    FORM_DEFAULTS,
     apply_form,
     form_from_level,
     level_text_from_form,
@@ -40,14 +39,22 @@ from capgame.tui.playground.setup_form import SetupForm
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.fields import match_choice
 from capgame.values.units import SECOND_US
+from capgame.workloads import WORKLOADS
 
 CUT = {"at": "3s", "for": "2s", "cut": "leader | *"}
 
 
+def new_cluster_form(**fields: str) -> SetupForm:
+    text = level_text_from_form(fields)
+    return SetupForm(text, form_from_level(load_text(text)), title="", does="")
+
+
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_the_name_of_a_strategy_is_a_cluster_that_lives(strategy: str) -> None:
-    """With a workload that it can keep; as long as nothing breaks, everybody is answered, and right."""
-    run = Session(PlaygroundState(level_text_from_form({"strategy": strategy, "length": "8s"})).setting)
+    """With a workload that it can keep; as long as nothing breaks, everybody is answered, as it promises."""
+    knobs = {knob.name: knob.parse(knob.default) for knob in STRATEGIES[strategy].knobs.values()}
+    model = WORKLOADS[supported_workloads(strategy)[0]].checked_as(STRATEGIES[strategy].model(knobs) or "eventual")
+    run = Session(PlaygroundState(level_text_from_form({"strategy": strategy, "model": model, "length": "8s"})).setting)
     assert run.level.offers[0].strategy == strategy
     assert run.level.workload.kind == supported_workloads(strategy)[0]
     run_stepped(run.advance(run.duration))
@@ -103,17 +110,29 @@ def test_another_strategy_keeps_the_rest_of_the_file() -> None:
     assert set(text.split("\n")) - set(other.split("\n")) == {"  raft: {leader: n1}"}
 
 
-def test_another_workload_is_judged_by_what_its_strategy_claims_of_it() -> None:
-    """Another strategy keeps the promises that there are: to see it break them is what it is changed for."""
-    text = level_text_from_form({"strategy": "crdt"})
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_a_new_playground_is_judged_by_its_workloads_model(strategy: str) -> None:
+    level = load_text(level_text_from_form({"strategy": strategy}))
+    assert level.score.model == WORKLOADS[level.workload.kind].models[0]
+
+
+@pytest.mark.parametrize("model", ["linearizable", "eventual"])
+def test_the_model_survives_another_strategy_but_not_another_workload(model: str) -> None:
+    text = level_text_from_form({"model": model})
     form = form_from_level(load_text(text))
-    assert load_text(text).score.model == "eventual"
-    assert load_text(apply_form(text, form, {**form, "workload": "cart"})).score.model == "eventual"
-    assert load_text(level_text_from_form({"strategy": "causal", "workload": "cart"})).score.model == "sessions"
-    strict = level_text_from_form({})
-    form = form_from_level(load_text(strict))
-    other = {name: said for name, said in form.items() if name in FORM_DEFAULTS} | {"strategy": "crdt"}
-    assert load_text(apply_form(strict, form, other)).score.model == load_text(strict).score.model
+    assert load_text(apply_form(text, form, {"strategy": "crdt"})).score.model == model
+    assert load_text(apply_form(text, form, {"workload": "cart"})).score.model == "invariant"
+    assert load_text(apply_form(text, form, {"model": "causal"})).score.model == "causal"
+
+
+def test_knobs_come_back_with_their_strategy_and_count_the_machines() -> None:
+    state = FormState(new_cluster_form(machines="3+2"), {"strategy": "raft", "machines": "3+2"})
+    for name, text in (("strategy", "quorum"), ("r", "1"), ("strategy", "crdt"), ("strategy", "quorum")):
+        state.set(name, text)
+    assert state.answers["r"] == "1"
+    assert next(row.choices for row in state.rows if row.name == "n") == ("1", "2", "3", "4", "5")
+    state.set("machines", "2+2")
+    assert next(row.choices for row in state.rows if row.name == "n")[-1] == "4"
 
 
 def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() -> None:
@@ -123,7 +142,7 @@ def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() ->
         "config",
     ]
     assert supported_workloads("majority")[:2] == ("register", "config")
-    form = SetupForm("", {}, title="", does="")
+    form = new_cluster_form()
     told = {kind: form.rows({"strategy": "majority", "workload": kind})[1].help for kind in ("register", "counter")}
     assert [quote("sandbox.not-for") in QuotableText(said) for said in told.values()] == [False, True]
 
@@ -304,6 +323,6 @@ def test_a_level_is_saved_into_no_folder_where_there_are_none():
 
 
 def test_the_form_leaves_out_a_knob_that_needs_a_capacity():
-    names = [row.name for row in SetupForm("", {}, title="", does="").rows({"strategy": "causal"})]
+    names = [row.name for row in new_cluster_form().rows({"strategy": "causal"})]
     assert "get-transactions" in names
     assert "transaction-cost" not in names

@@ -2,7 +2,6 @@
 
 import pytest
 from players import playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas
@@ -19,7 +18,6 @@ async def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         await player.click("c " + tr("packs.next-key"))  # any campaign but On Call lists the other modes
         await player.click(tr("home.playground-name"))
-        await player.click(quote("sandbox.start"))
         await player.until(
             lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc " + tr("keys.home") in player.text
         )

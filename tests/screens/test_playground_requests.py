@@ -17,6 +17,7 @@ from capgame.playground.request_list import with_request
 from capgame.playground.state import PlaygroundState
 from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
 from capgame.sim.stepped import run_stepped
+from capgame.tui.playground.comparison_screen import ComparisonScreen
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.request_form import RequestForm
@@ -59,7 +60,7 @@ async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
         await open_playground(player, QUIET)
         await player.frames(1, real_us=SECOND_US)
         await player.press("space")
-        assert " R " in player.text.splitlines()[-1]
+        assert " R " in player.text.splitlines()[-3]
         screen = await form(player, "R", "left")
         await player.frames(8)
         assert not screen.live.running
@@ -128,6 +129,8 @@ async def test_a_shift_without_traffic_has_a_postmortem(tmp_path, text):
     async with playing(tmp_path) as player:
         await open_playground(player, text)
         await player.frames(9, real_us=SECOND_US)
+        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.press("w")
         await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
 
 

@@ -21,6 +21,7 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.home.screen import HomeScreen
+from capgame.tui.playground.comparison_screen import ComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground, open_smallest_cluster
@@ -145,11 +146,13 @@ def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pyt
             await player.pilot.pause()
             assert isinstance(player.app.screen, HomeScreen)
             await player.press("b")
-            await player.pilot.pause()
+            await built(player)
+            assert quote("playground.earlier") in player.text
+            await player.press("E")
             assert "raft, " + tr("sandbox.faults", count=1) in player.text
             file.write_text(file.read_text().replace("title: Dead", "title: Edited"))
             await player.press("enter")
-            await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+            await player.until(lambda: quote("sandbox.as-it-stood") in player.text)
             live = (await built(player)).live
             assert (live.session.now > 0, live.speed) == (True, 1.0)  # nobody saw it a moment ago
             await player.press("ctrl+s", "enter")
@@ -180,15 +183,18 @@ async def test_what_was_saved_is_named_whole_and_opened_by_a_key(
 
 
 @pytest.mark.slow
-async def test_a_night_ends_with_its_postmortem_and_is_built_on(tmp_path: Path) -> None:
+async def test_a_night_ends_with_the_comparison_and_is_built_on(tmp_path: Path) -> None:
     """It can be gone back into, and ends again."""
     async with playing(tmp_path) as player:
         player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({"length": "10s"}))))
         await built(player)
         await player.frames(15, real_us=S)
-        await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
-        await player.press("a", "enter")  # there is no level to be tried again
-        await player.pilot.pause()
+        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.press("w")
+        assert isinstance(player.app.screen, PostmortemScreen)
+        await player.press("a", "enter", "escape")  # there is no level to be tried again
+        await built(player)
+        assert "0:10.0 / 0:10" in player.text
         assert quote("sandbox.over") in player.text
         await player.press("left")
         await player.until(lambda: quote("game.looking-back") in player.text)
@@ -197,7 +203,7 @@ async def test_a_night_ends_with_its_postmortem_and_is_built_on(tmp_path: Path) 
         assert 8 * S <= player.app.screen.live.session.now < 10 * S
         player.app.screen.attempt.set_running(True)
         await player.frames(5, real_us=S)
-        await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
+        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
 
 
 @pytest.mark.slow

@@ -26,11 +26,10 @@ from capgame.real import BACKENDS, find_program
 from capgame.render.glyphs import RenderMode
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.real.debrief import DebriefScreen
 from capgame.tui.real.logs import LogScreen
-from capgame.tui.real.playground import RealPlaygroundScreen, cluster_form_screen, start_playground
+from capgame.tui.real.playground import RealPlaygroundScreen, start_playground
 from capgame.tui.real.shift import RealShiftScreen, start_shift
 from capgame.tui.real.starting import StartingScreen
 from capgame.tui.terminal.capabilities import Platform
@@ -328,9 +327,10 @@ async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, s
 async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, clock):
     async with opened(tmp_path, playground("redis")) as player:
         await wait(player, clock, 3)
-        (fault_bar,) = (line for line in str(player.text).splitlines() if tr("screens.break") in line)
-        assert {*FAULTS} & {*fault_bar.split()} == {*BACKENDS["redis"].faults}
-        await player.press("T", "K")
+        await player.press("A")
+        listed = {(entry.key, entry.label) for entry in player.app.screen.entries}
+        assert {kind for kind, spec in FAULTS.items() if (spec.key, kind) in listed} == {*BACKENDS["redis"].faults}
+        await player.press("escape", "T", "K")
         assert isinstance(player.app.screen, RealPlaygroundScreen)
         for kind in BACKENDS["redis"].faults:
             await player.press(FAULTS[kind].key)
@@ -355,17 +355,30 @@ async def test_tune_refuses_a_value_that_the_backend_lacks(tmp_path, clock):
         assert player.shift.session.cluster.knobs["reads"] == "nearest"
 
 
+async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_path, clock):
+    async with opened(tmp_path, playground()) as player:
+        session = player.shift.session
+        await wait(player, clock, 1)
+        await player.press("H")
+        await wait(player, clock, 2)
+        (active,) = session.nemesis.active
+        await player.click(tr("playground.heal"))
+        await wait(player, clock, 1)
+        (fault,) = session.config.level.faults
+        assert (fault.target, fault.at + fault.for_us) == ("eu | us", active.ended)
+
+
 async def test_the_cluster_form_refuses_unsupported_values_and_starts_that_cluster(tmp_path, servers, clock):
-    text = level_text_from_form({"strategy": "primary-backup"})
-    async with opened(tmp_path, lambda: cluster_form_screen(text, "redis"), FormScreen) as player:
+    async with opened(tmp_path, playground("redis")) as player:
+        await player.press("W")
         screen = player.app.screen
         form = screen.form_state
         assert not {"strategy", "workload", "failover"} & form.answers.keys()
         assert "reads=confirmed" in form.form.validate(form.answers | {"reads": "confirmed"})
         form.set("machines", "1+1")
         screen.action_submit()
-        await shown(player, RealPlaygroundScreen)
-        assert servers.running == 2
+        await player.until(lambda: isinstance(player.app.screen, RealPlaygroundScreen) and servers.running == 2)
+        assert len(player.shift.view.nodes) == 2
 
 
 async def test_a_postmortem_offers_the_same_night_on_an_installed_server(tmp_path, clock):

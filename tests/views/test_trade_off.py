@@ -12,8 +12,9 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.render.charts.promise_chart import PromiseAxis
 from capgame.render.glyphs import RenderMode
-from capgame.render.postmortem.trade_off import PromiseAxis, draw_trade_off
+from capgame.render.postmortem.trade_off import draw_trade_off
 from capgame.render.state import RenderState
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.knob import FailureMode

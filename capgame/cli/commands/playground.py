@@ -51,11 +51,10 @@ def _run_on_servers(options: argparse.Namespace, backend: str, text: str, ink: s
     from capgame.playground.fault_list import reduce_to_one_cause
     from capgame.playground.state import PlaygroundState
 
-    ask = not text
     if options.level:
         text = _with_supported_offer_first(reduce_to_one_cause(text), backend)
     else:
-        strategy = find_backend(backend).strategy if ask else PlaygroundState(text).level.offers[0].strategy
+        strategy = PlaygroundState(text).level.offers[0].strategy if text else find_backend(backend).strategy
         text = cluster_form.level_text_from_form({"strategy": strategy, "length": REAL_SHIFT_LENGTH})
     check_supported(PlaygroundState(text).setting, backend)
     find_program(backend)
@@ -63,7 +62,7 @@ def _run_on_servers(options: argparse.Namespace, backend: str, text: str, ink: s
     def load() -> Callable[[], int]:
         from capgame.tui.app.launch import launch_real_playground
 
-        return partial(launch_real_playground, text, backend, ask=ask, saves=options.saves, ink=ink)
+        return partial(launch_real_playground, text, backend, saves=options.saves, ink=ink)
 
     return run_on_terminal(load)
 
@@ -78,7 +77,7 @@ def _with_supported_offer_first(text: str, backend: str) -> str:
 
 
 def _initial_level_text(level: str | None, strategy: str | None, user_strategies: Sequence[str]) -> str:
-    """Return the text of the level to start with, or "" to start at the cluster form."""
+    """Return the text of the level to start with, or "" for a new playground."""
     if level is None and user_strategies:
         strategy = strategy or user_strategies[0]
     if strategy is None:
@@ -87,7 +86,7 @@ def _initial_level_text(level: str | None, strategy: str | None, user_strategies
         raise BadInput(Problem("--strategy", strategy, tr("cli.with-level"), tr("cli.playground-advice")))
     if strategy not in STRATEGIES:
         raise BadInput(Problem("--strategy", strategy, tr("cli.a-strategy"), suggest_name(strategy, STRATEGIES)))
-    return cluster_form.level_text_from_form({"strategy": strategy})
+    return cluster_form.level_text_from_form({**cluster_form.NEW_PLAYGROUND, "strategy": strategy})
 
 
 PLAYGROUND_COMMAND = CliCommand(PLAYGROUND_ARGUMENTS, PLAYGROUND_EXAMPLES, run_playground)

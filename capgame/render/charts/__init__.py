@@ -4,5 +4,5 @@
   `time_axis`.
 - Histories: `history_slice` and `sessions`.
 - Messages: `sequence` and `space_time`.
-- Results: `availability` and `frontier`.
+- Results: `availability`, `frontier` and `promise_chart`.
 """

@@ -10,6 +10,7 @@ from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.chips import draw_chips
 from capgame.render.map.customers import draw_customers
+from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import CHIP_WIDTH, DATA_CHIP_WIDTH, MapLayout, compute_layout
 from capgame.render.map.links import draw_links, message_glyphs
 from capgame.render.map.routes import draw_route_preview, draw_routes
@@ -78,6 +79,8 @@ def _draw_background(canvas: Canvas, view: ShiftView, state: RenderState, layout
         canvas.set_click_target(layout.regions[region.name], ("region", region.name))
         canvas.soft_box(*layout.regions[region.name], canvas.palette.area)
     draw_links(canvas, view, state, layout)
+    if state.actions:
+        draw_cut_targets(canvas, view, layout)
     draw_walls(canvas, view, state, layout)
     titles = []
     for region in view.regions:  # titles go on top of the wall around a node
@@ -100,6 +103,8 @@ def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout
             canvas, state, layout, region_of_group.get(state.route_preview.group, state.route_preview.group)
         )
     draw_wall_labels(canvas, view, layout)
+    if state.actions:
+        draw_border_labels(canvas, layout)
     draw_monitor_sites(canvas, view, layout)
     if state.side_panel_hidden:
         draw_workload_strip(canvas, _REGION_TITLE_WIDTH, 0, canvas.width - _REGION_TITLE_WIDTH - 2, view.things)

@@ -86,7 +86,7 @@ def wall_segments(layout: MapLayout, cut: CutView) -> list[WallSegment]:
     if cut.kind != "regions":
         return []
     segments = [
-        _segment_between(layout, a, b)
+        segment_between(layout, a, b)
         for side, other in combinations(sides_by_region(layout, cut), 2)
         for a, b in product(side, other)
     ]
@@ -97,7 +97,7 @@ def _all_on_side(nodes: list[str], side: tuple[str, ...]) -> bool:
     return bool(nodes) and all(node in side for node in nodes)
 
 
-def _segment_between(layout: MapLayout, a: str, b: str) -> WallSegment:
+def segment_between(layout: MapLayout, a: str, b: str) -> WallSegment:
     """Return the gutter cells between two regions, or [] if they touch only at a corner."""
     first, second = sorted((layout.regions[a], layout.regions[b]))
     middle = layout.gutter_x

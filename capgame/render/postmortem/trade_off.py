@@ -1,20 +1,16 @@
-"""THE TRADE-OFF: correctness against uptime for every run of the night, one customer, and the theorem.
-
-The promises are at the same place in every level, so each axis has two scales: one from the worst run up to the
-promise, and one from there to 100%. On a single scale a promise of 99% would leave no region to see.
-"""
+"""THE TRADE-OFF: correctness against uptime for every run of the night, one customer, and the theorem."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
 from capgame.render.indicators import format_percent
-from capgame.render.palette import blend
 from capgame.render.postmortem.choices import ChoiceKeys, draw_choices
 from capgame.render.postmortem.header import draw_postmortem_title, outcome_colour
 from capgame.render.postmortem.takeaway import draw_takeaway, insight_height
@@ -22,47 +18,14 @@ from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap, wrap_whole_sentences
 from capgame.strategies.knob import FailureMode
-from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.postmortem.trade_off import PlaySource, RivalOffer, TradeOffPoint, TradeOffView
 from capgame.views.postmortem.view import PostmortemView
 
-PLAYER_MARKER = "◉"
 CHART_ROWS_MIN = 8
 CHART_ROWS_MAX = 19
-TICK_WIDTH = 6
 TEXT_WIDTH_MAX = 116
-STEP_PPM = 100_000  # an axis starts at a multiple of this
 
 _SpanRow = tuple[Span, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class PromiseAxis:
-    """A chart axis with one scale below the promise and another above it.
-
-    Cells count from the low end; the promise is kept from cell `boundary` on.
-    """
-
-    low_ppm: int
-    promised_ppm: int
-    cells: int
-
-    @classmethod
-    def covering(cls, values: Sequence[int], promised_ppm: int, cells: int) -> PromiseAxis:
-        low = min(*values, promised_ppm - STEP_PPM // 2)
-        return cls(max(0, low // STEP_PPM * STEP_PPM), promised_ppm, cells)
-
-    @property
-    def boundary(self) -> int:
-        return self.cells * 11 // 20
-
-    def cell(self, ppm: int) -> int:
-        if ppm < self.promised_ppm:
-            return (ppm - self.low_ppm) * self.boundary // (self.promised_ppm - self.low_ppm)
-        if ppm >= WHOLE_PPM:
-            return self.cells - 1
-        above = (ppm - self.promised_ppm) * (self.cells - 1 - self.boundary)
-        return self.boundary + above // (WHOLE_PPM - self.promised_ppm)
 
 
 def draw_trade_off(
@@ -193,95 +156,18 @@ def _note_lines(canvas: Canvas, view: TradeOffView, width: int, gap: int) -> lis
     ]
 
 
-def _marked_runs(view: TradeOffView) -> list[tuple[str, TradeOffPoint]]:
-    """Return each finished run with its marker, the player's first."""
-    return [(PLAYER_MARKER, view.yours), *((rival.offer.key, rival.point) for rival in view.rivals if rival.point)]
-
-
-def _marker_span(canvas: Canvas, marker: str) -> Span:
-    palette = canvas.palette
-    return (
-        Span(marker, palette.you, True)
-        if marker == PLAYER_MARKER
-        else Span(marker, palette.background, True, palette.text)
-    )
-
-
 def _draw_chart(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
-    palette = canvas.palette
-    runs = _marked_runs(view)
-    plot = Rect(rect.x + TICK_WIDTH + 1, rect.y + 1, rect.width - TICK_WIDTH - 1, rect.height - 3)
-    x_axis = PromiseAxis.covering([point.uptime_ppm for _, point in runs], view.promised_uptime_ppm, plot.width)
-    y_axis = PromiseAxis.covering(
-        [point.correctness_ppm for _, point in runs], view.promised_correctness_ppm, plot.height
-    )
-    region = Rect(plot.x + x_axis.boundary, plot.y, plot.width - x_axis.boundary, plot.height - y_axis.boundary)
-    if canvas.mode.coloured:
-        canvas.fill(*plot, palette.area)
-        canvas.fill(*region, blend(palette.background, palette.ok, 0.25))
-    else:
-        canvas.fill(*region, palette.background, "·")
-    _draw_axes(canvas, plot, x_axis, y_axis)
-    if view.stale_allowed:
-        x = plot.x + text_width(tr("tradeoff.correctness")) + 2
-        canvas.put(x, rect.y, first_that_fits(rect.right + 8 - x, tr("tradeoff.stale-allowed")), palette.muted)
-    taken: set[tuple[int, int]] = set()  # never iterated, so the order does not matter
-    placed = []
-    for marker, point in runs:
-        x, y = plot.x + x_axis.cell(point.uptime_ppm), plot.bottom - 1 - y_axis.cell(point.correctness_ppm)
-        # Overlapping runs move sideways, one cell apart if possible, without crossing the promise.
-        side = range(region.x, region.right) if x >= region.x else range(plot.x, region.x)
-        free = [column for column in side if (column, y) not in taken]
-        isolated = [column for column in free if taken.isdisjoint({(column - 1, y), (column + 1, y)})]
-        x = min(isolated or free, key=lambda column: abs(column - x), default=x)
-        taken.add((x, y))
-        canvas.put_spans(x, y, _marker_span(canvas, marker))
-        placed.append((x, y, point))
-    for x, y, point in placed:
-        name = tr("tradeoff.you") if point.played is PlaySource.BY_YOU else point.name
-        name = f"{name} ✕" if point.broken else name
-        positions = (x + 2, y), (x - 1 - text_width(name), y), (x + 1 - text_width(name), y + 1), (x, y - 1)
-        _draw_label_if_free(
-            canvas,
-            plot,
-            taken,
-            positions,
-            Span(name, palette.you if point.played is PlaySource.BY_YOU else palette.text),
-        )
-    word = tr("tradeoff.promised")
-    left = region.x + (region.width - text_width(word)) // 2
-    rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
-    _draw_label_if_free(canvas, region, taken, [(left, row) for row in rows], Span(word, palette.ok))
+    runs = [(PLAYER_MARKER, view.yours), *((rival.offer.key, rival.point) for rival in view.rivals if rival.point)]
+    points = [_chart_point(marker, point) for marker, point in runs]
+    promised = view.promised_uptime_ppm, view.promised_correctness_ppm
+    draw_promise_chart(canvas, rect, points, promised, stale_allowed=view.stale_allowed)
 
 
-def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis) -> None:
-    palette = canvas.palette
-    canvas.put(plot.x - 1, plot.y - 1, f"↑ {tr('tradeoff.correctness')}", palette.wrong, bold=True)
-    for y in range(plot.y, plot.bottom):
-        canvas.put(plot.x - 1, y, "│", palette.dim)
-    canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
-    for ppm, cell in ((y_axis.low_ppm, 0), (WHOLE_PPM, y_axis.cells - 1), (y_axis.promised_ppm, y_axis.boundary)):
-        colour = palette.ok if cell == y_axis.boundary else palette.muted
-        canvas.put_right(plot.x - 1, plot.bottom - 1 - cell, Span(format_share(ppm), colour), Span("┤", palette.dim))
-    y = plot.bottom + 1
-    canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
-    canvas.put(plot.x, y, format_share(x_axis.low_ppm), palette.muted)
-    canvas.put(plot.x + x_axis.boundary - 1, y, format_share(x_axis.promised_ppm), palette.ok)
-    canvas.put_right(plot.right - 1, y, Span(format_share(WHOLE_PPM), palette.muted))
-    canvas.put_right(plot.right - 1, plot.bottom, Span(f" {tr('tradeoff.uptime')} →", palette.unanswered, True))
-
-
-def _draw_label_if_free(
-    canvas: Canvas, area: Rect, taken: set[tuple[int, int]], positions: Sequence[tuple[int, int]], label: Span
-) -> None:
-    """Draw a label at the first position that is inside `area` and touches nothing, if there is one."""
-    for x, y in positions:
-        cells = [(column, y) for column in range(x - 1, x + text_width(label.text) + 1)]
-        inside = area.x <= x and x + text_width(label.text) <= area.right and area.y <= y < area.bottom
-        if inside and not any(cell in taken for cell in cells):
-            canvas.put_spans(x, y, label)
-            taken.update(cells[1:-1])
-            return
+def _chart_point(marker: str, point: TradeOffPoint) -> ChartPoint:
+    is_yours = point.played is PlaySource.BY_YOU
+    name = tr("tradeoff.you") if is_yours else point.name
+    label = f"{name} ✕" if point.broken else name
+    return ChartPoint(marker, label, point.uptime_ppm, point.correctness_ppm, highlighted=is_yours)
 
 
 def _draw_table(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
@@ -310,7 +196,7 @@ def _draw_table(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
         fits = label and text_width(name) + 3 + spans_width(label) <= max_width
         label = (Span(" (", palette.muted), *label, Span(")", palette.muted)) if fits else ()
         canvas.put_spans(
-            rect.x, y, _marker_span(canvas, marker), Span(f" {clip(name, max_width)}", palette.text, True), *label
+            rect.x, y, marker_span(canvas, marker), Span(f" {clip(name, max_width)}", palette.text, True), *label
         )
         canvas.put_right(rect.right - 1, y, *right)
 

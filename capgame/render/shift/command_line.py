@@ -37,7 +37,7 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if view.display is None:
         return
     right = canvas.width
-    if state.side_panel_hidden and view.shown_knobs:
+    if state.side_panel_hidden and view.shown_knobs and not view.is_playground:  # its title row has them
         knobs = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
         text = clip(tr("display.knobs", knobs=knobs), canvas.width - 2)
         right = canvas.put_right(canvas.width - 2, 0, Span(text, canvas.palette.text))

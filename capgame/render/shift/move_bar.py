@@ -1,13 +1,11 @@
-"""The move bar (remaining attention, and each verb's key, name and cost), and the playground's fault bar."""
+"""The move bar (remaining attention, and each verb's key, name and cost), and the playground's action bar."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.nemesis.kinds import FAULTS
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.palette import DARK_PALETTE, Palette
 from capgame.render.state import RenderState
@@ -35,6 +33,8 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
 
 def move_bar_height(view: ShiftView, width: int, *, wide: bool) -> int:
     """Return the rows that the bar needs: 0 without moves, and at least two in a `wide`, detailed view."""
+    if view.is_playground:  # its moves are in a menu
+        return 0
     if not view.verbs and (view.is_simple or not view.attention.most):
         return 0
     return max(2 if wide and not view.is_simple else 1, _layout_verbs(view, width, wide=wide).rows)
@@ -94,8 +94,6 @@ def _flow_verbs(view: ShiftView, width: int, x: int, y: int, gap: int, *, with_h
 
 def _attention_spans(palette: Palette, view: ShiftView) -> list[Span]:
     attention = view.attention
-    if attention.most >= UNLIMITED_ATTENTION:
-        return [Span(tr("screens.mend") + " ", palette.you, bold=True), Span(tr("screens.free-here"), palette.muted)]
     if not attention.most:  # the player can only watch this level
         return []
     if not view.shows(ScreenDetail.ATTENTION):
@@ -148,25 +146,19 @@ def _verb_spans(palette: Palette, verb: VerbView, *, with_help: bool) -> list[Sp
     ]
 
 
-ANY_FAULT_KEY = ("F", tr_lazy("screens.any-fault"))  # opens the form that lists every fault
-
-
-def draw_fault_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:  # noqa: ARG001 (common signature)
-    """Draw the key and name of as many faults as fit, then the key that lists all of them."""
+def draw_action_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:  # noqa: ARG001 (common signature)
+    """Draw as many of the playground's actions as fit. The last one, which leads to all others, is always drawn."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
-    x = canvas.put_spans(1, 0, Span(tr("screens.break") + " ", palette.fault, bold=True), bg=palette.surface)
-    any_fault = _fault_key_spans(canvas, *ANY_FAULT_KEY)
-    max_width = canvas.width - spans_width(any_fault) - 1
-    for spec in (FAULTS[kind] for kind in state.fault_kinds or FAULTS):
-        spans = _fault_key_spans(canvas, spec.key, spec.word)
-        if x + spans_width(spans) > max_width:
-            break
-        x = canvas.put_spans(x, 0, *spans, bg=palette.surface)
-    canvas.put_spans(x, 0, *any_fault, bg=palette.surface)
+    chips = [_action_spans(palette, state.key_labels.get(key, key), label) for key, label in state.actions]
+    while len(chips) > 1 and sum(map(spans_width, chips)) > canvas.width - 1:
+        del chips[-2]
+    gap = min(2, (canvas.width - 1 - sum(map(spans_width, chips))) // max(1, len(chips)))
+    x = 1
+    for chip in chips:
+        x = canvas.put_spans(x, 0, *chip, bg=palette.surface) + gap
 
 
-def _fault_key_spans(canvas: Canvas, key: str, name: str) -> tuple[Span, ...]:
-    palette = canvas.palette
-    meta = ("key", key)
-    return Span(f" {key} ", palette.background, True, palette.fault, meta), Span(f" {name} ", palette.text, meta=meta)
+def _action_spans(palette: Palette, key: str, label: str) -> tuple[Span, Span]:
+    target = ("key", key.partition("–")[0])  # a click on a range of keys presses the first
+    return Span(f" {key} ", palette.background, True, palette.you, target), Span(f" {label} ", meta=target)

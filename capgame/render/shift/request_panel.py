@@ -19,7 +19,7 @@ from capgame.values.sequential import READ_OPERATIONS, LockState
 from capgame.values.units import format_clock
 
 MIN_TWO_COLUMN_WIDTH = 70  # from this width on, the path gets its own column
-PATH_WIDTH = 32
+PATH_WIDTH = 35
 
 _SpanRow = Sequence[Span]
 
@@ -163,7 +163,11 @@ def _draw_path(canvas: Canvas, area: Rect, report: RequestReport) -> None:
     while len(hops) > max_hops:
         hops.remove(acknowledgements.pop() if acknowledgements else hops[len(hops) // 2])
     hidden = len(report.path) - len(hops)
-    note = tr("requests.path-hidden", count=hidden) if hidden else ""
+    notes = (
+        f"✕ {tr('requests.lost')}" if any(hop.lost for hop in hops) else "",
+        tr("requests.path-hidden", count=hidden) if hidden else "",
+    )
+    note = " · ".join(filter(None, notes))
     canvas.heading(area.x, area.y, area.width, tr("requests.label-path"), note)
     for y, hop in enumerate(hops, area.y + 1):
         _draw_lines(canvas, area.x, y, [_hop_line(palette, hop, report.operation.at, area.width)])
@@ -173,15 +177,14 @@ def _hop_line(palette: Palette, hop: RequestHop, since_us: int, width: int) -> _
     ms = (hop.sent_us - since_us) // 1000
     you = tr("requests.you")
     when = Span(f"{ms:>3} ms " if ms < 1000 else f"{ms / 1000:>4.1f} s ", palette.muted)
-    lost = Span(" " + tr("requests.lost") if hop.lost else "", palette.fault)
-    ends = f"{pad(hop.source or you, 3)} {'✕' if hop.lost else '→'} {pad(hop.target or you, 3)} {hop.message}"
+    ends = f"{pad(hop.source or you, 3)} {'✕' if hop.lost else '→'} {pad(hop.target or you, 3)} {hop.class_name}"
     if hop.lost:
         colour = palette.fault
     elif hop.carries_request or hop.target is None:
         colour = palette.text
     else:
         colour = palette.muted
-    return [when, Span(clip(ends, width - spans_width([when, lost])), colour), lost]
+    return [when, Span(clip(ends, width - text_width(when.text)), colour)]
 
 
 def _draw_lines(canvas: Canvas, x: int, y: int, lines: Sequence[_SpanRow]) -> None:

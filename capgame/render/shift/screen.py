@@ -17,7 +17,7 @@ from capgame.render.map.cluster_map import draw_map, map_layout
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, reserved_headline_height
-from capgame.render.shift.move_bar import draw_fault_bar, draw_move_bar, move_bar_height
+from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
@@ -37,7 +37,7 @@ class ShiftLayout:
     side: Rect | None
     drawer: Rect | None
     timeline: Rect
-    fault_bar: Rect | None  # only in the playground
+    action_bar: Rect | None  # only in the playground
     moves: Rect | None
     command: Rect | None
     keys: Rect
@@ -58,15 +58,14 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     has_side = has_side_panel(width, view)
     full_move_rows = move_bar_height(view, width, wide=wide and tall)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
-    # The playground never collapses the move bar, so that every move stays clickable.
-    move_rows = 1 if full_move_rows > 1 and not tall and command_rows and state.script is None else full_move_rows
+    move_rows = 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
     headline_rows = reserved_headline_height(view, state, width, min_headline_rows)
     # The map makes room for a pager alert, but must not move while the player is picking a target.
     map_top = top_rows + (
         headline_rows if state.headline is not None and state.headline.mood == "trouble" else min_headline_rows
     )
-    fault_rows = int(state.script is not None)
-    map_bottom = height - timeline_rows - fault_rows - move_rows - command_rows - 1
+    action_rows = int(bool(state.actions))
+    map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     if state.headline is not None and state.headline.makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom - MIN_MAP_HEIGHT))
     rows = max(0, map_bottom - map_top)
@@ -80,9 +79,9 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         side=Rect(map_width, map_top, SIDE_WIDTH, rows) if has_side else None,
         drawer=_drawer_rect(area, view, state) if state.drawer and not has_side else None,
         timeline=Rect(0, y, width, timeline_rows),
-        fault_bar=Rect(0, y + timeline_rows, width, 1) if fault_rows else None,
-        moves=Rect(0, y + timeline_rows + fault_rows, width, move_rows) if move_rows else None,
-        command=Rect(0, y + timeline_rows + fault_rows + move_rows, width, 1) if command_rows else None,
+        action_bar=Rect(0, y + timeline_rows, width, 1) if action_rows else None,
+        moves=Rect(0, y + timeline_rows + action_rows, width, move_rows) if move_rows else None,
+        command=Rect(0, y + timeline_rows + action_rows + move_rows, width, 1) if command_rows else None,
         keys=Rect(0, height - 1, width, 1),
     )
 
@@ -101,7 +100,7 @@ def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Ca
         (parts.side, draw_side_panel),
         (parts.headline, draw_headline),
         (parts.timeline, draw_timeline),
-        (parts.fault_bar, draw_fault_bar),
+        (parts.action_bar, draw_action_bar),
         (parts.moves, draw_move_bar),
         (parts.command, draw_command_line),
     ):

@@ -77,6 +77,7 @@ def _draw_lower_sections(canvas: Canvas, x: int, width: int, view: ShiftView) ->
             name = Span(f"{pad(knob.name, name_width)} ", canvas.palette.muted)
             new = Span(" " + tr("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
             canvas.put_spans(x, y + 2 + index, mark, name, Span(knob.value, fg, bold=knob.live), new)
+            canvas.set_click_target(Rect(x, y + 2 + index, width, 1), ("knob", knob.name))
     return top
 
 
@@ -89,8 +90,8 @@ def _move_response_height(log: tuple[PagerLine, ...], width: int) -> int:
 
 def _visible_knobs(knobs: tuple[KnobView, ...]) -> tuple[KnobView, ...]:
     """Return all tunable knobs, and as many others as fit in `_KNOB_ROWS`."""
-    live = sum(knob.live for knob in knobs)
-    return knobs[: max(live, _KNOB_ROWS)]
+    last_live = max((index for index, knob in enumerate(knobs, 1) if knob.live), default=0)
+    return knobs[: max(last_live, _KNOB_ROWS)]
 
 
 def _draw_pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[PagerLine, ...]) -> None:

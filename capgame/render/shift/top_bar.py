@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from capgame.i18n import punctuate, tr, tr_around, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
-from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.indicators import draw_budget_bar, format_percent
+from capgame.render.shift.playground_top import draw_playground_budget, draw_playground_title
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_clock, format_share
@@ -42,7 +43,7 @@ _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run ou
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw the title row and both budgets, on one row or two as the canvas's height allows."""
-    _draw_title_row(canvas, view, state)
+    (draw_playground_title if view.is_playground else _draw_title_row)(canvas, view, state)
     rows = canvas.height
     if view.products:
         rows -= 1
@@ -55,7 +56,9 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     for index, (budget, rival) in enumerate(zip((view.uptime, view.truth), rivals, strict=True)):
         colour = canvas.palette.wrong if index else canvas.palette.unanswered
         x, width = 1 + index * half, half - 2
-        if budget.usage is not None and rows >= 3:
+        if view.is_playground:
+            draw_playground_budget(canvas, Rect(x, 1, width, rows - 1), budget, colour, view.model if index else "")
+        elif budget.usage is not None and rows >= 3:
             bar_x = draw_budget_counts(canvas, x, width, budget, colour, show_calculation=rows >= 4)
             bar_width = x + width - bar_x - 1
             left, at_risk = (0, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
@@ -141,7 +144,7 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
     end = canvas.put_spans(
         clock_x, 0,
         Span("‖ " if state.paused else "▸ ", palette.you, bold=True, meta=("key", "space")),
-        Span(format_clock(view.now), palette.text, bold=True), bg=palette.panel,
+        Span(format_clock(min(view.now, view.duration)), palette.text, bold=True), bg=palette.panel,
     )  # fmt: skip
     # After an automatic pause, the reason takes priority over the speed, the rival's lead and the duration.
     max_width = canvas.width - 3 - spans_width(score) - end
@@ -168,6 +171,8 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         max_width = canvas.width - 5 - end - spans_width(score) - text_width(pace)
         star_note = first_that_fits(max_width, *uncertain_note, tr("screens.third-at", score=third_star_max))
         score += [Span(f" {star_note}", palette.muted)] if star_note else []
+    if not state.scored:
+        score = [Span(tr("servers.stalled-tag"), palette.muted)]
     canvas.put(end, 0, pace, palette.you, palette.panel, bold=True)
     canvas.put_right(canvas.width - 2, 0, *score, bg=palette.panel)
 

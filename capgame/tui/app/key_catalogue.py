@@ -35,6 +35,8 @@ SCREEN_MODULES = (
     "week.tonight_screen",
     "home.tutorial_screen",
     "playground.screen",
+    "playground.menu_screen",
+    "playground.comparison_screen",
     "week.screens",
     "widgets.quit_screen",
     "editor.screen",

@@ -129,28 +129,28 @@ def launch_editor(file: OpenFile, *, saves: str | None = None, ink: str = "", fo
 
 
 def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> int:
-    """Run the playground on a level's text and return the exit code. With empty text, ask for a cluster first."""
+    """Run the playground on a level's text and return the exit code. With empty text, on a new cluster."""
     from capgame.playground.fault_list import reduce_to_one_cause
     from capgame.playground.state import PlaygroundState
-    from capgame.tui.playground.start import open_playground, start_form_screen
+    from capgame.tui.playground.start import open_new_playground, open_playground
 
     options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
     state = PlaygroundState(reduce_to_one_cause(text)) if text else None
     return run_app(
         CapgameApp(
             find_level(FIRST_LEVEL_ID), progress, options=options,
-            first_screen=lambda game: start_form_screen(game) if state is None else open_playground(game, state),
+            first_screen=lambda game: open_new_playground(game) if state is None else open_playground(game, state),
         )
     )  # fmt: skip
 
 
-def launch_real_playground(text: str, backend: str, *, ask: bool, saves: str | None = None, ink: str = "") -> int:
-    """Run the playground on real servers and return the exit code. With `ask`, the cluster can be changed first."""
+def launch_real_playground(text: str, backend: str, *, saves: str | None = None, ink: str = "") -> int:
+    """Run the playground on real servers and return the exit code."""
     from capgame.playground.state import PlaygroundState
-    from capgame.tui.real.playground import cluster_form_screen, start_playground
+    from capgame.tui.real.playground import start_playground
 
     def first_screen(_: GameContext) -> Screen[None]:
-        return cluster_form_screen(text, backend) if ask else start_playground(PlaygroundState(text).setting, backend)
+        return start_playground(PlaygroundState(text).setting, backend)
 
     options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
     app = CapgameApp(find_level(FIRST_LEVEL_ID), progress, options=options, first_screen=first_screen)

@@ -114,9 +114,9 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self.app.switch_screen(TutorialScreen())
 
     def action_playground(self) -> None:
-        from capgame.tui.playground.start import start_form_screen
+        from capgame.tui.playground.start import open_new_playground
 
-        self.app.switch_screen(start_form_screen(self.game))
+        self.app.switch_screen(open_new_playground(self.game))
 
     def action_puzzles(self) -> None:
         from capgame.tui.attack.screens import PuzzleListScreen

@@ -17,6 +17,9 @@ def replaying_banner(until: int) -> Headline:
     return Headline(tr("sandbox.wait"), "you", tr("sandbox.replaying", until=format_clock(until)))
 
 
+WELCOME_BANNER = Headline(tr_lazy("playground.welcome-tag"), "you", tr_lazy("playground.welcome"))
+
+
 def draft_restored_banner(at: int) -> Headline:
     return _banner(tr("sandbox.as-it-stood"), tr("sandbox.at", at=format_clock(at)), RESUME_KEY)
 
@@ -41,13 +44,11 @@ def is_plays_removed_banner(banner: Headline | None) -> bool:
 
 def night_over_banner(result: RunResult) -> Headline:
     outcome = tr("sandbox.came-to", value=result.uptime.value, count=sum(result.counts.values()))
-    again, more = ("ctrl+r", tr_lazy("keys.again")), ("F", tr_lazy("keys.break-more"))
     return _banner(
         tr("sandbox.over"),
         outcome,
         ("←", tr_lazy("keys.go-back-into-it")),
-        again,
-        more,
+        ("ctrl+r", tr_lazy("keys.again")),
         ("ctrl+s", tr_lazy("keys.save-it-as-a-level")),
     )
 

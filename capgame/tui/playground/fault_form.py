@@ -15,6 +15,7 @@ from capgame.nemesis.serialization import format_option
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.fault_list import RawKeys, add_fault, raw_faults, replace_fault
 from capgame.render.canvas import ClickTarget
+from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.playground.form import FormRow
 from capgame.tui.playground.target_text import describe_target
 from capgame.tui.shift.screen import ShiftScreen
@@ -131,10 +132,15 @@ class FaultForm:
         return replace_fault(self._text, self._fault_index, {**fault, **kept})
 
 
+def next_fault_time(live: LiveRun) -> int:
+    """Return the instant just after the current time, or one early in the night if that is over."""
+    if live.over:
+        return min(DEFAULT_START_US, live.session.duration // 2)
+    return (live.session.now // TENTH_US + 1) * TENTH_US
+
+
 def fault_form(shift: ShiftScreen, text: str, focus: str, index: int | None = None) -> FaultForm:
-    """Return a form whose fault starts just after the current time, or early in the night if that is over."""
     session = shift.live.session
-    at = DEFAULT_START_US if shift.live.over else (session.now // TENTH_US + 1) * TENTH_US
     strategy = session.service.setting.strategy
     leader_role = ""
     if not strategy.leaderless:
@@ -143,7 +149,7 @@ def fault_form(shift: ShiftScreen, text: str, focus: str, index: int | None = No
     return FaultForm(
         text,
         session.setting.topology,
-        format_duration(at),
+        format_duration(next_fault_time(shift.live)),
         leader_role=leader_role,
         focus=focus,
         locks=locks,

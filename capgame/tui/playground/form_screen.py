@@ -14,11 +14,12 @@ from textual.widget import Widget
 from textual.widgets import Input, Select
 
 from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas, ClickTarget
+from capgame.render.canvas import Canvas, ClickTarget, Rect
 from capgame.render.footer import draw_footer
 from capgame.render.glyphs import ENTER
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.text import text_width
+from capgame.tui.playground.backdrop import REFRESH_S, Backdrop
 from capgame.tui.playground.form import FormRow, FormState
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import Paragraph
@@ -29,7 +30,7 @@ from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 CHOICE_KEYS: KeyHints = (("←→", tr_lazy("keys.another-value")), ("space", tr_lazy("forms.key-list")))
 TYPE_KEY = ("a–z", tr_lazy("sandbox.type-it"))
 LIST_KEYS: KeyHints = (("↑↓", tr_lazy("keys.choose")), (ENTER, tr_lazy("keys.confirm")), ("esc", tr_lazy("keys.close")))
-FORM_WIDTH, MIN_FORM_WIDTH = 62, 48
+FORM_WIDTH, MIN_FORM_WIDTH = 62, 42
 MAX_MESSAGE_LINES = 9
 VALIDATION_DELAY_S = 0.15  # time from the last change to validation
 
@@ -37,7 +38,7 @@ VALIDATION_DELAY_S = 0.15  # time from the last change to validation
 class FormScreen(PageScreen, inherit_bindings=False):
     """Shows a form. `on_submit` receives the valid answers.
 
-    With `paint_background`, the form stands at the right, so that most of the map stays visible and clickable.
+    With a `backdrop`, the form stands beside or below the map, which stays clickable.
     """
 
     DEFAULT_CSS = """
@@ -45,6 +46,8 @@ class FormScreen(PageScreen, inherit_bindings=False):
         & > Dialog { position: absolute; }
         & #message-area { dock: bottom; height: auto; padding-top: 1; }
         & #message-area > Container { height: auto; min-height: 3; }
+        & > Dialog.-below-map #message-area { dock: right; width: 34; height: 100%; padding: 0 1 0 2; }
+        & > Dialog.-below-map #message-area > Container { height: 1fr; }
     }
     """
     BINDINGS = [
@@ -60,15 +63,15 @@ class FormScreen(PageScreen, inherit_bindings=False):
 
     def __init__(
         self, form_state: FormState, on_submit: Callable[[dict[str, str]], None], on_cancel: Callable[[], object],
-        paint_background: Callable[[ScreenSize], Canvas] | None = None,
+        backdrop: Backdrop | None = None, first_row: str = "",
     ) -> None:  # fmt: skip
         super().__init__()
-        self.form_state, self._paint_background = form_state, paint_background
+        self.form_state, self._backdrop = form_state, backdrop
         self._on_submit, self._on_cancel = on_submit, on_cancel
         self._rows = {row.name: row for row in form_state.rows}
         self._fields = {name: Field(name, self._field_spec(row)) for name, row in self._rows.items()}
-        self._current = next(iter(self._rows))  # the name of the row that has the focus
-        self._progress_message = ""  # shown after submitting
+        self._current = first_row if first_row in self._rows else next(iter(self._rows))  # it has the focus
+        self._shows_timeline = "at" in self._rows  # a click there answers that row
         self._error = ""  # the result of the last validation
         self._validation_timer: Timer | None = None
         self._shown_keys: KeyHints = ()  # the background is repainted only when the footer changes
@@ -89,6 +92,8 @@ class FormScreen(PageScreen, inherit_bindings=False):
         self._fields[self._current].take_focus()
         self._show_current()
         self._validate_soon()
+        if self._backdrop is not None and self._backdrop.refresh is not None:
+            self.set_interval(REFRESH_S, self.repaint)
 
     def on_resize(self, event: events.Resize) -> None:
         self._place_dialog(*event.size)
@@ -106,14 +111,12 @@ class FormScreen(PageScreen, inherit_bindings=False):
             canvas = render_state.canvas(*size)
             draw_too_small_notice(canvas)
             return canvas
-        canvas = render_state.canvas(*size) if self._paint_background is None else self._paint_background(size)
+        if self._backdrop is None:
+            canvas = render_state.canvas(*size)
+        else:
+            canvas = self._backdrop.paint(size, self._area(size), timeline=self._shows_timeline)
         draw_footer(canvas, render_state)
         return canvas
-
-    def show_progress(self, message: str) -> None:
-        """Show that the submitted form is being processed, and refuse further submissions."""
-        self._progress_message = message
-        self._show_message()
 
     async def on_key(self, event: events.Key) -> None:
         """Run the key's binding, or else type it into the current field."""
@@ -147,12 +150,14 @@ class FormScreen(PageScreen, inherit_bindings=False):
         self._focus_row(names[(names.index(self._current) + delta) % len(names)])
 
     async def action_cycle(self, delta: int) -> None:
-        """Step through the current row's choices."""
+        """Step through the current row's choices. Amounts stop at their ends; other choices wrap round."""
         row = self._rows[self._current]
         if not row.choices:
             return
         text = self.form_state.text(row)
         index = row.choices.index(text) + delta if text in row.choices else min(0, delta)
+        if text in row.choices and all(choice[:1].isdigit() for choice in row.choices):
+            index = clamp(index, 0, len(row.choices) - 1)
         await self._answer(row.name, row.choices[index % len(row.choices)])
 
     def action_open_list(self) -> None:
@@ -160,8 +165,6 @@ class FormScreen(PageScreen, inherit_bindings=False):
 
     def action_submit(self) -> None:
         """Submit the answers, or show why they are invalid."""
-        if self._progress_message:
-            return
         self._validate()
         if not self._error:
             self._on_submit(self.form_state.answers)
@@ -224,13 +227,22 @@ class FormScreen(PageScreen, inherit_bindings=False):
         for field in self._fields.values():
             field.set_label_width(width)
 
-    def _place_dialog(self, width: int, height: int) -> None:
-        covers_map = self._paint_background is not None
-        dialog_width = clamp(width * 2 // 5, MIN_FORM_WIDTH, FORM_WIDTH) if covers_map else FORM_WIDTH
+    def _area(self, size: ScreenSize) -> Rect:
+        """Return the most room that the dialog may take."""
+        width, height = size
+        if self._backdrop is not None:
+            beside_map = clamp(width * 3 // 8, MIN_FORM_WIDTH, FORM_WIDTH)
+            return self._backdrop.panel_area(size, beside_map, timeline=self._shows_timeline)
         top = max(1, (height - 20) // 3)
+        return Rect((width - FORM_WIDTH) // 2, top, FORM_WIDTH, height - top - 1)
+
+    def _place_dialog(self, width: int, height: int) -> None:
+        area = self._area((width, height))
+        is_below_map = area.width == width
         styles = self._dialog.styles
-        styles.width, styles.max_height = dialog_width, max(1, height - top - 1)
-        styles.offset = (width - dialog_width) // (1 if covers_map else 2), top
+        styles.offset, styles.width, styles.max_height = (area.x, area.y), area.width, max(1, area.height)
+        styles.height = area.height if is_below_map else "auto"
+        self._dialog.set_class(is_below_map, "-below-map")
         self._dialog.visible = not is_too_small(width, height)
 
     async def _show_buttons(self) -> None:
@@ -252,7 +264,7 @@ class FormScreen(PageScreen, inherit_bindings=False):
         if self._error:
             self._message.update(self._error, "fault")
         else:
-            self._message.update(self._progress_message or self._rows[self._current].help, "muted")
+            self._message.update(self._rows[self._current].help, "muted")
 
     def _footer_keys(self) -> KeyHints:
         row = self._rows[self._current]

@@ -17,7 +17,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.home.my_levels import draw_own_level_row
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.level_files import edit_file, play_file
-from capgame.tui.playground.start import open_playground, start_form_screen
+from capgame.tui.playground.start import open_new_playground, open_playground
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.list_screen import ListScreen
@@ -91,7 +91,7 @@ class MyLevelsScreen(ListScreen):
     def action_open_playground(self) -> None:
         """Open the selected level in the playground, or start a new one if the list is empty."""
         if self._selected_level is None:
-            self.app.switch_screen(start_form_screen(self.game))
+            self.app.switch_screen(open_new_playground(self.game))
             return
         try:
             level = load_file(self._selected_level.file)

@@ -9,23 +9,47 @@ Rules:
 
 from __future__ import annotations
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.message import Message
 
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.kinds import FAULTS
+from capgame.playground.drafts import DraftStore
+from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
+from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
+from capgame.tui.playground.banners import WELCOME_BANNER, draft_restored_banner, replaying_banner
+from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
+from capgame.tui.playground.menus import drafts_menu
+from capgame.tui.playground.replaying import replay_draft
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.tui.widgets.canvas_widget import click_target
 from capgame.values.units import SECOND_US
 
 AUTOSAVE_INTERVAL_S = 5.0
+WELCOME_US = 20 * SECOND_US
+OWN_ACTIONS = (
+    ("W", tr_lazy("playground.key-cluster")),
+    (MODEL_KEY, tr_lazy("playground.key-model")),
+    ("R", tr_lazy("requests.key-send")),
+    ("G", tr_lazy("requests.key-traffic")),
+    ("*", tr_lazy("playground.key-details")),
+    ("g", tr_lazy("keys.pager")),
+    ("←", tr_lazy("keys.go-back")),
+    ("ctrl+r", tr_lazy("keys.again-from-0-00")),
+    ("ctrl+y", tr_lazy("keys.redo")),
+    ("ctrl+s", tr_lazy("keys.save-it-as-a-level")),
+    ("E", tr_lazy("playground.key-drafts")),
+)
 _FAULT_SPECS = tuple(FAULTS.values())
+_NEEDS_THE_RUN = ("clock", "move", "look", "show_request", "partition", "model", "drafts", "all_actions", "product")
 
 
 class PlaygroundScreen(ShiftScreen):
@@ -41,6 +65,12 @@ class PlaygroundScreen(ShiftScreen):
         Binding("less_than_sign", "build('earlier')", tr_lazy("keys.a-second-earlier"), id="build.earlier"),
         Binding("greater_than_sign", "build('later')", tr_lazy("keys.a-second-later"), id="build.later"),
         Binding("delete", "build('drop')", tr_lazy("keys.remove-it"), id="build.drop"),
+        Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
+        Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
+        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
+        Binding("V", "build('compare')", tr_lazy("playground.key-compare"), id="build.compare"),
+        Binding("E", "drafts", tr_lazy("playground.key-drafts"), id="build.drafts"),
+        Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
         Binding("F", "build('fault')", tr_lazy("keys.a-fault"), id="build.fault"),
         Binding("R", "build('request')", tr_lazy("requests.key-send"), id="build.request"),
         Binding("G", "build('traffic')", tr_lazy("requests.key-traffic"), id="build.traffic"),
@@ -60,7 +90,8 @@ class PlaygroundScreen(ShiftScreen):
     ]
 
     def __init__(self, workshop: Workshop, start: ResumePoint) -> None:
-        super().__init__(start.past.setting.level, start=start, running=workshop.state.banner is None)
+        has_news = workshop.state.banner not in (None, WELCOME_BANNER)
+        super().__init__(start.past.setting.level, start=start, running=not (has_news or workshop.stays_paused))
         self._manual_clock = True
         self.workshop, self.action_build = workshop, workshop.run_command
 
@@ -70,16 +101,28 @@ class PlaygroundScreen(ShiftScreen):
         workshop.attach(self, switch_to_run)
         self._state = workshop.state
         self._request_panel = RequestPanel()
+        self._map = MapActions(workshop.backdrop, FAULTS, workshop.change_faults)
+        self._offers_drafts = workshop.state.banner is WELCOME_BANNER and bool(workshop.other_drafts)
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
         yield self._request_panel
 
     async def frame(self, real_us: int) -> None:
+        if self._state.banner is WELCOME_BANNER and (self.view.now > WELCOME_US or self.view.headline.mood != "calm"):
+            self._state.banner = None
+        self._update_actions()
         await super().frame(real_us)
         self._show_request()
 
+    def _update_actions(self) -> None:
+        last = ("E", tr("playground.earlier")) if self._offers_drafts else ("R", tr("requests.key-send-brief"))
+        strategy, compare = (STRATEGY_KEY, tr("playground.strategy")), ("V", tr("playground.compare"))
+        self._state.actions = self._map.common_actions(strategy, compare, last)
+
     def repaint(self) -> None:
+        if self.is_mounted:
+            self._update_actions()
         super().repaint()
         if self.is_mounted:
             self._show_request()
@@ -106,8 +149,9 @@ class PlaygroundScreen(ShiftScreen):
         self.repaint()
 
     async def on_mount(self) -> None:
+        self._update_actions()
         await super().on_mount()
-        if self._state.banner is not None:
+        if self._state.banner not in (None, WELCOME_BANNER):
             self.live.mark_unread()
         self.set_interval(AUTOSAVE_INTERVAL_S, self.workshop.save_draft)
         self.run_worker(self.workshop.run_queued_command())
@@ -118,17 +162,62 @@ class PlaygroundScreen(ShiftScreen):
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Disable hints, and disable the shift's actions while a replacement run is being prepared."""
-        replaying = self.workshop.is_replaying and action in ("clock", "move", "look", "show_request")
+        replaying = self.workshop.is_replaying and action in _NEEDS_THE_RUN
+        if action == "product" and self.is_mounted:  # with a single product, the digits open the nodes' menus
+            action = "node"
         return action != "hint" and not replaying and super().check_action(action, parameters)
+
+    def action_partition(self) -> None:
+        self._map.toggle_partition()
+
+    def action_model(self) -> None:
+        self.workshop.open_model_menu()
+
+    def action_all_actions(self) -> None:
+        self._map.open_all_actions(OWN_ACTIONS)
+
+    async def action_product(self, number: int) -> None:
+        if self.view.products:
+            await super().action_product(number)
+        else:
+            self._map.open_numbered_node(number)
+
+    def action_drafts(self) -> None:
+        """Offer the earlier playgrounds. This one is kept among them."""
+
+        async def resume(number: int, state: PlaygroundState) -> None:
+            self.attempt.set_running(False)
+            self._state.banner = replaying_banner(state.at)
+            self.repaint()
+            start = await replay_draft(self.game, state)
+            workshop = Workshop(state.text, DraftStore(self.game.progress.folder, number), state.pins)
+            workshop.state.banner = draft_restored_banner(start.moment.at)
+            self.app.switch_screen(PlaygroundScreen(workshop, start))
+
+        def choose(number: int, state: PlaygroundState) -> None:
+            self.workshop.begin_leaving()
+            self.run_worker(resume(number, state))
+
+        if drafts := self.workshop.other_drafts:
+            self.app.push_screen(drafts_menu(self.workshop.backdrop, drafts, choose))
+        else:
+            self.move_input.set_note(tr("playground.no-drafts"), refused=True)
+            self.repaint()
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        if not self.workshop.is_replaying:
+            self._map.hover(click_target(event.style))
 
     def action_again(self) -> None:
         """Restart the same night from 0:00, without the moves made in it."""
         self.run_worker(self.workshop.run_command("again"))
 
     async def action_clock(self, key: str) -> None:
-        """Apply pending edits before resuming. With a fault selected, Enter edits that fault instead."""
+        """Apply pending edits before resuming. Enter edits the selected fault, or opens the focused node's menu."""
         if key == "start" and self.workshop.selected_fault is not None:
             await self.workshop.run_command("change")
+        elif key == "start" and self._state.focused_node:
+            self._map.open_node_menu(self._state.focused_node)
         elif self.live.over:
             self.action_again()
         elif key != "pause" or self.live.has_unread_message or not await self.workshop.apply_pending_edits():
@@ -137,7 +226,11 @@ class PlaygroundScreen(ShiftScreen):
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         """Select a fault, or edit it if already selected. A click on a future second adds a fault there."""
         kind, name = target
-        if kind == "fault":
+        if self.workshop.is_replaying or self._map.click(target):
+            return
+        if kind == "knob" and self.move_input.state.mode is InputMode.IDLE:
+            self.run_worker(self.workshop.run_command("strategy", row=name))
+        elif kind == "fault":
             self.run_worker(self.workshop.click_fault(int(name)))
         elif kind == "second" and int(name) * SECOND_US >= self.view.now:
             self.run_worker(self.workshop.run_command("fault", at=f"{name}s"))
@@ -157,8 +250,8 @@ class PlaygroundScreen(ShiftScreen):
             await super().action_back()
 
     def _end(self, message: Message) -> None:
-        """At the end of the night, show its postmortem and stay in the playground."""
+        """At the end of the night, show its debrief and stay in the playground."""
         if isinstance(message, ShiftOver):
-            self.workshop.show_postmortem(message.result)
+            self.workshop.show_debrief(message.result)
         else:
             super()._end(message)

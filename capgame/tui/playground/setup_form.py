@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from capgame.errors import BadInput
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.loader import load_text
-from capgame.playground.cleanup import describe_first_problem
+from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.cluster_form import (
     FORM_DEFAULTS,
     apply_form,
     initial_knob_texts,
+    node_names,
     preserves_updates,
     supported_workloads,
 )
 from capgame.render.canvas import ClickTarget
 from capgame.strategies import STRATEGIES
+from capgame.strategies.knob import Count
 from capgame.tui.playground.form import FormRow
+from capgame.views.wording.models import describe_model
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
@@ -27,6 +30,7 @@ SETUP_CHOICES = {
     "customers": ("0/s", "5/s", "10/s", "20/s", "40/s", "80/s"),
     "length": ("30s", "45s", "1m", "1m30s", "2m", "3m", "5m"),
 }
+_DIGITS = tuple("123456789")
 SETUP_HELP = {
     "machines": tr_lazy("sandbox.count-help"),
     "apart": tr_lazy("sandbox.apart-help"),
@@ -36,68 +40,108 @@ SETUP_HELP = {
 }
 
 
-class SetupForm:
-    """Changes the cluster in the level's `text`. `initial_answers` describe it as it is now."""
+KnobsByStrategy = Mapping[str, Mapping[str, str]]
 
-    def __init__(self, text: str, initial_answers: Mapping[str, str], *, title: str, does: str) -> None:
+
+class SetupForm:
+    """Changes the cluster in the level's `text`. `initial_answers` describe it as it is now.
+
+    A strategy that is chosen again gets back its knobs: those it last had in this form, or else in `earlier_knobs`.
+    `strategy` is the one that the form opens on, if that is not the level's.
+    """
+
+    def __init__(
+        self, text: str, initial_answers: Mapping[str, str], *, title: str, does: str,
+        earlier_knobs: KnobsByStrategy | None = None, strategy: str = "",
+    ) -> None:  # fmt: skip
         self.title, self.submit_label = title, does
         self._text, self._initial_answers = text, initial_answers
+        self._nodes = load_text(text, UNNAMED_LEVEL_ID).cluster.nodes
+        self._knobs = dict(earlier_knobs or {})
+        self._strategy = strategy or initial_answers["strategy"]  # the one whose knobs are on show
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
         name = answers.get("strategy", FORM_DEFAULTS["strategy"])
-        strategy, kinds = STRATEGIES[name], supported_workloads(name)
+        kinds = supported_workloads(name)
         kind = answers.get("workload", kinds[0])
-        rows = [
-            FormRow(
-                "strategy",
-                tr("sandbox.strategy-help", promises=strategy.promised(answers), fails=strategy.fails),
-                name,
-                tuple(STRATEGIES),
-                choices_only=True,
-            )
-        ]
         warning = "" if preserves_updates(name, kind) else tr("sandbox.not-for", name=name) + " "
-        rows += [
+        workload_help = tr("sandbox.workload-help", loses=warning, kind=_describe_wrong_answers(kind))
+        models = WORKLOADS[kind].models
+        return (
+            self._strategy_row(answers, tuple(STRATEGIES)),
+            FormRow("workload", workload_help, kinds[0], kinds, choices_only=True),
+            *(
+                FormRow(row_name, SETUP_HELP[row_name], FORM_DEFAULTS[row_name], SETUP_CHOICES.get(row_name, ()))
+                for row_name in SETUP_HELP
+            ),
             FormRow(
-                "workload",
-                tr("sandbox.workload-help", loses=warning, kind=_describe_wrong_answers(kind)),
-                kinds[0],
-                kinds,
+                "model",
+                describe_model(answers.get("model", models[0])),
+                models[0],
+                models,
                 choices_only=True,
-            )
-        ]
-        rows += [
-            FormRow(row_name, SETUP_HELP[row_name], FORM_DEFAULTS[row_name], SETUP_CHOICES.get(row_name, ()))
-            for row_name in SETUP_HELP
-        ]
-        nodes = tuple(f"n{number}" for number in range(1, 4))
-        for row_name, default in initial_knob_texts(name).items():
-            knob = strategy.knobs[row_name]
-            if knob.needs and not (knob.needs == "locks" and kind == LockWorkload.id):
-                continue  # the knob has no effect in this setup
-            rows.append(
-                FormRow(row_name, tr("sandbox.knob-help", help=knob.help, takes=knob.takes), default, knob.steps(nodes))
-            )
-        return tuple(rows)
+                label=tr("playground.judged-by"),
+            ),
+            *self._knob_rows(answers, name, kind),
+        )
+
+    def _strategy_row(self, answers: Mapping[str, str], choices: tuple[str, ...]) -> FormRow:
+        name = answers.get("strategy", FORM_DEFAULTS["strategy"])
+        strategy = STRATEGIES[name]
+        description = tr("sandbox.strategy-help", promises=strategy.promised(answers), fails=strategy.fails)
+        return FormRow("strategy", description, name, choices, choices_only=True)
+
+    def _knob_rows(self, answers: Mapping[str, str], name: str, workload: str) -> Iterator[FormRow]:
+        machines = answers.get("machines", self._initial_answers["machines"])
+        nodes = self._nodes if machines == self._initial_answers["machines"] else node_names(machines) or self._nodes
+        defaults = initial_knob_texts(name, nodes[0])
+        replicas = answers.get("n", defaults.get("n", ""))  # of each key; no quorum can be larger
+        for row_name, default in defaults.items():
+            knob = STRATEGIES[name].knobs[row_name]
+            if not knob.needs or (knob.needs == "locks" and workload == LockWorkload.id):  # else it has no effect
+                description = tr("sandbox.knob-help", help=knob.help, takes=knob.takes)
+                counts_replicas = isinstance(knob, Count) and row_name != "n" and replicas in _DIGITS
+                yield FormRow(
+                    row_name, description, default, knob.steps(nodes[: int(replicas)] if counts_replicas else nodes)
+                )
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
-        """When the strategy changes, drop the knobs, and the workload too if it is no longer supported."""
+        """A new workload brings its own model. A new strategy brings its own knobs, and a workload only if it must."""
+        if name == "workload":
+            return {row_name: text for row_name, text in answers.items() if row_name != "model"}
         if name != "strategy":
             return answers
+        self._knobs[self._strategy] = {row: text for row, text in answers.items() if row not in FORM_DEFAULTS}
+        self._strategy = answers["strategy"]
         kept = {row_name: text for row_name, text in answers.items() if row_name in FORM_DEFAULTS}
-        if kept.get("workload") not in supported_workloads(answers["strategy"]):
+        kinds = supported_workloads(self._strategy)
+        if kept.get("workload") not in kinds:
             kept.pop("workload", None)
-        return kept
+            if kept.get("model") not in WORKLOADS[kinds[0]].models:
+                kept.pop("model", None)
+        return kept | dict(self._knobs.get(self._strategy, {}))
+
+    def updated_text(self, answers: Mapping[str, str]) -> str:
+        return apply_form(self._text, self._initial_answers, answers)
 
     def validate(self, answers: Mapping[str, str]) -> str:
         try:
-            load_text(apply_form(self._text, self._initial_answers, answers), "playground")
+            load_text(self.updated_text(answers), UNNAMED_LEVEL_ID)
         except BadInput as error:
             return describe_first_problem(error)
         return ""
 
     def answer_for_click(self, answers: Mapping[str, str], target: ClickTarget) -> tuple[str, str] | None:  # noqa: ARG002 (nothing is under it)
         return None
+
+
+class StrategyForm(SetupForm):
+    """The rows for the strategy and its knobs alone. It offers the strategies that can serve the present workload."""
+
+    def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
+        workload = self._initial_answers["workload"]
+        able = tuple(name for name in STRATEGIES if workload in supported_workloads(name))
+        return self._strategy_row(answers, able), *self._knob_rows(answers, answers["strategy"], workload)
 
 
 def _describe_wrong_answers(kind: str) -> str:

@@ -17,23 +17,25 @@ from capgame.playground.cleanup import (
     describe_first_problem,
     drop_invalid_plays_and_requests,
 )
-from capgame.playground.cluster_form import apply_form, form_from_level
+from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level
+from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
-from capgame.playground.export import export_level_text
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.own_levels import register_own_level
+from capgame.playground.quick_faults import FaultChange, apply_change, toggle_partition
 from capgame.playground.request_list import without_requests
-from capgame.playground.state import PlaygroundState, only_adds_future_events, resume_time_after_edit
+from capgame.playground.settings import StrategySetting, with_setting
+from capgame.playground.state import (
+    PlaygroundState,
+    resume_time_after_edit,
+    without_overruled_tuning,
+)
 from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
-from capgame.render.canvas import Canvas
-from capgame.render.shift.screen import draw_shift
-from capgame.render.state import RenderState
-from capgame.rewind.past import RewindableRun
 from capgame.tui.engine.attempt import ResumePoint
-from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.rewind_history import RewindHistory, replay_to
 from capgame.tui.playground import banners
-from capgame.tui.playground.fault_form import answers_for_fault, fault_form
+from capgame.tui.playground.backdrop import Backdrop
+from capgame.tui.playground.comparison_screen import ComparisonActions, ComparisonScreen
+from capgame.tui.playground.fault_form import answers_for_fault, fault_form, next_fault_time
 from capgame.tui.playground.fault_script import (
     adjacent_fault,
     move_fault,
@@ -44,20 +46,17 @@ from capgame.tui.playground.fault_script import (
 from capgame.tui.playground.form import FormDefinition, FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.level_files import edit_file, play_file
+from capgame.tui.playground.menus import model_menu
+from capgame.tui.playground.pages import playground_postmortem, playground_survivors_screen
+from capgame.tui.playground.replaying import prepare_rewind
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
-from capgame.tui.playground.setup_form import SetupForm
-from capgame.tui.postmortem.analysis import PostmortemAnalysis
-from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.playground.setup_form import SetupForm, StrategyForm
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
-from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.help_screen import help_screen, playground_help
-from capgame.tui.widgets.page_screen import ScreenSize
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 from capgame.values.units import SECOND_US
-from capgame.views.postmortem.view import WinScore
 from capgame.views.shift.view import Headline
 
 FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
@@ -67,10 +66,13 @@ class Workshop:
     """Holds the level being built and its undo history, across the playground's successive screens."""
 
     _screen: ShiftScreen
+    backdrop: Backdrop
     _open_next_screen: Callable[[ResumePoint], None]  # opens the next screen
 
-    def __init__(self, text: str, drafts: DraftStore) -> None:
-        self._text, self._drafts = text, drafts
+    def __init__(self, text: str, drafts: DraftStore, pins: tuple[StrategySetting, ...] = ()) -> None:
+        self._text, self._drafts, self._pins = text, drafts, pins
+        self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
+        self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
         self._undo_stack: tuple[PlaygroundState, ...] = ()  # most recent last
         self._redo_stack: tuple[PlaygroundState, ...] = ()  # most recently undone first
@@ -78,26 +80,28 @@ class Workshop:
         self.requests = RequestSelection()
         self._stale = False  # the run predates the latest edit
         self._replaying = self._was_running = False  # a replay is in progress; the clock was running before the command
-        self._queued_command: tuple[str, str, str] | None = None
+        self._queued_command: Callable[[], Awaitable[None]] | None = None
         self._saver = LevelSaver(self._report_saved, drafts, lambda: self._screen.game.platform.worker())
 
     def attach(self, screen: ShiftScreen, open_next_screen: Callable[[ResumePoint], None]) -> None:
         """Move to a new screen. `state` is copied, because the previous screen may still write to its own."""
         self._screen, self._open_next_screen = screen, open_next_screen
         self.state = replace(self.state, settling=False)
+        self.stays_paused = False
+        self.backdrop = Backdrop(screen, self.state)
         self.state.script = timeline_faults(screen.setting.level, self.selected_fault)
 
     async def run_queued_command(self) -> None:
         """Run the command, if any, that arrived while this screen was being prepared."""
         self._replaying, queued, self._queued_command = False, self._queued_command, None
         if queued is not None:
-            await self.run_command(*queued)
+            await queued()
 
     @property
     def stage(self) -> PlaygroundState:
         """The current level text, moves and time."""
         past = self._screen.attempt.past
-        return PlaygroundState(self._text, past.moves, past.until)
+        return PlaygroundState(self._text, past.moves, past.until, self._pins)
 
     @property
     def _accepted_stage(self) -> PlaygroundState:
@@ -106,9 +110,17 @@ class Workshop:
         return self.stage._replace(moves=tuple((record.at, record.move) for record in records if record.accepted))
 
     @property
+    def other_drafts(self) -> list[tuple[int, PlaygroundState]]:
+        return [draft for draft in self._drafts.all if draft[0] != self._drafts.number]
+
+    @property
     def is_replaying(self) -> bool:
         """Whether the run on screen is about to be replaced."""
         return self._replaying
+
+    def begin_leaving(self) -> None:
+        """Take no more commands, because another playground is being prepared."""
+        self._replaying = True
 
     async def _pause(self) -> bool:
         """Pause the clock and wait for the session. Return False if a replay is in progress."""
@@ -118,27 +130,27 @@ class Workshop:
             await screen.live.wait_idle()
         return not self._replaying
 
-    async def run_command(self, command: str, fault_kind: str = "", at: str = "") -> None:
-        """Pause and carry out a command. During a replay, the first command is queued and later ones are dropped."""
+    async def run_command(self, command: str, fault_kind: str = "", at: str = "", row: str = "") -> None:
+        """Pause and carry out a command. During a replay, the first command is queued and later ones are dropped.
+
+        `row` is the row at which a form opens.
+        """
         if not await self._pause():
-            self._queued_command = self._queued_command or (command, fault_kind, at)
+            self._queued_command = self._queued_command or partial(self.run_command, command, fault_kind, at, row)
             return
-        screen = self._screen
         match command:
-            case "fault" | "request" | "setup" | "save":
-                self._open_form(command, {name: text for name, text in (("fault", fault_kind), ("at", at)) if text})
+            case "compare" | "help" | "survivors":
+                self._open_page(command)
+            case "fault" | "request" | "setup" | "strategy" | "save":
+                self._open_form(
+                    command, {name: text for name, text in (("fault", fault_kind), ("at", at)) if text}, row
+                )
             case "traffic":
                 await self._toggle_traffic()
             case "drop" if self.selected_fault is None and self.requests.index is not None:
                 await self.apply_text(
                     drop_invalid_plays_and_requests(without_requests(self._text, [self.requests.index]))
                 )
-            case "help" | "survivors":
-                keys = playground_help(desktop=screen.game.platform.desktop)
-                screen.app.push_screen(
-                    help_screen(keys) if command == "help" else playground_survivors_screen(screen.game, self.stage)
-                )
-                screen.attempt.set_running(self._was_running)  # takes effect when the overlay closes
             case "play" | "edit" | "lint":
                 self._open_saved_file(command)
             case "again" | "undo" | "redo":
@@ -147,6 +159,101 @@ class Workshop:
                 self.select_fault(adjacent_fault(self._level, self.selected_fault, 1 if command == "next" else -1))
             case _ if self.selected_fault is not None:
                 await self._edit_fault(command, self.selected_fault)
+
+    async def change_faults(self, change: FaultChange) -> None:
+        """Start or end faults now. A paused clock stays paused, a moment later, where the change can be seen."""
+        if not await self._pause():
+            return
+        stage, live = self.stage, self._screen.live
+        at = next_fault_time(live)
+        try:
+            text = apply_change(self._text, change, at)
+            load_text(text, UNNAMED_LEVEL_ID)
+        except BadInput as error:
+            text = self._text
+            self._set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
+        if text == self._text:
+            self._screen.attempt.set_running(self._was_running)
+        elif live.over:
+            await self.apply_text(text)
+        else:
+            self.selected_fault, self.stays_paused = None, not self._was_running
+            changed = stage._replace(text=text, at=stage.at if self._was_running else at)
+            warning = banners.plays_removed_banner(describe_dropped(self._text, text))
+            await self._replay(changed, (*self._undo_stack, stage), banner=warning)
+
+    async def set_model(self, model: str, *, then_compare: bool = False) -> None:
+        """Judge the same night by another consistency model."""
+        if not await self._pause():
+            return
+        answers = form_from_level(self.stage.level)
+        problem = SetupForm(self._text, answers, title="", does="").validate({"model": model})
+        if problem or model == answers["model"]:
+            self._set_note(tr("sandbox.unchanged", bad=problem) if problem else "", refused=True)
+            self._screen.attempt.set_running(self._was_running)
+            if then_compare and not problem:
+                await self.run_command("compare")
+            return
+        if then_compare:
+            self._queued_command = partial(self.run_command, "compare")
+        await self.apply_text(apply_form(self._text, answers, {"model": model}))
+
+    def _open_page(self, command: str) -> None:
+        screen = self._screen
+        if command == "compare":
+            self._open_comparison()
+        elif command == "help":
+            screen.app.push_screen(help_screen(playground_help(desktop=screen.game.platform.desktop)))
+        else:
+            screen.app.push_screen(playground_survivors_screen(screen.game, self.stage))
+        screen.attempt.set_running(self._was_running)  # takes effect when the page closes
+
+    def _open_comparison(self) -> None:
+        screen, result = self._screen, self._result if self._screen.live.over else None
+
+        def explain() -> None:
+            assert result is not None
+            screen.app.push_screen(playground_postmortem(screen.game, self._accepted_stage, result))
+
+        async def add_partition() -> None:
+            if change := toggle_partition(screen.setting.topology, ()):
+                self._queued_command = partial(self.run_command, "compare")
+                await self.change_faults(change)
+                if not self._replaying and screen is self._screen:  # it was refused
+                    self._queued_command = None
+
+        actions = ComparisonActions(
+            self._set_pins,
+            None if result is None else explain,
+            lambda setting: screen.run_worker(self._switch_to(setting)),
+            partial(self.open_model_menu, then_compare=True),
+            lambda: screen.run_worker(add_partition()),
+        )
+        if screen.app.screen is screen:
+            screen.app.push_screen(ComparisonScreen(self._accepted_stage, actions, self.backdrop))
+
+    def open_model_menu(self, *, then_compare: bool = False) -> None:
+        screen = self._screen
+
+        def choose(model: str) -> None:
+            screen.run_worker(self.set_model(model, then_compare=then_compare))
+
+        if screen.app.screen is screen:
+            screen.app.push_screen(model_menu(self.backdrop, choose))
+
+    def _set_pins(self, pins: tuple[StrategySetting, ...]) -> None:
+        self._pins = pins
+
+    async def _switch_to(self, setting: StrategySetting) -> None:
+        """Continue with a point of the comparison, and so without moves. The player's own knobs become a pin."""
+        if not await self._pause():
+            return
+        stage, text = self.stage, with_setting(self._text, setting)
+        if (own := tuned_setting(self._accepted_stage)).knobs:
+            self._pins = tuple(dict.fromkeys((*self._pins, own)))
+        at = resume_time_after_edit(stage._replace(moves=()), text)
+        warning = banners.plays_removed_banner(describe_dropped(self._text, text))
+        await self._replay(PlaygroundState(text, (), at), (*self._undo_stack, stage), banner=warning)
 
     async def _send_request(self, text: str) -> None:
         """Apply a text that adds a request. If the clock was paused, it runs only until the answer."""
@@ -238,7 +345,7 @@ class Workshop:
         self._update_script()
         return False
 
-    def _open_form(self, command: str, preset: dict[str, str]) -> None:
+    def _open_form(self, command: str, preset: dict[str, str], row: str) -> None:
         screen = self._screen
         match command:
             case "fault":
@@ -247,21 +354,25 @@ class Workshop:
             case "request":
                 request = RequestForm(self._text, screen.live.session, self.state.focused_node)
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
-            case "setup":
-                initial_answers = form_from_level(self.stage.level)
-                setup = SetupForm(
-                    self._text, initial_answers, title=tr("sandbox.cluster"), does=tr("sandbox.same-night")
-                )
-                self._show_form(
-                    setup,
-                    initial_answers,
-                    lambda answers: self.apply_text(apply_form(self._text, initial_answers, answers)),
-                )
+            case "setup" | "strategy":
+                self._open_setup_form(SetupForm if command == "setup" else StrategyForm, row)
             case "save":
                 self._show_form(*self._saver.form(self.stage.level, web=not screen.game.platform.desktop), self._save)
 
+    def _open_setup_form(self, kind: type[SetupForm], row: str) -> None:
+        answers = form_from_level(self.stage.level)
+        earlier = (form_from_level(stage.level) for stage in self._undo_stack)
+        knobs = {form["strategy"]: {name: form[name] for name in form if name not in FORM_DEFAULTS} for form in earlier}
+        title = tr("playground.strategy-title" if kind is StrategyForm else "sandbox.cluster")
+        form = kind(self._text, answers, title=title, does=tr("playground.apply"), earlier_knobs=knobs)
+        self._show_form(form, dict(answers), lambda answers: self.apply_text(form.updated_text(answers)), row)
+
     def _show_form(
-        self, form: FormDefinition, answers: dict[str, str], on_submit: Callable[[dict[str, str]], Awaitable[None]]
+        self,
+        form: FormDefinition,
+        answers: dict[str, str],
+        on_submit: Callable[[dict[str, str]], Awaitable[None]],
+        row: str = "",
     ) -> None:
         """Open a form over the paused shift and pass its answers to `on_submit`."""
 
@@ -277,17 +388,8 @@ class Workshop:
         # a second key arrived before the first form opened
         if any(isinstance(other, FormScreen) for other in screen.app.screen_stack):
             return
-        form_screen = FormScreen(FormState(form, answers), take, leave, partial(self._paint_background, screen))
+        form_screen = FormScreen(FormState(form, answers), take, leave, self.backdrop, row)
         screen.app.push_screen(form_screen)
-
-    def _paint_background(self, screen: ShiftScreen, size: ScreenSize) -> Canvas:
-        """Paint the paused shift as a form's background."""
-        appearance = screen.game.appearance
-        render_state = RenderState(
-            appearance.palette, appearance.ink, paused=True, speed=self.state.speed_name, script=self.state.script,
-            focus=self.state.focused_node,
-        )  # fmt: skip
-        return draw_shift(size, screen.view, render_state)
 
     async def _save(self, answers: dict[str, str]) -> None:
         screen = self._screen
@@ -335,9 +437,8 @@ class Workshop:
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or news or unread
-        await self._replay(
-            stage._replace(text=text, at=resume_time_after_edit(stage, text)), (*self._undo_stack, stage), banner=banner
-        )
+        edited = PlaygroundState(text, without_overruled_tuning(stage, text), resume_time_after_edit(stage, text))
+        await self._replay(edited, (*self._undo_stack, stage), banner=banner)
 
     async def _undo_or_redo(self, command: str) -> None:
         """Undo, redo, or restart from 0:00 without the moves."""
@@ -374,72 +475,16 @@ class Workshop:
         self.state.banner = banner or (self.state.banner if self.selected_fault is not None else None)
         self._open_next_screen(ResumePoint(past, past.last, rewind))
 
-    def show_postmortem(self, result: RunResult) -> None:
-        """Show the postmortem of the finished night, and then a banner with what to do next."""
-
-        def read(_: None) -> None:
-            self.state.banner = banners.night_over_banner(result)
-            self._screen.repaint()
-
-        self.state.settling = False
-        self._screen.app.push_screen(playground_postmortem(self._screen.game, self._accepted_stage, result), read)
+    def show_debrief(self, result: RunResult) -> None:
+        """Open the comparison for the finished night, over a banner with what to do next."""
+        self._result, self.state.settling, self.state.banner = result, False, banners.night_over_banner(result)
+        self._screen.repaint()
+        self._open_comparison()
 
     def save_draft(self, *, leaving: bool = False) -> None:
         """Save a draft, unless nothing was changed: an untouched cluster would displace a real draft."""
         if not self._screen.is_mounted:  # the next one is on its way, with the same in it
             return
         stage = self.stage
-        if self._undo_stack or stage.moves or self._drafts.number is not None:
+        if self._undo_stack or stage.moves or stage.pins or self._drafts.number is not None:
             self._drafts.save(stage, leaving=leaving)
-
-
-def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> ScrollingPageScreen:
-    """Run the faults against every suitable strategy. Moves are left out, being specific to one strategy."""
-    from capgame.attack.puzzle import puzzle_forbidding_all
-    from capgame.tui.playground.survivors import survivors_screen
-
-    level = stage.setting.level
-    return survivors_screen(game, puzzle_forbidding_all(level), level.faults)
-
-
-async def prepare_rewind(screen: ShiftScreen, past: RewindableRun) -> RewindHistory:
-    """Return a rewind history with a session prepared at the end of `past`.
-
-    The screen's own history is reused if the configuration is unchanged or only adds future events.
-    """
-    current = screen.attempt.past
-    same_moves = past.moves == current.moves and past.until == current.until
-    only_adds_events = same_moves and only_adds_future_events(screen.setting, past.setting, past.until)
-    reusable = past.setting == screen.setting or (
-        only_adds_events and screen.live.session.obstacle(past.setting) is None
-    )
-    rewind = screen.attempt.rewind if reusable else RewindHistory(past.setting, screen.live.autopause.copy())
-    await replay_to(rewind, past.last, past.moves)
-    return (
-        _extend_rewind(rewind, past, screen.live.autopause.copy())
-        if reusable and past.setting != screen.setting
-        else rewind
-    )
-
-
-def _extend_rewind(rewind: RewindHistory, past: RewindableRun, autopause: AutoPause) -> RewindHistory:
-    """Move the prepared session into a new history, for a configuration with more faults or requests."""
-    session = rewind.take_session(rewind.point_at(past.last), past.moves)
-    session.expect(past.setting)
-    other = RewindHistory(past.setting, autopause)
-    other.add_point(past.last, autopause, manual=True)
-    other.points[-1].session = session
-    return other
-
-
-def playground_postmortem(game: GameContext, stage: PlaygroundState, result: RunResult) -> PostmortemScreen:
-    """Return the postmortem of a playground night.
-
-    The analysis uses the level as it would be saved, because that allows the moves made. A night without moves is
-    described as unattended, and no result counts as a record.
-    """
-    built = stage.level
-    level = load_text(export_level_text(stage, built.id, built.title, built.story, built.teaches), UNNAMED_LEVEL_ID)
-    score, unattended = WinScore(result.stars, result.score), not result.moves_done
-    analysis = PostmortemAnalysis(game.analysis, level, result, best=score, unlocked=[result.offer], watched=unattended)
-    return PostmortemScreen(analysis, in_playground=True)

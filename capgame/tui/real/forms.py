@@ -40,7 +40,11 @@ class ClusterForm(SetupForm):
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
         knobs = self._backend.knobs
-        rows = (row for row in super().rows({**self.initial_answers, **answers}) if row.name in {*SETUP_HELP, *knobs})
+        rows = (
+            row
+            for row in super().rows({**self.initial_answers, **answers})
+            if row.name in {*SETUP_HELP, "model", *knobs}
+        )
         return tuple(_with_choices(row, knobs[row.name]) if knobs.get(row.name) else row for row in rows)
 
     def validate(self, answers: Mapping[str, str]) -> str:
@@ -114,8 +118,12 @@ class EventForm:
         """Add the defaults of the hidden rows, and replace "now" by a time."""
         complete = {row.name: row.default for row in self._form.rows(answers)} | dict(answers)
         if complete["at"] in (NOW_LABEL, str(NOW_LABEL), "now"):
-            complete["at"] = format_duration(self._session.now // TENTH_US * TENTH_US + LEAD_US)
+            complete["at"] = format_duration(time_for_now(self._session))
         return complete
+
+
+def time_for_now(session: RealSession) -> int:
+    return session.now // TENTH_US * TENTH_US + LEAD_US
 
 
 def _with_choices(row: FormRow, choices: tuple[str, ...]) -> FormRow:

@@ -5,36 +5,46 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.kinds import FAULTS
+from capgame.playground.cleanup import describe_first_problem
+from capgame.playground.quick_faults import EndFaults, FaultChange, apply_change
+from capgame.playground.state import PlaygroundState
 from capgame.real import BACKENDS
-from capgame.render.canvas import Canvas
-from capgame.render.shift.screen import draw_shift
-from capgame.render.state import RenderState
-from capgame.tui.messages import GoHome
+from capgame.render.canvas import ClickTarget
+from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
+from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.fault_form import fault_form
 from capgame.tui.playground.fault_script import timeline_faults
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
+from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestPanel, RequestSelection
-from capgame.tui.real.forms import ClusterForm, EventForm
+from capgame.tui.real.forms import ClusterForm, EventForm, time_for_now
 from capgame.tui.real.logs import LOG_KEY
 from capgame.tui.real.run import ServerRun
 from capgame.tui.real.shift import RealShiftScreen
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
+from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.help_screen import REAL_PLAYGROUND_HELP
-from capgame.tui.widgets.page_screen import ScreenSize
 
-FORM_REFRESH_S = 1.0  # the shift behind a form is painted again this often
+OWN_ACTIONS = (
+    ("W", tr_lazy("playground.key-cluster")),
+    (MODEL_KEY, tr_lazy("playground.key-model")),
+    ("*", tr_lazy("playground.key-details")),
+    ("g", tr_lazy("keys.pager")),
+    LOG_KEY,
+)
 _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if any(spec.word in each.faults for each in BACKENDS.values()))
 
 
@@ -48,6 +58,10 @@ class RealPlaygroundScreen(RealShiftScreen):
         ),
         Binding("right_square_bracket", "show_request(1)", tr_lazy("requests.key-next"), id="build.next_request"),
         Binding("W", "cluster", tr_lazy("keys.the-cluster"), id="build.setup"),
+        Binding(STRATEGY_KEY, "cluster", tr_lazy("playground.key-strategy"), id="build.strategy"),
+        Binding(MODEL_KEY, "cluster('model')", tr_lazy("playground.key-model"), id="build.model"),
+        Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
+        Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
     ]
     help_keys = REAL_PLAYGROUND_HELP
 
@@ -55,20 +69,16 @@ class RealPlaygroundScreen(RealShiftScreen):
         super().__init__(run, again, running=True)
         self._requests, self._request_panel = RequestSelection(), RequestPanel()
         self._state.script = timeline_faults(self.session.level, None)
-        self._state.fault_kinds = tuple(self.session.backend.faults)
-        self._state.idle_keys = (
-            ("R", tr_lazy("requests.key-send-brief")),
-            ("F", tr_lazy("keys.fault")),
-            ("W", tr_lazy("keys.cluster")),
-            LOG_KEY,
-            *TRAILING_KEYS,
-        )
+        self._state.idle_keys = (("W", tr_lazy("keys.cluster")), LOG_KEY, *TRAILING_KEYS)
+        self._backdrop = Backdrop(self, self._state, self._refresh_view)
+        self._map = MapActions(self._backdrop, self.session.backend.faults, self._change_faults)
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
         yield self._request_panel
 
     async def frame(self, real_us: int) -> None:
+        self._state.actions = self._map.common_actions(("R", tr("requests.key-send-brief")), ("F", tr("keys.a-fault")))
         self._show_request()
         await super().frame(real_us)
 
@@ -80,6 +90,8 @@ class RealPlaygroundScreen(RealShiftScreen):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "fault":  # the shift screen would take the fault `pause` for the clock's, which is disabled
             return {*parameters} <= self.session.backend.faults.keys() and super().check_action(action, ())
+        if action == "product":  # the digits open the nodes' menus
+            action = "node"
         return action != "hint" and super().check_action(action, parameters)
 
     def action_fault(self, kind: str = "cut") -> None:
@@ -90,12 +102,12 @@ class RealPlaygroundScreen(RealShiftScreen):
         form = RequestForm(self.session.level.source, self.session, self._state.focused_node)
         self._open_form(EventForm(form, self.session), {}, self._add_event)
 
-    def action_cluster(self) -> None:
+    def action_cluster(self, row: str = "") -> None:
         def restart(config: RunConfig) -> None:
             self.app.switch_screen(start_playground(config, self.server_run.backend))
 
         form = ClusterForm(self.server_run.config.level.source, self.server_run.backend)
-        self._open_form(form, dict(form.initial_answers), restart)
+        self._open_form(form, dict(form.initial_answers), restart, row)
 
     def _add_event(self, config: RunConfig) -> None:
         is_request = config.level.requests != self.session.level.requests
@@ -106,10 +118,9 @@ class RealPlaygroundScreen(RealShiftScreen):
             self._requests.index = len(config.level.requests) - 1
 
     def _open_form(
-        self, form: ClusterForm | EventForm, answers: dict[str, str], apply: Callable[[RunConfig], None]
+        self, form: ClusterForm | EventForm, answers: dict[str, str], apply: Callable[[RunConfig], None], row: str = ""
     ) -> None:
         def close() -> None:
-            timer.stop()
             screen.dismiss()
 
         def submit(answers: dict[str, str]) -> None:
@@ -119,22 +130,51 @@ class RealPlaygroundScreen(RealShiftScreen):
             except BadInput as error:  # its time has passed since the form checked it
                 self.move_input.set_note(str(error.problems[0]), refused=True)
 
-        screen = FormScreen(FormState(form, answers), submit, close, self._paint_behind_form)
-        timer = self.set_interval(FORM_REFRESH_S, screen.repaint)
+        screen = FormScreen(FormState(form, answers), submit, close, self._backdrop, row)
         self.app.push_screen(screen)
 
-    def _paint_behind_form(self, size: ScreenSize) -> Canvas:
-        appearance, state = self.game.appearance, self._state
+    def _refresh_view(self) -> None:
         if self.live.is_open:
             self._live_view.refresh(self.session, everything=True)
-        render_state = RenderState(
-            appearance.palette,
-            appearance.ink,
-            speed=state.speed_name,
-            script=state.script,
-            fault_kinds=state.fault_kinds,
-        )
-        return draw_shift(size, self.view, render_state)
+
+    async def _change_faults(self, change: FaultChange) -> None:
+        """Start or end faults in a moment, and note that in the level, from which the debrief simulates the night."""
+        session = self.session
+        at = time_for_now(session)
+        try:
+            config = PlaygroundState(apply_change(session.level.source, change, at)).setting
+            if session.timeline.closed or at >= session.duration:
+                raise BadInput(Problem("at", "", tr("game.shift-over"), missing=True))
+            self._add_event(config)
+        except BadInput as error:
+            self.move_input.set_note(describe_first_problem(error), refused=True)
+            return
+        for active in change.faults if isinstance(change, EndFaults) else ():
+            session.nemesis.end_early(active, at)
+
+    def action_partition(self) -> None:
+        self._map.toggle_partition()
+
+    def action_all_actions(self) -> None:
+        self._map.open_all_actions(OWN_ACTIONS)
+
+    async def action_product(self, number: int) -> None:
+        self._map.open_numbered_node(number)
+
+    async def action_clock(self, key: str) -> None:
+        if key == "start" and self._state.focused_node:
+            self._map.open_node_menu(self._state.focused_node)
+        else:
+            await super().action_clock(key)
+
+    def handle_click(self, target: ClickTarget, clicks: int) -> None:
+        if target[0] == "knob" and self.move_input.state.mode is InputMode.IDLE:
+            self.action_cluster(target[1])
+        elif not self._map.click(target):
+            super().handle_click(target, clicks)
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        self._map.hover(click_target(event.style))
 
     def action_show_request(self, delta: int) -> None:
         if not self.session.level.requests:
@@ -153,14 +193,3 @@ class RealPlaygroundScreen(RealShiftScreen):
 
 def start_playground(config: RunConfig, backend: str) -> Screen[None]:
     return StartingScreen(config, backend, RealPlaygroundScreen)
-
-
-def cluster_form_screen(text: str, backend: str) -> Screen[None]:
-    """Return the form that asks for the first cluster, starting from the level in `text`."""
-
-    def submit(answers: dict[str, str]) -> None:
-        screen.app.switch_screen(start_playground(form.config(answers), backend))
-
-    form = ClusterForm(text, backend)
-    screen = FormScreen(FormState(form, dict(form.initial_answers)), submit, lambda: screen.post_message(GoHome()))
-    return screen

@@ -46,7 +46,6 @@ class RealShiftScreen(ShiftScreen):
         self._manual_clock = True
         self._paged_until_us = -1
         self._banner_until_us = 0
-        self._reported_stall = False
         self._state.speed_name = run.session.server
         hint = (SHOW_HINT_KEY,) if run.config.level.hints else ()
         self._state.idle_keys = (LOG_KEY, (":", tr_lazy("keys.command")), *INSPECT_KEYS, *hint, *TRAILING_KEYS)
@@ -89,8 +88,8 @@ class RealShiftScreen(ShiftScreen):
             message = join_sentences(*(sentence for page in pages for sentence in read_page(session, page)))
             moves = (KeySuggestion(verb.key, verb.verb) for verb in moves_for_alert(self.view))
             self._show_banner(Headline(tr("game.page"), "trouble", message, (*moves, CLOSE_SUGGESTION)))
-        elif session.lag.worst_us > session.lag.limit_us and not self._reported_stall:
-            self._reported_stall = True
+        elif session.lag.worst_us > session.lag.limit_us and self._state.scored:
+            self._state.scored = False
             message = tr("servers.stalled", worst=session.lag.worst_us // 1000)
             self._show_banner(Headline(tr("servers.stalled-tag"), "you", message, (CLOSE_SUGGESTION,)))
         elif session.now > self._banner_until_us or self.move_input.state.mode is not InputMode.IDLE:

@@ -60,21 +60,19 @@ TYPING_KEYS = (
 LEAVING_KEYS = (("y", tr_lazy("keys.leave")), ("esc", tr_lazy("keys.stay")))
 PLAYGROUND_KEYS = (
     ("space", tr_lazy("keys.pause")),
-    ("R", tr_lazy("requests.key-send")),
-    ("↑↓", tr_lazy("keys.a-fault")),
-    ("W", tr_lazy("keys.the-cluster")),
-    ("ctrl+s", tr_lazy("keys.save")),
-    ("ctrl+z", tr_lazy("keys.undo")),
+    ("-+", tr_lazy("keys.speed")),
     ("←", tr_lazy("keys.go-back")),
+    ("W", tr_lazy("keys.the-cluster")),
+    ("ctrl+z", tr_lazy("keys.undo")),
+    ("ctrl+s", tr_lazy("keys.save")),
     HELP_KEY,
     ("esc", tr_lazy("keys.home")),
 )
 NARROW_PLAYGROUND_KEYS = (
     ("space", tr_lazy("keys.pause")),
-    ("R", tr_lazy("requests.key-send-brief")),
-    ("↑↓", tr_lazy("keys.fault")),
+    ("-+", tr_lazy("keys.speed")),
     ("W", tr_lazy("keys.cluster")),
-    ("ctrl+s", tr_lazy("keys.save")),
+    ("ctrl+z", tr_lazy("keys.undo")),
     HELP_KEY,
     ("esc", tr_lazy("keys.home")),
 )

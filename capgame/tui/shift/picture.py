@@ -19,7 +19,7 @@ from capgame.render.map.cluster_map import CachedMap
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline
-from capgame.render.shift.move_bar import draw_fault_bar, draw_move_bar
+from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar
 from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar, last_known_risk
@@ -53,10 +53,10 @@ from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
-PART_NAMES = ("top", "map", "side", "headline", "timeline", "fault_bar", "moves", "command", "keys", "small")
+PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
 _PAINTERS: dict[str, Callable[[Canvas, ShiftView, RenderState], None]] = {
     "top": draw_top_bar, "headline": draw_headline, "side": draw_side_panel, "timeline": draw_timeline,
-    "fault_bar": draw_fault_bar, "moves": draw_move_bar, "command": draw_command_line,
+    "action_bar": draw_action_bar, "moves": draw_move_bar, "command": draw_command_line,
 }  # fmt: skip
 MIN_INPUT_WIDTH = 24  # in cells
 NOTE_PADDING = 6  # cells of the command row that a note cannot use
@@ -183,12 +183,11 @@ class ShiftPicture:
             ),
             focus=state.focused_node,
             script=state.script,
-            fault_kinds=state.fault_kinds,
+            actions=state.actions,
+            scored=state.scored,
             targets=input_state.targets,
             route_preview=input_state.preview_link,
-            command=_command_row(
-                move_input, view, "" if self.size[1] >= TALL_ROWS or state.script is not None else at_risk
-            ),
+            command=_command_row(move_input, view, state.tip or ("" if self.size[1] >= TALL_ROWS else at_risk)),
             side_panel_hidden=folded,
             drawer=state.drawer if folded else "",
             keys=self._footer(view, live, input_state, state),
@@ -285,12 +284,12 @@ def _with_ignored_pause(banner: Headline | None, live: LiveRun, input_state: Inp
     return banner._replace(sentence=banner.sentence + PARAGRAPH_BREAK + tr("game.already-paused"), makes_room=True)
 
 
-def _command_row(move_input: MoveInput, view: ShiftView, at_risk: str) -> CommandLineState:
-    """Return the command row: the draft, the typed text or the last note, or else the `at_risk` warning."""
+def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> CommandLineState:
+    """Return the command row: the draft, the typed text or the last note, or else `idle_note`."""
     input_state, line = move_input.state, move_input.line
     if input_state.draft is not None:
         shown = draft_command_row(input_state.draft)
-        if view.shows(ScreenDetail.ATTENTION):
+        if view.shows(ScreenDetail.ATTENTION) and not view.is_playground:
             return shown
         return replace(shown, note=tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000))
     if input_state.mode is InputMode.TYPING:
@@ -298,7 +297,7 @@ def _command_row(move_input: MoveInput, view: ShiftView, at_risk: str) -> Comman
         note = input_state.note if input_state.refused else input_state.syntax_advice or line.note
         text, refused = pad(line.value, MIN_INPUT_WIDTH), input_state.refused or bool(input_state.syntax_advice)
         return CommandLineState(text=text, note=note, refused=refused, open=True, short_note=input_state.advice)
-    return CommandLineState(note=input_state.note or at_risk, refused=input_state.refused)
+    return CommandLineState(note=input_state.note or idle_note, refused=input_state.refused)
 
 
 def draft_command_row(draft: MoveDraft) -> CommandLineState:

@@ -18,7 +18,9 @@ class ShiftScreenState:
     offers_help: bool = False  # alerts offer moves and the footer offers hints; not in the playground or a week
     lesson: str = ""  # from the previous attempt's postmortem
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground
-    fault_kinds: tuple[str, ...] | None = None  # those that the playground offers; None for all
+    actions: KeyHints = ()  # the playground's common actions
+    tip: str = ""  # what a click would do where the pointer is
+    scored: bool = True  # False once a run on real servers has lost its score
     idle_keys: KeyHints = ()  # replaces the usual footer while no move is being entered
     # Written by `change_focus`, `clear_focus` and clicks:
     focused_node: str = ""

@@ -24,6 +24,9 @@ _MOVE_HELP = (
 )
 _FAULT_HELP = (
     ("", tr_lazy("keyhelp.faults")),
+    ("H", tr_lazy("playground.key-partition")),
+    ("1–9", tr_lazy("playground.help-node")),
+    ("A", tr_lazy("playground.key-all")),
     ("C L X …", tr_lazy("keyhelp.quick-fault")),
     ("F", tr_lazy("keyhelp.fault-form")),
 )
@@ -73,6 +76,10 @@ GAME_HELP = (
     *_GLOBAL_HELP,
 )
 PLAYGROUND_HELP = (
+    ("", tr_lazy("playground.help-strategies")),
+    ("N", tr_lazy("playground.key-strategy")),
+    ("V", tr_lazy("playground.key-compare")),
+    ("M", tr_lazy("playground.key-model")),
     *_FAULT_HELP,
     ("↑ ↓", tr_lazy("keys.choose-a-fault")),
     ("< >", tr_lazy("keyhelp.shift-fault")),
@@ -82,10 +89,12 @@ PLAYGROUND_HELP = (
     *_CLOCK_HELP,
     *_REQUEST_HELP,
     ("G", tr_lazy("keyhelp.traffic")),
+    ("*", tr_lazy("playground.key-details")),
     ("ctrl+r", tr_lazy("keys.again-from-0-00")),
-    (tr_lazy("keys.mouse"), tr_lazy("keyhelp.click-playground")),
+    (tr_lazy("keys.mouse"), tr_lazy("playground.help-click")),
     ("", tr_lazy("keyhelp.files")),
     ("W", tr_lazy("keyhelp.cluster")),
+    ("E", tr_lazy("playground.key-drafts")),
     ("f3", tr_lazy("keyhelp.survivors")),
     ("ctrl+s", tr_lazy("keyhelp.save")),
     ("f5", tr_lazy("keyhelp.play")),

@@ -22,7 +22,7 @@ from capgame.views.shift.budgets import (
     product_views,
 )
 from capgame.views.shift.cluster_map import flight_views
-from capgame.views.shift.controls import knob_views, shown_knob_views, verb_views
+from capgame.views.shift.controls import changed_knob_views, knob_views, shown_knob_views, verb_views
 from capgame.views.shift.headline import choose_headline
 from capgame.views.shift.losses import describe_projected_losses
 from capgame.views.shift.observe import observe
@@ -30,7 +30,6 @@ from capgame.views.shift.replica_data import (
     describe_disagreement,
     describe_exhausted_shares,
     describe_overbooking,
-    show_options,
     with_replica_data,
 )
 from capgame.views.shift.view import AttentionView, DisplayOptions, MoveMark, ShiftView
@@ -90,9 +89,10 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         fog=not visibility.shows_protocol,
         unseen=bool(visibility.unseen_faults),
         things=state.workload_panel,
+        model=session.service.workload.checked_as(session.service.level.score.model),
+        changed_knobs=changed_knob_views(session),
     )
-    show = show_options(session)
-    return view if show is None else _apply_show_options(view, show, session, status)
+    return view if level.show is None else _apply_show_options(view, level.show, session, status)
 
 
 def _apply_show_options(full: ShiftView, show: DisplaySpec, session: Session, status: BudgetStatus) -> ShiftView:

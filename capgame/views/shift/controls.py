@@ -11,6 +11,7 @@ from capgame.i18n import join_names, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import DIRECTORY_REQUIREMENT
 from capgame.moves import MoveKind, Verb
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.knob import Count, NodeName, Switch
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -94,7 +95,10 @@ def _sole_product_with_verb(session: Session, verb: Verb) -> str:
 
 
 def knob_views(session: Session) -> tuple[KnobView, ...]:
-    """Return the live knobs that apply to this cluster: tunable ones first, then planned ones."""
+    """Return the live knobs that apply to this cluster: tunable ones first, then planned ones.
+
+    The playground can also change the others, such as a quorum's `n`, so it lists them all, as they are declared.
+    """
     setting = session.service.setting
     declared = setting.strategy.knobs
     live = setting.level.moves.knobs
@@ -102,12 +106,34 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
     features = level_features(setting.level)
     if session.cluster.directory is not None:
         features = (*features, DIRECTORY_REQUIREMENT)
-    shown = [name for name in setting.listed_knobs if declared[name].live and declared[name].needs in ("", *features)]
-    shown.sort(key=lambda name: (name not in live, name not in setting.level.plan_knobs))
+    shown = [name for name in setting.listed_knobs if declared[name].needs in ("", *features)]
+    if _is_playground(session):
+        shown = [name for name in shown if not isinstance(declared[name], NodeName)]
+    else:
+        shown = [name for name in shown if declared[name].live]
+        shown.sort(key=lambda name: (name not in live, name not in setting.level.plan_knobs))
     return tuple(KnobView(name, declared[name].show(values[name]), name in live) for name in shown)
 
 
+def changed_knob_views(session: Session) -> tuple[KnobView, ...]:
+    """Return the playground's knobs that differ from their defaults; none in a level."""
+    if not _is_playground(session):
+        return ()
+    declared, values = session.service.setting.strategy.knobs, session.cluster.knobs
+    return tuple(
+        knob
+        for knob in knob_views(session)
+        if values[knob.name] != declared[knob.name].parse(declared[knob.name].default)
+    )
+
+
+def _is_playground(session: Session) -> bool:
+    return session.level.moves.budget == UNLIMITED_ATTENTION
+
+
 def shown_knob_views(session: Session) -> tuple[KnobView, ...]:
+    if _is_playground(session):
+        return knob_views(session)
     setting = session.service.setting
     declared = setting.strategy.knobs
     live = setting.level.moves.knobs

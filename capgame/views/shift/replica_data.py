@@ -13,8 +13,6 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
 from capgame.i18n import tr
-from capgame.levels.sections.display import DisplaySpec
-from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import FEED_READ, READ_OPERATIONS, WRITE, Feed, State, Tickets
 from capgame.values.units import SECOND_US
@@ -209,8 +207,3 @@ def _status_from_requests(operations: list[Operation], *, kinds: int) -> Replica
 
 def _all_among(statuses: Sequence[ResponseStatus], wanted: Sequence[ResponseStatus]) -> bool:
     return bool(statuses) and all(result in wanted for result in statuses)
-
-
-def show_options(session: Session) -> DisplaySpec | None:
-    """Return the level's `show` options, or None in the playground, which always uses the full screen."""
-    return None if session.level.moves.budget == UNLIMITED_ATTENTION else session.level.show

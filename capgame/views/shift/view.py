@@ -15,6 +15,7 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.views.claims import Claim
 
 
@@ -402,6 +403,8 @@ class ShiftView:
     things: WorkloadPanel | None = None  # the panel about the workload's objects, such as locks or siblings
     third_star: tuple[int, int] | None = None  # the lowest and highest threshold, if it depends on the cause
     display: DisplayOptions | None = None  # None: the full screen, without data
+    model: str = ""  # the consistency model that judges the answers
+    changed_knobs: tuple[KnobView, ...] = ()  # in the playground: those that differ from their defaults
 
     @property
     def claims(self) -> tuple[Claim, ...]:
@@ -412,6 +415,10 @@ class ShiftView:
             *(claim for span in self.faults for claim in span.claims),
             *(claim for line in self.log for claim in line.claims),
         )
+
+    @property
+    def is_playground(self) -> bool:
+        return self.attention.most >= UNLIMITED_ATTENTION
 
     @property
     def is_simple(self) -> bool:

@@ -1,0 +1,180 @@
+"""Runs a playground's cluster, traffic and faults under other strategies, all judged by the same model.
+
+`measure` simulates, so the screen calls it in a worker. Only the playground's own run includes the player's moves,
+because most moves belong to one strategy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from enum import Enum
+from typing import NamedTuple
+
+from capgame.errors import BadInput, SimulationError
+from capgame.game.headless import HeadlessRun, run_level
+from capgame.history.operation import OK
+from capgame.i18n import tr
+from capgame.nemesis.faults import Fault
+from capgame.playground.cleanup import describe_first_problem
+from capgame.playground.cluster_form import supported_workloads
+from capgame.playground.settings import StrategySetting, make_setting, with_setting
+from capgame.playground.state import PlaygroundState, with_unlimited_moves
+from capgame.strategies import STRATEGIES
+from capgame.strategies.cap import CapLabel
+from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.units import WHOLE_PPM
+from capgame.views.postmortem.cap_labels import run_label
+
+
+class CandidateSource(Enum):
+    CURRENT = "current"  # the playground as it is, with the player's moves
+    OFFERED = "offered"  # a strategy with its defaults, or another offer of the level
+    PINNED = "pinned"
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """One point of the comparison. In a level with several products it is the offer `name`, and has no `setting`."""
+
+    name: str
+    source: CandidateSource
+    setting: StrategySetting | None
+    moves: tuple[str, ...] = ()  # script lines
+
+
+class Latency(NamedTuple):
+    """Of the requests that were answered, late ones included.
+
+    The median would jump between the regions' figures, because each region sends about half of the requests.
+    """
+
+    mean_us: int
+    p99_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class Measurement:
+    """One whole night of a candidate. With several products, the figures are those of the worst."""
+
+    label: CapLabel
+    uptime_ppm: int
+    correctness_ppm: int
+    offered: int
+    failed: int  # refused, unanswered or late
+    wrong_by_kind: tuple[tuple[str, int], ...]  # most frequent first
+    broken_contracts: tuple[str, ...]
+    read_latency: Latency | None  # None if no read was answered
+    write_latency: Latency | None
+
+    @property
+    def wrong(self) -> int:
+        return sum(count for _, count in self.wrong_by_kind)
+
+
+@dataclass(frozen=True, slots=True)
+class NotMeasured:
+    """The strategy does not fit the cluster, or it crashed."""
+
+    reason: str
+
+
+class FaultCost(NamedTuple):
+    """What a fault added to the night with only the earlier faults. Without a `fault`, the night with none at all."""
+
+    fault: Fault | None
+    failed: int
+    wrong: int
+    night: Measurement  # with this fault and the earlier ones
+
+
+def list_candidates(state: PlaygroundState) -> list[Candidate]:
+    """Return the playground's own run, the pinned settings, and every strategy that can serve the workload."""
+    level = state.level
+    moves = tuple(replace(move, at=at).line for at, move in state.past.moves)
+    if level.products:
+        own = Candidate(level.offers[0].name, CandidateSource.CURRENT, None, moves)
+        return [own, *(Candidate(offer.name, CandidateSource.OFFERED, None) for offer in level.offers[not moves :])]
+    current, *offered = (make_setting(level, offer.strategy, dict(offer.presets)) for offer in level.offers)
+    offered += [StrategySetting(name) for name in STRATEGIES if level.workload.kind in supported_workloads(name)]
+    others = [setting for setting in dict.fromkeys((current, *state.pins, *offered)) if moves or setting != current]
+    return [
+        Candidate(current.name, CandidateSource.CURRENT, current, moves),
+        *(
+            Candidate(
+                setting.name, CandidateSource.PINNED if setting in state.pins else CandidateSource.OFFERED, setting
+            )
+            for setting in others
+        ),
+    ]
+
+
+def tuned_setting(state: PlaygroundState) -> StrategySetting:
+    """Return the playground's strategy with its knobs as the player's `tune` moves have left them."""
+    offer = state.level.offers[0]
+    tuned = {move.args[0]: move.args[1] for _, move in state.past.moves if move.knob_change}
+    return make_setting(state.level, offer.strategy, {**dict(offer.presets), **tuned})
+
+
+def faults_by_time(text: str) -> list[Fault]:
+    return sorted(PlaygroundState(text).setting.level.faults, key=lambda fault: fault.at)
+
+
+def measure(text: str, candidate: Candidate, fault_count: int | None = None) -> Measurement | NotMeasured:
+    """Run a candidate for the whole night, with all faults or with only the earliest `fault_count`."""
+    if candidate.setting is not None and candidate.setting.strategy not in STRATEGIES:  # pinned under `--load`
+        return NotMeasured(tr("compare.not-loaded", strategy=candidate.setting.strategy))
+    try:
+        if candidate.setting is not None and candidate.source is not CandidateSource.CURRENT:
+            text = with_setting(text, candidate.setting)
+        level = with_unlimited_moves(PlaygroundState(text).level)
+        if fault_count is not None:
+            faults = tuple(replace(fault, chance=None) for fault in faults_by_time(text)[:fault_count])
+            level = replace(level, faults=faults, pages=())
+        offer = candidate.name if candidate.setting is None else ""
+        return _measurement(run_level(level, strategy=offer, moves=candidate.moves, traced=False))
+    except BadInput as error:
+        return NotMeasured(describe_first_problem(error))
+    except SimulationError as error:
+        return NotMeasured(str(error))
+
+
+def fault_costs(faults: Sequence[Fault], nights: Sequence[Measurement]) -> list[FaultCost]:
+    """Return the costs that `nights` reveal: the one without faults, then with one more of `faults` each time.
+
+    They add up to the last night's totals. Leaving each fault out in turn would call two overlapping cuts free.
+    """
+    costs = []
+    failed = wrong = 0
+    for fault, night in zip((None, *faults), nights, strict=False):
+        costs.append(FaultCost(fault, night.failed - failed, night.wrong - wrong, night))
+        failed, wrong = night.failed, night.wrong
+    return costs
+
+
+def _measurement(run: HeadlessRun) -> Measurement:
+    result = run.result
+    return Measurement(
+        label=run_label(run.service.setting, result),
+        uptime_ppm=round(result.uptime.value * WHOLE_PPM),
+        correctness_ppm=round(result.truth.value * WHOLE_PPM),
+        offered=result.uptime.offered,
+        failed=result.uptime.offered - result.uptime.in_time,
+        wrong_by_kind=tuple(
+            sorted(((str(kind), n) for kind, n in result.counts.items() if n), key=lambda pair: -pair[1])
+        ),
+        broken_contracts=tuple(name for name, state in result.contracts.items() if state == "broken"),
+        read_latency=_latency(run, reads=True),
+        write_latency=_latency(run, reads=False),
+    )
+
+
+def _latency(run: HeadlessRun, *, reads: bool) -> Latency | None:
+    duration_us = run.setting.level.duration_us  # later reads are the checker's own
+    times = sorted(
+        op.ended - op.at
+        for op in run.service.judge.history.operations
+        if op.completion is OK and op.ended is not None and op.at < duration_us
+        if not op.part_of and (op.f in READ_OPERATIONS) == reads
+    )
+    return Latency(sum(times) // len(times), times[len(times) * 99 // 100]) if times else None

@@ -1,0 +1,141 @@
+"""The chart of correctness against uptime that the debrief and the playground's comparison share.
+
+The promises are at the same place in every level, so each axis has two scales: one from the worst run up to the
+promise, and one from there to 100%. On a single scale a promise of 99% would leave no region to see.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from capgame.i18n import tr
+from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
+from capgame.render.palette import blend
+from capgame.render.text import first_that_fits, text_width
+from capgame.values.units import WHOLE_PPM, format_share
+
+PLAYER_MARKER = "◉"
+TICK_WIDTH = 6
+STEP_PPM = 100_000  # an axis starts at a multiple of this
+
+
+@dataclass(frozen=True, slots=True)
+class ChartPoint:
+    marker: str  # one cell
+    label: str  # left out if there is no room beside the marker
+    uptime_ppm: int
+    correctness_ppm: int
+    highlighted: bool = False
+    click_target: ClickTarget | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PromiseAxis:
+    """A chart axis with one scale below the promise and another above it.
+
+    Cells count from the low end; the promise is kept from cell `boundary` on.
+    """
+
+    low_ppm: int
+    promised_ppm: int
+    cells: int
+
+    @classmethod
+    def covering(cls, values: Sequence[int], promised_ppm: int, cells: int) -> PromiseAxis:
+        low = min(*values, promised_ppm - STEP_PPM // 2)
+        return cls(max(0, low // STEP_PPM * STEP_PPM), promised_ppm, cells)
+
+    @property
+    def boundary(self) -> int:
+        return self.cells * 11 // 20
+
+    def cell(self, ppm: int) -> int:
+        if ppm < self.promised_ppm:
+            return (ppm - self.low_ppm) * self.boundary // (self.promised_ppm - self.low_ppm)
+        if ppm >= WHOLE_PPM:
+            return self.cells - 1
+        above = (ppm - self.promised_ppm) * (self.cells - 1 - self.boundary)
+        return self.boundary + above // (WHOLE_PPM - self.promised_ppm)
+
+
+def draw_promise_chart(
+    canvas: Canvas, rect: Rect, points: Sequence[ChartPoint], promised_ppm: tuple[int, int], *, stale_allowed: bool
+) -> None:
+    """Draw the chart. `promised_ppm` is (uptime, correctness). Earlier points get the better places."""
+    palette = canvas.palette
+    plot = Rect(rect.x + TICK_WIDTH + 1, rect.y + 1, rect.width - TICK_WIDTH - 1, rect.height - 3)
+    x_axis = PromiseAxis.covering([WHOLE_PPM, *(point.uptime_ppm for point in points)], promised_ppm[0], plot.width)
+    y_axis = PromiseAxis.covering(
+        [WHOLE_PPM, *(point.correctness_ppm for point in points)], promised_ppm[1], plot.height
+    )
+    region = Rect(plot.x + x_axis.boundary, plot.y, plot.width - x_axis.boundary, plot.height - y_axis.boundary)
+    if canvas.mode.coloured:
+        canvas.fill(*plot, palette.area)
+        canvas.fill(*region, blend(palette.background, palette.ok, 0.25))
+    else:
+        canvas.fill(*region, palette.background, "·")
+    _draw_axes(canvas, plot, x_axis, y_axis)
+    if stale_allowed:
+        x = plot.x + text_width(tr("tradeoff.correctness")) + 2
+        max_width = min(rect.right + 8, canvas.width) - x
+        canvas.put(x, rect.y, first_that_fits(max_width, tr("tradeoff.stale-allowed")), palette.muted)
+    taken: set[tuple[int, int]] = set()  # never iterated, so the order does not matter
+    placed = []
+    for point in points:
+        x, y = plot.x + x_axis.cell(point.uptime_ppm), plot.bottom - 1 - y_axis.cell(point.correctness_ppm)
+        # Overlapping runs move sideways, one cell apart if possible, without crossing the promise.
+        side = range(region.x, region.right) if x >= region.x else range(plot.x, region.x)
+        free = [column for column in side if (column, y) not in taken]
+        isolated = [column for column in free if taken.isdisjoint({(column - 1, y), (column + 1, y)})]
+        x = min(isolated or free, key=lambda column: abs(column - x), default=x)
+        taken.add((x, y))
+        marker = marker_span(canvas, point.marker, highlighted=point.highlighted)
+        canvas.put_spans(x, y, marker._replace(meta=point.click_target))
+        placed.append((x, y, point))
+    for x, y, point in (entry for entry in placed if entry[2].label):
+        width = text_width(point.label)
+        positions = (x + 2, y), (x - 1 - width, y), (x + 1 - width, y + 1), (x, y - 1)
+        label = Span(point.label, palette.you if point.highlighted else palette.text, meta=point.click_target)
+        _draw_label_if_free(canvas, plot, taken, positions, label)
+    word = tr("tradeoff.promised")
+    left = region.x + (region.width - text_width(word)) // 2
+    rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
+    _draw_label_if_free(canvas, region, taken, [(left, row) for row in rows], Span(word, palette.ok))
+
+
+def marker_span(canvas: Canvas, marker: str, *, highlighted: bool = False) -> Span:
+    palette = canvas.palette
+    if marker == PLAYER_MARKER:
+        return Span(marker, palette.you, True)
+    return Span(marker, palette.background, True, palette.you if highlighted else palette.text)
+
+
+def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis) -> None:
+    palette = canvas.palette
+    canvas.put(plot.x - 1, plot.y - 1, f"↑ {tr('tradeoff.correctness')}", palette.wrong, bold=True)
+    for y in range(plot.y, plot.bottom):
+        canvas.put(plot.x - 1, y, "│", palette.dim)
+    canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
+    for ppm, cell in ((y_axis.low_ppm, 0), (WHOLE_PPM, y_axis.cells - 1), (y_axis.promised_ppm, y_axis.boundary)):
+        colour = palette.ok if cell == y_axis.boundary else palette.muted
+        canvas.put_right(plot.x - 1, plot.bottom - 1 - cell, Span(format_share(ppm), colour), Span("┤", palette.dim))
+    y = plot.bottom + 1
+    canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
+    canvas.put(plot.x, y, format_share(x_axis.low_ppm), palette.muted)
+    canvas.put(plot.x + x_axis.boundary - 1, y, format_share(x_axis.promised_ppm), palette.ok)
+    canvas.put_right(plot.right - 1, y, Span(format_share(WHOLE_PPM), palette.muted))
+    canvas.put_right(plot.right - 1, plot.bottom, Span(f" {tr('tradeoff.uptime')} →", palette.unanswered, True))
+
+
+def _draw_label_if_free(
+    canvas: Canvas, area: Rect, taken: set[tuple[int, int]], positions: Sequence[tuple[int, int]], label: Span
+) -> None:
+    """Draw a label at the first position that is inside `area` and touches nothing, if there is one."""
+    for x, y in positions:
+        cells = [(column, y) for column in range(x - 1, x + text_width(label.text) + 1)]
+        inside = area.x <= x and x + text_width(label.text) <= area.right and area.y <= y < area.bottom
+        if inside and not any(cell in taken for cell in cells):
+            canvas.put_spans(x, y, label)
+            taken.update(cells[1:-1])
+            return

@@ -1,0 +1,43 @@
+"""The playground as it shows behind a form or a menu."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from capgame.render.canvas import Canvas, Rect
+from capgame.render.shift.backdrop import draw_backdrop, panel_area
+from capgame.render.state import RenderState
+from capgame.tui.shift.screen import ShiftScreen
+from capgame.tui.shift.screen_state import ShiftScreenState
+from capgame.tui.widgets.page_screen import ScreenSize
+
+
+@dataclass(frozen=True, slots=True)
+class Backdrop:
+    """`refresh` updates the shift's view before each paint. Only a shift whose clock cannot stop has one."""
+
+    shift: ShiftScreen
+    state: ShiftScreenState
+    refresh: Callable[[], None] | None = None
+    focus: str = ""  # a node to mark, instead of the focused one
+
+    def panel_area(self, size: ScreenSize, width: int, *, timeline: bool = False) -> Rect:
+        return panel_area(size, self.shift.view, self._render_state, width, timeline=timeline)
+
+    def paint(self, size: ScreenSize, panel: Rect, *, timeline: bool = False) -> Canvas:
+        if self.refresh is not None:
+            self.refresh()
+        return draw_backdrop(size, self.shift.view, self._render_state, panel, timeline=timeline)
+
+    @property
+    def _render_state(self) -> RenderState:
+        appearance, state = self.shift.game.appearance, self.state
+        return RenderState(
+            appearance.palette, appearance.ink, appearance.key_labels, paused=self.refresh is None,
+            speed=state.speed_name, script=state.script, actions=state.actions, scored=state.scored,
+            focus=self.focus or state.focused_node,
+        )  # fmt: skip
+
+
+REFRESH_S = 1.0  # a shift that keeps running behind a panel is painted again this often

@@ -1,0 +1,301 @@
+"""The playground's comparison of strategies, which is also its debrief. Rows fill in as their runs end."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+
+from textual import events
+from textual.app import ComposeResult
+from textual.binding import Binding
+from textual.containers import Horizontal
+
+from capgame.i18n import tr, tr_lazy
+from capgame.playground.cluster_form import form_from_level
+from capgame.playground.comparison import (
+    Candidate,
+    CandidateSource,
+    Measurement,
+    NotMeasured,
+    fault_costs,
+    faults_by_time,
+    list_candidates,
+    measure,
+    tuned_setting,
+)
+from capgame.playground.settings import StrategySetting, make_setting, setting_fields
+from capgame.playground.state import PlaygroundState
+from capgame.render.canvas import Canvas, ClickTarget, Span
+from capgame.render.glyphs import ENTER
+from capgame.render.pages.comparison import (
+    MARKERS,
+    ComparisonRow,
+    describe_comparison,
+    draw_comparison_chart,
+    draw_run_details,
+    draw_table_heading,
+    draw_table_row,
+)
+from capgame.render.palette import Palette
+from capgame.render.shift.playground_top import MODEL_KEY
+from capgame.strategies import STRATEGIES
+from capgame.tui.playground.backdrop import Backdrop
+from capgame.tui.playground.form import FormState
+from capgame.tui.playground.form_screen import FormScreen
+from capgame.tui.playground.map_actions import PARTITION_KEY
+from capgame.tui.playground.setup_form import StrategyForm
+from capgame.tui.preferences.keys import BACK_KEY, KeyHints
+from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
+from capgame.tui.widgets.list_screen import ListScreen
+from capgame.tui.widgets.scrolling import ScrollArea
+from capgame.views.wording.models import model_in_brief
+
+CHART_ROWS_MIN = 6
+
+
+@dataclass(frozen=True, slots=True)
+class ComparisonActions:
+    """What the page can ask of its playground. It closes before the last three."""
+
+    set_pins: Callable[[tuple[StrategySetting, ...]], None]
+    explain: Callable[[], None] | None  # opens the postmortem; None until the night is over
+    switch_to: Callable[[StrategySetting], object]
+    change_model: Callable[[], object]
+    add_partition: Callable[[], object]
+
+
+class _Chart(CanvasBlock):
+    """Unlike other blocks, it takes its height from the layout."""
+
+    def on_resize(self) -> None:
+        self.repaint()
+
+
+class ComparisonScreen(ListScreen):
+    DEFAULT_CSS = """
+    ComparisonScreen {
+        & #summary { margin: 0 1; height: 2; }
+        & #upper { height: 1fr; max-height: 22; margin: 0 1; }
+        & #chart { width: 48%; height: 100%; }
+        & #upper > ScrollArea { margin-left: 2; }
+        & RowList { margin: 0; height: auto; }
+    }
+    """
+    BINDINGS = [
+        Binding("enter", "choose", tr_lazy("compare.key-switch"), id="build.compare_switch"),
+        Binding("p", "pin", tr_lazy("compare.key-pin"), id="build.compare_pin"),
+        Binding("delete", "unpin", tr_lazy("compare.key-unpin"), id="build.compare_unpin"),
+        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.compare_model"),
+        Binding(PARTITION_KEY, "partition", tr_lazy("playground.partition"), id="build.compare_partition"),
+        Binding("w", "explain", tr_lazy("tradeoff.what-happened"), id="build.compare_explain"),
+        Binding("pageup", "scroll_details(-1)", tr_lazy("compare.key-scroll-up"), id="build.compare_page_up"),
+        Binding("pagedown", "scroll_details(1)", tr_lazy("compare.key-scroll-down"), id="build.compare_page_down"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="build.compare_help"),
+        Binding("escape,V", "dismiss", tr_lazy("keys.back"), id="build.compare_close"),
+    ]
+    help_keys = (
+        ("↑ ↓", tr_lazy("compare.help-select")),
+        (ENTER, tr_lazy("compare.help-switch")),
+        ("p", tr_lazy("compare.help-pin")),
+        ("del", tr_lazy("compare.key-unpin")),
+        (MODEL_KEY, tr_lazy("playground.key-model")),
+        ("pgdn", tr_lazy("compare.key-scroll-down")),
+        ("esc", tr_lazy("keys.back")),
+    )
+
+    def __init__(self, state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> None:
+        super().__init__("comparison")
+        self._stage, self._actions, self._backdrop = state, actions, backdrop
+        self._model, self._faults = backdrop.shift.view.model, faults_by_time(state.text)
+        self._candidates = list_candidates(state)
+        # By candidate and by the number of faults; None stands for all of them.
+        self._results: dict[tuple[Candidate, int | None], Measurement | NotMeasured] = {}
+        self._is_measuring = False
+        self._summary = Paragraph(id="summary", colour="text", max_lines=2)
+        self._chart = _Chart(self._paint_chart, "chart")
+        self._details = CanvasBlock(self._paint_details, "details")
+        self._details_area = ScrollArea(self._details)
+
+    @property
+    def table(self) -> list[ComparisonRow]:
+        return [
+            ComparisonRow(MARKERS[min(index, len(MARKERS) - 1)], candidate, self._results.get((candidate, None)))
+            for index, candidate in enumerate(self._candidates)
+        ]
+
+    @property
+    def _selected(self) -> Candidate:
+        return self._candidates[self.rows.index]
+
+    def compose_body(self) -> ComposeResult:
+        self._list_rows(0)
+        yield self._summary
+        yield Horizontal(self._chart, self._details_area, id="upper")
+        yield CanvasBlock(self._paint_heading, "heading")
+        yield self.rows
+
+    def page_title(self) -> str:
+        return tr("compare.title" if self._actions.explain is None else "compare.title-over")
+
+    def title_note(self, palette: Palette) -> Sequence[Span]:
+        key = self.game.appearance.key_labels.get(MODEL_KEY, MODEL_KEY)
+        text = tr("compare.judged-by", brief=model_in_brief(self._model))
+        return Span(f" {key} ", palette.background, True, palette.you, ("key", key)), Span(
+            f" {text} ▾", palette.you, meta=("key", key)
+        )
+
+    def footer_keys(self) -> KeyHints:
+        hints = (
+            ("partition", (PARTITION_KEY, tr("playground.partition"))),
+            ("switch", (ENTER, tr("compare.key-switch"))),
+            ("pin", ("p", tr("compare.key-pin"))),
+            ("unpin", ("del", tr("compare.key-unpin"))),
+            ("explain", ("w", tr("tradeoff.what-happened"))),
+        )
+        return *(hint for action, hint in hints if self.check_action(action, ())), BACK_KEY, ("↑↓", tr("keys.choose"))
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool:  # noqa: ARG002 (Textual's)
+        candidate = self._selected
+        match action:
+            case "switch":
+                is_measured = isinstance(self._results.get((candidate, None)), Measurement)
+                return is_measured and candidate.setting is not None and candidate.source is not CandidateSource.CURRENT
+            case "pin":
+                return candidate.setting is not None and candidate.setting.strategy in STRATEGIES
+            case "unpin":
+                return candidate.source is CandidateSource.PINNED
+            case "explain":
+                return self._actions.explain is not None
+            case "partition":
+                return not self._faults
+        return True
+
+    def draw_row(self, canvas: Canvas, index: int) -> None:
+        if index < len(self._candidates):
+            draw_table_row(canvas, self.table, index, self.app.size.width)
+
+    def show_highlighted(self) -> None:
+        super().show_highlighted()
+        self._summary.update(describe_comparison(self.table, self._model, has_faults=bool(self._faults)))
+        self._chart.repaint()
+        self._details.repaint()
+        if not self._is_measuring and self._next_run() is not None:
+            self._is_measuring = True
+            self.run_worker(self._measure_all())
+
+    async def on_key(self, event: events.Key) -> None:
+        """A run's digit selects it."""
+        if event.key.isdigit() and 0 < int(event.key) < len(self._candidates):
+            self.rows.highlighted = int(event.key)
+
+    def handle_click(self, target: ClickTarget, clicks: int) -> None:
+        if target[0] == "run":
+            self.rows.highlighted = int(target[1])
+            if clicks > 1:
+                self.action_choose()
+
+    def action_choose(self) -> None:
+        """Switch the playground to the selected run. If it is on that one already, just go back."""
+        candidate = self._selected
+        if candidate.source is CandidateSource.CURRENT:
+            self.dismiss()
+        elif candidate.setting is None:
+            self.notify(tr("compare.one-product"), markup=False)
+        elif self.check_action("switch", ()):
+            self._close_and(self._actions.switch_to, candidate.setting)
+
+    def action_model(self) -> None:
+        self._close_and(self._actions.change_model)
+
+    def action_partition(self) -> None:
+        self._close_and(self._actions.add_partition)
+
+    def action_explain(self) -> None:
+        if self._actions.explain is not None:
+            self._actions.explain()
+
+    def action_scroll_details(self, pages: int) -> None:
+        self._details_area.scroll_pages(pages)
+
+    def action_pin(self) -> None:
+        """Ask for the knobs of a new point, starting from the selected one."""
+        level, candidate = self._stage.level, self._selected
+        assert candidate.setting is not None
+        start = tuned_setting(self._stage) if candidate.source is CandidateSource.CURRENT else candidate.setting
+        fields = setting_fields(level, start)
+        form = StrategyForm(
+            self._stage.text,
+            form_from_level(level),
+            title=tr("compare.pin-title"),
+            does=tr("compare.pin"),
+            strategy=start.strategy,
+        )
+
+        def pin(answers: Mapping[str, str]) -> None:
+            screen.dismiss()
+            setting = make_setting(
+                level, answers["strategy"], {**fields, **answers} if answers["strategy"] == start.strategy else answers
+            )
+            self._set_pins(tuple(dict.fromkeys((*self._stage.pins, setting))), setting)
+
+        screen = FormScreen(FormState(form, dict(fields)), pin, lambda: screen.dismiss(), self._backdrop)
+        self.app.push_screen(screen)
+
+    def action_unpin(self) -> None:
+        self._set_pins(tuple(pin for pin in self._stage.pins if pin != self._selected.setting), None)
+
+    def _set_pins(self, pins: tuple[StrategySetting, ...], selected: StrategySetting | None) -> None:
+        self._actions.set_pins(pins)
+        self._stage = self._stage._replace(pins=pins)
+        self.rows.highlighted = 0
+        self._candidates = list_candidates(self._stage)
+        matching = [index for index, candidate in enumerate(self._candidates) if candidate.setting == selected]
+        self._list_rows(max(matching, default=0))
+        self.repaint()
+
+    def _list_rows(self, highlighted: int) -> None:
+        self.rows.set_rows(len(self._candidates), highlighted)
+        self.rows.styles.max_height = "42%"
+
+    def _close_and(self, action: Callable[..., object], *args: object) -> None:
+        self.dismiss()
+        self._backdrop.shift.call_later(action, *args)
+
+    def _next_run(self) -> tuple[Candidate, int | None] | None:
+        """Return the next run to make: a row of the table, or else one that prices a fault for the selected row."""
+        wanted: list[tuple[Candidate, int | None]] = [(candidate, None) for candidate in self._candidates]
+        if isinstance(self._results.get((self._selected, None)), Measurement):
+            wanted += [(self._selected, count) for count in range(len(self._faults))]
+        return next((run for run in wanted if run not in self._results), None)
+
+    async def _measure_all(self) -> None:
+        """Make one run at a time, so that little work is left behind when the page closes."""
+        while (run := self._next_run()) is not None:
+            job = (self._stage.text, *run)
+            result = await self.game.analysis.run_cached(job, measure, *job)
+            self._results[run] = result or NotMeasured(tr("compare.worker-lost"))
+            self.repaint()
+        self._is_measuring = False
+
+    def _paint_chart(self, width: int) -> Canvas:
+        canvas = self.render_state().canvas(width, max(CHART_ROWS_MIN, self._chart.size.height))
+        view = self._backdrop.shift.view
+        draw_comparison_chart(
+            canvas, self.table, self.rows.index, (view.uptime.slo_ppm, view.truth.slo_ppm), self._model
+        )
+        return canvas
+
+    def _paint_heading(self, width: int) -> Canvas:
+        canvas = self.render_state().canvas(width, 1)
+        draw_table_heading(canvas, self.table)
+        return canvas
+
+    def _paint_details(self, width: int) -> Canvas:
+        nights = []
+        for count in (*range(len(self._faults)), None):
+            night = self._results.get((self._selected, count))
+            if not isinstance(night, Measurement):
+                break
+            nights.append(night)
+        costs = fault_costs(self._faults, nights)
+        return draw_run_details(width, self.table[self.rows.index], costs, len(self._faults), self.render_state())

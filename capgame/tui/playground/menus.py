@@ -1,0 +1,45 @@
+"""The playground's menus of consistency models and of earlier playgrounds."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from capgame.i18n import punctuate, tr, tr_prose
+from capgame.playground.state import PlaygroundState
+from capgame.tui.playground.backdrop import Backdrop
+from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
+from capgame.values.units import format_clock
+from capgame.views.wording.models import describe_model, model_in_brief
+
+SHORTCUTS = "123456789"
+
+
+def model_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
+    """Return the menu of the models that the workload can be judged by, with the present one highlighted."""
+    shift = backdrop.shift
+    models = shift.live.session.service.workload.models
+    entries = [
+        MenuEntry(model_in_brief(model), partial(choose, model), key, punctuate("{}: {}", model, describe_model(model)))
+        for key, model in zip(SHORTCUTS, models, strict=False)
+    ]
+    return MenuScreen(tr("playground.model-title"), entries, backdrop, models.index(shift.view.model))
+
+
+def drafts_menu(
+    backdrop: Backdrop, drafts: Sequence[tuple[int, PlaygroundState]], choose: Callable[[int, PlaygroundState], None]
+) -> MenuScreen:
+    """Return the menu of numbered drafts, most recent first."""
+    entries = []
+    for index, (number, state) in enumerate(drafts):
+        level = state.level
+        faults = tr("sandbox.faults", count=len(level.faults))
+        label = punctuate("{}, {}, {}", level.offers[0].strategy, faults, format_clock(state.at))
+        description = tr(
+            "playground.draft-help",
+            title=tr_prose(level.title),
+            workload=level.workload.kind,
+            count=len(level.cluster.nodes),
+        )
+        entries.append(MenuEntry(label, partial(choose, number, state), SHORTCUTS[index : index + 1], description))
+    return MenuScreen(tr("playground.drafts-title"), entries, backdrop)

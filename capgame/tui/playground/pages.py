@@ -1,0 +1,40 @@
+"""The pages of other modes that the playground opens on its own level."""
+
+from __future__ import annotations
+
+from capgame.game.results.schema import RunResult
+from capgame.levels.loader import load_text
+from capgame.playground.cleanup import (
+    UNNAMED_LEVEL_ID,
+)
+from capgame.playground.export import export_level_text
+from capgame.playground.state import (
+    PlaygroundState,
+)
+from capgame.tui.postmortem.analysis import PostmortemAnalysis
+from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.widgets.game_screen import GameContext
+from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
+from capgame.views.postmortem.view import WinScore
+
+
+def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> ScrollingPageScreen:
+    """Run the faults against every suitable strategy. Moves are left out, being specific to one strategy."""
+    from capgame.attack.puzzle import puzzle_forbidding_all
+    from capgame.tui.playground.survivors import survivors_screen
+
+    level = stage.setting.level
+    return survivors_screen(game, puzzle_forbidding_all(level), level.faults)
+
+
+def playground_postmortem(game: GameContext, stage: PlaygroundState, result: RunResult) -> PostmortemScreen:
+    """Return the postmortem of a playground night.
+
+    The analysis uses the level as it would be saved, because that allows the moves made. A night without moves is
+    described as unattended, and no result counts as a record.
+    """
+    built = stage.level
+    level = load_text(export_level_text(stage, built.id, built.title, built.story, built.teaches), UNNAMED_LEVEL_ID)
+    score, unattended = WinScore(result.stars, result.score), not result.moves_done
+    analysis = PostmortemAnalysis(game.analysis, level, result, best=score, unlocked=[result.offer], watched=unattended)
+    return PostmortemScreen(analysis, in_playground=True)
