@@ -146,7 +146,11 @@ def prepare_history(
 
 def _read_file(path: str, model: Model | None, file_format: str | None) -> RecordedHistory:
     format_ = None if file_format is None else history_reader.validate_format_name(file_format)
-    (source,) = group_reports([path])
+    source, *others = group_reports([path])
+    if others:
+        raise BadInput(
+            Problem("history", path, tr("formats.one-run"), tr("formats.one-run-advice", count=1 + len(others)))
+        )
     try:
         if isinstance(source, EtcdReport):
             return history_reader.read_history(source, path, format_, **model_read_options(model))

@@ -105,7 +105,7 @@ def test_a_folder_names_its_watches_and_the_file_of_an_anomaly(tmp_path) -> None
     assert [(it["name"], it["count"]) for it in document["skipped"]] == [("watch", 2)]
     assert document["anomalies"][0]["operations"][0]["file"] == str(path)
     assert "client-1/operations.json:1: " in capgame("check", str(report)).stdout
-    assert quote("formats.a-report") in capgame("check", str(tmp_path)).stderr
+    assert quote("formats.a-report") in capgame("check", str(report / "server-1")).stderr
 
 
 def go(*exchanges):

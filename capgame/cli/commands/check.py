@@ -142,7 +142,7 @@ def _validate_look(options: argparse.Namespace, histories: Sequence[HistoryInput
     if STDIN in options.history:
         raise BadInput(Problem("--look", STDIN, tr("errors.a-file"), tr("cli.look-stdin")))
     if len(histories) > 1:
-        raise BadInput(Problem("--look", options.history[1], tr("cli.with-another"), tr("cli.look-one")))
+        raise BadInput(Problem("--look", history_name(histories[1]), tr("cli.with-another"), tr("cli.look-one")))
 
 
 def _open_history_screen(checked: CheckedHistory) -> int:

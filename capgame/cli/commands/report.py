@@ -13,6 +13,7 @@ from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, verify_with_progress
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
+from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.records.replay_file import BYTES_MAX, is_replay
 from capgame.records.share_code import contains_code
@@ -101,7 +102,7 @@ def _is_history(options: argparse.Namespace) -> bool:
 
 def _report_history(options: argparse.Namespace) -> int:
     """Write a history's page, and return the exit code that `capgame check` would."""
-    if len(options.run) != 1:
+    if len(options.run) != 1 or len(group_reports(options.run)) != 1:
         raise BadInput(Problem("report", " ".join(options.run), tr("cli.one-history"), tr("cli.one-history-advice")))
     name = "history" if options.run[0] == STDIN else Path(options.run[0]).name
     outputs = _output_formats(options, Path(name).stem, ("html",))

@@ -47,6 +47,8 @@ JsonFields = Mapping[str, Any]
 REQUEST_TYPE_PATTERN = re.compile(r'"Type"\s*:\s*"(?:range|txn|leaseGrant|leaseRevoke|defragment|compact)"')
 REQUEST_BODY_PATTERN = re.compile(r'"(?:Range|Txn|LeaseGrant|LeaseRevoke|Defragment|Compact)"\s*:')
 BODY_FIELDS = ("Range", "Txn", "LeaseGrant", "LeaseRevoke", "Defragment", "Compact")
+# Which member answered, and a copy of the response for Porcupine's visualization. etcd's own model ignores both.
+DISPLAY_FIELDS = ("member-id", "Metadata")
 ACTION_NAMES = {
     EtcdRange: "range",
     EtcdPut: WRITE,
@@ -82,7 +84,8 @@ def read_etcd_history(sources: Iterable[HistorySource], name: str, skips: SkipLo
     parsed: list[ParsedRequest] = []
     for source in sources:
         source.skips = skips
-        parsed += filter(None, (_parse_operation(op, source.name, skips) for op in read_go_operations(source)))
+        operations = read_go_operations(source, DISPLAY_FIELDS)
+        parsed += filter(None, (_parse_operation(op, source.name, skips) for op in operations))
     parsed.sort(key=lambda request: request.times[1])
     slots = assign_slots([request.times for request in parsed])
     return RecordedHistory(
@@ -135,7 +138,7 @@ def _parse_operation(op: GoOperation, file: str, skips: SkipLog) -> ParsedReques
     unknown: list[str] = []
     try:
         request = _parse_request(kind, op.input)
-        output = _object_fields(op.output, (*BODY_FIELDS, "Revision", "Error", "ClientError"), unknown)
+        output = _object_fields(op.output, (*BODY_FIELDS, *DISPLAY_FIELDS, "Revision", "Error", "ClientError"), unknown)
         error = _get_field(output, "Error", str) or _get_field(output, "ClientError", str)
         partial = any(output.get(name) for name in ("Error", "Persisted", "PartialResponse"))
         completion = FAIL if error else OK

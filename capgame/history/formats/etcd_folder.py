@@ -1,4 +1,7 @@
-"""A report of etcd's robustness tests on disk: a folder with `client-N/operations.json` for each client."""
+"""A report of etcd's robustness tests on disk: a folder with `client-N/operations.json` for each client.
+
+etcd puts each run of a test into `RESULTS/TEST/NANOSECONDS`. The two folders above a report stand for all their runs.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,9 @@ from capgame.history.source import HistorySource
 from capgame.i18n import tr
 
 CLIENT_FOLDER = re.compile(r"client-[0-9]+")
+RUN_FOLDER = re.compile(r"[0-9]{19}")  # a Unix time in nanoseconds
 OPERATION_FILES = ("operations.json", "operations.json.gz")
+MAX_FOLDERS_ABOVE_REPORT = 2
 WATCH_FILES = ("watch.json", "watch.json.gz")
 
 
@@ -36,7 +41,8 @@ def group_reports(paths: Sequence[str]) -> list[str | EtcdReport]:
     for path in paths:
         client = _client_folder(Path(path))
         if client is None:
-            histories.append(EtcdReport(path) if path != "-" and os.path.isdir(path) else path)  # noqa: PTH112 - never raises
+            is_folder = path != "-" and os.path.isdir(path)  # noqa: PTH112 - never raises
+            histories += (_reports_in(path, MAX_FOLDERS_ABOVE_REPORT) or [EtcdReport(path)]) if is_folder else [path]
             continue
         folder = str(client.parent)
         if folder not in clients:
@@ -69,6 +75,21 @@ def read_report(report: EtcdReport) -> RecordedHistory:
         for _ in read_objects(source):
             skips.add(SkippedKind.OPERATION, "watch", 0)
     return etcd.read_etcd_history(_open_sources(chosen), report.folder, skips)
+
+
+def _reports_in(folder: str, depth: int) -> list[EtcdReport]:
+    """Return the folder if it is a report, or else the reports up to `depth` levels below it, sorted by name.
+
+    A run without clients, or a folder that cannot be listed, counts too: reading it fails, and no run is left out.
+    """
+    try:
+        children = sorted(path for path in Path(folder).iterdir() if path.is_dir())
+    except OSError:
+        return [EtcdReport(folder)]
+    if any(CLIENT_FOLDER.fullmatch(child.name) for child in children):
+        return [EtcdReport(folder)]
+    inside = [report for child in children if depth for report in _reports_in(str(child), depth - 1)]
+    return inside or ([EtcdReport(folder)] if RUN_FOLDER.fullmatch(Path(folder).name) else [])
 
 
 def _client_folder(path: Path) -> Path | None:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -38,12 +38,12 @@ class EventSlot:
     returned: int | None
 
 
-def read_go_operations(source: HistorySource) -> Iterator[GoOperation]:
-    """Raises BadInput."""
+def read_go_operations(source: HistorySource, irrelevant: Collection[str] = ()) -> Iterator[GoOperation]:
+    """Raises BadInput. Other fields than the envelope's are reported as skipped, unless they are `irrelevant`."""
     for line, fields in read_objects(source):
         envelope = {name.lower(): value for name, value in fields.items()}
         for name, value in fields.items():
-            if name.lower() not in ENVELOPE_FIELDS and value is not None:
+            if name.lower() not in ENVELOPE_FIELDS and name not in irrelevant and value is not None:
                 source.skips.add(SkippedKind.FIELD, name, line)  # Porcupine's checker reads nothing else either
         call, end, input_, output = (envelope.get(name) for name in ("call", "return", "input", "output"))
         if end == NEVER_RETURNED or (end == -1 and isinstance(output, dict) and output.get("Error")):
