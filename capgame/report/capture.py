@@ -6,14 +6,13 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from capgame.errors import BadInput, sanitize
+from capgame.game.frontier import Frontier, compute_frontier
 from capgame.game.headless import HeadlessRun, SessionHook
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.levels.level import Level
-from capgame.records.homepage import find_homepage
 from capgame.records.share_code import encode_run
-from capgame.records.share_text import homepage_lines
 from capgame.views.postmortem.summary import summarize_run
 from capgame.views.postmortem.view import PostmortemSummary
 from capgame.views.shift.builder import build_shift_view
@@ -44,6 +43,11 @@ class CapturedRun:
         return summarize_run(self.level, self.run)
 
     @cached_property
+    def frontier(self) -> Frontier:
+        """Every offer on the same night, without moves. Computing it takes a run for each."""
+        return compute_frontier(self.level, self.result.seed)
+
+    @cached_property
     def code(self) -> str:
         """The share code, or "" if the level is too large to encode."""
         try:
@@ -53,13 +57,12 @@ class CapturedRun:
 
     @property
     def commands(self) -> list[str]:
-        """Shell commands that reproduce the run, and where to get the game.
+        """Shell commands that reproduce the run.
 
         A level that is not shipped is reproduced from the share code alone, since it may not exist as a file.
         """
         run = [sanitize(rerun_command_for_run(self.run))] if self.level.shipped or not self.code else []
-        verified = [f"capgame replay {self.code}"] if self.code else []
-        return [*run, *verified, *homepage_lines(find_homepage())]
+        return [*run, *([f"capgame try {self.code}"] if self.code else [])]
 
 
 class FrameRecorder:

@@ -25,11 +25,20 @@ _PLACEHOLDER = re.compile(r"""\{\{(?:(\w+)|["']([\w.-]+)["'])\}\}""")  # {{field
 _MESSAGE_ID = re.compile(r'"((?:browser|cli|pages|words)\.[\w-]+)"')
 
 
+class Markup(str):
+    """A field that is already escaped, and is inserted as it is."""
+
+    __slots__ = ()
+
+
 def interactive_page(title: str, body: str, fields: Mapping[str, str], scripts: Sequence[str], data: object) -> str:
     """Return a page built from the `body` template and `scripts` in `web/`, with `fields` inserted as text."""
-    filled = _PLACEHOLDER.sub(
-        lambda match: escape_html(fields[match[1]] if match[1] else tr(match[2], **fields)), _read_asset(body)
-    )
+
+    def fill(match: re.Match[str]) -> str:
+        text = fields[match[1]] if match[1] else tr(match[2], **fields)
+        return text if isinstance(text, Markup) else escape_html(text)
+
+    filled = _PLACEHOLDER.sub(fill, _read_asset(body))
     tooltip = '<div id="tip" role="tooltip" hidden></div>'
     data_element = f'<script type="application/octet-stream" id="data">{pack_data(data)}</script>'
     return html_document(

@@ -9,9 +9,10 @@ from itertools import starmap
 from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult, SloResult
 from capgame.i18n import tr, tr_prose
-from capgame.records.share_text import format_outcome
+from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.text import WHO_COULD_SERVE, format_fraction
+from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.shift.builder import build_shift_view
@@ -21,24 +22,22 @@ MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
 
 
-def markdown_report(captured: CapturedRun) -> str:
+def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
+    """`file_name` is the report's own, and `site` is where the game can be played in a browser."""
     result = captured.result
-    level = captured.level
-    colon = tr("words.colon").strip()
     parts = (
-        ["# " + tr("pages.incident", title=escape_markdown(tr_prose(level.title)))],
-        [escape_markdown(" ".join(tr_prose(level.story).split()))],
-        _result_table(result, level.id),
-        [
-            _heading("pages.summary"),
-            "",
-            *(f"- **{label}{colon}** {escape_markdown(line)}" for label, line in captured.summary.labelled_lines),
-        ],
+        ["# " + tr("pages.incident", title=escape_markdown(tr_prose(captured.level.title)))],
+        [escape_markdown(overview.introduction(captured))],
+        [escape_markdown(overview.story(captured))],
+        *([f"## {part.heading}", "", *_bullets(part.lines)] for part in overview.opening_sections(captured)),
+        [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))],
+        [tr("overview.chart-about"), "", *_bullets(comparison_lines(captured))],
+        *_lesson_parts(captured),
         [_heading("pages.impact"), "", *_budget_table(result), "", *_impact_lines(captured)],
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
         [_heading("pages.causes"), "", *_cause_lines(result)],
         [_heading("pages.wrong-answers"), "", *_wrong_answer_lines(result)],
-        [_heading("pages.play-again"), "", "```sh", *captured.commands, "```"],
+        *_closing_parts(captured, file_name or f"{overview.default_file_stem(result)}.md", site),
     )
     return "\n\n".join("\n".join(part) for part in parts if any(part)) + "\n"
 
@@ -60,13 +59,32 @@ def _table_row(*cells: object) -> str:
     return f"| {' | '.join(escape_markdown(str(cell)) for cell in cells)} |"
 
 
-def _result_table(result: RunResult, level: str) -> list[str]:
-    head = _table_row(
-        tr("pages.head-result"), *(tr(f"cli.head-{name}") for name in ("level", "night", "strategy", "moves"))
-    )
-    ending = tr("pages.of-1000", score=format_outcome(result.outcome, result.stars, result.score))
-    cells = (ending, level, result.seed.strip(), result.offer, len(result.moves_done))
-    return [head, "|---|---|---|---|---|", _table_row(*cells)]
+def _lesson_parts(captured: CapturedRun) -> Iterator[list[str]]:
+    lesson = overview.lesson(captured)
+    if lesson.text or lesson.question or lesson.sources:
+        yield [_heading("overview.lesson")]
+    yield from ([escape_markdown(text)] for text in (lesson.text, lesson.question))
+    if lesson.sources:
+        yield [f"### {tr('overview.sources')}", "", *_bullets(lesson.sources)]
+
+
+def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator[list[str]]:
+    invitation = overview.invitation(captured, file_name, site)
+    if advice := captured.summary.advice:
+        yield [_heading("pages.to-try"), "", escape_markdown(advice)]
+    yield [_heading("overview.play"), "", escape_markdown(invitation.text)]
+    if invitation.command:
+        yield ["```sh", sanitize(invitation.command), "```"]
+    yield from ([f"[{label}]({url})"] for label, url in invitation.links)
+    yield [
+        f"<details><summary>{tr('overview.code')}</summary>",
+        "",
+        "```sh",
+        *captured.commands,
+        "```",
+        "",
+        "</details>",
+    ]
 
 
 def _budget_table(result: RunResult) -> list[str]:

@@ -15,11 +15,14 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.i18n import join_sentences, tr, tr_prose
+from capgame.i18n import tr, tr_prose
+from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
+from capgame.records.verification import load_replay_level, verify
 from capgame.render.shift.replica_logs import find_fork, nodes_with_logs
+from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
-from capgame.report.capture import CapturedRun
+from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
 from capgame.report.text import format_fraction, text_report
 from capgame.values.units import SECOND_US, format_clock
@@ -107,7 +110,16 @@ def _operation_data(op: Operation) -> dict[str, Any]:
 SCRIPTS = ("common.js", "map.js", "course.js", "shift.js")
 
 
-def playback_page(captured: CapturedRun) -> str:
+def page_of_replay(replay: str, file_name: str, site: str) -> str:
+    """Simulate a replay's text again and return its page. The game runs this in a worker. Raises like `verify`."""
+    parsed = parse_replay(replay, file_name)
+    recorder = FrameRecorder(load_replay_level(parsed))
+    result = verify(parsed, recorder.on_session_start, recorder.hooks).result
+    return playback_page(recorder.finish(result), file_name, site)
+
+
+def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
+    """`file_name` is the page's own, and `site` is where the game can be played in a browser."""
     result = captured.result
     level = captured.level
     data = playback_data(captured)
@@ -115,7 +127,11 @@ def playback_page(captured: CapturedRun) -> str:
     counted = result.outcome is not RunOutcome.PENDING  # only a finished shift earns stars
     fields = {
         "title": tr_prose(level.title),
-        "about": join_sentences(" ".join(tr_prose(level.story).split()), tr("pages.fog") if level.cluster.fog else ""),
+        "introduction": overview.introduction(captured),
+        "story": overview.story(captured),
+        "opening": overview_html.opening(captured),
+        "chart_and_lesson": overview_html.chart_and_lesson(captured),
+        "fog": tr("pages.fog") if level.cluster.fog else "",
         "score": str(result.score),
         "stars": format_stars(result.stars) if counted else "",
         "stars_said": tr("pages.stars", count=result.stars) if counted else tr("pages.no-stars-yet"),
@@ -131,7 +147,7 @@ def playback_page(captured: CapturedRun) -> str:
         "truth": format_fraction(result.truth.value),
         "truth_slo": format_fraction(result.truth.slo),
         "duration": format_clock(data["until"], tenths=False),
-        "commands": "\n".join(captured.commands),
+        "closing": overview_html.closing(captured, file_name or f"{overview.default_file_stem(result)}.html", site),
         "text": text_report(captured.run, captured.summary),
     }
     title = f"{fields['title']}: {OUTCOME_LABELS[result.outcome]} {fields['stars']} {result.score} · capgame"

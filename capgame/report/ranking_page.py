@@ -12,15 +12,14 @@ from capgame.records.ranking import RankingEntry
 from capgame.records.share_text import format_outcome, format_stars
 from capgame.report.html import escape_html, html_document
 from capgame.report.spreadsheet import join_lines, night_label, outcome_label
+from capgame.report.trade_off import AXIS_HEIGHT, OUTCOME_CLASSES, ScatterPlot
 
 RANKING_GENERATOR = "capgame rank"  # marks a page as a ranking in any language, so that `rank` may overwrite it
 HISTOGRAM_BINS = 10
 MAX_POINTS = 1000
 CHART_WIDTH = 560
 CHART_HEIGHT = 280
-AXIS_HEIGHT = 34
 MAX_BLOCK_HEIGHT = 16  # maximum height of one run in the histogram
-PROMISE_POINTS = 500  # points for a budget that is exactly used up
 TABLE_COLUMNS = ("", "who", "score", "", "uptime", "truth", "level", "night", "strategy", "moves", "")
 
 
@@ -56,10 +55,6 @@ def _tooltip(entry: RankingEntry, result: RunResult) -> str:
     return f"<title>{escape_html(f'{entry.judged.recording.who}: {ending}, {result.offer}')}</title>"
 
 
-def _css_class(result: RunResult) -> str:
-    return {RunOutcome.WON: "ok", RunOutcome.LOST: "wrong", RunOutcome.PENDING: "link"}[result.outcome]
-
-
 def _score_histogram(verified: Sequence[tuple[RankingEntry, RunResult]]) -> str:
     """Return a histogram with one block per run."""
     columns: list[list[tuple[RankingEntry, RunResult]]] = [[] for _ in range(HISTOGRAM_BINS)]
@@ -75,7 +70,7 @@ def _score_histogram(verified: Sequence[tuple[RankingEntry, RunResult]]) -> str:
             for level, (entry, result) in enumerate(sorted(column, key=lambda pair: pair[1].score)):
                 y = CHART_HEIGHT - (level + 1) * block
                 yield f'<rect x="{x + 2:.1f}" y="{y:.1f}" width="{bin_width - 4:.1f}" height="{block - gap:.1f}" '
-                yield f'rx="2" class="{_css_class(result)}">{_tooltip(entry, result)}</rect>'
+                yield f'rx="2" class="{OUTCOME_CLASSES[result.outcome]}">{_tooltip(entry, result)}</rect>'
             if column:
                 top = CHART_HEIGHT - len(column) * block - 6
                 yield f'<text x="{x + bin_width / 2:.1f}" y="{top:.1f}" text-anchor="middle">{len(column)}</text>'
@@ -88,30 +83,14 @@ def _score_histogram(verified: Sequence[tuple[RankingEntry, RunResult]]) -> str:
 
 def _trade_off_chart(verified: Sequence[tuple[RankingEntry, RunResult]]) -> str:
     """Return a scatter plot of correctness against uptime. Runs in the shaded region kept both promises."""
-    left = 34
-    top = 8
-    width, height = CHART_WIDTH - left - 10, CHART_HEIGHT - top
-
-    def across(points: int) -> float:
-        return left + width * points / MAX_POINTS
-
-    def up(points: int) -> float:
-        return top + height * (1 - points / MAX_POINTS)
+    plot = ScatterPlot(CHART_WIDTH, CHART_HEIGHT)
 
     def parts() -> Iterator[str]:
-        kept = across(PROMISE_POINTS)
-        floor = up(PROMISE_POINTS)
-        yield f'<rect x="{kept}" y="{top}" width="{left + width - kept}" height="{floor - top}" class="kept"/>'
-        uptime = tr("pages.uptime-points")
-        truth = tr("pages.truth-points")
-        yield f'<text x="{kept + 8}" y="{floor - 8}" class="axis">{tr("pages.rank-both-kept")}</text>'
-        yield f'<path d="M{left} {top}V{CHART_HEIGHT}H{left + width}" class="rule"/>'
-        yield f'<text x="{left + width}" y="{CHART_HEIGHT + 18}" text-anchor="end" class="axis">{uptime}</text>'
-        yield f'<text transform="translate(22 {top}) rotate(-90)" text-anchor="end" class="axis">{truth}</text>'
+        yield from plot.axes()
         for entry, result in reversed(verified):
-            x, y = across(result.uptime.points), up(result.truth.points)
-            tooltip = _tooltip(entry, result)
-            yield f'<circle cx="{x:.1f}" cy="{y:.1f}" r="6" class="{_css_class(result)}">{tooltip}</circle>'
+            x, y = plot.position(result.uptime.points, result.truth.points)
+            css_class = OUTCOME_CLASSES[result.outcome]
+            yield f'<circle cx="{x}" cy="{y}" r="6" class="{css_class}">{_tooltip(entry, result)}</circle>'
 
     return _chart_section(tr("pages.rank-traded"), parts())
 

@@ -50,6 +50,7 @@ class CodeView:
     result: RunResult | None = None  # set if the code could be replayed
     is_attack: bool = False  # an attack with no defence yet, which the reader can play against
     notice: str = ""  # set if it was recorded under older rules
+    files: tuple[str, ...] = ()  # a line about each file that the player has saved
 
     @property
     def settled(self) -> bool:

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import re
 from dataclasses import replace
+from html import unescape
 from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
+from command import capgame
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
@@ -19,16 +21,18 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file
 from capgame.moves import MoveStatus
-from capgame.records.replay_file import format_replay
+from capgame.records.replay_file import format_replay, parse_replay
 from capgame.records.share_code import decode_run
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
+from capgame.report import overview
 from capgame.report.asciicast import asciicast
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.card import _served_bars, social_card
 from capgame.report.markdown import escape_markdown, markdown_report
 from capgame.report.playback_page import playback_page
 from capgame.report.text import text_report
+from capgame.runtime import shell
 from tests.report.taken import EVIL, shot
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -142,3 +146,34 @@ def test_a_terminal_that_plays_the_recording_shows_the_game() -> None:
     top = drawn[0].rstrip()
     assert "".join(cells[0]).rstrip() == top
     assert "".join(cells[-1]).startswith(" capgame play every-verb")
+
+
+@pytest.mark.parametrize("report", [markdown_report, playback_page])
+def test_a_report_explains_the_run_before_it_invites_the_reader(report, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(overview, "find_homepage", lambda: "https://example.org/game")
+    captured = CapturedRun(shot().run, shot().views)
+    debrief = replace(captured.level.debrief, aha="Old leaders lie.", sources=("First 2001", f"Second {EVIL}"))
+    monkeypatch.setattr(CapturedRun, "level", replace(captured.level, debrief=debrief))
+    vars(captured).update(summary=shot().summary, frontier=shot().frontier)
+    text = report(captured, "my run.txt")
+    assert EVIL not in text
+    in_order = [
+        tr("overview.own-level"), tr("overview.asked"), tr("overview.chosen"), "promote n4", tr("overview.outcome"),
+        "It was cut.", tr("overview.chart"), tr("overview.this-run"), "Old leaders lie.", "First 2001", "Second",
+        tr("overview.play"), f"capgame try {shell.quote('my run.txt')}", "https://example.org/game", "<details>",
+        captured.code, "</details>",
+    ]  # fmt: skip
+    rest = unescape(text)
+    for part in in_order:
+        _, found, rest = rest.partition(part)
+        assert found, part
+    assert text.count(captured.code) == 1  # so that `capgame try` finds one run in it
+
+
+@pytest.mark.slow
+def test_a_code_becomes_the_same_replay_file(tmp_path: Path) -> None:
+    path = tmp_path / "theirs.capreplay"
+    assert capgame("replay", shot().code, shot().code, "--save", str(path)).returncode == 2
+    assert not path.exists()
+    assert capgame("replay", shot().code, "--save", str(path)).returncode == 0
+    assert parse_replay(path.read_text(), "theirs").digests == shot().result.digests

@@ -64,7 +64,7 @@ def test_names_stay_text_and_nothing_is_asked_of_a_network() -> None:
     assert EVIL not in page()
     assert EVIL in unescape(head)
     assert "default-src 'none'" in head
-    assert not re.findall(r"<[a-z]+ [^>]*(?:src|href)=|url\(\s*['\"]?(?!#)", page())
+    assert not re.findall(r"<(?!a )[a-z]+ [^>]*(?:src|href)=|url\(\s*['\"]?(?!#)", page())
 
 
 @pytest.mark.soak

@@ -20,21 +20,24 @@ from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.records.extraction import Recording
-from capgame.records.replay_file import Replay
+from capgame.records.replay_file import Replay, format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.verification import Unverified
+from capgame.runtime.named_files import write_text
 
 FORMAT = "capgame-replays-1"
 REPLAY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.replay-file"), repeatable=True),
     CliArgument("--verify", tr_lazy("usage.replay-verify")),
     CliArgument("--look", tr_lazy("usage.replay-look")),
+    CliArgument("--save", tr_lazy("saving.usage-save"), "FILE"),
     arguments.LOAD,
     arguments.JSON,
 )
 REPLAY_EXAMPLES = (
     "capgame replay mine.capreplay",
     "capgame replay cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...",
+    "capgame replay cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CB... --save theirs.capreplay",
 )
 
 
@@ -45,6 +48,8 @@ def run_replay(options: argparse.Namespace) -> int:
     `--look` still shows it if it can be simulated.
     """
     recordings = load_recordings(options.file_or_code)
+    if options.save and (len(recordings) > 1 or week_codes.has_week_codes(recordings)):
+        raise BadInput(Problem("--save", options.save, tr("saving.one-run"), tr("cli.leave-out")))
     if week_codes.has_week_codes(recordings):
         return week_codes.replay_weeks(recordings, options)
     if options.look and options.json:
@@ -64,6 +69,9 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
         if options.json:
             print_json(unverified.document)
         raise
+    if options.save:
+        write_text(options.save, "--save", [format_replay(run.result, run.level)])
+        print_error(sanitize(tr("saving.saved", path=options.save)))
     if options.look:
         return _open_replay_screen(recording.replay, run.result)
     if options.json:

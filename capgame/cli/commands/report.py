@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
@@ -26,12 +27,22 @@ from capgame.report.markdown import markdown_report
 from capgame.report.playback_page import playback_page
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
+from capgame.tui.terminal.capabilities import configured_site_url
 
-REPORT_FORMATS: Mapping[str, Callable[[CapturedRun], str]] = {
-    "html": playback_page,
-    "svg": social_card,
-    "md": markdown_report,
-    "cast": asciicast,
+
+class ReportFile(NamedTuple):
+    """What a format may need to know besides the run."""
+
+    name: str
+    site: str  # where the game can be played in a browser
+    size: tuple[int, int]  # of a recorded terminal
+
+
+REPORT_FORMATS: Mapping[str, Callable[[CapturedRun, ReportFile], str]] = {
+    "html": lambda run, file: playback_page(run, file.name, file.site),
+    "svg": lambda run, _: social_card(run),
+    "md": lambda run, file: markdown_report(run, file.name, file.site),
+    "cast": lambda run, file: asciicast(run, file.size),
 }
 REPORT_ARGUMENTS = (
     CliArgument("RUN", tr_lazy("usage.report-run"), repeatable=True),
@@ -56,7 +67,7 @@ def run_report(options: argparse.Namespace) -> int:
     recording = load_one_recording(options.run, "report")
     replay = recording.replay
     outputs = _output_formats(options, f"{replay.level}-{replay.seed.strip()}", REPORT_FORMATS)
-    size = parse_size(options.size)
+    size, site = parse_size(options.size), configured_site_url()
     recorder = FrameRecorder(load_replay_level(replay))
     code = 0
     try:
@@ -70,7 +81,7 @@ def run_report(options: argparse.Namespace) -> int:
         captured = recorder.finish(result)
         _write_files(
             {
-                path: asciicast(captured, size) if format_ == "cast" else REPORT_FORMATS[format_](captured)
+                path: REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))
                 for path, format_ in outputs.items()
             }
         )

@@ -23,6 +23,11 @@ _MAX_ROWS = 2_000
 def draw_code_page(width: int, view: CodeView, state: RenderState) -> Canvas:
     page = state.canvas(width, _MAX_ROWS)
     y = _draw_status(page, 1, view) + 1
+    for message in view.files:
+        for line in hard_wrap(message, width - 2 * _MARGIN):  # keeps the spaces in a path
+            page.put(_MARGIN, y, line, page.palette.you)
+            y += 1
+    y += bool(view.files)
     for label, value in view.facts:
         page.put(_MARGIN, y, label, page.palette.muted)
         for line in wrap(value, width - 2 * _MARGIN - _LABEL_WIDTH):

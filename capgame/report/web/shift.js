@@ -19,6 +19,7 @@ async function begin() {
   now = Math.min(asked || (trouble == null ? 0 : trouble + 2 * SECOND), film.until);
   listen();
   turn(film.worst);
+  if (asked) $("player").scrollIntoView();
 }
 
 function turn(place) {
@@ -230,6 +231,8 @@ function listen() {
 function press(event) {
   const { key, target } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || target.matches("select")) return;
+  const { top, bottom } = $("player").getBoundingClientRect();
+  if (top > innerHeight / 2 || bottom < innerHeight / 2) return; // elsewhere on the page, keys scroll
   const step = (event.shiftKey ? 5 : 1) * SECOND;
   const acts = { " ": () => play(), ArrowLeft: () => go(now - step), ArrowRight: () => go(now + step), Home: () => go(0), End: () => go(film.until), "+": () => faster(1), "=": () => faster(1), "-": () => faster(-1), ",": () => go(now - SECOND / 4), ".": () => go(now + SECOND / 4) };
   if (key === " " && target.matches("button, summary")) return;

@@ -121,6 +121,8 @@ class Navigator:
         self._show_save_warning()
         if (opponent := self._player_campaign.opponent) is not None and not opponent.level.is_attack:
             app.notify(tr("game.beside-yours", told=opponent.description), markup=False)
+            if not opponent.level.shipped:
+                app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
 
     async def _load_and_go_home(self, code: str) -> None:
         """Load all levels, then open the home screen where the player left off and verify `code`, if any."""

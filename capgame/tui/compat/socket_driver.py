@@ -1,10 +1,12 @@
 """Textual's web driver, adapted to use a socket instead of the standard streams.
 
-Only screen output reaches the browser: file delivery and opening URLs are disabled.
+Only terminal output reaches the browser. Textual's file delivery, which needs a route on the server, and opening URLs
+are disabled. A download travels in an escape sequence instead, which `play.js` handles.
 """
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from selectors import EVENT_READ, DefaultSelector
@@ -19,6 +21,7 @@ from textual.driver import Driver
 from textual.drivers.web_driver import WebDriver
 
 READ_CHUNK_BYTES = 4_096
+DOWNLOAD_OSC = 7710  # a number that no terminal assigns
 
 
 class SocketDriver(WebDriver):
@@ -75,6 +78,12 @@ class _SocketReader:
                     return
 
     def close(self) -> None: ...
+
+
+def send_download(app: App[Any], name: str, text: str) -> None:
+    """Make the browser save a file. `name` must be printable and have no semicolon."""
+    if app._driver is not None:
+        app._driver.write(f"\x1b]{DOWNLOAD_OSC};{name};{b64encode(text.encode()).decode()}\a")
 
 
 def socket_driver_factory(connection: socket, size: tuple[int, int]) -> Callable[..., Driver]:

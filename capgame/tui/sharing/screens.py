@@ -29,6 +29,7 @@ from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.sharing.share_screen import ShareScreen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
@@ -42,7 +43,7 @@ from capgame.views.share_code import (
     verify_pasted_code,
 )
 
-SHARE_SCREEN_NAME, PASTED_SCREEN_NAME = "shared code", "pasted code"
+PASTED_SCREEN_NAME = "pasted code"
 VERDICT_NOTIFICATION_S = 10  # how long the verdict is shown over the replay
 CODE_SOURCE_NAME = "code"  # names the input in error messages
 SENDING_TEXT = tr_lazy("game.sending")
@@ -52,21 +53,22 @@ def _paint_code_page(view: CodeView, width: int, render_state: RenderState) -> C
     return draw_code_page(width, view, render_state)
 
 
-def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ScrollingPageScreen:
+def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ShareScreen:
     """Return a page that shows the run's share code and copies it to the clipboard."""
     view = replace(own_code_view(result, level, SENDING_TEXT), line="")
     send = partial(_copy_code, level=level, result=result, went_back=went_back)
-    return ScrollingPageScreen(SHARE_SCREEN_NAME, view.title, partial(_paint_code_page, view), send)
+    return ShareScreen(view, send)
 
 
-async def _copy_code(screen: ScrollingPageScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
+async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
     platform = screen.game.platform
     page = partial(own_code_view, result, level, site=platform.site, bare=not platform.desktop, went_back=went_back)
     view = page(SENDING_TEXT)
-    screen.show(view.title, partial(_paint_code_page, view))
+    screen.offer_files(level, result)
+    screen.show_view(view)
     if view.line:
         copied = await copy(screen.app, view.line)
-        screen.show(view.title, partial(_paint_code_page, page(_copy_message(copied, platform))))
+        screen.show_view(page(_copy_message(copied, platform)))
 
 
 def _copy_message(result: CopyResult, platform: Platform) -> str:
@@ -99,7 +101,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
         screen.notify(tr("game.best-not-kept") if played else tr("game.nothing-to-share"), markup=False)
         return
 
-    async def replay_and_share(page: ScrollingPageScreen) -> None:
+    async def replay_and_share(page: ShareScreen) -> None:
         # Use a thread: the analysis worker may be busy for long, and this page has no frames to delay.
         edition, result = await asyncio.to_thread(replay_best_run, best, level)
         if result is not None and result.score == best.score:
@@ -109,7 +111,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
             tr("game.unplayable") if result is None else tr("game.other-score", score=result.score, score2=best.score)
         )
         explanation = tr("game.rules-changed", today=today)
-        page.show(title, partial(_paint_code_page, CodeView(title, CodeState.REFUSED, (explanation,))))
+        page.show_view(CodeView(title, CodeState.REFUSED, (explanation,)))
 
     title = tr("game.share-best")
     initial_view = CodeView(
@@ -117,9 +119,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
         CodeState.PLAYING,
         (tr("game.best-was", score=best.score, offer=best.choices.offer, night=best.choices.seed),),
     )
-    screen.app.push_screen(
-        ScrollingPageScreen(SHARE_SCREEN_NAME, title, partial(_paint_code_page, initial_view), replay_and_share)
-    )
+    screen.app.push_screen(ShareScreen(initial_view, replay_and_share))
 
 
 def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:

@@ -32,7 +32,8 @@ from capgame.tui.engine.projector import Projector
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.messages import FollowLink, GoHome
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
-from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, SHARE_SCREEN_NAME, verify_code
+from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
+from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.renderer import ShiftRenderer
 from capgame.tui.shift.screen import ShiftScreen

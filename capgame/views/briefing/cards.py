@@ -99,7 +99,8 @@ def _describe_latency(setting: RunConfig, geography: Geography) -> str:
 def _describe_from_declaration(context: _OfferContext) -> StrategyDescription:
     strategy = context.setting.strategy
     values = {name: knob.show(context.knobs[name]) for name, knob in strategy.knobs.items()}
-    return StrategyDescription(as_sentence(strategy.fails), as_sentence(strategy.promised(values)), "")
+    partition, healthy = (as_sentence(text) if text else "" for text in (strategy.fails, strategy.promised(values)))
+    return StrategyDescription(partition, healthy, "")
 
 
 def _describe_raft(context: _OfferContext) -> StrategyDescription:

@@ -26,7 +26,7 @@ from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.compat.socket_driver import socket_driver_factory
+from capgame.tui.compat.socket_driver import send_download, socket_driver_factory
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import find_first_level
 from capgame.tui.terminal.capabilities import Platform
@@ -58,10 +58,11 @@ def run_game(connection: socket, request: GameRequest, keeper: Connection, worke
     os.chdir(request.saves)  # relative file names resolve inside the player's folder
     confine_to_folder(request.saves)
     progress = Progress(Path())  # a relative path, so that messages don't reveal the server's folders
-    app = CapgameApp(
+    app: CapgameApp = CapgameApp(
         level, progress, skip_home=bool(request.level), seed=request.seed, folders=request.folders,
         link=f"week={request.week}" if request.week else "",
-        options=SERVED_OPTIONS, overrides={"map_fps": tr("web.the-server")}, platform=Platform(desktop=False),
+        options=SERVED_OPTIONS, overrides={"map_fps": tr("web.the-server")},
+        platform=Platform(desktop=False, download=lambda name, text: send_download(app, name, text)),
     )  # fmt: skip
     app.keeper.adopt(ForkedWorker(keeper))
     app.analysis.adopt(ForkedWorker(worker))

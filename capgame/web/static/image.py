@@ -37,7 +37,7 @@ LEVEL_FOLDERS = (GAME_ROOT / "levels",)  # the site's own levels
 # Modules and packages that the site never uses.
 EXCLUDED_MODULES = (
     "capgame.__main__", "capgame.cli", "capgame.maelstrom", "capgame.pytest_plugin", "capgame.render.maelstrom",
-    "capgame.report", "capgame.sim.live", "capgame.soak", "capgame.tui.app.launch", "capgame.tui.editor",
+    "capgame.sim.live", "capgame.soak", "capgame.tui.app.launch", "capgame.tui.editor",
     "capgame.tui.engine.trio_guest", "capgame.tui.viewers.history_screen", "capgame.tui.viewers.maelstrom_screen",
     "capgame.tui.viewers.recorded", "capgame.web.server", "capgame.tui.compat.socket_driver",
     "capgame.api", "capgame.real", "capgame.tui.real", "pygments.lexers",

@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -86,7 +87,10 @@ class BrowserTab:
         self._app = CapgameApp(
             find_level(FIRST_LEVEL_ID), Progress(self._saves.folder), folders=self._folders, link=link,
             options=PlayerOptions(kernel="stepped", reduced_motion=reduced_motion, prepares_rewind=False),
-            platform=Platform(self._workers.new_pool, desktop=False, verify_timeout_s=WORKER_TIMEOUT_S, site=site),
+            platform=Platform(
+                self._workers.new_pool, desktop=False, verify_timeout_s=WORKER_TIMEOUT_S, site=site,
+                download=partial(self._post, "download"),
+            ),
         )  # fmt: skip
         self._app.driver_class = self._terminal.driver  # type: ignore[assignment]
         self._playing = asyncio.ensure_future(self._play(self._app))

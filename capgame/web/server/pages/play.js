@@ -14,6 +14,16 @@ const fontSize = () => {
 };
 element.dataset.fontSize = fontSize();
 
+// The game sends a file as "NAME;BASE64": see socket_driver.py.
+const DOWNLOAD_OSC = 7710;
+function download(payload) {
+  const [name, encoded] = payload.split(";");
+  const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
+  const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), { download: name, href }).click();
+  return true;
+}
+
 // textual-serve loads the WebGL addon and then the canvas one. Without WebGL it gets neither, and lines have gaps. So a
 // stub replaces the WebGL addon, which also gives us the terminal object.
 const addon = {
@@ -22,6 +32,7 @@ const addon = {
     // Leave Ctrl-V to the browser, which has the clipboard, and Ctrl-C too while text is selected.
     const isTheirs = ({ ctrlKey, key }) => ctrlKey && (key === "v" || (key === "c" && terminal.hasSelection()));
     terminal.attachCustomKeyEventHandler((event) => !isTheirs(event));
+    terminal.parser.registerOscHandler(DOWNLOAD_OSC, download);
   },
   dispose() {},
 };

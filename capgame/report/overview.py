@@ -1,0 +1,145 @@
+"""What a report says first and last, for a reader who has never seen the game. The page and the Markdown share it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import PurePath
+
+from capgame.game.config import RunConfig
+from capgame.game.headless import plan_knob_values
+from capgame.game.rerun import load_arguments_for
+from capgame.game.results.schema import RunResult
+from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_term
+from capgame.records.homepage import find_homepage
+from capgame.records.links import ShareLink
+from capgame.records.share_text import format_outcome
+from capgame.report.capture import CapturedRun
+from capgame.report.text import format_fraction
+from capgame.runtime import shell
+from capgame.values.units import format_clock, format_ms, format_share
+from capgame.views.briefing.cards import strategy_card
+from capgame.views.briefing.contract import contract_view
+from capgame.views.postmortem.lesson import lesson_view
+from capgame.views.shift.timeline import fault_spans
+
+MAX_FAULTS, MAX_MOVES = 4, 6
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    heading: str
+    lines: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Lesson:
+    """All fields are empty for a level without a debrief."""
+
+    text: str
+    question: str
+    sources: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Invitation:
+    """How the reader can play the same night."""
+
+    text: str
+    command: str  # empty if the report has no code
+    links: tuple[tuple[str, str], ...]  # (label, URL)
+
+
+def introduction(captured: CapturedRun) -> str:
+    """Return what the report is about, and whether the level is somebody's own."""
+    own = "" if captured.level.shipped else tr("overview.own-level")
+    return join_sentences(tr("overview.about", night=captured.result.seed.strip()), own)
+
+
+def opening_sections(captured: CapturedRun) -> tuple[Section, ...]:
+    """Return what the level asked, what the player chose, and what came of it."""
+    parts = captured.run.setting.parts
+    asked = [_of_product(part, join_sentences(*_promises(part))) for part in parts]
+    return (
+        Section(tr("overview.asked"), (*asked, *_faults(captured))),
+        Section(tr("overview.chosen"), (*(_of_product(part, _offer(part)) for part in parts), *_actions(captured))),
+        Section(tr("overview.outcome"), tuple(filter(None, _outcome(captured)))),
+    )
+
+
+def lesson(captured: CapturedRun) -> Lesson:
+    view = lesson_view(captured.level, captured.result, captured.summary.luck)
+    return Lesson(view.with_rule, view.ask, tuple(source.strip() for source in captured.level.debrief.sources))
+
+
+def invitation(captured: CapturedRun, file_name: str, site: str = "") -> Invitation:
+    """`file_name` is the report's own, and `site` is where the game can be played in a browser."""
+    level, home = captured.level, find_homepage()
+    links = [(tr("overview.get-game"), home)] if home else []
+    if site and level.shipped:
+        night = ShareLink(level=level.id, seed=captured.result.seed.strip())
+        links.insert(0, (tr("overview.in-browser"), night.at(site)))
+    if not captured.code:
+        return Invitation(tr("overview.no-code"), "", tuple(links))
+    loads = [PurePath(word).name for word in load_arguments_for(level)]  # the author's folders are private
+    text = join_sentences(tr("overview.try"), tr("overview.needs-strategy") if loads else "")
+    return Invitation(text, shell.join(["capgame", "try", file_name, *loads]), tuple(links))
+
+
+def default_file_stem(result: RunResult) -> str:
+    return f"{result.level.id}-{result.seed.strip()}"
+
+
+def story(captured: CapturedRun) -> str:
+    return " ".join(tr_prose(captured.level.story).split())
+
+
+def _of_product(part: RunConfig, line: str) -> str:
+    return punctuate("{}: {}", part.product, line) if part.product else line
+
+
+def _promises(part: RunConfig) -> Iterator[str]:
+    contract = contract_view(part.level)
+    (_, first_us), *others = contract.deadlines
+    each = [tr("plan.time-each", time=format_ms(us), operation=tr_term(f)) for f, us in contract.deadlines]
+    deadline = join_names(each) if others else format_ms(first_us)
+    yield tr("overview.uptime", share=format_share(contract.uptime_ppm), deadline=deadline)
+    yield tr("overview.correctness", share=format_share(contract.truth_ppm))
+    if forbidden := [tr(f"briefing.never.{name}") for name in part.level.score.contracts]:
+        yield tr("overview.forbidden", kinds=join_names(forbidden, "or"))
+
+
+def _faults(captured: CapturedRun) -> Iterator[str]:
+    spans = [span for span in fault_spans(captured.run.judged) if span.kind != "warning"]
+    for span in spans[:MAX_FAULTS]:
+        yield tr("overview.fault", time=format_clock(span.begins, tenths=False), fault=span.label)
+    if len(spans) > MAX_FAULTS:
+        yield tr("pages.and-more", count=len(spans) - MAX_FAULTS)
+
+
+def _offer(part: RunConfig) -> str:
+    card = strategy_card(part)
+    name = card.title if part.offer.name == part.offer.strategy else punctuate("{} ({})", card.title, part.offer.name)
+    behaviour = card.description.partition
+    return join_sentences(punctuate("{}.", name), tr("overview.in-partition", text=behaviour) if behaviour else "")
+
+
+def _actions(captured: CapturedRun) -> Iterator[str]:
+    if knobs := plan_knob_values(captured.result, captured.level):
+        yield tr("overview.knobs", knobs=join_names([f"{name} = {value}" for name, value in knobs.items()], ""))
+    moves = [move for move in captured.result.moves if move.done or move.refused]
+    for move in moves[:MAX_MOVES]:
+        effect = move.move.row.help if move.done else tr("overview.refused", why=move.why)
+        yield tr("overview.move", time=format_clock(move.at_us, tenths=False), move=move.text, effect=effect)
+    if len(moves) > MAX_MOVES:
+        yield tr("pages.and-more", count=len(moves) - MAX_MOVES)
+    if not moves:
+        yield tr("overview.no-moves")
+
+
+def _outcome(captured: CapturedRun) -> tuple[str, ...]:
+    result, summary = captured.result, captured.summary
+    ending = tr("pages.of-1000", score=format_outcome(result.outcome, result.stars, result.score))
+    uptime, correctness = (format_fraction(budget.value) for budget in (result.uptime, result.truth))
+    measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
+    return measured, summary.happened, summary.cost

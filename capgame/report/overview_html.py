@@ -1,0 +1,47 @@
+"""The sections of a run's web page before and after its playback. They need no script."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from capgame.i18n import tr
+from capgame.report import overview
+from capgame.report.capture import CapturedRun
+from capgame.report.html import Markup, escape_html
+from capgame.report.trade_off import comparison_lines, comparison_svg
+
+
+def opening(captured: CapturedRun) -> Markup:
+    sections = (_section(part.heading, _list("ul", part.lines)) for part in overview.opening_sections(captured))
+    return Markup("".join(sections))
+
+
+def chart_and_lesson(captured: CapturedRun) -> Markup:
+    legend = _element("p", tr("overview.chart-about")) + _list("ol", comparison_lines(captured))
+    chart = _section(tr("overview.chart"), comparison_svg(captured) + legend)
+    lesson = overview.lesson(captured)
+    body = _element("p", lesson.text) + _element("p", lesson.question)
+    if lesson.sources:
+        body += _element("h3", tr("overview.sources")) + _list("ul", lesson.sources)
+    return Markup(chart + (_section(tr("overview.lesson"), body) if body else ""))
+
+
+def closing(captured: CapturedRun, file_name: str, site: str) -> Markup:
+    invitation = overview.invitation(captured, file_name, site)
+    links = "".join(f'<p><a href="{escape_html(url)}">{escape_html(label)}</a></p>' for label, url in invitation.links)
+    folded = _element("summary", tr("overview.code")) + _element("pre", "\n".join(captured.commands))
+    body = _element("p", invitation.text) + _element("pre", invitation.command) + links
+    return Markup(_section(tr("overview.play"), f"{body}<details>{folded}</details>"))
+
+
+def _section(heading: str, body: str) -> str:
+    return f"<section>{_element('h2', heading)}{body}</section>"
+
+
+def _list(tag: str, lines: Iterable[str]) -> str:
+    return f"<{tag}>{''.join(_element('li', line) for line in lines)}</{tag}>"
+
+
+def _element(tag: str, text: str) -> str:
+    """Return the text in an element, or "" for no text."""
+    return f"<{tag}>{escape_html(text)}</{tag}>" if text else ""

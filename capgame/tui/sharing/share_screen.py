@@ -1,0 +1,101 @@
+"""The page that shows a run's share code, and saves the run as a replay file or a web page."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from functools import partial
+
+from textual.binding import Binding
+
+from capgame.errors import describe_os_error, sanitize
+from capgame.game.results.schema import RunResult
+from capgame.i18n import tr, tr_lazy
+from capgame.levels.level import Level
+from capgame.records.replay_file import REPLAY_SUFFIX, format_replay
+from capgame.render.canvas import Canvas
+from capgame.render.pages.share_code import draw_code_page
+from capgame.render.state import RenderState
+from capgame.tui.preferences.keys import KeyHints
+from capgame.tui.sharing.saving import save_for_sending
+from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
+from capgame.views.share_code import CodeView
+
+SHARE_SCREEN_NAME = "shared code"
+PAGE_SUFFIX = ".html"
+
+
+class ShareScreen(ScrollingPageScreen):
+    """Its keys work once `offer_files` has been called."""
+
+    BINDINGS = [
+        Binding("s", "save_replay", tr_lazy("saving.replay-key"), id="share.save_replay"),
+        Binding("w", "save_page", tr_lazy("saving.page-key"), id="share.save_page"),
+    ]
+
+    def __init__(self, view: CodeView, on_open: Callable[[ShareScreen], Awaitable[None]]) -> None:
+        super().__init__(SHARE_SCREEN_NAME, view.title, self._paint, lambda _: on_open(self))
+        self._view = view
+        self._stem = self._replay = ""
+        self._saved: dict[str, str] = {}  # by suffix: where the file is, or why it isn't
+        self._making_page = False
+
+    def show_view(self, view: CodeView) -> None:
+        self._view = view
+        self.show(view.title, self._paint)
+
+    def offer_files(self, level: Level, result: RunResult) -> None:
+        self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
+        self._replay = format_replay(result, level)
+
+    def footer_keys(self) -> KeyHints:
+        file_keys = (("s", tr("saving.replay-key")), ("w", tr("saving.page-key")))
+        return (*(file_keys if self._replay else ()), *super().footer_keys())
+
+    def action_save_replay(self) -> None:
+        if self._replay:
+            self._deliver(REPLAY_SUFFIX, self._replay)
+
+    def action_save_page(self) -> None:
+        if self._replay and not self._making_page:
+            self._making_page = True
+            self._report(PAGE_SUFFIX, tr("saving.making-page"))
+            self.app.run_worker(self._make_page())  # the app's, so that the file is saved even if this page is closed
+
+    async def _make_page(self) -> None:
+        from capgame.report.playback_page import page_of_replay
+
+        platform = self.game.platform
+        task = partial(page_of_replay, self._replay, self._stem + PAGE_SUFFIX, platform.site)
+        try:
+            with platform.worker() as worker:
+                page = await asyncio.wrap_future(worker.submit(task))
+        except Exception as error:  # includes bugs in a strategy or the report, which must not end the game
+            self._report(PAGE_SUFFIX, tr("saving.failed", why=str(error) or type(error).__name__))
+        else:
+            self._deliver(PAGE_SUFFIX, page)
+        self._making_page = False
+
+    def _deliver(self, suffix: str, text: str) -> None:
+        name = self._stem + suffix
+        if download := self.game.platform.download:
+            download(name, text)
+            self._report(suffix, tr("saving.downloaded", name=name))
+            return
+        try:
+            path = save_for_sending(name, text, self.game.progress.folder)
+        except OSError as error:
+            self._report(suffix, tr("saving.failed", why=describe_os_error(error)))
+        else:
+            self._report(suffix, tr("saving.saved", path=path))
+
+    def _report(self, suffix: str, message: str) -> None:
+        self._saved[suffix] = sanitize(message)
+        if self.is_attached:
+            self.repaint()
+        else:
+            self.app.notify(self._saved[suffix], timeout=15, markup=False)
+
+    def _paint(self, width: int, render_state: RenderState) -> Canvas:
+        return draw_code_page(width, replace(self._view, files=tuple(self._saved.values())), render_state)

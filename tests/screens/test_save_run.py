@@ -1,0 +1,57 @@
+"""The share screen saves a run as a replay file or a web page, or has the browser download it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from players import playing
+from quotes import quote
+
+import capgame
+from capgame.runtime.pools.base import InlinePool
+from capgame.tui.sharing import screens
+from capgame.tui.sharing.saving import save_for_sending
+from capgame.tui.widgets.clipboard import CopyResult
+from tests.report.taken import shot
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("in_browser", [False, True])
+async def test_s_and_w_give_files_that_verify(
+    in_browser: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def copy(*_: object) -> CopyResult:
+        return CopyResult.UNCONFIRMED
+
+    monkeypatch.setattr(screens, "copy", copy)
+    monkeypatch.setattr("capgame.report.capture.summarize_run", lambda *_: shot().summary)  # takes seconds
+    (work := tmp_path / "work").mkdir()
+    monkeypatch.chdir(work)
+    downloads: dict[str, str] = {}
+    async with playing(tmp_path, size=(80, 24)) as player:
+        download = downloads.__setitem__ if in_browser else None
+        player.app.platform = replace(player.app.platform, worker=InlinePool, download=download)
+        await player.app.push_screen(screens.share_screen(shot().level, shot().result))
+        await player.until(lambda: quote("saving.page-key") in player.text)
+        await player.press("s", "w")
+        await player.until(lambda: ".html" in player.text.replace("\n", "").replace(" ", ""))
+        assert quote("saving.downloaded" if in_browser else "saving.saved") in player.text
+    written = {path.name: path.read_text("utf-8") for path in work.iterdir()}
+    files, others = (downloads, written) if in_browser else (written, downloads)
+    assert sorted(Path(name).suffix for name in files) == [".capreplay", ".html"]
+    assert not others
+    assert [capgame.verify(text).digest for text in files.values()] == [shot().result.digest] * 2
+
+
+def test_saving_never_replaces_another_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    names = [save_for_sending("run.txt", text, tmp_path / "saves").name for text in ("one", "two", "one")]
+    assert names == ["run.txt", "run-2.txt", "run.txt"]
+    assert (tmp_path / "run.txt").read_text() == "one"
+
+
+def test_without_a_working_directory_the_save_folder_is_used(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Path, "cwd", lambda: tmp_path / "deleted")
+    assert save_for_sending("run.txt", "one", tmp_path / "saves") == tmp_path / "saves" / "run.txt"
