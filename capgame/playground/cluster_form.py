@@ -43,10 +43,10 @@ RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")
 DEFAULT_PARAMETER_VALUE = "8"  # for required parameters, such as the number of keys
 READ_PERCENT = 60  # share of read-only operations
-# The generic mix does not suit these: some strategies lack compare-and-set, seats run out, and with few locks most are
-# taken.
+# The generic mix does not suit these: some strategies lack compare-and-set, and with few locks most are taken. The seats
+# last for most of a default night, but not all: without a last seat, selling without coordination would never be wrong.
 WORKLOAD_OVERRIDES = {
-    "register": {"reads": "70%"}, "config": {"reads": "70%"}, "tickets": {"seats": "4000", "reserve": "100%"},
+    "register": {"reads": "70%"}, "config": {"reads": "70%"}, "tickets": {"seats": "2500", "reserve": "100%"},
     "lock": {"locks": "24", "work": "100%"},
 }  # fmt: skip
 
@@ -114,11 +114,16 @@ def apply_form(text: str, before: Mapping[str, str], form: Mapping[str, str]) ->
     if "workload" in keys or form["model"] != before["model"]:
         others = {name: value for name, value in score.items() if name != "model"}
         keys["score"] = InlineMapping({**_model_keys(form), **others})
-    if "strategies" in keys and isinstance(offers, Mapping) and len(offers) > 1:
+    if "strategies" in keys and isinstance(offers, Mapping) and (len(offers) > 1 or _names_knobs(tree)):
         keys["strategies"] = keys["strategies"] | {
             name: offer for name, offer in _inline_mappings(offers).items() if name != form["strategy"]
         }
     return drop_invalid_plays_and_requests(replace_keys(text, keys)) if keys else text
+
+
+def _names_knobs(tree: Mapping[str, Any]) -> bool:
+    """Return whether the level's rules name knobs, and so need the offer that has them."""
+    return "plan" in tree or "knobs" in (tree.get("moves") or ())
 
 
 def _surviving_fields(before: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:

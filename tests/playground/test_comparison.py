@@ -121,16 +121,15 @@ def test_a_knob_at_its_default_in_another_spelling_is_no_change() -> None:
     assert make_setting(load_text(NEW), "raft", {"election-timeout": "1000ms", "leader": "n1"}).knobs == ()
 
 
-@pytest.mark.parametrize("level_id", ["first-cut", "two-rooms"])
+@pytest.mark.parametrize("level_id", ["first-cut", "tomorrows-writes"])
 def test_a_shipped_level_can_be_switched_to_every_listed_strategy(level_id: str) -> None:
     text = find_level(level_id).source
     for candidate in list_candidates(PlaygroundState(text)):
-        if candidate.setting.strategy != "quorum" or level_id == "first-cut":  # it needs three machines
-            level = load_text(with_setting(text, candidate.setting))
-            assert (level.offers[0].strategy, level.score.model) == (
-                candidate.setting.strategy,
-                load_text(text).score.model,
-            )
+        level = load_text(with_setting(text, candidate.setting))
+        assert (level.offers[0].strategy, level.score.model) == (
+            candidate.setting.strategy,
+            load_text(text).score.model,
+        )
 
 
 def test_pins_are_kept_with_the_draft(tmp_path: Path) -> None:

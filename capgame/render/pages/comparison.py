@@ -8,6 +8,7 @@ from string import ascii_lowercase
 
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.nemesis.descriptions import fault_label
+from capgame.nemesis.faults import Fault
 from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
 from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span
@@ -54,17 +55,19 @@ class _Columns:
         return cls(name, label, share, min(rest - name, WRONG_WIDTH_MAX), latency)
 
 
-def describe_comparison(rows: Sequence[ComparisonRow], model: str, *, has_faults: bool) -> str:
+def describe_comparison(rows: Sequence[ComparisonRow], model: str, faults: Sequence[Fault]) -> str:
     """Return what the runs show, once all have ended."""
     if pending := sum(row.result is None for row in rows):
         return tr("compare.running", done=len(rows) - pending, total=len(rows))
     measured = [(row, row.result) for row in rows if isinstance(row.result, Measurement)]
     if not any(result.offered for _, result in measured):
         return tr("compare.no-traffic") if measured else ""
-    if not has_faults:
+    if not faults:
         return tr("compare.no-faults")
     right = [row for row, result in measured if not result.wrong]
     available = [row for row, result in measured if not result.failed]
+    if not any(fault.cuts_links for fault in faults):
+        return tr("compare.no-partition", right=_list_runs(right), available=_list_runs(available))
     if both := [row for row in right if row in available]:
         reason = tr("compare.both-strict" if model in STRICT_MODELS else "compare.both-lax")
         return join_sentences(tr("compare.both", runs=_list_runs(both)), reason)
@@ -186,19 +189,21 @@ def _detail_paragraphs(
     if result.broken_contracts:
         contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
         yield 0, Span(f"✕ {contracts}", palette.wrong)
-    for message_id, latency in (("compare.reads", result.read_latency), ("compare.writes", result.write_latency)):
-        if latency is not None:
-            yield 0, Span(tr(message_id, mean=_ms(latency.mean_us), p99=_ms(latency.p99_us)), palette.data)
     if fault_count:
         yield 0, Span(tr("compare.costs"), palette.text, bold=True)
         for cost in costs:
             yield from _cost_paragraphs(palette, cost)
         if len(costs) <= fault_count:
             yield 0, Span(tr("tradeoff.running"), palette.muted)
+    for message_id, latency in (("compare.reads", result.read_latency), ("compare.writes", result.write_latency)):
+        if latency is not None:
+            yield 0, Span(tr(message_id, mean=_ms(latency.mean_us), p99=_ms(latency.p99_us)), palette.data)
     if setting is not None:
         strategy = STRATEGIES[setting.strategy]
         knobs = {name: knob.default for name, knob in strategy.knobs.items() if not (knob.needs or knob.opt_in)}
         listed = [f"{name}={text}" for name, text in (knobs | dict(setting.knobs)).items() if text]
+        promises = strategy.promised(knobs | dict(setting.knobs))
+        yield 0, Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.fails), palette.muted)
         yield 0, Span(tr("display.knobs", knobs=join_names(listed, "")), palette.muted)
 
 
@@ -206,12 +211,13 @@ def _cost_paragraphs(palette: Palette, cost: FaultCost) -> Iterator[tuple[int, S
     fault = cost.fault
     if fault is None:
         yield 0, Span(tr("compare.cost-none", failed=cost.failed, wrong=cost.wrong), palette.muted)
-        reads, writes = _mean_ms(cost.night.read_latency), _mean_ms(cost.night.write_latency)
-        yield 2, Span(tr("compare.latencies", reads=reads, writes=writes), palette.muted)
+        latencies = (("compare.mean-read", cost.night.read_latency), ("compare.mean-write", cost.night.write_latency))
+        means = [tr(message_id, ms=_ms(latency.mean_us)) for message_id, latency in latencies if latency is not None]
+        yield 2, Span(join_names(means, ""), palette.muted)
         return
-    span = format_clock(fault.at, tenths=False)
+    span = format_clock(fault.at)
     if fault.for_us is not None:
-        span += "–" + format_clock(fault.at + fault.for_us, tenths=False)
+        span += "–" + format_clock(fault.at + fault.for_us)
     elif fault.is_permanent:
         span = tr("compare.onwards", at=span)
     yield 0, Span(f"{span} {fault_label(fault)}", palette.fault)

@@ -44,7 +44,7 @@ from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.map_actions import PARTITION_KEY
 from capgame.tui.playground.setup_form import StrategyForm
-from capgame.tui.preferences.keys import BACK_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
 from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.scrolling import ScrollArea
@@ -99,7 +99,7 @@ class ComparisonScreen(ListScreen):
         ("p", tr_lazy("compare.help-pin")),
         ("del", tr_lazy("compare.key-unpin")),
         (MODEL_KEY, tr_lazy("playground.key-model")),
-        ("pgdn", tr_lazy("compare.key-scroll-down")),
+        ("pagedown", tr_lazy("compare.key-scroll-down")),
         ("esc", tr_lazy("keys.back")),
     )
 
@@ -134,6 +134,9 @@ class ComparisonScreen(ListScreen):
         yield CanvasBlock(self._paint_heading, "heading")
         yield self.rows
 
+    def on_mount(self) -> None:
+        self.watch(self._details_area, "show_vertical_scrollbar", self.repaint_frame, init=False)
+
     def page_title(self) -> str:
         return tr("compare.title" if self._actions.explain is None else "compare.title-over")
 
@@ -152,7 +155,8 @@ class ComparisonScreen(ListScreen):
             ("unpin", ("del", tr("compare.key-unpin"))),
             ("explain", ("w", tr("tradeoff.what-happened"))),
         )
-        return *(hint for action, hint in hints if self.check_action(action, ())), BACK_KEY, ("↑↓", tr("keys.choose"))
+        more = [("pagedown", tr("playground.more"))] if self._details_area.show_vertical_scrollbar else []
+        return *(hint for action, hint in hints if self.check_action(action, ())), BACK_KEY, *more, HELP_KEY
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool:  # noqa: ARG002 (Textual's)
         candidate = self._selected
@@ -176,7 +180,7 @@ class ComparisonScreen(ListScreen):
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
-        self._summary.update(describe_comparison(self.table, self._model, has_faults=bool(self._faults)))
+        self._summary.update(describe_comparison(self.table, self._model, self._faults))
         self._chart.repaint()
         self._details.repaint()
         if not self._is_measuring and self._next_run() is not None:
@@ -187,6 +191,9 @@ class ComparisonScreen(ListScreen):
         """A run's digit selects it."""
         if event.key.isdigit() and 0 < int(event.key) < len(self._candidates):
             self.rows.highlighted = int(event.key)
+
+    def on_option_list_option_highlighted(self) -> None:
+        self._details_area.scroll_home(animate=False)
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         if target[0] == "run":

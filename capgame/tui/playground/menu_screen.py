@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.containers import Vertical
+from textual.containers import Container, Vertical
 from textual.content import Content
 
 from capgame.i18n import tr_lazy
@@ -65,8 +65,8 @@ class MenuScreen(PageScreen, inherit_bindings=False):
         border-title-color: $cap-you;
         border-title-style: bold reverse;
         & > RowList { background: $cap-panel; }
-        & > Paragraph { dock: bottom; height: 6; padding: 1 0 0 1; }
-        &.-below-map > Paragraph { dock: right; width: 36; height: 100%; padding: 0 0 0 2; }
+        & > Container { dock: bottom; height: 6; padding: 1 0 0 1; }
+        &.-below-map > Container { dock: right; width: 36; height: 100%; padding: 0 0 0 2; }
     }
     """
     BINDINGS = [
@@ -84,7 +84,7 @@ class MenuScreen(PageScreen, inherit_bindings=False):
         first = next(index for index in range(len(entries)) if index not in headings)
         self._rows = len(entries), max(first, highlighted), headings
         self._help = Paragraph(id="help", colour="muted")
-        self._box = Vertical(self._list, self._help, id="menu")
+        self._box = Vertical(self._list, Container(self._help), id="menu")
         self._box.border_title = Content(str(title))
 
     def compose(self) -> ComposeResult:
