@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -31,6 +31,7 @@ from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
 from capgame.levels.validation.claims import check_claims
+from capgame.levels.validation.unused_keys import names_leader
 from capgame.moves.parser import parse_move_script, parse_timed_move
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
@@ -95,7 +96,16 @@ def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunReques
     def accept(edition: Level) -> RunRequest:
         return _build_request(edition, options, moves_text)
 
-    return resolve_edition(options.level, level, [script], accept, passes)
+    resolved = resolve_edition(options.level, level, [script], accept, passes)
+    _warn_about_missing_leader(resolved.value, options.fault)
+    return resolved
+
+
+def _warn_about_missing_leader(request: RunRequest, faults: Sequence[str]) -> None:
+    for fault in filter(names_leader, faults):
+        if all(part.strategy.leaderless for part in request.choices.setting(request.level).parts):
+            reason = tr("authoring.no-leader", node=request.level.cluster.nodes[0])
+            print_error(tr("unused.warning", problem=Problem("--fault", fault, reason, missing=True)))
 
 
 def _build_request(edition: Level, options: argparse.Namespace, moves_text: str) -> RunRequest:
@@ -104,7 +114,7 @@ def _build_request(edition: Level, options: argparse.Namespace, moves_text: str)
     level_arguments = (*arguments_with_faults(edition, options.fault), *loads)
     level = with_user_strategies(edition, options.user_strategies)
     if options.play is not None:
-        play = _find_play(options, level)
+        play = _play_to_run(options, level)
         choices, play_claims = RunChoices.of_play(play), play.expect
         level = add_faults(level, options.fault)
     else:
@@ -137,21 +147,20 @@ def parse_knobs(pairs: Sequence[str]) -> dict[str, str]:
     return knobs
 
 
-def _find_play(options: argparse.Namespace, level: Level) -> Play:
-    conflicting = {
-        "--strategy": options.strategy,
-        "--knob": options.knob,
-        "--move": options.move,
-        "--moves": options.moves,
-    }
-    for name, value in conflicting.items():
+def find_play(level: Level, name: str, conflicting: Mapping[str, object]) -> Play:
+    """Return the play for `--play`. `conflicting` has the values of the options that it excludes. Raises BadInput."""
+    for option, value in conflicting.items():
         if value:
-            raise BadInput(Problem(name, "", tr("cli.with", other="--play"), tr("cli.play-advice")))
+            raise BadInput(Problem(option, "", tr("cli.with", other="--play"), tr("cli.play-advice")))
     plays = {play.name: play for play in level.plays}
-    if options.play not in plays:
-        expected = tr("cli.a-play", id=pinned_name(level))
-        raise BadInput(Problem("--play", options.play, expected, suggest_name(options.play, plays)))
-    play, seed = plays[options.play], parse_seed(options)
+    if name not in plays:
+        raise BadInput(Problem("--play", name, tr("cli.a-play", id=pinned_name(level)), suggest_name(name, plays)))
+    return plays[name]
+
+
+def _play_to_run(options: argparse.Namespace, level: Level) -> Play:
+    conflicting = {f"--{name}": getattr(options, name) for name in ("strategy", "knob", "move", "moves")}
+    play, seed = find_play(level, options.play, conflicting), parse_seed(options)
     # its expectations hold only for its own seed, faults and moves
     if seed:
         return replace(resolve_play(level, play, seed), expect=())

@@ -12,13 +12,15 @@ from functools import lru_cache, partial
 from itertools import product
 
 from capgame.errors import BadInput, Problem, suggest_name
-from capgame.game.config import configure_run
+from capgame.game.config import configure_run, find_offer
 from capgame.game.crashes import crash_reason, is_crash
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.results.schema import RunResult, strip_details
 from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.levels.nights import resolve_play
+from capgame.levels.sections.plays import Play
 from capgame.runtime.pools.base import Pool, WorkerLost, submit_in_order
 from capgame.strategies.knob import MAX_SINGLE_STEPS, Count, Knob
 from capgame.strategies.user_strategies import load_strategies_once
@@ -40,6 +42,7 @@ class SweepPoint:
     moves: tuple[str, ...] = ()
     loads: tuple[str, ...] = ()  # files that define the user's strategies
     level_arguments: tuple[str, ...] = ()  # how a command names the level and the faults added to it
+    fixed_knobs: tuple[tuple[str, str], ...] = ()  # a play's; a swept value takes precedence
 
     @property
     def chosen(self) -> dict[str, str]:
@@ -48,7 +51,7 @@ class SweepPoint:
 
     @property
     def choices(self) -> RunChoices:
-        return RunChoices(self.offer, self.seed, tuple(self.chosen.items()), self.moves)
+        return RunChoices(self.offer, self.seed, tuple((dict(self.fixed_knobs) | self.chosen).items()), self.moves)
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +126,12 @@ def enumerate_points(
             # Validate now, so that bad input is not reported halfway through the sweep.
             build_move_script(configure_run(level, offer=offer, knobs=first.chosen), moves)
             yield from (replace(first, seed=seed) for seed in sweep_seeds(level, seeds))
+
+
+def enumerate_play_points(level: Level, play: Play, knobs: Mapping[str, str], seeds: int) -> Iterator[SweepPoint]:
+    """Yield the play on each seed and with each knob value. Its moves are those for each night's cause."""
+    for point in enumerate_points(level, [find_offer(level, play.strategy).name], knobs, seeds):
+        yield replace(point, moves=resolve_play(level, play, point.seed).moves, fixed_knobs=play.knobs)
 
 
 def _offer_knobs(level: Level, offer: str) -> dict[str, Knob]:

@@ -40,9 +40,12 @@ REPLAY_SUFFIX = ".capreplay"
 REPLAY_FORMAT = "1"
 MAGIC = "capgame replay"
 BYTES_MAX = 4_000_000  # fits the largest level with a bar before each line
+BYTES_TO_RECOGNIZE = 10_000
 MOVES_MAX = 10_000
 PROBLEMS_MAX = 10
 EMBEDDED_LEVEL_KEY = "level_below"
+# Mail, chats and word processors put these in place of spaces, or add them.
+PLAIN_SPACES = str.maketrans("\u00a0\u2007\u2009\u202f\u3000", " " * 5, "\u200b")
 
 NEWER_VERSION_ADVICE = tr_lazy("records.newer")
 
@@ -81,7 +84,7 @@ VALUE_FORMATS = {
 }
 KNOWN_KEYS = tuple(dict.fromkeys((*INPUT_KEYS, "knob", "move", "until", *VALUE_FORMATS, "second")))
 
-_EMBEDDED_LEVEL_HEADER = re.compile(rf"\n{EMBEDDED_LEVEL_KEY}:[ \t]*\n")
+_EMBEDDED_LEVEL_HEADER = re.compile(rf"\n{EMBEDDED_LEVEL_KEY}:[^\S\n]*\n")
 _NOT_PRINTABLE_ASCII = re.compile(r"[^\x20-\x7e]")
 _KEYS_ALLOWING_UNICODE = ("offer", "move")  # these contain the level's own names, which may be in any script
 
@@ -140,11 +143,11 @@ def parse_replay(text: str, name: str) -> Replay:
     if len(text) > BYTES_MAX:
         expected = tr("records.within-bytes", bytes_max=BYTES_MAX)
         raise BadInput(Problem("replay", "", expected, tr("records.usual-size"), f"{name}:1"))
-    text = text.replace("\r\n", "\n")  # e-mail may have changed the line endings
+    text = _normalize_line_ends(text)
     stripped = strip_leading_blanks(text) or text
     first_line = 1 + text[: len(text) - len(stripped)].count("\n")
     head, *level = _EMBEDDED_LEVEL_HEADER.split(stripped.rstrip(), maxsplit=1)
-    lines = [line.rstrip() for line in head.split("\n")]
+    lines = [line.rstrip() for line in head.translate(PLAIN_SPACES).split("\n")]
     reader = _ReplayParser(name)
     reader.check_versions(lines, first_line)
     for number, line in enumerate(lines[1:], first_line + 1):
@@ -156,14 +159,18 @@ def parse_replay(text: str, name: str) -> Replay:
 
 def is_replay(text: str) -> bool:
     """Return whether a text starts like a replay file, as opposed to the command `capgame replay CODE`."""
-    return (
-        re.match(rf"{MAGIC}(?!\s+\S*(?:cap[0-9]|[0-9A-Za-z]{{16}}))", strip_leading_blanks(text), re.ASCII) is not None
-    )
+    start = strip_leading_blanks(text)[:BYTES_TO_RECOGNIZE].translate(PLAIN_SPACES)
+    return re.match(rf"{MAGIC}(?!\s+\S*(?:cap[0-9]|[0-9A-Za-z]{{16}}))", start, re.ASCII) is not None
 
 
 def strip_leading_blanks(text: str) -> str:
     """Remove the byte order mark, spaces and empty lines that editors and chats put before a text."""
-    return text.lstrip("\ufeff \t\r\n")
+    return text.lstrip("\ufeff\u00a0 \t\r\n")
+
+
+def _normalize_line_ends(text: str) -> str:
+    """Undo another system's line ends. In a file with LF, a lone CR belongs to the embedded level."""
+    return text.replace("\r\n", "\n") if "\n" in text.strip() else text.replace("\r", "\n")
 
 
 @dataclass(slots=True)

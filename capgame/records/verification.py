@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -24,12 +25,13 @@ from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.records.replay_file import Replay, claims_of_result
+from capgame.records.replay_file import PLAIN_SPACES, Replay, claims_of_result
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.runtime import shell
 from capgame.values.units import format_duration
 
 DIFFERENCES_SHOWN_MAX = 8
+PLAIN_PUNCTUATION = str.maketrans("\u2018\u2019\u201c\u201d\u2013", "''\"\"-")  # curly quotes and the en dash
 DIGEST_KEYS = ("history_digest", "digest")
 MESSAGE_DIGEST_KEYS = DIGEST_KEYS[1:]
 
@@ -85,12 +87,24 @@ def load_replay_level(replay: Replay) -> Level:
         return edition
     is_short_form = replay.source.startswith(attack_defence.SHORT_FORM_PREFIX)
     name = tr("records.its-level", name=replay.name)
-    level = attack_defence.from_short_form(replay.source) if is_short_form else _embedded_level(replay.source, name)
+    level = attack_defence.from_short_form(replay.source) if is_short_form else _repaired_level(replay, name)
     if level is None:
         raise Unverified(replay, tr("records.other-edition", level=replay.level, level_hash=replay.level_hash))
     if level.id != replay.level:
         raise NotVerified(tr("records.brings-other", level=replay.level, id=level.id), of=replay.name)
     return level
+
+
+def _repaired_level(replay: Replay, name: str) -> Level:
+    """Load the embedded level. If that is not the level that was played, undo what a mail program did to its text."""
+    source = replay.source or ""
+    spaced = source.translate(PLAIN_SPACES)
+    repairs = [text for text in dict.fromkeys((spaced, spaced.translate(PLAIN_PUNCTUATION))) if text != source]
+    for text in (source, *repairs) if repairs else ():
+        with suppress(BadInput):
+            if (level := _embedded_level(text, name)).hash == replay.level_hash:
+                return level
+    return _embedded_level(source, name)
 
 
 def _embedded_level(source: str, name: str) -> Level:

@@ -162,3 +162,14 @@ async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
         await player.click("ctrl+s " + tr("keys.save"))
         await player.until((tmp_path / "night.yaml").exists)
         assert "duration: 60s\nplan: \n" in (tmp_path / "night.yaml").read_text()
+
+
+@pytest.mark.slow
+async def test_the_keys_stay_aligned_when_the_gutter_grows(tmp_path: Path) -> None:
+    async with writing(tmp_path, "\n".join(f"key{number}: 1" for number in range(1, 10))) as player:
+        area = editor(player)
+        area.go_to(9, 8)
+        await player.pilot.pause()
+        await player.press("enter", "k", "e", "y")
+        await player.pilot.pause()
+        assert len({area.render_line(row).text.index("key") for row in range(10)}) == 1

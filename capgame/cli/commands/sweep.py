@@ -22,6 +22,7 @@ from capgame.cli.run_options import (
     FAULT,
     POLICY,
     allow_partial_results,
+    find_play,
     level_folders,
     make_pool,
     parse_knobs,
@@ -54,6 +55,7 @@ SWEEP_ARGUMENTS = (
     CliArgument("--strategies", tr_lazy("usage.sweep-strategies"), "S", repeatable=True),
     CliArgument("--knob", tr_lazy("usage.sweep-knob"), "KEY=A..B", repeatable=True),
     arguments.MOVE,
+    replace(arguments.PLAY, help=tr_lazy("authoring.sweep-play")),
     FAULT,
     POLICY,
     arguments.LOAD,
@@ -199,6 +201,7 @@ def _resolve_levels(options: argparse.Namespace) -> list[EditionChoice[list[Swee
     user_strategies = options.user_strategies
     offers = [offer for text in options.strategies for offer in text.split(",") if offer not in user_strategies]
     scripts = [*(RunArguments(offer=offer) for offer in offers), RunArguments(moves=tuple(options.move))]
+    scripts += [RunArguments(play=options.play)] if options.play else []
     resolved: list[EditionChoice[list[SweepPoint]]] = []
     for name in dict.fromkeys(options.level):
         resolved.append(
@@ -219,10 +222,14 @@ def _level_points(
     options: argparse.Namespace, user_strategies: Sequence[str], seeds: int, edition: Level
 ) -> list[SweepPoint]:
     """Return the runs of one level, at most one more than a sweep may have."""
-    level = add_faults(with_user_strategies(edition, user_strategies), options.fault)
-    points = enumerate_points(
-        level, _offer_names(options.strategies, level), parse_knobs(options.knob), seeds, options.move
-    )
+    offered = with_user_strategies(edition, user_strategies)
+    level = add_faults(offered, options.fault)
+    knobs = parse_knobs(options.knob)
+    if options.play:
+        chosen = find_play(offered, options.play, {"--strategies": options.strategies, "--move": options.move})
+        points = sweep.enumerate_play_points(level, chosen, knobs, seeds)
+    else:
+        points = enumerate_points(level, _offer_names(options.strategies, level), knobs, seeds, options.move)
     named = (*arguments_with_faults(edition, options.fault), *load_arguments())
     return [replace(point, level_arguments=named) for point in islice(points, MAX_POINTS + 1)]
 

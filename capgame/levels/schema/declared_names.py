@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from capgame.errors import BadInput
+from capgame.levels.schema.suggestions import suggest_known_key
 from capgame.levels.schema.vocabulary import DURATION_DEFAULT_US
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.moves import VERBS
@@ -60,6 +61,23 @@ def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> Decl
         directory=any(map(_can_store_leases, others)),
         causes=tuple(map(str, _as_mapping(tree.get("causes")))),
     )
+
+
+def misplaced_names(tree: YamlMapping, names: DeclaredNames) -> set[str]:
+    """Return the words that may be meant as nodes or regions, if the cluster is too malformed to declare them all."""
+    regions = _as_mapping(_as_mapping(tree.get("cluster")).get("regions"))
+    if names.nodes and all(set(_as_mapping(region)) <= {"nodes", "clients"} for region in regions.values()):
+        return set()
+    sections = ("cluster", *(key for key in tree if suggest_known_key(key, ("cluster", "regions", "nodes"))))
+    return {word for key in sections for word in _words(tree.get(key))} - {*names.nodes, *names.regions}
+
+
+def _words(node: YamlNode | None) -> list[str]:
+    if isinstance(node, YamlMapping):
+        return [*map(str, node), *(word for value in node.values() for word in _words(value))]
+    if isinstance(node, YamlSequence):
+        return [word for item in node for word in _words(item)]
+    return _as_string(node).replace(",", " ").split()
 
 
 def _collect_offers(tree: YamlMapping) -> dict[str, str]:

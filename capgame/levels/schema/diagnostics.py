@@ -44,6 +44,7 @@ KeyPath = tuple[int | str, ...]
 
 _LISTS_OF_SENTENCES = ("expect", "hints", "moves", "sources")  # the other lists of scalars hold single words
 _LISTS_OF_MAPPINGS = ("faults", "pages", "plays", "requests", "script")
+_OVERRIDING_SECTIONS = ("causes", "products")  # their keys repeat those of other sections
 
 _MAPPING_EXAMPLE = re.compile(r"`(\{[^`.]*\})`")  # in a key's description; one with `...` is not valid as it stands
 _LEVEL_FILE_NAME = re.compile(r"([a-z0-9]+(?:-[a-z0-9]+)*)\.yaml")
@@ -220,7 +221,17 @@ def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Proble
         if key in getattr(field.validation_alias, "choices", ()):  # a former name is extra only next to the current one
             expected = tr("loader.only-current-name", name=name)
             return Problem("key", key, expected, tr("loader.drop-former", former=key))
-    return Problem("key", key, expected, suggest_key(key, known, parent, _key_paths(cls)))
+    return Problem("key", key, expected, suggest_key(key, known, parent, _nearest_first(_key_paths(cls), loc[0])))
+
+
+def _nearest_first(paths: Iterable[str], section: int | str) -> list[str]:
+    """Sort the paths that a misplaced key may belong to: its own section, then those that every level has."""
+
+    def distance(path: str) -> tuple[bool, bool, int]:
+        first = path.partition(".")[0]
+        return first != section, first in _OVERRIDING_SECTIONS and first != path, path.count(".")
+
+    return sorted(paths, key=distance)
 
 
 @cache

@@ -38,7 +38,7 @@ _OTHER_WORDS = {
     "deadline": "timeout",
     "faults": "nemesis failures events chaos",
     "at": "time start when",
-    "for": "duration length",
+    "for": "duration length lasts lasting",
     "say": "message text description alert",
     "was": "description",
     "moves": "actions",
@@ -95,8 +95,8 @@ def suggest_strategy(name: str, known: Iterable[str]) -> str:
 def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewhere: Iterable[str] = ()) -> str:
     """Return advice for an unknown key of a mapping that has the keys `present`, and may have those `known`.
 
-    `elsewhere` has the dotted paths of the keys in the rest of the file. A key that is present is never suggested,
-    because renaming would duplicate it.
+    `elsewhere` has the dotted paths of the keys in the rest of the file, the likeliest first. A key that is present is
+    never suggested, because renaming would duplicate it.
     """
     keys = tuple(known)
     taken = {*present, *(_canonical_key(name) for name in present if name != key)}
@@ -106,7 +106,7 @@ def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewh
     if _canonical_key(key) in keys:
         return tr("spelling.same-key", key=key, other=_canonical_key(key))
     meant = suggest_known_key(key, free)
-    homes = {path.rpartition(".")[2]: path for path in sorted(elsewhere, key=lambda path: -path.count("."))}
+    homes = {path.rpartition(".")[2]: path for path in reversed(list(elsewhere))}
     if (moved := _our_word_for(key, homes)) and moved not in keys and not (meant and meant.startswith(key)):
         parent = homes[moved].rpartition(".")[0]
         return tr("spelling.belongs-under", key=moved, parent=parent) if parent else tr("spelling.top", key=moved)

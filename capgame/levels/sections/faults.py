@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -22,7 +23,7 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, TargetKind
 from capgame.nemesis.parser import EXPECTED_TEXT, parse_variable_fault
 from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.values.units import MINUTE_US, format_duration
+from capgame.values.units import MINUTE_US, format_duration, parse_instant
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -33,6 +34,8 @@ PAGE_KEY = "page"
 WHOLE_FAULT = "fault"  # the `Problem.thing` of an error about the fault as a whole
 NEVER_DELAY_US = 10 * MINUTE_US
 _KIND_KEYS = ("type", "kind", "fault")  # where other tools put the kind of a fault
+_END_TIME_KEYS = ("until", "till", "to", "end", "ends", "end-at", "stop-at", "heal-at")
+_HEALING_WORDS = ("heal", "healed", "recover", "restore", "resume", "reconnect", "unpause", "repair")
 
 
 def read_fault(node: YamlNode, info: ValidationInfo) -> Fault:
@@ -125,6 +128,8 @@ def _with_better_advice(problem: Problem, fault: YamlMapping) -> Problem:
     takes_names = [spec.word for spec in kinds if spec.target is TargetKind.MACHINES]
     if advice := split_value_advice(key, fault, takes_names):
         return replace(problem, advice=advice)
+    if advice := _ending_advice(key, fault, has_kind=bool(kinds)):
+        return replace(problem, advice=advice)
     if key in _KIND_KEYS and not kinds:
         kind = str(fault[key])
         spec = FAULTS[kind if kind in FAULTS else "cut"]
@@ -132,6 +137,19 @@ def _with_better_advice(problem: Problem, fault: YamlMapping) -> Problem:
     if not kinds and not suggest_known_key(key, [name for name in known if name not in fault]):
         return replace(problem, advice=list_choices(FAULTS))  # the fault needs a type, so removing the key is no fix
     return replace(problem, advice=suggest_key(key, known, fault))
+
+
+def _ending_advice(key: str, fault: YamlMapping, *, has_kind: bool) -> str:
+    """Return advice for a key with which other tools end a fault, or "". Here a fault states its own duration."""
+    word = str(fault[key]) if key in _KIND_KEYS else key.replace("_", "-")
+    if word in _HEALING_WORDS and not has_kind:
+        return tr("authoring.no-heal")
+    if word not in (*_END_TIME_KEYS, *_HEALING_WORDS):
+        return ""
+    with suppress(BadInput):
+        if (length_us := parse_instant(str(fault[key])) - parse_instant(str(fault.get("at")))) > 0:
+            return tr("authoring.use-for", length=format_duration(length_us))
+    return tr("authoring.use-for", length="10s")
 
 
 def _check_flap_shape(flap: YamlNode, notes: DiagnosticCollector) -> bool:

@@ -5,6 +5,7 @@ They are not errors, because levels with such keys have always loaded.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -19,6 +20,7 @@ from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlSequence, format_position
 from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.kinds import FaultKind
+from capgame.nemesis.partitions.topology import ROLE_NAMES
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import WHOLE_PPM, format_duration, parse_instant
@@ -158,9 +160,17 @@ def _unused_in_cluster(level: Level) -> Iterator[UnusedKey]:
         yield from (UnusedKey(("cluster", "monitor", key), tr("unused.no-failover")) for key in keys)
 
 
+def names_leader(target: str) -> bool:
+    """Return whether a fault's target has the word `leader` or `primary`."""
+    return any(word in ROLE_NAMES for word in re.findall(r"\w+(?:-\w+)*", target))
+
+
 def _unused_in_faults(level: Level) -> Iterator[UnusedKey]:
     verbs = {verb for strategy in _offered_strategies(level) for verb in strategy.verbs}
+    leaderless = all(strategy.leaderless for strategy in _offered_strategies(level))
     for index, fault in enumerate(level.faults):
+        if leaderless and names_leader(fault.target):
+            yield UnusedKey(("faults", index, fault.word), tr("authoring.no-leader", node=level.cluster.nodes[0]))
         if fault.spec.loads and not _has_queues(level):
             yield UnusedKey(("faults", index, fault.word), tr("unused.without", key="cluster.capacity"))
         if fault.word == FaultKind.STALE_PLAN and MoveKind.PROMOTE not in verbs:

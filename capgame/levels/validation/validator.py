@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from capgame.errors import BadInput, Problem
 from capgame.levels.level import Level
-from capgame.levels.schema.declared_names import DeclaredNames, collect_names
+from capgame.levels.schema.declared_names import DeclaredNames, collect_names, misplaced_names
 from capgame.levels.schema.diagnostics import locate_problem, translate_validation_error
 from capgame.levels.schema.value_types import title_from_id
 from capgame.levels.sections.plays import Play
@@ -15,6 +15,7 @@ from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlSequence, fo
 from capgame.workloads import WORKLOADS
 
 T = TypeVar("T")
+SECTIONS_USING_NAMES = ("faults", "strategies", "plays", "requests", "causes", "chair")
 
 
 def validate_level(tree: YamlMapping, name: str, others: Iterable[YamlMapping] = ()) -> Level:
@@ -47,9 +48,23 @@ def validate_tree(
     except ValidationError as error:
         found = found + translate_validation_error(error, made, tree, name)
     if found or result is None:
+        found = _without_echoes(found, tree, names)
         found.sort(key=lambda pair: (pair[0].line, pair[0].column))
         raise BadInput(*(problem for _, problem in found))
     return result
+
+
+def _without_echoes(
+    found: list[tuple[FilePosition, Problem]], tree: YamlMapping, names: DeclaredNames
+) -> list[tuple[FilePosition, Problem]]:
+    """Drop the problems about uses of a node or region that was declared, but under a wrong key."""
+    misplaced = misplaced_names(tree, names)
+    kept = [
+        (mark, problem)
+        for mark, problem in found
+        if problem.value not in misplaced or not problem.thing.startswith(SECTIONS_USING_NAMES)
+    ]
+    return kept or found
 
 
 def locate_plays(plays: tuple[Play, ...], tree: YamlMapping, name: str) -> tuple[Play, ...]:

@@ -103,7 +103,8 @@ class LevelTextArea(TextArea, inherit_bindings=True):
         if begin[0] <= row <= end[0] or (bracket is not None and bracket[0] == row):
             return super().render_line(y)
         breaks = (*self.wrapped_document.get_offsets(row),)
-        key = (row, column, self.document.get_line(row), breaks, self.size.width, (*self.errors_at(row),))
+        widths = self.size.width, self.gutter_width  # the gutter grows at 10 and 100 lines
+        key = (row, column, self.document.get_line(row), breaks, widths, (*self.errors_at(row),))
         if key not in self._strip_cache:
             if len(self._strip_cache) > MAX_CACHED_LINES:
                 self._strip_cache.clear()
