@@ -262,9 +262,7 @@ def test_they_agree_on_products() -> None:
 def test_every_key_has_its_values() -> None:
     """One that the reference has and no row here is found out."""
     tried = {
-        re.sub(r"\[0\]", "[]", key.replace("regions.us", "regions.*").replace("words.cut", "words.*")).replace(
-            "causes.cut", "causes.*"
-        )
+        re.sub(r"(regions|words|causes|settings)\.(us|cut|election-timeout)", r"\1.*", key).replace("[0]", "[]")
         for key in (*ROWS, *ELSEWHERE, *FIXED)
     }
     keys = [row.path for row in reference_rows()]
