@@ -1,4 +1,4 @@
-"""The chooser: story, promises and strategy cards. The cards stand side by side if there is room, else in a list."""
+"""The chooser: story, promises, strategy cards and controls. The cards stand side by side if there is room."""
 
 from __future__ import annotations
 
@@ -7,11 +7,13 @@ from dataclasses import replace
 from enum import IntEnum
 
 from capgame.i18n import join_sentences, tr
+from capgame.render.briefing.controls import ChooserControls, draw_controls
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap, wrap_whole_sentences
 from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.chooser import ChooserView, OfferCard, ProductChoice
+from capgame.views.briefing.plan import PlanKnob
 
 _SpanRow = tuple[Span, ...]
 
@@ -32,12 +34,20 @@ class CardDetail(IntEnum):
     ALL = 4  # also the mechanism; only for the selected card
 
 
-def draw_chooser(canvas: Canvas, view: ChooserView, product: ProductChoice, *, nudge: bool = False) -> None:
-    """Draw between the title row and the footer. With `nudge`, point out that nothing is selected yet."""
+def draw_chooser(
+    canvas: Canvas, view: ChooserView, product: ProductChoice, knobs: tuple[PlanKnob, ...] = (), knob: int = 0,
+    *, nudge: bool = False,
+) -> None:  # fmt: skip
+    """Draw between the title row and the footer. With `nudge`, point out that nothing is selected yet.
+
+    `knobs` are those of the selected offer, and `knob` is the index of the one that the arrow keys turn.
+    """
     is_large = canvas.width >= WIDE_COLUMNS and canvas.height >= TALL_ROWS
     x, gap = (2, 1) if is_large else (1, 0)
     width = canvas.width - 2 * x
-    bottom = canvas.height - 1
+    controls = ChooserControls(view, knobs, knob, spacious=is_large)
+    bottom = canvas.height - 1 - (controls.height + gap if controls.height else 0)
+    draw_controls(canvas, Rect(x, bottom, width, controls.height), controls)
     promises = _promise_lines(canvas, product, min(width, TEXT_WIDTH_MAX))
     # The story is shortened so that every card can show its partition row and the selected card fits in full.
     needed = max(

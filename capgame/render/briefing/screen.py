@@ -57,7 +57,8 @@ def draw_briefing(
     bottom = canvas.height - 1
     page_area = Rect(1, 1, width - 2, bottom - 1)
     if briefing_state.page == CHOOSER_PAGE:
-        draw_chooser(canvas, chooser, chooser.products[briefing_state.product], nudge=briefing_state.nudge)
+        product = chooser.products[briefing_state.product]
+        draw_chooser(canvas, chooser, product, brief.knobs, briefing_state.knob, nudge=briefing_state.nudge)
         _draw_hint(canvas, page_area, chooser.hints, briefing_state)
     elif not is_paged(*size):
         left = (width - 4) * 29 // 60

@@ -38,6 +38,8 @@ class PlanEditor:
 
     def choose(self, product: str, offer: str) -> None:
         """Select an offer for a product and restore the knob values last used with it."""
+        if self._picks.get(product) != offer:
+            self.knob_index = 0
         self._picks[product] = offer
         if len(self._picks) == len(self.chooser.products):
             name = find_matching_offer(self._level, self._picks).name

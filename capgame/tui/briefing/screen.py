@@ -1,4 +1,4 @@
-"""The briefing screen. It opens on the choice of strategy; further pages show the level's details and knobs."""
+"""The briefing screen. It opens on the choice of strategy and its knobs; further pages show the details."""
 
 from __future__ import annotations
 
@@ -109,7 +109,9 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
             page = ("tab", tr("chooser.next-page"))
             scroll = [("pagedown" if knobs else SCROLL_KEY[0], SCROLL_KEY[1])] if self._story_pane.display else []
             return _fit_keys((*keys, *knobs, *scroll, page, BACK_KEY, *same, *watch, *hint, HELP_KEY), size[0])
-        details = ("d", tr("keys.knobs" if briefing.knobs else "keys.details"))
+        if briefing.knobs:
+            keys.insert(min(1, len(keys) - 1), ("↑↓ ←→" if len(briefing.knobs) > 1 else "←→", tr("chooser.set-key")))
+        details = ("d", tr("keys.details"))
         watch = [] if is_paged(*size) else watch  # a narrow footer has it on the details pages
         demo = ("p", tr("screens.how-key"))
         return _fit_keys((*keys, demo, details, *hint, HOME_KEY, *same, *watch, HELP_KEY), size[0])
@@ -170,10 +172,11 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
             self._select_offer(self._product.cards[number - 1].name)
 
     def action_move_vertically(self, delta: int) -> None:
-        """Select another card or knob, or scroll the story, depending on the page."""
-        if self._state.page == CHOOSER_PAGE:
+        """Select another card or knob, or scroll the story. On the chooser, a card's knobs precede the next card."""
+        on_chooser = self._state.page == CHOOSER_PAGE
+        if on_chooser and not 0 <= self.plan.knob_index + delta < len(self.plan.briefing.knobs):
             self._select_next_offer(delta)
-        elif self._shows_knobs((self.size.width, self.size.height)):
+        elif on_chooser or self._shows_knobs((self.size.width, self.size.height)):
             self.plan.select_knob(delta)
             self.repaint()
         else:
@@ -183,8 +186,8 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         self._story_pane.scroll_pages(pages)
 
     def action_move_horizontally(self, delta: int) -> None:
-        """Select another card or change the selected knob, depending on the page."""
-        if self._state.page == CHOOSER_PAGE:
+        """Change the selected knob. On the chooser of a level without knobs, select another card."""
+        if self._state.page == CHOOSER_PAGE and not self.plan.chooser.knob_count:
             self._select_next_offer(delta)
         elif not self._shows_story_only((self.size.width, self.size.height)):
             self.plan.step_knob(delta)
@@ -245,7 +248,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
             self.plan.knob_index = int(index)
             if value:
                 self.plan.set_knob(self.plan.briefing.knobs[int(index)].name, value)
-            self._show_page(PLAN_PAGE)
+            self._show_page(CHOOSER_PAGE if self._state.page == CHOOSER_PAGE else PLAN_PAGE)
         elif kind == "page":
             self._show_page(int(name))
         elif kind == "product":

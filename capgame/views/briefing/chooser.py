@@ -8,11 +8,14 @@ from decimal import Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import RunConfig, build_geography, build_workload, configure_run
+from capgame.game.operator.rules import offered_moves
+from capgame.game.settings import plan_settings
 from capgame.i18n import join_names, join_sentences, region_name, tr, tr_prose, tr_term
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
+from capgame.moves import VERBS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM, format_ms, format_share
 from capgame.views.briefing.cards import (
@@ -66,11 +69,22 @@ class ProductChoice:
 
 
 @dataclass(frozen=True, slots=True)
+class AllowedMove:
+    verb: str
+    help: str
+    available: bool  # with the selected offer; true until one is selected
+
+
+@dataclass(frozen=True, slots=True)
 class ChooserView:
     story: str
     replicas: str
     products: tuple[ProductChoice, ...]
     hints: tuple[str, ...]  # the level's hints, then one that lists the offers with no known win
+    moves: tuple[AllowedMove, ...] = ()
+    attention: str = ""  # how many of the moves the player can afford
+    offers_with_knobs: tuple[str, ...] = ()
+    knob_count: int = 0  # the most that any offer has
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +107,19 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     products = tuple(
         _product_choice(level, name, visible, picks, experience) for name in offer_names_by_product(picked)
     )
-    return ChooserView(tr_prose(level.story).strip(), _describe_replicas(level), products, _hints(level, products))
+    is_complete = len(picks) == len(products)
+    verbs = offered_moves(configure_run(level, offer=picked.name)).allow if is_complete else level.moves.allow
+    knob_counts = {offer.name: len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible}
+    return ChooserView(
+        tr_prose(level.story).strip(),
+        _describe_replicas(level),
+        products,
+        _hints(level, products),
+        tuple(AllowedMove(verb, str(VERBS[verb].help), verb in verbs) for verb in level.moves.allow),
+        _describe_attention(level, verbs),
+        tuple(name for name, count in knob_counts.items() if count),
+        max(knob_counts.values(), default=0),
+    )
 
 
 def config_for_product(level: Level, picks: Mapping[str, str], product: str, experience: LevelExperience) -> RunConfig:
@@ -130,6 +156,14 @@ def _product_choice(
         _describe_correctness_promise(setting.level, promised),
         tuple(shown),
     )
+
+
+def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
+    rules = level.moves
+    if rules.refill_us >= level.duration_us and all(VERBS[verb].cost == 1 for verb in verbs):
+        return tr("chooser.attention-for-moves", count=rules.budget)
+    costs = join_names([str(VERBS[verb].cost) for verb in verbs], "")
+    return tr("chooser.attention-points", costs=costs, budget=rules.budget, count=len(verbs))
 
 
 def _card_summary(card: StrategyCard) -> str:

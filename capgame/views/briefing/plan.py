@@ -10,7 +10,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from capgame.game.config import RunConfig, build_geography
-from capgame.i18n import join_names, punctuate, tr, tr_term
+from capgame.game.settings import knob_settings
+from capgame.i18n import join_names, punctuate, tr, tr_prose, tr_term
+from capgame.levels.level import Level
+from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.sim.geography import Geography
 from capgame.strategies.knob import FailureMode, Knob, KnobValue, NodeName, Risk
 from capgame.strategies.latency import BaselineLatency
@@ -27,6 +30,7 @@ class PlanKnob:
     value: str
     costs: str  # "+80 ms a read"; empty if the value adds no latency
     risk: Risk | None
+    sentence: str = ""  # the knob at its value, in the level's words if it has any
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,28 +55,35 @@ def describe_presets(setting: RunConfig) -> str:
 def plan_knobs(setting: RunConfig, *, tried: bool = True) -> tuple[PlanKnob, ...]:
     """Return the knobs that the level lets the player plan and that the chosen strategy has."""
     return tuple(
-        _plan_knob(part, name, tried=tried)
+        _plan_knob(setting, part, name, tried=tried)
         for part in setting.parts
         for name in part.level.plan_knobs
         if name in part.strategy.knobs
     )
 
 
-def _plan_knob(setting: RunConfig, name: str, *, tried: bool) -> PlanKnob:
-    knob = setting.strategy.knobs[name]
-    value = setting.knobs[name]
-    steps = knob.steps(setting.level.cluster.nodes)
-    text = knob.show(value)
+def _plan_knob(setting: RunConfig, part: RunConfig, name: str, *, tried: bool) -> PlanKnob:
+    knob = part.strategy.knobs[name]
+    value = part.knobs[name]
+    full_name, text = part.begins + name, knob.show(value)
     risk = knob.risk(value)
     return PlanKnob(
-        name=setting.begins + name,
+        name=full_name,
         help=knob.help,
-        steps=steps if text in steps or not text else (*steps, text),
+        steps=knob_settings(setting, full_name),
         value=text,
-        costs=_describe_latency_cost(setting, knob),
+        costs=_describe_latency_cost(part, knob),
         # a favourable note would give the answer away
         risk=risk if tried and risk and risk.sin is not FailureMode.NONE else None,
+        sentence=describe_setting(setting.level, full_name, text)
+        or punctuate("{}: {}", f"{full_name} {text}", knob.help),
     )
+
+
+def describe_setting(level: Level, knob: str, value: str) -> str:
+    """Return the level's own sentence for a knob at this value, or "" if it has none."""
+    setting = level.show.setting(knob) if level.show else None
+    return tr_prose(setting.say).replace(VALUE_PLACEHOLDER, value) if setting else ""
 
 
 def _describe_latency_cost(setting: RunConfig, knob: Knob) -> str:
