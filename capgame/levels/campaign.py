@@ -1,7 +1,7 @@
 """The acts of a campaign, and which of its levels are unlocked.
 
-1. The first level of every pack, and of every act of On Call, is unlocked, so a player can go straight to the topic
-   that interests them.
+1. The first level of every pack, and of every act of a shipped campaign, is unlocked, so a player can go straight to
+   the topic that interests them.
 2. Every other level unlocks when the level before it is won.
 3. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
 4. A user's level outside any pack is always unlocked. So is every level of a pack that is not `sequential`.
@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr, tr_prose
 from capgame.levels.index import find_enclosing_pack, index_levels, level_key
-from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 
 
@@ -64,6 +64,15 @@ def pack_for_level(level: Level, packs: Sequence[Pack] = ()) -> Pack:
     return next(known, None) or find_enclosing_pack(Path(level.path)) or Pack(Path(), level.campaign, level.campaign)
 
 
+def main_act(number: int) -> Act:
+    """Return the heading of an act of the main campaign."""
+    return Act(_NUMERALS[number - 1], tr(f"ending.act-{number}-name"), tr(f"ending.act-{number}-about"))
+
+
+def is_main_level(level: Level) -> bool:
+    return level.shipped and level.campaign == MAIN_CAMPAIGN
+
+
 def act_by_number(number: int) -> Act:
     """Return an act's heading. A user's level may be in an act after the last one, which gets a generic name."""
     if number > len(_NUMERALS):
@@ -87,6 +96,8 @@ def required_level(level: Level, levels: Sequence[Level], past: CampaignRecord) 
     act, _ = position = position_in_campaign(level)
     members = filter(is_in_pack, levels_in_campaign(levels, level.campaign))
     earlier = [other for other in members if (act, 0) < position_in_campaign(other) < position]
+    if level.shipped:  # `act` has never divided a user's pack
+        earlier = [other for other in earlier if other.act == level.act]
     return earlier[-1] if earlier and not past.stars.get(level_key(earlier[-1])) else None
 
 

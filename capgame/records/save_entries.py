@@ -11,10 +11,12 @@ from typing import Any
 
 from capgame.game.results.schema import RunResult
 from capgame.records.save_file import SaveDocument, is_count
+from capgame.values.units import WHOLE_PPM
 
 SaveEntry = dict[str, Any]
 
 FEWEST_MOVES_KEY, RECENT_RUNS_KEY = "fewest", "tries"
+POSITION_KEY = "ppm"
 RECENT_RUNS_MAX = 9
 ALL_STARS = 3
 
@@ -26,6 +28,7 @@ class RecentRun:
     night: str
     offer: str
     stars: int  # 0 if it was lost
+    position: tuple[int, int] | None = None  # uptime and correctness in ppm; older versions don't store it
 
 
 def update_run_history(entry: SaveEntry, result: RunResult) -> None:
@@ -34,9 +37,20 @@ def update_run_history(entry: SaveEntry, result: RunResult) -> None:
     previous_fewest = fewest_moves(entry)
     if result.stars == ALL_STARS and (previous_fewest is None or moves < previous_fewest):
         entry[FEWEST_MOVES_KEY] = {"moves": moves, "offer": result.offer, "night": result.seed}
-    latest = {"night": result.seed, "offer": result.offer, "stars": result.stars}
-    earlier = [{"night": run.night, "offer": run.offer, "stars": run.stars} for run in recent_runs(entry)]
-    entry[RECENT_RUNS_KEY] = [*earlier, latest][-RECENT_RUNS_MAX:]
+    position = round(result.uptime.value * WHOLE_PPM), round(result.truth.value * WHOLE_PPM)
+    runs = [*recent_runs(entry), RecentRun(result.seed, result.offer, result.stars, position)]
+    entry[RECENT_RUNS_KEY] = [_stored_run(run) for run in runs[-RECENT_RUNS_MAX:]]
+
+
+def _stored_run(run: RecentRun) -> SaveEntry:
+    stored: SaveEntry = {"night": run.night, "offer": run.offer, "stars": run.stars}
+    return stored | {POSITION_KEY: list(run.position)} if run.position else stored
+
+
+def _read_position(stored: object) -> tuple[int, int] | None:
+    if isinstance(stored, list) and len(stored) == 2 and all(is_count(ppm) and ppm <= WHOLE_PPM for ppm in stored):
+        return stored[0], stored[1]
+    return None
 
 
 def fewest_moves(entry: SaveEntry) -> int | None:
@@ -59,7 +73,7 @@ def recent_runs(entry: SaveEntry) -> tuple[RecentRun, ...]:
     """Return a level's recent runs, oldest first."""
     stored = entry.get(RECENT_RUNS_KEY)
     return tuple(
-        RecentRun(run["night"], run["offer"], run["stars"])
+        RecentRun(run["night"], run["offer"], run["stars"], _read_position(run.get(POSITION_KEY)))
         for run in (stored if isinstance(stored, list) else ())
         if isinstance(run, dict)
         and isinstance(run.get("night"), str)

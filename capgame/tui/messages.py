@@ -38,6 +38,11 @@ class OpenBriefing(Message):
 
 
 @dataclass
+class OpenEnding(Message):
+    """Open the ending of the selected level's act."""
+
+
+@dataclass
 class PlanOnServers(Message):
     """Open the current level's briefing for a real `backend`, on the night `seed` and preferably with `offer`."""
 

@@ -1,4 +1,4 @@
-"""The main campaign: short levels in which the choice of strategy decides the outcome."""
+"""The first act of the main campaign: short levels in which the choice of strategy decides the outcome."""
 
 from dataclasses import replace
 from functools import cache
@@ -10,6 +10,7 @@ from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.discovery import shipped_folder
 from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.packs import read_pack
 from capgame.lint.choice_rule import best_plays
 from capgame.lint.linter import lint_levels
 from capgame.lint.outcome_cache import OutcomeCache
@@ -20,13 +21,13 @@ from capgame.runtime.pools.processes import ProcessPool
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 
-NAMES = sorted(path.stem for path in (shipped_folder() / MAIN_CAMPAIGN).glob("*.yaml"))
+NAMES = read_pack(shipped_folder() / MAIN_CAMPAIGN).order[:12]
 SEEDS = [f"S{number}" for number in range(10)]
 CONSISTENCY, AVAILABILITY = "consistency-first", "availability-first"
 
 
 def campaign():
-    return levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
+    return [level for level in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if level.act == 1]
 
 
 @cache
@@ -122,9 +123,9 @@ def test_each_offer_has_a_best_play_that_ends_as_it_claims(name):
 
 
 @pytest.mark.slow
-def test_the_lint_reports_nothing():
+def test_the_lint_reports_nothing_in_either_act():
     with ProcessPool(1) as pool:
-        reports = list(lint_levels(campaign(), pool, OutcomeCache(None)))
+        reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
     assert [finding for report in reports for finding in report.findings] == []
     assert build_pack_report(reports).warnings == ()
 

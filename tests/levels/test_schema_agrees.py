@@ -111,6 +111,7 @@ ROWS: Rows = {
     "show.settings.election-timeout.say": (['"Wait {}"'], ['""', LONG]),
     "show.settings.election-timeout.values": (["[1s, 2s]", "[]"], ["[1s, 1s]", "1s"]),
     "debrief.aha": (["Ah.", ""], []),
+    "debrief.frontier": (["on", "off"], ["maybe"]),
     "debrief.ask": (["Why?"], []),
     "debrief.sources": (["[Gilbert and Lynch 2002]"], ["Gilbert"]),
     "debrief.endings[0].say": (["Ah.", "1"], []),

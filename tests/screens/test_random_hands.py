@@ -37,7 +37,7 @@ from capgame.tui.attack.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.editor import validation
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.lookback.screen import LOADING_TEXT
-from capgame.tui.messages import CodePasted, OpenBriefing, OpenLevel, StartShift
+from capgame.tui.messages import CodePasted, OpenBriefing, OpenEnding, OpenLevel, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets import clipboard
 from capgame.views.attack.runs import record_attack_timeline, try_script_on
@@ -67,6 +67,8 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "briefing": ("BriefingScreen", OpenBriefing("two-rooms")),
     "demo": ("DemoScreen", OpenBriefing("two-rooms"), "p"),
     "products": ("BriefingScreen", OpenBriefing("opening-night")),
+    "knobs": ("BriefingScreen", OpenBriefing("man-overboard"), "2"),
+    "ending": ("EndingScreen", OpenBriefing("opening-bell"), OpenEnding()),
     "shift": ("ShiftScreen", OpenBriefing("two-rooms"), "2", "enter", "space", 8),
     "quit?": ("QuitScreen", StartShift(), "space", 8, "ctrl+c"),
     "look back": ("LookBackScreen", StartShift(), "space", 8, "left"),

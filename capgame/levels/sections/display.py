@@ -22,6 +22,7 @@ class ScreenDetail(StrEnum):
     LOAD = "load"
     PAGER = "pager"
     SCORE = "score"
+    CLOCK = "clock"  # timing matters: the key for running to a moment is shown, and no decision is fast-forwarded
 
 
 # Labels for a workload's numbers, each with the workload kinds that it suits.

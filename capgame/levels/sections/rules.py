@@ -328,7 +328,7 @@ class Ending:
         return cls(say, when, knobs)
 
 
-@wire("Debrief", "aha ask sources endings")
+@wire("Debrief", "aha ask sources endings frontier")
 @dataclass(frozen=True, slots=True)
 class Debrief:
     """The closing text of the postmortem: the general lesson (`aha`), a question (`ask`) and further reading."""
@@ -340,3 +340,4 @@ class Debrief:
         FileKey("sources", tr_lazy("reference.the-incident-the-paper"), takes=tr_lazy("reference.a-list-of-prose")),
     ] = ()
     endings: Annotated[tuple[Ending, ...], FileKey("endings", tr_lazy("lesson.endings-key"))] = ()
+    frontier: Annotated[SwitchField, FileKey("frontier", tr_lazy("balance.frontier-key"))] = False

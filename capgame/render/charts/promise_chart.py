@@ -18,6 +18,8 @@ from capgame.values.units import WHOLE_PPM, format_share
 PLAYER_MARKER = "◉"
 TICK_WIDTH = 6
 STEP_PPM = 100_000  # an axis starts at a multiple of this
+# How much of an axis lies below the promise. A frontier is mostly above it, where its shape must be visible.
+BELOW_PERCENT, FRONTIER_BELOW_PERCENT = 55, 25
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +30,7 @@ class ChartPoint:
     correctness_ppm: int
     highlighted: bool = False
     click_target: ClickTarget | None = None
+    faint: bool = False  # context, such as an earlier attempt
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,15 +43,18 @@ class PromiseAxis:
     low_ppm: int
     promised_ppm: int
     cells: int
+    below_percent: int = BELOW_PERCENT
 
     @classmethod
-    def covering(cls, values: Sequence[int], promised_ppm: int, cells: int) -> PromiseAxis:
+    def covering(
+        cls, values: Sequence[int], promised_ppm: int, cells: int, below_percent: int = BELOW_PERCENT
+    ) -> PromiseAxis:
         low = min(*values, promised_ppm - STEP_PPM // 2)
-        return cls(max(0, low // STEP_PPM * STEP_PPM), promised_ppm, cells)
+        return cls(max(0, low // STEP_PPM * STEP_PPM), promised_ppm, cells, below_percent)
 
     @property
     def boundary(self) -> int:
-        return self.cells * 11 // 20
+        return max(1, self.cells * self.below_percent // 100)
 
     def cell(self, ppm: int) -> int:
         if ppm < self.promised_ppm:
@@ -60,15 +66,24 @@ class PromiseAxis:
 
 
 def draw_promise_chart(
-    canvas: Canvas, rect: Rect, points: Sequence[ChartPoint], promised_ppm: tuple[int, int], *, stale_allowed: bool
+    canvas: Canvas,
+    rect: Rect,
+    points: Sequence[ChartPoint],
+    promised_ppm: tuple[int, int],
+    *,
+    stale_allowed: bool,
+    frontier: Sequence[tuple[int, int]] | None = None,
 ) -> None:
-    """Draw the chart. `promised_ppm` is (uptime, correctness). Earlier points get the better places."""
+    """Draw the chart. `promised_ppm` is (uptime, correctness). Earlier points get the better places.
+
+    `frontier` has the positions of the unbeaten runs, by rising uptime.
+    """
     palette = canvas.palette
     plot = Rect(rect.x + TICK_WIDTH + 1, rect.y + 1, rect.width - TICK_WIDTH - 1, rect.height - 3)
-    x_axis = PromiseAxis.covering([WHOLE_PPM, *(point.uptime_ppm for point in points)], promised_ppm[0], plot.width)
-    y_axis = PromiseAxis.covering(
-        [WHOLE_PPM, *(point.correctness_ppm for point in points)], promised_ppm[1], plot.height
-    )
+    below = BELOW_PERCENT if frontier is None else FRONTIER_BELOW_PERCENT
+    uptimes, correctnesses = [point.uptime_ppm for point in points], [point.correctness_ppm for point in points]
+    x_axis = PromiseAxis.covering([WHOLE_PPM, *uptimes], promised_ppm[0], plot.width, below)
+    y_axis = PromiseAxis.covering([WHOLE_PPM, *correctnesses], promised_ppm[1], plot.height, below)
     region = Rect(plot.x + x_axis.boundary, plot.y, plot.width - x_axis.boundary, plot.height - y_axis.boundary)
     if canvas.mode.coloured:
         canvas.fill(*plot, palette.area)
@@ -76,6 +91,8 @@ def draw_promise_chart(
     else:
         canvas.fill(*region, palette.background, "·")
     _draw_axes(canvas, plot, x_axis, y_axis)
+    corners = [(plot.x + x_axis.cell(x), plot.bottom - 1 - y_axis.cell(y)) for x, y in frontier or ()]
+    line = _draw_staircase(canvas, plot, corners)
     if stale_allowed:
         x = plot.x + text_width(tr("tradeoff.correctness")) + 2
         max_width = min(rect.right + 8, canvas.width) - x
@@ -91,6 +108,7 @@ def draw_promise_chart(
         x = min(isolated or free, key=lambda column: abs(column - x), default=x)
         taken.add((x, y))
         marker = marker_span(canvas, point.marker, highlighted=point.highlighted)
+        marker = Span(point.marker, palette.muted) if point.faint else marker
         canvas.put_spans(x, y, marker._replace(meta=point.click_target))
         placed.append((x, y, point))
     for x, y, point in (entry for entry in placed if entry[2].label):
@@ -98,6 +116,7 @@ def draw_promise_chart(
         positions = (x + 2, y), (x - 1 - width, y), (x + 1 - width, y + 1), (x, y - 1)
         label = Span(point.label, palette.you if point.highlighted else palette.text, meta=point.click_target)
         _draw_label_if_free(canvas, plot, taken, positions, label)
+    taken.update(line)
     word = tr("tradeoff.promised")
     left = region.x + (region.width - text_width(word)) // 2
     rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
@@ -109,6 +128,21 @@ def marker_span(canvas: Canvas, marker: str, *, highlighted: bool = False) -> Sp
     if marker == PLAYER_MARKER:
         return Span(marker, palette.you, True)
     return Span(marker, palette.background, True, palette.you if highlighted else palette.text)
+
+
+def _draw_staircase(canvas: Canvas, plot: Rect, corners: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Outline what the corners beat, and return the cells used. A diagonal would claim mixes that no run reached."""
+    glyphs: dict[tuple[int, int], str] = {}
+    left = plot.x
+    for (x, y), below in zip(corners, [*(y for _, y in corners[1:]), plot.bottom], strict=False):
+        glyphs |= {(column, y): "─" for column in range(left, x + 1)}
+        if below > y:
+            glyphs |= {(x, row): "│" for row in range(y, below)} | {(x, y): "╮" if left <= x else "│"}
+            glyphs |= {(x, below): "╰"} if below < plot.bottom else {}
+        left = x + 1
+    for (x, y), glyph in glyphs.items():
+        canvas.put(x, y, glyph, canvas.palette.data)
+    return list(glyphs)
 
 
 def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis) -> None:

@@ -11,10 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
 from typing import TypeVar
 
 from capgame.i18n import tr
-from capgame.levels.campaign import act_by_number, has_acts
+from capgame.levels.campaign import act_by_number, has_acts, main_act
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.indicators import star_spans
 from capgame.render.text import clip, first_that_fits, text_width, wrap
@@ -37,11 +39,18 @@ _MIN_WIDTH_FOR_WORDS = 20  # narrower acts show the move count without the word 
 
 def campaign_columns(home: HomeView) -> list[list[StationView]]:
     stations = home.stations
+    if home.campaign == MAIN_CAMPAIGN:  # each act fills one page of columns
+        acts = [list(act) for _, act in groupby(stations, key=lambda station: station.act)]
+        return [column for act in acts for column in _in_columns(act, -(-len(act) // LIST_COLUMNS))]
     if not has_acts(home.campaign):
-        return [list(stations[first : first + LIST_ROWS]) for first in range(0, len(stations), LIST_ROWS)]
+        return _in_columns(stations, LIST_ROWS)
     return [
         [station for station in stations if station.act == act] for act in sorted({station.act for station in stations})
     ]
+
+
+def _in_columns(stations: Sequence[StationView], rows: int) -> list[list[StationView]]:
+    return [list(stations[first : first + rows]) for first in range(0, len(stations), rows)]
 
 
 def draw_campaign(canvas: Canvas, x: int, y: int, width: int, home: HomeView, *, large: bool) -> int:
@@ -60,8 +69,14 @@ def _draw_level_list(canvas: Canvas, x: int, y: int, width: int, home: HomeView,
     selected_index = next(
         index for index, column in enumerate(columns) if any(station.is_selected for station in column)
     )
+    heading = Rect(x, y + 1 - large, width - 2, 1)
     shown = _window_around(columns, selected_index, LIST_COLUMNS)
-    _draw_list_heading(canvas, Rect(x, y + 1 - large, width - 2, 1), home, shown)
+    if home.campaign == MAIN_CAMPAIGN:
+        act = columns[selected_index][0].act
+        shown = [column for column in columns if column[0].act == act]
+        _draw_main_act_heading(canvas, heading, home, act)
+    else:
+        _draw_list_heading(canvas, heading, home, shown)
     for index, column in enumerate(shown):
         for row, station in enumerate(column):
             numbered = replace(station, title=f"{station.level_number}. {station.title}")
@@ -71,6 +86,18 @@ def _draw_level_list(canvas: Canvas, x: int, y: int, width: int, home: HomeView,
                 numbered,
             )
     return header_rows + LIST_ROWS * level_rows
+
+
+def _draw_main_act_heading(canvas: Canvas, rect: Rect, home: HomeView, number: int) -> None:
+    """Draw the act's name and theme, and a link to the other act."""
+    palette, act = canvas.palette, main_act(number)
+    right = rect.right
+    if other := next((station for station in home.stations if station.act != number), None):
+        name = f"{main_act(other.act).numeral} {main_act(other.act).name}"
+        link = Span(f"{name} →" if other.act > number else f"← {name}", palette.you, meta=("level", other.id))
+        right = canvas.put_right(right, rect.y, link) - 2
+    after = canvas.put(rect.x, rect.y, f"{act.numeral} {act.name.upper()}", palette.text, bold=True) + 2
+    canvas.put(after, rect.y, first_that_fits(right - after, act.trouble), palette.muted)
 
 
 def _draw_list_heading(canvas: Canvas, rect: Rect, home: HomeView, shown: Sequence[Sequence[StationView]]) -> None:

@@ -13,25 +13,38 @@ from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_
 from capgame.render.indicators import format_percent
 from capgame.render.postmortem.choices import ChoiceKeys, draw_choices
 from capgame.render.postmortem.header import draw_postmortem_title, outcome_colour
+from capgame.render.postmortem.known_plays import draw_frontier_chart, draw_frontier_table, frontier_notes
 from capgame.render.postmortem.takeaway import draw_takeaway, insight_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap, wrap_whole_sentences
 from capgame.strategies.knob import FailureMode
+from capgame.views.postmortem.known_plays import NightFrontier
 from capgame.views.postmortem.trade_off import PlaySource, RivalOffer, TradeOffPoint, TradeOffView
 from capgame.views.postmortem.view import PostmortemView
 
 CHART_ROWS_MIN = 8
 CHART_ROWS_MAX = 19
+FRONTIER_EXTRA_ROWS = 3  # its points lie close together, so the lesson gives way sooner
 TEXT_WIDTH_MAX = 116
 
 _SpanRow = tuple[Span, ...]
 
 
 def draw_trade_off(
-    size: tuple[int, int], report: PostmortemView, view: TradeOffView, state: RenderState, *, choices: ChoiceKeys = ()
+    size: tuple[int, int],
+    report: PostmortemView,
+    view: TradeOffView,
+    state: RenderState,
+    *,
+    choices: ChoiceKeys = (),
+    frontier: NightFrontier | None = None,
+    selected: int | None = None,
 ) -> Canvas:
-    """Draw the page. `choices` are the keys for what to do next."""
+    """Draw the page. `choices` are the keys for what to do next.
+
+    A `frontier` replaces the rivals and the notes on the theorem. `selected` is the index of one of its shown plays.
+    """
     canvas = state.canvas(*size)
     if is_too_small(*size):
         draw_too_small_notice(canvas)
@@ -42,15 +55,25 @@ def draw_trade_off(
     bottom = draw_choices(canvas, report, state, choices, named=True) - gap
     y = _draw_verdict(canvas, Rect(x, 1 + gap, width, 2), report, view)
     y = _draw_product_outcomes(canvas, Rect(x, y, width, 2), view) + gap
-    notes = _note_lines(canvas, view, min(width, TEXT_WIDTH_MAX), gap)
+    notes_width = min(width, TEXT_WIDTH_MAX)
+    if frontier is None:
+        notes = _note_lines(canvas, view, notes_width, gap)
+    else:
+        notes = frontier_notes(canvas, frontier, selected, notes_width)
     spare = bottom - y - len(notes) - gap
-    report = _fit_lesson(report, view, width, spare - gap)
+    report = _fit_lesson(report, view, width, spare - gap - (FRONTIER_EXTRA_ROWS if frontier else 0))
     lesson = insight_height(report, width) + gap if report.lesson.aha else 0
     spacing = gap or int(spare - lesson >= CHART_ROWS_MIN + 4)
     rows = min(CHART_ROWS_MAX, spare - lesson - 2 * (spacing - gap))
     chart_width = width * (10 + gap) // 20 - 2
-    _draw_chart(canvas, Rect(x, y, chart_width, rows), view)
-    _draw_table(canvas, Rect(x + chart_width + 2 + gap, y, width - chart_width - 2 - gap, rows), view)
+    chart = Rect(x, y, chart_width, rows)
+    table = Rect(chart.right + 2 + gap, y, width - chart_width - 2 - gap, rows)
+    if frontier is None:
+        _draw_chart(canvas, chart, view)
+        _draw_table(canvas, table, view)
+    else:
+        draw_frontier_chart(canvas, chart, view, frontier, selected)
+        draw_frontier_table(canvas, table, frontier, selected)
     for row, spans in enumerate(notes, y + rows + spacing):
         canvas.put_spans(x, row, *spans)
     if lesson:

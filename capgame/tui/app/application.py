@@ -289,6 +289,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     async def on_open_level(self, message: OpenLevel) -> None:
         await self._navigation.open_level(message)
 
+    async def on_open_ending(self) -> None:
+        await self._navigation.open_ending()
+
     async def on_go_home(self) -> None:
         await self._navigation.go_home()
 

@@ -23,6 +23,7 @@ SCREEN_MODULES = (
     "lookback.space_time_screen",
     "home.screen",
     "home.achievements_screen",
+    "home.ending_screen",
     "app.settings_screen",
     "briefing.screen",
     "attack.screens",

@@ -338,6 +338,11 @@ class Navigator:
         self.campaign.select_level(message.level)
         await self._switch_to(self._make_briefing(self.campaign))
 
+    async def open_ending(self) -> None:
+        from capgame.tui.home.ending_screen import EndingScreen
+
+        await self._switch_to(EndingScreen(self.campaign))
+
     async def play_tonight(self, message: PlayTonight) -> None:
         """Open the briefing of a daily shift, leaving the player's campaign unchanged."""
         from capgame.tui.progress.daily import DailyCampaign
@@ -375,14 +380,15 @@ class Navigator:
         return self._player_campaign
 
     async def go_home(self) -> None:
-        """Open the home screen. After a postmortem, select the level to continue with."""
+        """Open the home screen. After a postmortem or an ending, select the level to continue with."""
+        from capgame.tui.home.ending_screen import EndingScreen
         from capgame.tui.home.screen import HomeScreen
         from capgame.tui.postmortem.screen import PostmortemScreen
 
         if self.home_screen is not None:
             await self._switch_to(self.home_screen)
             return
-        if self.campaign is self._player_campaign and isinstance(self._app.screen, PostmortemScreen):
+        if self.campaign is self._player_campaign and isinstance(self._app.screen, PostmortemScreen | EndingScreen):
             self.campaign.select_where_left_off(self.campaign.level.campaign)
         self.campaign = self._player_campaign
         await self._switch_to(HomeScreen(self.campaign))
@@ -410,6 +416,7 @@ class Navigator:
         campaign, result = self.campaign, message.result
         previous_best = campaign.progress.best(campaign.key)
         run = campaign.progress.best_run(campaign.key) or previous_best  # an older save may have no run
+        earlier = campaign.progress.tries(campaign.key)
         achievements: tuple[Achievement, ...] = ()
         if not (message.watched or message.left or self._borrowed):
             samples = None if message.played is None else message.played.race.samples
@@ -419,7 +426,7 @@ class Navigator:
         analysis = PostmortemAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
-            went_back=message.went_back,
+            went_back=message.went_back, earlier=earlier,
         )  # fmt: skip
         next_level_key = level_key(next_level) if next_level else ""
         backend = ""
@@ -428,5 +435,7 @@ class Navigator:
 
             backend = suggest_backend(campaign.level, result)
         await self._switch_to(
-            PostmortemScreen(analysis, next_level=next_level_key, played=message.played, backend=backend)
+            PostmortemScreen(
+                analysis, next_level=next_level_key, played=message.played, backend=backend, ends_act=campaign.ends_act
+            )
         )

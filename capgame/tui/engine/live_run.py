@@ -113,6 +113,7 @@ class LiveRun:
         self.error: SimulationError | None = None
         self.over = False  # settled and checked, or crashed
         self.holds: set[str] = set()
+        self.stop_at_us: int | None = None  # a moment that the player chose; any earlier pause cancels it
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
         self._absorbed_after: int | None = None  # how many moves had been made when the pause key was absorbed
@@ -178,14 +179,14 @@ class LiveRun:
 
     def set_running(self, running: bool) -> None:
         self.paused = not running
-        self.pause_reason = None
+        self.pause_reason = self.stop_at_us = None
         self._paused_us = MIN_READING_US
         self._paused_unexpectedly = False
         self._absorbed_after = None
 
     def pause_with(self, reason: PauseReason) -> None:
         """Pause automatically, and show the affected product if the reason names one."""
-        self.pause_reason = reason
+        self.pause_reason, self.stop_at_us = reason, None
         self.paused = self._paused_unexpectedly = True
         self.mark_unread()
         if reason.product is not None:
@@ -200,9 +201,8 @@ class LiveRun:
         if self.busy or not self.running:
             self._paused_us += real_us
             return
-        target_us = min(
-            self.session.now + max(1, round(real_us * self.speed) + self._carried_us), self.session.duration
-        )
+        target_us = self.session.now + max(1, round(real_us * self.speed) + self._carried_us)
+        target_us = min(target_us, self.session.duration, self.stop_at_us or target_us)
         until = target_us if limit_us is None else min(target_us, limit_us)
         self._carried_us = target_us - until
         deadline = time.perf_counter() + real_us * SIMULATION_FRAME_SHARE / 1_000_000
@@ -249,6 +249,8 @@ class LiveRun:
         reason = reason or self.autopause.check_failed_move(session, since)
         if reason is not None:  # otherwise keep any manual pause made meanwhile
             self.pause_with(reason)
+        elif session.now == self.stop_at_us and session.now < session.duration:
+            self.set_running(False)
 
     async def _settle(self) -> None:
         await self.session.settle()

@@ -5,13 +5,13 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.campaign import has_acts
+from capgame.levels.campaign import has_acts, is_main_level
 from capgame.levels.level import ON_CALL_CAMPAIGN
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.home.campaign_map import campaign_columns
 from capgame.render.home.screen import draw_home, draw_splash
 from capgame.render.screen import WIDE_COLUMNS
-from capgame.tui.messages import OpenBriefing
+from capgame.tui.messages import OpenBriefing, OpenEnding
 from capgame.tui.preferences.keys import HELP_KEY, QUIT_KEY, SETTINGS_KEY, KeyHints
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
@@ -67,6 +67,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         Binding("t", "weeks", tr_lazy("keys.a-week-on-call"), id="home.tonight"),
         Binding("m", "my_levels", tr_lazy("keys.your-levels"), id="home.own"),
         Binding("d", "achievements", tr_lazy("keys.deeds"), id="home.deeds"),
+        Binding("e", "ending", tr_lazy("ending.key"), id="home.ending"),
         Binding("y", "share", tr_lazy("keys.share-your-best-run"), id="home.share"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="home.help"),
         Binding("q", "app.quit", tr_lazy("keys.quit"), id="home.quit"),
@@ -78,7 +79,9 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self._home: HomeView = campaign.home()
 
     def paint(self, size: ScreenSize) -> Canvas:
-        return draw_home(size, self._home, self.render_state(footer_keys(size[0], self._home.campaign)))
+        play, *others = footer_keys(size[0], self._home.campaign)
+        ending = (("e", tr("ending.key")),) if self._has_ending else ()
+        return draw_home(size, self._home, self.render_state((play, *ending, *others)))
 
     def retranslate(self) -> None:
         self._select_level(self._campaign.key)
@@ -137,6 +140,19 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         from capgame.tui.sharing.screens import share_best_run
 
         share_best_run(self, self._campaign)
+
+    def action_ending(self) -> None:
+        self.post_message(OpenEnding())
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        return self._has_ending if action == "ending" else super().check_action(action, parameters)
+
+    @property
+    def _has_ending(self) -> bool:
+        """Whether the selected level is in an act of the main campaign that is all won."""
+        level = self._campaign.level
+        act = (station for station in self._home.stations if station.act == level.act)
+        return is_main_level(level) and all(station.stars for station in act)
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen

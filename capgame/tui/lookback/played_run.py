@@ -5,15 +5,17 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from capgame.game.results.projection import RunProjection
+from capgame.game.results.schema import RunResult
 from capgame.levels.paging import page_calls
 from capgame.rewind.past import Moment, MomentKind, RewindableRun, moments_of_kind
-from capgame.rewind.race import Race
+from capgame.rewind.race import Race, samples_from_result
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.live_view import LiveView, describe_loss
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.lookback.screen import LookBackScreen
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
@@ -34,6 +36,13 @@ class PlayedRun(NamedTuple):
         # A watched run has auto-pause turned off, but a run resumed from it needs it on.
         rewind = RewindHistory(session.setting, AutoPause(game.options)) if attempt.watched else attempt.rewind
         return cls(attempt.past, rewind, live_view.race, session.shown, game.projector.all_projections(session))
+
+    @classmethod
+    def of_script(cls, past: RewindableRun, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:
+        """Return a run that was not played on this screen, such as a replay."""
+        race = Race()
+        race.samples = [] if result is None else samples_from_result(result)
+        return cls(past, RewindHistory(past.setting, AutoPause(options)), race, 0, ())
 
     def first_page_since(self, since: int) -> Moment:
         """Return the moment of the first page from `since` on; before it the player may be unable to act."""

@@ -11,6 +11,7 @@ from capgame.levels.level import Level
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.postmortem.advice import advice_from_result
 from capgame.views.postmortem.comparison import CauseOutcome, ComparisonView, rerun_with_each_cause
+from capgame.views.postmortem.known_plays import NightFrontier, night_frontier, recorded_choices, run_known_play
 from capgame.views.postmortem.trade_off import RivalOffer, TradeOffView, trade_off_view
 from capgame.views.postmortem.view import (
     PostmortemSummary,
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
     from capgame.game.frontier import Frontier
     from capgame.game.results.schema import RunResult
     from capgame.records.achievements import Achievement
+    from capgame.records.save_entries import RecentRun
     from capgame.rewind.past import RewindableRun
 
 
@@ -32,7 +34,7 @@ class PostmortemAnalysis:
     """Collects the results for one postmortem. `report` holds what can be shown so far.
 
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
-    what the run would have come to.
+    what the run would have come to. `earlier` are the player's previous attempts.
     """
 
     def __init__(
@@ -47,12 +49,14 @@ class PostmortemAnalysis:
         left: bool = False,
         deeds: Sequence[Achievement] = (),
         went_back: bool = False,
+        earlier: Sequence[RecentRun] = (),
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.told) for achievement in deeds)
         self._went_back = went_back
         self._frontier: Frontier | None = None
+        self.night_frontier = night_frontier(level, result, earlier)
         self._summary: PostmortemSummary | None = None
         self.partial_summary = self._initial_summary()  # shown until the full summary arrives
         self.report: PostmortemView = self._build_report()
@@ -62,7 +66,10 @@ class PostmortemAnalysis:
         return trade_off_view(self.level, self.result, self.report.offers)
 
     async def load_trade_off(self, on_update: Callable[[], None]) -> None:
-        """Fill in the trade-off page, one run at a time."""
+        """Fill in the trade-off page, one run at a time. A night's frontier takes the place of the rivals."""
+        if self.night_frontier is not None:
+            await self._load_known_plays(replace(self.night_frontier, plays=(), pending=True), on_update)
+            return
         explanation = await self._worker.explanation(self.level, self.result)
         self.trade_off = replace(self.trade_off, explanation=explanation, explaining=False)
         on_update()
@@ -72,6 +79,14 @@ class PostmortemAnalysis:
             rivals[index] = RivalOffer(rival.offer, point, pending=False)
             self.trade_off = replace(self.trade_off, rivals=tuple(rivals))
             on_update()
+
+    async def _load_known_plays(self, frontier: NightFrontier, on_update: Callable[[], None]) -> None:
+        for choices in recorded_choices(self.level, self.result.seed, [offer.offer for offer in self.report.offers]):
+            if play := await self._worker.run_on_level(run_known_play, self.level, choices):
+                self.night_frontier = frontier = replace(frontier, plays=(*frontier.plays, play))
+                on_update()
+        self.night_frontier = replace(frontier, pending=False)
+        on_update()
 
     def _build_report(self) -> PostmortemView:
         return postmortem_view(

@@ -10,16 +10,17 @@ from functools import partial
 
 from textual.binding import Binding
 
+from capgame.game.headless import RunChoices
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.postmortem.comparison import draw_cause_outcomes_page
 from capgame.render.postmortem.details import draw_postmortem_details
 from capgame.render.postmortem.summary import draw_summary
 from capgame.render.postmortem.trade_off import draw_trade_off
-from capgame.rewind.past import Moment
+from capgame.rewind.past import Moment, RewindableRun
 from capgame.rewind.race import Race
 from capgame.tui.lookback.played_run import PlayedRun
-from capgame.tui.messages import GoHome, OpenBriefing, PlanOnServers, ResumeRun, StartShift
+from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
 from capgame.tui.postmortem.analysis import PostmortemAnalysis
 from capgame.tui.postmortem.detail_screens import ComparisonScreen, SequenceScreen
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, KeyHints
@@ -50,6 +51,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
 
     `next_level` is the id of the level to continue with, if any. `planned` offers a way back to the briefing.
     `in_playground` disables the actions that need a saved level. `backend` names real servers to offer, if any.
+    With `ends_act`, a win leads to the act's ending.
     """
 
     BINDINGS = [
@@ -87,13 +89,15 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         played: PlayedRun | None = None,
         in_playground: bool = False,
         backend: str = "",
+        ends_act: bool = False,
     ) -> None:
         super().__init__()
-        self._played, self._backend = played, backend
+        self._played, self._backend, self._ends_act = played, backend, ends_act
         self._race = Race() if played is None else played.race
         self._findings, self._result = analysis, analysis.result
         self._next_level, self._planned, self._in_playground = next_level, planned, in_playground
         self._selected: int | None = None
+        self._selected_play: RunChoices | None = None  # on the night's frontier, whose order changes as it fills in
         self._hints_shown = 0  # number of hints on_close
         self._progress_ticks = 0  # progress animation ticks
         self._frontier_requested = False  # the frontier has been requested
@@ -136,7 +140,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
             )
         page_keys: KeyHints
         if self.page is PostmortemPage.TRADE_OFF:
-            page_keys = TRADE_OFF_KEYS
+            page_keys = (*self._frontier_keys(), *TRADE_OFF_KEYS)
         else:
             page_keys = PLAYGROUND_KEYS if self._in_playground else SUMMARY_KEYS
         keys = tuple(key for key in page_keys if key[0] != "h" or self._hints_left)
@@ -146,7 +150,13 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
             keys = (COMPARE_KEY, *keys)
         if self.page is PostmortemPage.TRADE_OFF:
             return draw_trade_off(
-                size, self.report, self._findings.trade_off, self.render_state(keys), choices=self._next_step_keys()
+                size,
+                self.report,
+                self._findings.trade_off,
+                self.render_state(keys),
+                choices=self._next_step_keys(),
+                frontier=self._findings.night_frontier,
+                selected=self._selected_play_index,
             )
         if self.report.other_causes:
             keys = (("c", tr("verdict.causes-key")), *keys)
@@ -159,6 +169,36 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
             waited=self._progress_ticks,
             partial_summary=self._findings.partial_summary,
         )
+
+    @property
+    def _known_plays(self) -> list[RunChoices]:
+        """The plays that can be selected on the current page."""
+        frontier = self._findings.night_frontier
+        is_shown = frontier is not None and self.page is PostmortemPage.TRADE_OFF
+        return [play.choices for play in frontier.shown] if frontier and is_shown else []
+
+    @property
+    def _selected_play_index(self) -> int | None:
+        plays = self._known_plays
+        return plays.index(self._selected_play) if self._selected_play in plays else None
+
+    def _frontier_keys(self) -> KeyHints:
+        if not self._known_plays:
+            return ()
+        can_watch = self._result.won and self._selected_play_index is not None
+        return (("↑↓", tr("balance.select-key")), *((("v", tr("keys.watch")),) if can_watch else ()))
+
+    def _watch_play(self, choices: RunChoices) -> None:
+        """Play a known play on the look-back screen. Taking it over is allowed, but not recorded."""
+        played = PlayedRun.of_script(RewindableRun.of(self._findings.level, choices), self.game.options)
+        screen = played.look_back_screen(self.game, 0)
+
+        def go_on(_: None) -> None:
+            if screen.takeover is not None:
+                self.post_message(ResumeRun(played, screen.takeover, borrowed=True))
+
+        self.app.push_screen(screen, go_on)
+        screen.action_play()
 
     def _next_step_keys(self) -> KeyHints:
         """Return the keys for what to do next, the most likely first."""
@@ -180,7 +220,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
                 *plan,
                 *next_key,
             )
-        first = ("↵", tr("keys.next-level") if self._next_level else tr("game.what-is-left"))
+        following = tr("keys.next-level") if self._next_level else tr("game.what-is-left")
+        first = ("↵", tr("ending.key") if self._ends_act else following)
         return (first, ("a", tr_lazy("keys.again")), *back, same, *plan)
 
     @property
@@ -207,6 +248,8 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
             self.action_brief(following=False)
         elif not self._result.won:
             self.action_again()
+        elif self._ends_act:
+            self.post_message(OpenEnding())
         elif self._next_level:
             self.action_brief(following=True)
         else:
@@ -278,14 +321,22 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         return self.report.worst_cause_index if self._selected is None else self._selected
 
     def action_select(self, delta: int) -> None:
-        """Select another cause. From another page, open the details on the current one."""
+        """Select another known play or cause. From a page with neither, open the details on the current cause."""
+        if self.page is PostmortemPage.TRADE_OFF and self._findings.night_frontier is not None:
+            if plays := self._known_plays:
+                index = self._selected_play_index
+                self._selected_play = plays[(min(0, delta) if index is None else index + delta) % len(plays)]
+                self.repaint()
+            return
         if self.report.causes and self.page is PostmortemPage.DETAILS:
             self._selected = max(0, min(len(self.report.causes) - 1, self._selected_cause + delta))
         self._show_page(PostmortemPage.DETAILS)
 
     def action_show(self) -> None:
-
-        if self.report.causes:
+        """Watch the selected known play, which only a winner may, or else show the selected cause as a diagram."""
+        if self._result.won and (index := self._selected_play_index) is not None:
+            self._watch_play(self._known_plays[index])
+        elif self.report.causes:
             screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
 
             def on_close(_: None) -> None:
@@ -335,6 +386,9 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         kind, name = target
         if kind == "offer":
             self._retry(name, self._result.seed)
+        elif kind == "play" and int(name) < len(self._known_plays):
+            self._selected_play = self._known_plays[int(name)]
+            self.repaint()
         elif kind == "cause":
             self._selected = int(name)
             self.repaint()

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from capgame.rewind.storage import SavedRun
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
     from capgame.views.briefing.details import BriefingView
+    from capgame.views.ending import EndingView
     from capgame.views.home import AchievementView, HomeView, LevelRecord
 
 
@@ -366,6 +367,26 @@ class Campaign:
         if self.progress.best(self.key).won:
             return frozenset()
         return frozenset(novelty.name for novelty in self._introduced if novelty.sort.value in {"move", "knob"})
+
+    @property
+    def ends_act(self) -> bool:
+        """Whether the selected level is the last of an act of the main campaign."""
+        from capgame.levels.campaign import is_main_level
+
+        act = [level.id for level in self.catalogue.levels if is_main_level(level) and level.act == self.level.act]
+        return is_main_level(self.level) and act[-1:] == [self.level.id]
+
+    def ending(self) -> EndingView:
+        """Return the ending of the selected level's act. It leads to the next act, and after the last to On Call."""
+        from capgame.levels.campaign import level_to_resume
+        from capgame.views.ending import ending_view
+
+        main = self._levels_in(MAIN_CAMPAIGN)
+        played = [level for level in main if level.act <= self.level.act]
+        later = [level for level in main if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
+        runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
+        following = level_to_resume(later, self._campaign_progress) if later else None
+        return ending_view(played, self._records, runs, following)
 
     def next_level(self) -> Level | None:
         """Return the level after the selected one, if it is unlocked."""

@@ -28,7 +28,7 @@ from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import Headline, KeySuggestion
 
 BANNER_US = 8 * SECOND_US  # how long a page or a hint replaces the headline
-CLOCK_KEYS = frozenset({"space", "minus", "plus", "equals_sign", "full_stop", "backspace", "left"})
+CLOCK_KEYS = frozenset({"space", "minus", "plus", "equals_sign", "full_stop", "backspace", "left", "right"})
 CLOSE_SUGGESTION = KeySuggestion("esc", tr_lazy("keys.close"))
 INSPECT_KEYS = (("i", tr_lazy("keys.inspect")), ("g", tr_lazy("keys.pager")))
 

@@ -21,10 +21,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.pages.share_code import draw_code_page
 from capgame.render.state import RenderState
 from capgame.rewind.past import RewindableRun
-from capgame.rewind.race import Race, samples_from_result
 from capgame.rewind.storage import SavedRun
-from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
 from capgame.tui.preferences.options import PlayerOptions
@@ -125,9 +122,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
 def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:
     """Convert a verified replay to a run that can be looked back at and resumed."""
     past = RewindableRun.of(load_replay_level(replay), replay.choices, replay.until_us)
-    race = Race()
-    race.samples = [] if result is None else samples_from_result(result)
-    return PlayedRun(past, RewindHistory(past.setting, AutoPause(options)), race, 0, ())
+    return PlayedRun.of_script(past, options, result)
 
 
 def open_replay(screen: ScrollingPageScreen, replay: Replay, view: CodeView, *, autoplay: bool = False) -> None:

@@ -35,6 +35,7 @@ NARROW_KEYS = (
     *TRAILING_KEYS,
 )
 SIMPLE_KEYS = (("-+", tr_lazy("keys.speed")), ("←", tr_lazy("keys.rewind")))
+TIMING_KEYS = (("→", tr_lazy("balance.second-key")), SIMPLE_KEYS[1])
 LOST_KEYS = (
     ("space", tr_lazy("keys.pause")),
     REWIND_KEY,

@@ -39,6 +39,7 @@ from capgame.tui.shift.footer_keys import (
     PLAYGROUND_KEYS,
     SHOW_HINT_KEY,
     SIMPLE_KEYS,
+    TIMING_KEYS,
     TRAILING_KEYS,
     TYPING_KEYS,
     WATCHING_KEYS,
@@ -202,7 +203,8 @@ class ShiftPicture:
             return keys
         if view.display is not None and not describe_loss(view):
             details = ("*", tr("display.show-all" if view.is_simple else "display.show-less"))
-            keys = (keys[0], *SIMPLE_KEYS, details, *TRAILING_KEYS)
+            clock = TIMING_KEYS if ScreenDetail.CLOCK in view.display.details else SIMPLE_KEYS
+            keys = (keys[0], *clock, details, *TRAILING_KEYS)
         keys = tuple(key for key in keys if key != SHOW_HINT_KEY and (view.verbs or key[0] != ":"))
         if not live.session.level.hints:
             return keys

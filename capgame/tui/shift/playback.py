@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.rewind.past import Moment
 from capgame.tui.engine.abilities import RunAbility
@@ -17,6 +18,7 @@ from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
+from capgame.values.units import SECOND_US, format_clock
 from capgame.views.shift.findings import has_active_probe
 from capgame.views.shift.quiet import DECISION_WINDOW_US, is_quiet
 
@@ -66,6 +68,15 @@ class PlaybackControls:
         self._attempt.set_running(self._attempt.live.paused)
         self._state.banner, self._state.stepping = None, False
         return ""
+
+    async def run_one_more_second(self) -> str:
+        """Run to the next whole second and pause there. Each further press on the way adds a second."""
+        live = self._attempt.live
+        stop_at_us = (live.stop_at_us or live.session.now // SECOND_US * SECOND_US) + SECOND_US
+        self._attempt.set_running(True)
+        live.stop_at_us = stop_at_us
+        self._state.banner, self._state.stepping = None, False
+        return tr("balance.runs-to", at=format_clock(min(stop_at_us, live.session.duration), tenths=False))
 
     async def step(self) -> str:
         """Pause, advance to the next visible event and describe it."""

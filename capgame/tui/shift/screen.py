@@ -58,11 +58,13 @@ _CLOCK_ACTIONS: dict[str, Callable[[PlaybackControls], Awaitable[str]]] = {
     "slower": lambda playback: playback.change_speed(-1),
     "faster": lambda playback: playback.change_speed(1),
     "step": PlaybackControls.step,
+    "second": PlaybackControls.run_one_more_second,
     "take_back": PlaybackControls.undo,
 }
 _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "pause": RunAbility.PAUSE,
     "step": RunAbility.PAUSE,
+    "second": RunAbility.PAUSE,
     "slower": RunAbility.SPEED,
     "faster": RunAbility.SPEED,
     "take_back": RunAbility.REWIND,
@@ -85,6 +87,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("minus", "clock('slower')", tr_lazy("keys.slower"), id="shift.slower"),
         Binding("plus,equals_sign", "clock('faster')", tr_lazy("keys.faster"), id="shift.faster"),
         Binding("full_stop", "clock('step')", tr_lazy("keys.step"), id="shift.step"),
+        Binding("right", "clock('second')", tr_lazy("balance.second-key"), id="shift.second"),
         Binding("backspace", "clock('take_back')", tr_lazy("keys.back-to-the-last-stop"), id="shift.take_back"),
         Binding("left", "look('past')", tr_lazy("keys.look-back"), id="shift.look_back"),
         Binding("tab", "look('next')", tr_lazy("keys.focus"), id="shift.next"),

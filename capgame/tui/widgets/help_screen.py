@@ -37,6 +37,7 @@ _REQUEST_HELP = (
 _CLOCK_HELP = (
     ("", tr_lazy("keyhelp.shift")),
     ("space", tr_lazy("keyhelp.run")),
+    ("→", tr_lazy("balance.second-help")),
     (".", tr_lazy("keyhelp.step")),
     ("- +", tr_lazy("keyhelp.speed")),
     ("←", tr_lazy("keyhelp.rewind")),

@@ -104,7 +104,7 @@ def trade_off_view(level: Level, result: RunResult, offers: Sequence[OfferView])
     product = weakest_product(result)
     own_play = result.outcome is RunOutcome.LOST and _has_other_moves(level, result)
     rivals = tuple(RivalOffer(offer) for offer in offers if own_play or not offer.chosen)
-    yours = _trade_off_point(level, result, product, PlaySource.BY_YOU)
+    yours = trade_off_point(level, result, product, PlaySource.BY_YOU)
     promised = (round(budget.slo * WHOLE_PPM) for budget in (result.uptime, result.truth))
     part = next((product_level(level, entry) for entry in level.products if entry.name == product), level)
     stale_allowed = build_workload(part).checked_as(part.score.model) not in STRICT_MODELS
@@ -121,8 +121,8 @@ def run_rival(level: Level, product: str, offer: str, seed: str) -> TradeOffPoin
             )
         except BadInput:  # the play responds to a page that this night does not have
             continue
-        return _trade_off_point(level, result, product, played)
-    return _trade_off_point(level, RunChoices(offer, seed).run(level, traced=False).result, product, PlaySource.ALONE)
+        return trade_off_point(level, result, product, played)
+    return trade_off_point(level, RunChoices(offer, seed).run(level, traced=False).result, product, PlaySource.ALONE)
 
 
 def explain_trade_off(level: Level, result: RunResult) -> TradeOffExplanation:
@@ -159,7 +159,7 @@ def _has_other_moves(level: Level, result: RunResult) -> bool:
     return any(play.moves or play.written or play.knobs or result.moves_done for play, _ in plays[:1])
 
 
-def _trade_off_point(level: Level, result: RunResult, product: str, played: PlaySource) -> TradeOffPoint:
+def trade_off_point(level: Level, result: RunResult, product: str, played: PlaySource) -> TradeOffPoint:
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
     setting = next(part for part in RunChoices.of_result(result, level).setting(level).parts if part.product == product)
     label = offer_label(setting)

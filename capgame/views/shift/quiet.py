@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.session import Session
+from capgame.levels.sections.display import ScreenDetail
 from capgame.views.shift.state import Traffic
 from capgame.views.shift.traffic import observe_traffic
 from capgame.views.shift.visibility import VisibilityFilter
@@ -17,6 +18,8 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
     now = session.now
     if session.pages and now < session.pages[0].at:  # let the player see the healthy cluster first
         return False
+    if timing_matters(session):
+        return False
     event_times = [fault.at + offset_us for fault in session.level.faults for offset_us in (0, fault.for_us or 0)]
     event_times += [step.at for region in session.level.cluster.regions for step in region.clients if step.at]
     event_times += [page.at for page in session.pages]
@@ -27,6 +30,15 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
         return False
     visibility = VisibilityFilter(session)
     return not visibility.unseen_faults and not any(map(_is_in_trouble, observe_traffic(session, visibility)))
+
+
+def timing_matters(session: Session) -> bool:
+    """Return whether the level is about a move's timing, and the player can still afford one."""
+    show = session.level.show
+    if show is None or ScreenDetail.CLOCK not in show.details:
+        return False
+    attention = session.operator.attention.at(session.now).have
+    return any(0 < verb.cost <= attention for verb in session.board.verbs)
 
 
 def _is_in_trouble(traffic: Traffic) -> bool:

@@ -1,0 +1,88 @@
+"""The ending of an act of the main campaign: the player's best run of each level so far, and what to play next."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from capgame.errors import BadInput
+from capgame.game.config import configure_run
+from capgame.game.headless import RunChoices
+from capgame.i18n import join_names, join_sentences, tr, tr_prose
+from capgame.levels.campaign import main_act
+from capgame.levels.index import level_key
+from capgame.levels.level import Level
+from capgame.moves.parser import parse_timed_move
+from capgame.strategies.cap import CapLabel
+from capgame.views.briefing.cards import offer_label
+from capgame.views.home import MAX_STARS, LevelRecord
+
+
+@dataclass(frozen=True, slots=True)
+class LevelChoice:
+    """The best run of one level. `offer` is empty if the level was not played."""
+
+    number: int
+    title: str
+    offer: str = ""
+    label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
+    response: str = ""  # the knobs that were set and the moves that were made
+    stars: int = 0
+    score: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class EndingView:
+    title: str
+    choices: tuple[LevelChoice, ...]
+    summary: str
+    next_steps: str
+    next_level: str  # the key of the level to continue with; empty if there is none
+    next_title: str
+
+
+def ending_view(
+    levels: Sequence[Level], records: Mapping[str, LevelRecord], runs: Mapping[str, RunChoices], following: Level | None
+) -> EndingView:
+    """Build the ending after the last of `levels`. `records` and the best `runs` are by level key."""
+    choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
+    act = main_act(levels[-1].act)
+    labels = Counter(choice.label for choice in choices if choice.stars)
+    stars = sum(choice.stars for choice in choices)
+    summary = tr(
+        "ending.summary",
+        stars=stars,
+        most=MAX_STARS * len(choices),
+        cp=labels[CapLabel.CP],
+        ap=labels[CapLabel.AP],
+        neither=labels[CapLabel.NEITHER],
+    )
+    next_act = following is not None and following.campaign == levels[-1].campaign
+    return EndingView(
+        tr("ending.title", numeral=act.numeral, act=act.name),
+        choices,
+        summary,
+        join_sentences(tr("ending.next-act" if next_act else "ending.next-on-call"), tr("ending.also")),
+        level_key(following) if following else "",
+        tr_prose(following.title) if following else "",
+    )
+
+
+def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) -> LevelChoice:
+    title = tr_prose(level.title)
+    if record is None:
+        return LevelChoice(level.number, title)
+    try:
+        presets = configure_run(level, offer=record.offer).told_knobs
+        config = (run or RunChoices(record.offer)).setting(level)
+    except BadInput:  # the save file may hold anything
+        return LevelChoice(level.number, title, record.offer, stars=record.stars, score=record.score)
+    label = CapLabel.UNKNOWN if level.products else offer_label(config)
+    if run is None:  # an older version saved only the number of moves
+        response = tr("screens.moves", count=record.moves) if record.moves else ""
+    else:
+        knobs = [f"{name} {value}" for name, value in run.knobs if value != presets.get(name)]
+        response = join_names([*knobs, *(parse_timed_move(line).text for line in run.moves)], "")
+    offer = "/".join(part.offer.name for part in config.parts)
+    return LevelChoice(level.number, title, offer, label, response, record.stars, record.score)

@@ -1,0 +1,71 @@
+# yaml-language-server: $schema=../level.schema.json
+capgame: 1
+id: mind-the-gap
+title: Mind the Gap
+act: 2
+number: 17
+teaches: >
+  A failover loses what the new primary has not received yet. While the old one is still sending, waiting buys correctness with downtime.
+story: >
+  You take orders for two shops over some very thin lines. Head office's replica, n1, is in charge, and its disk is nearly
+  full. Under primary-backup, the backups run many seconds behind it; the CRDT's replicas compare notes every 15 seconds. An
+  order that is lost or not found costs three refusals.
+
+cluster:
+  regions:
+    office: {nodes: n1}
+    city: {nodes: n2, clients: 12/s}
+    coast: {nodes: n3, clients: 12/s}
+  rtt: {office~city: 50ms, office~coast: 50ms, city~coast: 90ms}
+  lag: {n2: 17s, n3: 10s}
+
+strategies:
+  raft: {leader: n1, reads: lease}
+  primary-backup: {primary: n1}
+  crdt: {gossip: 15s}
+
+workload: {kind: register, keys: fresh, reads: 30%}  # with few keys, a lost write would hide behind the next one
+deadline: 120ms
+duration: 44s
+seed: TRAM
+
+faults:
+  - at: 17s
+    disk-full: n1
+    page: 1s
+    say: n1's disk filled up at 0:17. As a primary it still sends its backlog; n2 gets each order 17 s late, and n3 10 s late.
+
+moves: {budget: 2, refill: 1m, allow: [promote, transfer], from: page}
+
+score:
+  uptime: 62%
+  correctness: 68%
+  prices: {lost-write: 3, stale-read: 3}
+  stars: [700, 835]
+
+show: {details: [clock], values: [order]}
+
+plays:
+  - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
+  - {name: best raft, strategy: raft, moves: [page 1 + 0s transfer n2], expect: [outcome is won, correctness is 100%]}
+  - {name: idle primary-backup, strategy: primary-backup, expect: [outcome is lost]}
+  - {name: too early, strategy: primary-backup, moves: [page 1 + 2s promote n3], expect: [stars < 3, counts.lost-write >= 30]}
+  - {name: reference, strategy: primary-backup, moves: [page 1 + 7s promote n3], expect: [stars is 3]}
+  - {name: too late, strategy: primary-backup, moves: [page 1 + 15s promote n3], expect: [stars is 2, correctness is 100%]}
+  - {name: the other backup, strategy: primary-backup, moves: [page 1 + 7s promote n2], expect: [stars < 2, counts.lost-write >= 60]}
+  - {name: best crdt, strategy: crdt, expect: [outcome is won, uptime is 100%]}
+lesson: {choice: on}
+
+hints:
+  - Whatever a backup hasn't received when it takes over is lost. Which backup has everything first, and when?
+  - The last order was taken at 0:17. Add the backup's delay, and remember that a promotion takes two seconds.
+  - "Pick primary-backup. Run the clock to 0:25, then `promote n3`."
+
+debrief:
+  frontier: on
+  aha: >
+    An asynchronous backup is as far behind as its lag. Promote it early and the gap is lost; promote it late and you
+    refuse orders for nothing. Raft hands over without a gap, but pays for that on every write.
+  ask: How long would you wait for a backlog if you couldn't tell whether it was still coming?
+  sources:
+    - "GitHub 2018: October 21 post-incident analysis, on writes that had not been replicated before a failover"

@@ -1,0 +1,71 @@
+# yaml-language-server: $schema=../level.schema.json
+capgame: 1
+id: overbooked
+title: Overbooked
+act: 2
+number: 13
+teaches: >
+  Availability is not all or nothing. A side that is cut off can keep selling for as long as the stock covers both sides.
+story: >
+  The airline again, with 340 seats on the last flight before the holidays. The cable to Europe is about to go. A refused
+  passenger flies with a rival; an overbooked one costs as much as three refusals. Under escrow, Europe gets a fifth of
+  the seats.
+
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 7/s}
+    eu: {nodes: n3, clients: 20/s}
+  rtt: {inside: 2ms, us~eu: 80ms}
+
+strategies:
+  raft: {leader: n1}
+  crdt: {gossip: 100ms}
+  escrow: {shares: "us:80 eu:20"}
+
+workload: {kind: tickets, seats: 340, reserve: 50%, list: 50%}
+deadline: 400ms
+duration: 36s
+seed: FARE
+
+faults:
+  - at: 3s
+    for: 32s
+    cut: us | eu
+    page: 1s
+    say: The cable is cut until 0:35. By then America will sell about 110 more seats, and n3 won't hear of any of them.
+
+moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}
+
+score:
+  model: eventual
+  uptime: 60%
+  correctness: 82%
+  prices: {oversold: 3}
+  stars: [700, 810]
+
+show: {details: [clock]}
+
+plays:
+  - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
+  - {name: best raft, strategy: raft, moves: [page 1 + 0s reads n3 stale], expect: [outcome is won, correctness is 100%]}
+  - {name: best escrow, strategy: escrow, expect: [stars is 2]}
+  - {name: too early, strategy: crdt, moves: [page 1 + 5s freeze n3], expect: [stars is 2, correctness is 100%]}
+  - {name: reference, strategy: crdt, moves: [page 1 + 15s freeze n3], expect: [stars is 3]}
+  - {name: a little late, strategy: crdt, moves: [page 1 + 20s freeze n3], expect: [outcome is won]}
+  - {name: too late, strategy: crdt, moves: [page 1 + 25s freeze n3], expect: [stars < 3, counts.oversold >= 10]}
+  - {name: idle crdt, strategy: crdt, expect: [stars < 3, uptime is 100%]}
+lesson: {choice: on}
+
+hints:
+  - "Europe's first sales do no harm: there are seats to spare. When does that stop being true?"
+  - n3 counts only its own sales. Some of the seats that it still shows are the ones America will sell.
+  - "Pick crdt. Let the clock run until n3 shows a little over 110 seats left, then `freeze n3`."
+
+debrief:
+  frontier: on
+  aha: >
+    While the seats cover both sides, selling without coordination costs nothing. After that, every sale overbooks. Raft
+    stops Europe at once, and escrow at a share that was fixed in advance; with a CRDT you choose the moment.
+  ask: How much would you hold back if you didn't know when the cable would be repaired?
+  sources:
+    - "Brewer 2012: CAP twelve years later, on limiting risk during a partition and compensating afterwards"

@@ -1,0 +1,150 @@
+"""Knobs on the choice page, running to a chosen second, the debrief's frontier and the ending."""
+
+from dataclasses import replace
+from functools import cache
+
+import pytest
+from players import playing
+from results import make_result
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.campaign import levels_in_campaign
+from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.records.progress import Progress
+from capgame.strategies.cap import CapLabel
+from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.home.ending_screen import EndingScreen
+from capgame.tui.lookback.screen import LookBackScreen
+from capgame.tui.messages import OpenBriefing
+from capgame.values.units import SECOND_US
+from capgame.views.postmortem.known_plays import night_frontier, recorded_choices, run_known_play
+from capgame.views.shift.quiet import is_quiet
+
+pytestmark = pytest.mark.slow
+
+OVERBOOKED = find_level("overbooked")
+
+
+@cache
+def frozen_at(second):
+    return run_level(OVERBOOKED, strategy="crdt", moves=[f"{second}s freeze n3"] if second else []).result
+
+
+@cache
+def known_plays():
+    offers = [offer.name for offer in OVERBOOKED.offers]
+    return tuple(run_known_play(OVERBOOKED, each) for each in recorded_choices(OVERBOOKED, OVERBOOKED.seed, offers))
+
+
+def frontier_of(result):
+    return replace(night_frontier(OVERBOOKED, result, ()), plays=known_plays(), pending=False)
+
+
+async def open_briefing(player, name):
+    player.app.post_message(OpenBriefing(name))
+    await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+
+
+async def select_offer(player, name):
+    cards = player.app.screen.plan.chooser.products[0].cards
+    await player.press(next(card.key for card in cards if card.name == name))
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+async def test_knobs_set_on_the_choice_page_change_the_card_and_the_shift(tmp_path, size):
+    async with playing(tmp_path, size=size, home=True) as player:
+        await open_briefing(player, "man-overboard")
+        assert "force" in player.text
+        await select_offer(player, "quorum")
+        card = player.app.screen.plan.chooser.products[0].selected.card
+        await player.press("left", "left", "down", "left")
+        await player.click("◂")  # W is at its lowest already
+        await player.press("down", "left")
+        assert "Confirm a scan once 1 of the 5" in player.text
+        changed = player.app.screen.plan.chooser.products[0].selected.card
+        assert (card.label, changed.label) == (CapLabel.NEITHER, CapLabel.AP)
+        assert changed.latency != card.latency
+        await player.press("enter")
+        assert [player.shift.setting.knobs[name] for name in "rw"] == [1, 1]
+
+
+async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_comes_first(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, "overbooked")
+        await select_offer(player, "crdt")
+        await player.press("enter", "right", "right")
+        assert await player.until_it_stops() == 2 * SECOND_US
+        await player.press(*["right"] * 5)
+        assert await player.until_it_stops() == 4 * SECOND_US
+        await player.press("right", "right", "right")
+        assert await player.until_it_stops() == 7 * SECOND_US
+
+
+def test_a_level_about_timing_is_not_fast_forwarded_while_a_move_is_affordable():
+    def quiet_at_17s(level):
+        return is_quiet(run_level(level, strategy="crdt", until_us=17 * SECOND_US).session)
+
+    assert not quiet_at_17s(OVERBOOKED)
+    assert quiet_at_17s(replace(OVERBOOKED, show=replace(OVERBOOKED.show, details=())))
+
+
+def test_the_verdict_counts_what_a_run_gave_away_on_its_side_of_the_best_play():
+    best = max(known_plays(), key=lambda play: play.score)
+    early, late = frozen_at(5), frozen_at(30)
+    missed = early.uptime.offered - early.uptime.in_time - best.missed
+    oversold = late.counts["oversold"] - best.wrong_costs.get("oversold", (0, 0))[0]
+    losses = tr("balance.more-missed", count=missed)
+    assert tr("balance.too-careful", losses=losses, offer="crdt") in frontier_of(early).verdict
+    losses = tr("balance.more-wrong", count=oversold, kind=tr("harm.oversold.name", count=oversold))
+    assert tr("balance.too-bold", losses=losses, offer="crdt") in frontier_of(late).verdict
+    assert frontier_of(best.choices.run(OVERBOOKED).result).verdict == tr("balance.none-better")
+
+
+def test_the_line_has_only_unbeaten_runs_and_includes_the_players():
+    frontier = frontier_of(frozen_at(22))
+    uptimes, correctnesses = zip(*frontier.line, strict=True)
+    assert list(uptimes) == sorted(set(uptimes))
+    assert list(correctnesses) == sorted(set(correctnesses), reverse=True)
+    assert frontier.yours.position in frontier.line
+
+
+def test_a_plays_target_and_time_are_shown_only_after_a_win():
+    reference = known_plays()[0]
+    assert "freeze n3 at 0:19" in frontier_of(frozen_at(5)).describe(reference)
+    hidden = frontier_of(frozen_at(0)).describe(reference)
+    assert "freeze" in hidden
+    assert not any(character.isdigit() for character in hidden)
+
+
+@pytest.mark.parametrize(("second", "can_watch"), [(5, True), (0, False)])
+async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(tmp_path, second, can_watch):
+    Progress(tmp_path).record(frozen_at(30))
+    async with playing(tmp_path, size=(120, 40), home=True) as player:
+        await open_briefing(player, "overbooked")
+        await player.end_with(frozen_at(second))
+        assert tr("balance.legend-earlier") in player.text
+        await player.until(lambda: "Look again" in player.text)
+        await player.press("down", "v")
+        assert isinstance(player.app.screen, LookBackScreen) == can_watch
+
+
+@pytest.mark.parametrize(("last", "following"), [("opening-night", "overbooked"), ("opening-bell", "first-cut")])
+async def test_an_act_ends_with_the_players_choices_and_leads_on(tmp_path, last, following):
+    progress, level = Progress(tmp_path), find_level(last)
+    played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
+    for each in played[:-1]:
+        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
+    reference = next(play for play in level.plays if play.name == "reference")
+    result = run_level(level, strategy=reference.strategy, moves=reference.moves).result
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, last)
+        await player.end_with(result)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, EndingScreen))
+        assert all(each.title in player.text for each in played)
+        assert tr("ending.also")[-12:] in " ".join(player.text.split())
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        assert player.app.campaign.level.id == following
