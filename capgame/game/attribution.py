@@ -1,18 +1,22 @@
-"""Finds the fault that most likely made a node answer wrongly. The checkers quote it in an anomaly's sentence."""
+"""Says what faults a node was under when it answered wrongly. The checkers quote that in an anomaly's sentence.
+
+This is an observation, not a cause. Only the postmortem's replays can tell which faults mattered.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from capgame.checkers.messages import timed_text
 from capgame.game.service import Service
+from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.resolution import DirectedLink
-from capgame.nemesis.runner import ActiveFault
+from capgame.nemesis.runner import ActiveFault, Nemesis
 
 
 class Attribution(NamedTuple):
-    """The fault that explains a node's wrong answer. `since` is when it began, in microseconds."""
+    """A fault that affected a node. `since` is when it began, in microseconds."""
 
     node: str
     effect: str  # "cut", "cut-from" (the leader), "link", or the word of a fault on the node itself
@@ -20,23 +24,67 @@ class Attribution(NamedTuple):
     since: int
 
     def __str__(self) -> str:
-        """Return a clause such as `n3 had been cut off since 12.0 s`. It is stored in results."""
+        return self.clause
+
+    @property
+    def clause(self) -> str:
+        """A clause such as `n3 had been cut off since 12.0 s`. It is stored in results."""
         began = timed_text.format_seconds(self.since)
         return timed_text.tr(f"faults.{self.effect}-cause", node=self.node, leader=self.leader, at=began)
+
+
+class DiskLoss(NamedTuple):
+    """At `at`, a node lost what it had synced from `since` on."""
+
+    node: str
+    since: int
+    at: int
+
+
+def describe_circumstances(
+    service: Service, nemesis: Nemesis, node: str, at: int, is_undone: Callable[[ActiveFault], bool]
+) -> str:
+    """Return a clause on the node's faults at time `at`, and on a disk loss before or after; empty if it had none."""
+    by_effect = {
+        entry.effect: entry for entry in reversed([*_attributions(service, node, nemesis.holding(at), is_undone)])
+    }
+    clauses = [entry.clause for entry in sorted(by_effect.values(), key=lambda entry: entry.since)]
+    losses = [loss for loss in disk_losses(nemesis) if loss.node == node and loss.since <= at]
+    # A later loss is known only to the final reads.
+    if loss := next((loss for loss in losses if loss.at >= at), losses[-1] if losses else None):
+        clauses.append(timed_text.tr("mechanisms.disk-lost-at", node=node, at=timed_text.format_seconds(loss.at)))
+    return timed_text.tr("mechanisms.circumstances", clauses=timed_text.join_names(clauses)) if clauses else ""
+
+
+def disk_losses(nemesis: Nemesis) -> list[DiskLoss]:
+    """Return the wiped disks, and the power failures of disks that were ignoring syncs, earliest first."""
+    losses = [DiskLoss(node, 0, change.at) for change in nemesis.changes for node in change.wiped]
+    for crash in (active for active in nemesis.begun if active.fault.disk_fate == "lose"):
+        for lying in nemesis.holding(crash.began):
+            if lying.fault.word == FaultKind.LOSE_SYNC:
+                losses += [
+                    DiskLoss(node, lying.began, crash.began) for node in crash.machines if node in lying.machines
+                ]
+    return sorted(losses, key=lambda loss: loss.at)
 
 
 def attribute(
     service: Service, node: str, faults: Sequence[ActiveFault], is_undone: Callable[[ActiveFault], bool]
 ) -> Attribution | None:
-    """Return which of the active `faults` affected the node. Newer ones are preferred, and degraded links come last."""
+    """Return the newest of the active `faults` that affected the node. Degraded links come last."""
+    return next(_attributions(service, node, faults, is_undone), None)
+
+
+def _attributions(
+    service: Service, node: str, faults: Sequence[ActiveFault], is_undone: Callable[[ActiveFault], bool]
+) -> Iterator[Attribution]:
     for active in sorted(faults, key=lambda held: (held.fault.degrades_links, -held.began)):
         leader = service.leader_named()
         # Without a leader, no single degraded link matters more than another.
         leader_matters = not active.fault.degrades_links or not service.setting.strategy.leaderless
         effect = _effect_on_node(active, node, service.cluster.members, leader if leader_matters else "")
         if effect and not is_undone(active):
-            return Attribution(node, effect, leader, active.began)
-    return None
+            yield Attribution(node, effect, leader, active.began)
 
 
 def _effect_on_node(active: ActiveFault, node: str, members: tuple[str, ...], leader: str) -> str:

@@ -18,7 +18,7 @@ from itertools import zip_longest
 from capgame.compat.members import moved
 from capgame.errors import BadInput, Problem
 from capgame.game import events
-from capgame.game.attribution import attribute, is_link_affected
+from capgame.game.attribution import describe_circumstances, is_link_affected
 from capgame.game.config import RunConfig
 from capgame.game.fog import DelayedTallies, FaultDiscovery
 from capgame.game.operator.console import MoveResponse, Operator
@@ -292,13 +292,13 @@ class Session:
         return next(iter(matching + with_leader), self.services[0])
 
     def explain(self, service: Service, node: str, at: int) -> str:
-        """Return the fault that most likely made `node` answer wrongly at time `at`, or an empty string."""
+        """Return what faults `node` was under at time `at`, or an empty string."""
 
         def is_undone(active: ActiveFault) -> bool:
             reset_at = self.set_right_at(active, (node,))
             return reset_at is not None and reset_at <= at
 
-        return str(attribute(service, node, self.nemesis.holding(at), is_undone) or "")
+        return str(describe_circumstances(service, self.nemesis, node, at, is_undone))
 
     def set_right_at(self, active: ActiveFault, nodes: Sequence[str]) -> int | None:
         """Return when the operator finished resetting these nodes' clocks.

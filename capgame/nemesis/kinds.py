@@ -304,7 +304,6 @@ FAULTS: dict[str, FaultSpec] = {
             harms_disk=True,
             delays=False,
             defies=tr_lazy("faults.lose-sync-defies"),
-            bears=True,
             weigh=lambda machine, faults: machine.forget_syncs(bool(faults)),
         ),
         FaultSpec(

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
+from capgame.sim.evidence import Evidence
 from capgame.sim.geography import Geography, MonitorConfig, dedicated_sites, one_way_delay_us, site_endpoint
 from capgame.sim.incarnation import Incarnation
 from capgame.sim.machine import Machine
@@ -60,6 +61,7 @@ class Cluster:
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the data type that the cluster replicates
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
+        self.evidence = Evidence()  # for postmortems; never affects a run
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move
@@ -105,6 +107,7 @@ class Cluster:
     def note_reign(self, reign: Leadership) -> None:
         """Record a leadership. A primary that restarts in its old epoch does not count as a takeover."""
         self.reigns.append(reign)
+        self.evidence.note_epoch(reign.epoch)
         last = self.takeovers[-1] if self.takeovers else None
         if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
             self.takeovers.append(reign)

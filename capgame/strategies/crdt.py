@@ -35,6 +35,14 @@ from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta, GossipAck
 from capgame.strategies.gossip.states import KeyStates, ReplyCache
 from capgame.strategies.knob import Choice, FailureMode, Risk, declare_knobs
+from capgame.strategies.mechanisms import (
+    LOST_DISK,
+    OWN_COPY,
+    REPEATED_RETRY,
+    SKEWED_TIMESTAMPS,
+    UNCOORDINATED,
+    sight_if_stamped_early,
+)
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.crdt import MVRegister
 from capgame.values.move_kind import MoveKind
@@ -122,6 +130,14 @@ class Crdt(GossipStrategy):
         **GOSSIP_PROBES,
     }
     knobs = declare_knobs(GOSSIP_INTERVAL, TYPE, REGISTER)
+    acknowledges_alone = True
+    mechanisms = (
+        SKEWED_TIMESTAMPS.at(register="lww"),
+        OWN_COPY.at(register="lww"),
+        REPEATED_RETRY,
+        LOST_DISK,
+        UNCOORDINATED,
+    )
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
@@ -158,6 +174,8 @@ class Crdt(GossipStrategy):
             for key, before, new_state in zip(keys, states, new_states, strict=True):
                 change = KeyUpdate(self.log.author, self.stamp(), write.f, write.value, before, new_state)
                 self.log.publish(Delta(key, self.states.shape.delta(self.states.get(key), change)))
+                if self.sequential.blind(write.f):
+                    sight_if_stamped_early(self, change.stamp, key, write.identity)
             self.answers.keep(write.identity, answer)
         return answer
 

@@ -22,6 +22,7 @@ from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.knob import FailureMode, Knob, TypedKnob, V
 from capgame.strategies.latency import BaselineLatency, mean_latency
 from capgame.strategies.locks import checks_tokens
+from capgame.strategies.mechanisms import REPEATED_RETRY, Mechanism
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import Lock, SequentialSpec, State
 
@@ -108,10 +109,12 @@ class Strategy(Node):
     void: ClassVar[tuple[str, ...]] = ("clock", "force", "lose-sync", "replace", "stale-plan", "wipe")
     rejoins: ClassVar[bool] = False  # its claim survives wiping a minority of disks
     regroups: ClassVar[bool] = False  # it drops unreachable members, so a few nodes may hold the only copies
+    acknowledges_alone: ClassVar[bool] = False  # a write may be on no disk but that of the node that was asked
     divides: ClassVar[bool] = False  # replicas hold shares of a stock, and one without a share may refuse
     cluster_keys: ClassVar[tuple[str, ...]] = ()  # which of `lag`, `shards`, `prefer` and `chain` it uses
     knobs: ClassVar[dict[str, Knob]] = {}
     probes: ClassVar[Mapping[str, str]] = {}  # rare states for the fuzzer to reach: name -> description
+    mechanisms: ClassVar[tuple[Mechanism, ...]] = (REPEATED_RETRY,)  # how it goes wrong, most specific first
     scenarios: ClassVar[tuple[FuzzScenario, ...]] = ()  # for probes that random trials rarely reach
     verbs: ClassVar[tuple[str, ...]] = ()  # protocol-specific moves, in addition to the general ones
     lax_reads: ClassVar[tuple[str, ...]] = ()  # values of the `reads` knob that the move `reads NODE strong` overrides

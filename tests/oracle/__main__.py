@@ -9,7 +9,7 @@ from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 
 from tests.oracle.report import Report
-from tests.oracle.runs import check_run
+from tests.oracle.runs import check_generated, check_run
 
 PROGRESS_EVERY = 50  # runs
 
@@ -19,6 +19,7 @@ def main():
     parser.add_argument("--runs", type=int, default=100, help="how many runs to play (default: 100)")
     parser.add_argument("--first", type=int, default=0, help="the number of the first run, as a finding gives it")
     parser.add_argument("--thorough", action="store_true", help="check previews and the postmortem in every run")
+    parser.add_argument("--generated", action="store_true", help="play generated levels instead of the shipped ones")
     parser.add_argument("--jobs", type=int, default=1, help="how many processes to use")
     parser.add_argument("--examples", type=int, default=3, help="how many findings of each kind to print")
     options = parser.parse_args()
@@ -26,7 +27,8 @@ def main():
         parser.error("--runs and --jobs must be positive, and --first and --examples must not be negative")
     numbers = range(options.first, options.first + options.runs)
     total = Report()
-    for done, report in enumerate(_reports(numbers, options.jobs, thorough=options.thorough), 1):
+    check = check_generated if options.generated else partial(check_run, thorough=options.thorough)
+    for done, report in enumerate(_reports(partial(_check, check), numbers, options.jobs), 1):
         total.checked += report.checked
         total.findings += report.findings
         for finding in report.findings[:1]:
@@ -38,8 +40,7 @@ def main():
     return bool(total.findings)
 
 
-def _reports(numbers, jobs, *, thorough):
-    check = partial(_check, thorough=thorough)
+def _reports(check, numbers, jobs):
     if jobs == 1:
         yield from map(check, numbers)
         return
@@ -47,11 +48,11 @@ def _reports(numbers, jobs, *, thorough):
         yield from pool.map(check, numbers)
 
 
-def _check(number, *, thorough):
+def _check(check, number):
     """Return one run's report. A crash is a finding too, so that it does not end a long search."""
     report = Report(where=f"run {number}")
     try:
-        check_run(number, report, thorough=thorough)
+        check(number, report)
     except Exception:
         report.add("crash", "nothing", [traceback.format_exc(limit=-4)])
     return report

@@ -1,4 +1,4 @@
-"""Checks a postmortem: its counts against the history, and its praise, blame and advice by playing the night again."""
+"""Checks a postmortem: its counts against the history, and its causes, praise and advice by playing the night again."""
 
 from __future__ import annotations
 
@@ -7,15 +7,18 @@ from dataclasses import replace
 from math import isclose
 
 from capgame.game.headless import RunChoices
+from capgame.history.operation import OK
 from capgame.levels.nights import draw_night, freeze_night
+from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import (
     BetterChoices,
     ChargedTotal,
     Effect,
-    FaultEffect,
+    FaultsSuffice,
     LostOnOtherNights,
+    MechanismAtWork,
     MoveEffect,
     MoveReopensGap,
     RivalScore,
@@ -27,10 +30,13 @@ from capgame.views.analysis.claims import (
     join_statements,
 )
 from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.analysis.move_review import has_no_known_win
+from capgame.views.postmortem.cap_labels import run_label
 from capgame.views.postmortem.cost import describe_cost
 from capgame.views.postmortem.ending import describe_ending, describe_losing_interval
 from capgame.views.postmortem.summary import summarize_run
 from tests.oracle.facts import differs
+from tests.oracle.mechanisms import CASES, mechanism_at_work
 from tests.oracle.truth import SERVED, Truth
 from tests.quotes import QuotableText, quote
 
@@ -47,8 +53,11 @@ MESSAGES = {
     BetterChoices: (
         "summary.too-late summary.corrected advice.knob advice.shed advice.far advice.majority advice.others-answered "
         "advice.others-right advice.others-kept advice.another-wins advice.same-moves-win verdict.sooner "
-        "comparison.timing"
+        "comparison.timing advice.outlived advice.overloaded advice.ran-out advice.own-copy advice.other-offer "
+        "advice.other-verbs"
     ),
+    FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed summary.search-cut-short",
+    MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),
     MoveReopensGap: "comparison.right-call",
     RivalScore: (
         "verdict.ahead-of-the-best verdict.behind-the-best verdict.even-with-the-best comparison.best-gets "
@@ -71,6 +80,9 @@ def check_postmortem(level, run, report):
     summary = summarize_run(level, run)
     lines = join_statements(summary.happened, summary.advice, summary.prevented, summary.luck)
     _check_lines(lines, Night(level, run), report)
+    if not run.result.won and summary.advice and not has_no_known_win(level, run.result.offer):
+        report.add("advice without a replay", summary.advice, [] if claims_of(summary.advice) else ["it has no claim"])
+    return summary
 
 
 def _check_lines(lines, night, report):
@@ -171,20 +183,51 @@ def move_reopens_gap(claim, night):
         yield f"{harm(claim.with_move)} requests are harmed with it and {harm(claim.without)} without"
 
 
-def fault_effect(claim, night):
-    level = freeze_night(draw_night(night.level, night.result.seed))
-    others = tuple(fault for fault in level.faults if fault.at != claim.began)
-    without = night.choices.run(replace(level, faults=others), traced=False)
+def faults_suffice(claim, night):
+    level, harm = freeze_night(draw_night(night.level, night.result.seed)), claim.harm
 
-    def harm(run):
+    def count(run):
         truth = Truth(run.judged)
-        if claim.kinds:
-            return sum(charge.anomaly.kind in claim.kinds for charge in truth.service(claim.product).judge.charges)
-        requests = truth.requests(claim.product, claim.since - 1, run.judged.now + 1, (claim.group,))
-        return sum(claim.since <= op.at <= claim.until and outcome != SERVED for op, outcome in requests)
+        if harm.kinds:
+            anomalies = (charge.anomaly for charge in truth.service(harm.product).judge.charges)
+            times = [anomaly.at for anomaly in anomalies if anomaly.kind in harm.kinds]
+        else:
+            unserved = (op for op, outcome in truth.outcomes(harm.product) if outcome != SERVED)
+            times = [op.at for op in unserved if op.group == harm.group]
+        return sum(harm.since <= at and (harm.until is None or at <= harm.until) for at in times)
 
-    if harm(without) >= harm(night.run):
-        yield f"{harm(night.run)} requests are harmed with it and {harm(without)} without"
+    def count_with(indices):
+        faults = tuple(level.faults[index] for index in sorted(indices))
+        return count(night.choices.run(replace(level, faults=faults), traced=False))
+
+    total = count(night.run)
+    if 2 * (alone := count_with(claim.faults)) <= total:
+        yield f"these faults alone harm {alone} requests of {total}"
+    for index in claim.faults if claim.is_minimal else ():
+        if 2 * (without := count_with({*claim.faults} - {index})) > total:
+            yield f"{without} requests of {total} are harmed without fault {index}"
+
+
+def check_labels(level, run, report):
+    """Check each product's CAP label against its history. CP must hold even where the level allows stale reads."""
+    for service in run.judged.services:
+        label, reasons = run_label(service.setting, run.result), []
+        if label is CapLabel.CP:
+            reasons = [charge.anomaly.sentence for charge in _strict_charges(level, run, service)]
+        elif label is CapLabel.AP:
+            reasons = [f"a request got {op.why}" for op in service.judge.offered if op.why and op.completion is not OK]
+            machines = service.cluster.machines.values()
+            reasons += [f"{machine.name} refuses" for machine in machines if machine.fenced or machine.frozen]
+        report.add(f"label {label.value}", label.value, reasons[:1])
+
+
+def _strict_charges(level, run, service):
+    if service.judge.model in ("linearizable", "invariant"):
+        return service.judge.charges
+    products = tuple(replace(each, score=replace(each.score, model="linearizable")) for each in level.products)
+    strict = replace(level, score=replace(level.score, model="linearizable"), products=products)
+    again = RunChoices.of_result(run.result, level).run(strict, traced=False)
+    return Truth(again.judged).service(service.name).judge.charges
 
 
 def better_choices(claim, night):
@@ -224,7 +267,8 @@ CHECKS = {
     WithoutMoves: without_moves,
     MoveEffect: move_effect,
     MoveReopensGap: move_reopens_gap,
-    FaultEffect: fault_effect,
+    FaultsSuffice: faults_suffice,
+    MechanismAtWork: mechanism_at_work,
     BetterChoices: better_choices,
     RivalScore: rival_score,
     SpareMove: spare_move,

@@ -9,9 +9,11 @@ from capgame.game.session import Session
 from capgame.moves.parser import parse_immediate_move
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
+from capgame.views.analysis.claims import MechanismAtWork
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed
-from tests.oracle.postmortems import check_ending, check_postmortem
+from tests.oracle.generated import generated_run
+from tests.oracle.postmortems import check_ending, check_labels, check_postmortem
 from tests.oracle.previews import check_preview
 from tests.oracle.report import Report
 from tests.oracle.scenarios import TICK_US, level_choices, night_moves, random_move, scenario
@@ -45,6 +47,20 @@ def check_run(number, report, *, thorough=False):
     check_level(level, choices, rng, report, previews=previews, postmortem=postmortem, name=f"run {number}")
 
 
+@gc.gc_paused()
+def check_generated(number, report):
+    """Play one generated level, and check its postmortem and its label."""
+    level, choices = generated_run(number)
+    report.where = f"generated level {number} ({choices})"
+    run = choices.run(level, traced=False)
+    check_ending(level, run, report)
+    check_labels(level, run, report)
+    summary = check_postmortem(level, run, report)
+    if summary.is_wrong_answer and not run.result.won:
+        names = [claim.name for claim in summary.claims if isinstance(claim, MechanismAtWork)]
+        report.add(f"loss by wrong answers, mechanism: {next(iter(names), 'none')}", "", ())
+
+
 def check_level(level, choices, rng, report, *, previews=0, postmortem=False, name=""):
     setting = choices.setting(level)
     script = build_move_script(setting, choices.moves)
@@ -54,6 +70,7 @@ def check_level(level, choices, rng, report, *, previews=0, postmortem=False, na
     report.where = watcher.name
     run = HeadlessRun(setting, tuple(move for _, move in script), session, run_stepped(finish_run(session)), session)
     check_ending(level, run, report)
+    check_labels(level, run, report)
     if postmortem:
         check_postmortem(level, run, report)
     session.close()

@@ -23,9 +23,10 @@ from capgame.levels.loader import load_text
 from capgame.views.analysis.best_run import compare_with_best, precompute_best_run
 from capgame.views.analysis.impacts import narrow_to_worst_interval, ranked_impacts
 from capgame.views.analysis.intervals import describe_interval
+from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.analysis.root_cause import RootCause
-from capgame.views.postmortem.advice import BOUND_ADVICE_IDS, advice_for_impact, advice_from_result
+from capgame.views.postmortem.advice import advice_for_impact, advice_from_result
 from capgame.views.postmortem.offer_advice import explain_unwinnable_offer
 from capgame.views.postmortem.summary import (
     _describe_prevented_harm,
@@ -59,7 +60,9 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
     assert lines.happened == (
         tr("summary.move-led", move=tr("summary.move-at", move="promote n2", at="0:19"))
         + " "
-        + tr("summary.split-brain", rival="n2", at="0:21", by="n1", what=tr_term("writes"))
+        + tr("mechanisms.two-leaders", rival="n2", at="0:21", node="n1")
+        + " "
+        + tr("mechanisms.lossy-failover", node="n2", acknowledger="n1")
     )
     assert quote("harm.lost-write.became", what=tr_term("writes")) in QuotableText(lines.cost)
     assert QuotableText(lines.advice).startswith(
@@ -111,10 +114,10 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
 
 
 @pytest.mark.slow
-def test_who_ran_out_is_told_so_though_it_could_borrow_again_before_the_end() -> None:
+def test_the_winning_plays_move_is_suggested_if_one_transfer_of_shares_does_not_help() -> None:
     run = run_level(find_level("the-last-seat"), traced=False)
     said = advice_for_impact(run, narrow_to_worst_interval(run, ranked_impacts(run)[0]))
-    assert QuotableText(said).startswith(quote("advice.ran-out", short="n2", rich="n3"))
+    assert said == tr("advice.other-verbs", verbs=tr("common.quoted", move="rebalance"))
 
 
 @pytest.mark.slow
@@ -204,10 +207,6 @@ def test_one_request_short_of_a_star_is_one_request() -> None:
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", rf"stars: [\1, {wanted}]", level.source))
     said = summarize_run(level, run_level(level, moves=moves)).advice
     assert said.startswith(tr("summary.star-served", wanted=wanted, stars="★★★", count=1))
-
-
-def test_advice_names_the_customers_that_it_is_about() -> None:
-    assert all("eu" in tr(id_, group="eu") for id_ in BOUND_ADVICE_IDS.values())
 
 
 @pytest.mark.slow
@@ -457,7 +456,7 @@ def test_a_write_that_nobody_wrote_over_did_not_lose_to_a_timestamp() -> None:
     """Every key is written once here. Nor is the knob that wins the level one to change."""
     run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=50_000_000)
     lines = summarize_run(DISK, run, 0)
-    assert quote("summary.no-copy-left", by="n5") in QuotableText(lines.happened)
+    assert quote("mechanisms.lost-disk", by="n5") in QuotableText(lines.happened)
     assert quote("advice.knob") not in QuotableText(lines.advice)
 
 
@@ -469,8 +468,10 @@ def test_writes_that_went_with_two_disks_name_both() -> None:
     even = [
         place for node in ("n4", "n5") for place in [n for n, op in enumerate(lost.operations) if op.node == node][:3]
     ]
-    halves = replace(lost, operations=tuple(lost.operations[n] for n in even), anomalies=lost.anomalies[:6])
-    assert advice_for_impact(run, halves) == tr("advice.disks-lost", nodes="n4 and n5")
+    operations = tuple(lost.operations[n] for n in even)
+    anomalies = tuple(anomaly for anomaly in lost.anomalies if anomaly.operations[0] in {op.id for op in operations})
+    halves = replace(lost, operations=operations, anomalies=anomalies)
+    assert explain_impact(run, halves) == tr("mechanisms.lost-disk", by="n4 and n5")
 
 
 @pytest.mark.slow
@@ -478,7 +479,7 @@ def test_a_write_that_was_written_over_lost_to_a_timestamp() -> None:
     carts = load_text(
         CARTS.replace("siblings", "lww, r: 1, w: 1").replace("weights: {add: 2}", "prices: {stale-read: 0.001}")
     )
-    assert tr("summary.last-writer-won") in summarize_run(carts, run_level(carts), 0).happened
+    assert tr("mechanisms.overwritten") in summarize_run(carts, run_level(carts), 0).happened
 
 
 @pytest.mark.slow

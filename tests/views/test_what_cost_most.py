@@ -252,7 +252,7 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     level = load_text(BOOTS)
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
     assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
-    assert quote("summary.heir-lacked", heir="n3", by="n2") in QuotableText(
+    assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(
         summarize_run(level, run, events=1).happened
     )
     told = [line.text for line in run.session.log.lines if quote("console.leads") in QuotableText(line.text)]

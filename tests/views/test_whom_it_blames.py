@@ -66,7 +66,9 @@ def test_the_far_end_of_another_node_s_bad_line_is_not_said_to_be_on_it():
 def test_one_bad_link_explains_a_follower_if_it_is_the_one_to_its_leader():
     calm = run_until(level("raft"), 2 * S).service.leader_named()
     session = run_until(level("raft", faults=(f"at: 2s, link: n5 <-> {calm}, delay: 400ms",)), 3 * S)
-    assert session.explain(session.service, "n5", 3 * S) == tr("faults.link-cause", node="n5", at="2.0 s")
+    assert session.explain(session.service, "n5", 3 * S) == tr(
+        "mechanisms.circumstances", clauses=tr("faults.link-cause", node="n5", at="2.0 s")
+    )
 
 
 def test_where_nobody_leads_one_bad_link_of_several_explains_nothing():

@@ -18,7 +18,9 @@ from capgame.strategies.causal.messages import (
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta
 from capgame.strategies.gossip.states import KeyStates
+from capgame.strategies.mechanisms import RareState, sight, sight_if_stamped_early
 from capgame.strategies.strategy import Strategy
+from capgame.values.sequential import Feed, Register
 from capgame.values.version import MIN_TIMESTAMP, HybridTimestamp
 
 
@@ -43,6 +45,8 @@ class CausalStore(KeyStates):
         replaces_remotely = stored.version.node != self.node.name and current.version != MIN_TIMESTAMP
         if replaces_remotely and (key, current.version) not in stored.needs:
             self.node.reached("concurrent-write-dropped")
+            if not isinstance(self.node.sequential, Register | Feed):
+                sight(self.node, RareState.UPDATE_OVERWRITTEN, key)
         self.keep(key, current.join(stored))
         self.disk["shown", key, stored.version] = stored
         self.versions += 1
@@ -100,6 +104,8 @@ class StorageServer(NodeComponent):
                 return OwnerPutReply(MIN_TIMESTAMP)
             latest_dependency = max((version for _, version in ask.needs), default=MIN_TIMESTAMP)
             version = max(latest_dependency, self.store.stored(ask.key).version).next(node.wall, node.name)
+            if isinstance(node.sequential, Register | Feed):
+                sight_if_stamped_early(node, version, ask.key, ask.identity)
             self.log.publish(Delta(ask.key, StoredVersion(version, ask.value, ask.needs)))
             node.disk[reply_key] = OwnerPutReply(version)
             node.disk.sync()

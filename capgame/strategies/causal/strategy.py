@@ -25,6 +25,7 @@ from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import GossipAck
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, round_trip_us
+from capgame.strategies.mechanisms import LOST_DISK, OVERWRITTEN, OWN_COPY, REPEATED_RETRY, SKEWED_TIMESTAMPS
 from capgame.strategies.strategy import FuzzScenario, NodeStatus
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import Feed, Lock, Register, SequentialSpec, State
@@ -63,6 +64,13 @@ class Causal(GossipStrategy):
         **GOSSIP_PROBES,
     }
     knobs = KNOBS
+    mechanisms = (
+        SKEWED_TIMESTAMPS,
+        OWN_COPY,
+        REPEATED_RETRY,
+        OVERWRITTEN,
+        LOST_DISK,
+    )
     gossip: CausalReplication
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:

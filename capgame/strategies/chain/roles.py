@@ -14,6 +14,7 @@ from capgame.strategies.chain.knobs import READS
 from capgame.strategies.chain.messages import CommitQuery, CommitQueryReply
 from capgame.strategies.chain.propagation import UpdatePropagation
 from capgame.strategies.locks import with_lease_terms
+from capgame.strategies.mechanisms import sight_if_superseded
 
 CATCH_UP_RETRY_US = 500_000
 TAIL_TIMEOUT_US = 900_000  # for the reply to a `CommitQuery`
@@ -83,7 +84,11 @@ class ChainMember(Role):
             return await self.read_dirty(read)
         if not propagation.detector.has_lease():
             return await self.forwarding.request(source, read)
-        return self.log.state_machine.read(read, node.name)
+        return self.read_locally(read)
+
+    def read_locally(self, read: Read) -> Reply:
+        sight_if_superseded(self.node, self.propagation.register.epoch, read.key, read.identity)
+        return self.log.state_machine.read(read, self.node.name)
 
     async def read_dirty(self, read: Read) -> Reply:
         """Serve a read of a key with uncommitted writes, after asking the tail for the commit index."""
@@ -130,7 +135,7 @@ class Tail(ChainMember):
         """Serve a read from the local state, which every member also has."""
         node = self.node
         if self.propagation.is_sure or node.machine.reads == "stale":
-            return self.log.state_machine.read(read, node.name)
+            return self.read_locally(read)
         return Refused(Reason(ReasonCode.UNSURE_TAIL, node=node.name))
 
 

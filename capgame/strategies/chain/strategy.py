@@ -34,6 +34,14 @@ from capgame.strategies.chain.messages import (
 from capgame.strategies.chain.propagation import UpdatePropagation
 from capgame.strategies.chain.register import ConfigurationRegister
 from capgame.strategies.chain.roles import ChainForwarding, ChainMember, Head, Middle, NonMember, SoleMember, Tail
+from capgame.strategies.mechanisms import (
+    DEPOSED_READER,
+    LOST_DISK,
+    OUTLIVED_LEASE,
+    REPEATED_RETRY,
+    STALE_MODE,
+    TWO_LEADERS,
+)
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec
@@ -58,6 +66,14 @@ class Chain(Strategy):
     verbs = (MoveKind.RECONFIGURE, MoveKind.FORCE, MoveKind.READS)
     regroups = True
     knobs = KNOBS
+    mechanisms = (
+        STALE_MODE,
+        OUTLIVED_LEASE,
+        DEPOSED_READER,
+        REPEATED_RETRY,
+        LOST_DISK,
+        TWO_LEADERS,
+    )
     weights: ClassVar[MessageWeights] = {
         ChainUpdate: lambda update: len(update.entries),
         StateTransfer: lambda state: len(state.image.states),
@@ -115,6 +131,7 @@ class Chain(Strategy):
         configuration = self.register.configuration
         if configuration.epoch != known.epoch:
             self.note(f"chain {configuration}")
+            self.cluster.evidence.note_epoch(configuration.epoch)
             self.propagation.enter(known)
         self.take_place()
         if configuration.epoch != known.epoch:

@@ -22,6 +22,7 @@ from capgame.strategies.gossip.gossiper import GOSSIP_PROBES, Gossiper
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta, GossipAck
 from capgame.strategies.gossip.states import ReplyCache
+from capgame.strategies.mechanisms import LOST_DISK, OVERDRAWN_SHARE, OWN_COPY, REPEATED_RETRY, RareState, sight
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.crdt import ORSet
 from capgame.values.move_kind import MoveKind
@@ -69,6 +70,13 @@ class Escrow(GossipStrategy):
         **GOSSIP_PROBES,
     }
     knobs = KNOBS
+    acknowledges_alone = True
+    mechanisms = (
+        OVERDRAWN_SHARE,
+        OWN_COPY,
+        REPEATED_RETRY,
+        LOST_DISK,
+    )
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
@@ -124,6 +132,7 @@ class Escrow(GossipStrategy):
             return StepResult(write.value, SOLD_OUT if write.f == RESERVE else INSUFFICIENT)
         if self.holdings.held(key) - need >= -self.knob(STAND_IN_LIMIT):
             self.reached("stood-in")
+            sight(self, RareState.SHARE_OVERDRAWN, key)
             return None
         if self.stocks.left(key) >= need:
             self.reached("refused-with-stock-left")

@@ -24,6 +24,15 @@ from capgame.strategies.majority.messages import (
     VersionedValue,
 )
 from capgame.strategies.majority.recovery import RegisterStore, WipeRecovery
+from capgame.strategies.mechanisms import (
+    LOST_DISK,
+    NO_WRITE_BACK,
+    OVERWRITTEN,
+    REPEATED_RETRY,
+    STALE_MODE,
+    RareState,
+    sight,
+)
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import CAS, Lock, Register, SequentialSpec, State
@@ -70,6 +79,13 @@ class Majority(Strategy):
         "wiped-reminded": tr_lazy("strategies.majority-probe-reminded"),
     }
     knobs = declare_knobs(TIMEOUT, WRITE_BACK)
+    mechanisms = (
+        STALE_MODE,
+        NO_WRITE_BACK.at(write_back=False),
+        REPEATED_RETRY,
+        OVERWRITTEN,
+        LOST_DISK,
+    )
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
@@ -116,13 +132,18 @@ class Majority(Strategy):
         if self.machine.reads == "stale":
             current = [self.registers.stored(key) for key in touched]
         else:
+            returned = self.cluster.evidence.returned.get(read.key, ZERO_VERSION)
             try:
                 current = [await self.newest(key) for key in touched]
+                if current[0].version < returned:
+                    sight(self, RareState.UNFINISHED_WRITE_MISSED, read.key, read.identity)
                 if self.knob(WRITE_BACK):
                     for key, newest in zip(touched, current, strict=True):
                         await self.tell(key, newest)
             except NoQuorum:
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
+            versions = self.cluster.evidence.returned
+            versions[read.key] = max(current[0].version, versions.get(read.key, ZERO_VERSION))
         value, no = self.sequential.step(read.f, None, *map(self.state_of, current))[1]
         return Ok(value, self.name, no)
 
@@ -148,10 +169,20 @@ class Majority(Strategy):
                 # The disk may have filled during an await. A version that cannot be stored here could be chosen twice.
                 if self.disk.full:
                     return Unsure(Reason(ReasonCode.DISK_FULL, node=self.name))
-                await self.tell(key, VersionedValue(self.next_version(key, newest), state))
+                version = self.next_version(key, newest)
+                self.sight_if_overwriting(write, key, newest.version, version)
+                await self.tell(key, VersionedValue(version, state))
         except NoQuorum:
             return Unsure(Reason(ReasonCode.LOST_MAJORITY, node=self.name))
         return Ok(answer.value, self.name, answer.no)
+
+    def sight_if_overwriting(self, write: Write, key: str, seen: Version, version: Version) -> None:
+        """Report, for postmortems, a read-modify-write update that did not start from the latest one."""
+        versions = self.cluster.evidence.acknowledged
+        latest = versions.get(key, ZERO_VERSION)
+        if seen < latest and not self.sequential.blind(write.f):
+            sight(self, RareState.UPDATE_OVERWRITTEN, key)
+        versions[key] = max(latest, version)
 
     def state_of(self, told: VersionedValue) -> State:
         return self.sequential.initial if told.version == ZERO_VERSION else told.value

@@ -7,6 +7,7 @@ from capgame.sim.handlers import Role, on
 from capgame.sim.requests import Read, Refused, Reply, Unsure, Write
 from capgame.sim.waiting import Watermark
 from capgame.strategies.locks import with_lease_terms
+from capgame.strategies.mechanisms import RareState, sight, sight_if_superseded
 from capgame.strategies.primary_backup.fallback import AsyncFallback
 from capgame.strategies.primary_backup.knobs import FALLBACK, MIN_REPLICAS, READS, WITNESS_VOTE, required_acks
 from capgame.strategies.primary_backup.lease import LeaseKeeper
@@ -51,6 +52,7 @@ class Primary(Role):
     async def main(self) -> None:
         node = self.node
         node.take_lead(self.copy.epoch)
+        self.sight_missing_writes()
         if self.log.entries.last_term < self.copy.epoch:
             self.add(None)
         self.first = self.log.entries.upto(self.log.entries.last, self.copy.epoch - 1) + 1
@@ -61,6 +63,15 @@ class Primary(Role):
             self.shipping.beat()
             self.beat_to_witnesses()
             await node.sleep(HEARTBEAT_US)
+
+    def sight_missing_writes(self) -> None:
+        """Report, for postmortems, each write that a primary has acknowledged and that this log lacks."""
+        node, acknowledged = self.node, self.node.cluster.evidence.acknowledged
+        for (index, epoch), (write, by, at) in list(acknowledged.items()):
+            if not self.log.entries.matches(index, epoch):
+                state = RareState.RESTARTED_WITHOUT_WRITE if by == node.name else RareState.PROMOTED_WITHOUT_WRITE
+                sight(node, state, write.key, write.identity, acknowledger=by, at_us=at)
+                del acknowledged[index, epoch]
 
     def beat_to_witnesses(self) -> None:
         """Send a heartbeat to the witnesses, if the knobs give them a role."""
@@ -146,6 +157,7 @@ class Primary(Role):
         await node.wait_for((self.acknowledged, index))
         if node.machine.fenced:
             return Unsure(Reason(ReasonCode.FENCED_BEFORE_REPLICATION, node=node.name))
+        node.cluster.evidence.acknowledged[index, self.copy.epoch] = write, node.name, node.cluster.timeline.now
         return self.log.state_machine.answer(write, node.name)
 
     @on(Read)
@@ -155,6 +167,7 @@ class Primary(Role):
             await self.be_confirmed()
         if node.machine.fenced or not self.lease.valid:
             return node.turned_away(Read) or Refused(Reason(ReasonCode.LEASE_EXPIRED, node=node.name))
+        sight_if_superseded(node, self.copy.epoch, read.key, read.identity)
         return self.log.state_machine.read(read, node.name)
 
     async def be_confirmed(self) -> None:

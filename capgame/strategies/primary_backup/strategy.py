@@ -10,6 +10,17 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights, Node
 from capgame.strategies.knob import FailureMode
+from capgame.strategies.mechanisms import (
+    DEPOSED_READER,
+    LOSSY_FAILOVER,
+    LOST_DISK,
+    NOT_PERSISTED,
+    OUTLIVED_LEASE,
+    OWN_COPY,
+    REPEATED_RETRY,
+    STALE_MODE,
+    TWO_LEADERS,
+)
 from capgame.strategies.primary_backup.admin import (
     REPLAY,
     apply_move,
@@ -92,6 +103,17 @@ class PrimaryBackup(Strategy):
         PromoteReply: "vote",
     }
     knobs = KNOBS
+    mechanisms = (
+        OUTLIVED_LEASE.at(lease="directory"),
+        DEPOSED_READER,
+        TWO_LEADERS,
+        LOSSY_FAILOVER,
+        NOT_PERSISTED.at(persistence="snapshot"),
+        STALE_MODE,
+        OWN_COPY.at(reads="nearest"),
+        REPEATED_RETRY,
+        LOST_DISK,
+    )
     probes: ClassVar[Mapping[str, str]] = {
         "failover-by-monitor": tr_lazy("strategies.pb-probe-made"),
         "duel": tr_lazy("strategies.pb-probe-two"),

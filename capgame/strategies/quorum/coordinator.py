@@ -5,12 +5,15 @@ After Dynamo, section 4.5, with siblings as in section 4.4 and read repair as in
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
 from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_state
 from capgame.strategies.quorum.knobs import READ_REPAIR, N
 from capgame.strategies.quorum.messages import ReadRepair
+from capgame.strategies.quorum.observer import NOTHING_PRIOR, QuorumObserver
 from capgame.strategies.quorum.polls import PollTracker, ReplicaPoll
 from capgame.strategies.quorum.replica import QuorumReplica
 from capgame.strategies.strategy import Strategy
@@ -27,6 +30,7 @@ class Coordinator(NodeComponent):
         self.store = replica.store
         # Each incarnation is a new actor, because its disk may have been wiped and dots must never be reused.
         self.actor = f"{node.name}.{node.boot}"
+        self.observer = QuorumObserver(node, replica, self.actor)
         self.written: dict[str, VersionSet] = {}  # this incarnation's latest write to each key
         self.begun: dict[int, tuple[KeyVersions, StepResult]] = {}  # updates started here, by identity
 
@@ -39,10 +43,13 @@ class Coordinator(NodeComponent):
             cells = {key: self.replica.shown(key) for key in touched}  # the operator allows local reads
         else:
             repair = self.repair_replicas if node.knob(READ_REPAIR) else None
+            prior = {key: self.observer.prior_state(key) for key in touched}
             polls = {key: self.polls.get(key, at_end=repair) for key in touched}
             if not await self.polls.enough_answer(*polls.values()):
                 return Refused(TOO_FEW_REPLICAS)
             cells = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}
+            for key, poll in polls.items():
+                self.observer.read_answered(read.identity, prior[key], poll, cells[key])
         value, no = spec.step(read.f, None, *[visible_state(cell, spec) for cell in cells.values()])[1]
         return Ok(value, node.name, no)
 
@@ -65,7 +72,7 @@ class Coordinator(NodeComponent):
             return Refused(Reason(ReasonCode.NO_CAS_QUORUMS))  # Herlihy 1991: registers cannot agree
         if write.identity in self.begun:
             cells, answer = self.begun[write.identity]  # a retry stores the same version again
-            return await self.have_stored(cells, answer) if cells else None
+            return await self.have_stored(write, cells, answer, None) if cells else None
         self.begun[write.identity] = (), StepResult(None)
         spec = self.node.sequential
         touched = spec.keys(write.f, write.key, write.value)
@@ -84,7 +91,7 @@ class Coordinator(NodeComponent):
             [(key, self.next_cell(key, seen[key], state)) for key, state in zip(touched, new_states, strict=True)]
         )
         self.begun[write.identity] = cells, answer
-        return await self.have_stored(cells, answer)
+        return await self.have_stored(write, cells, answer, {} if spec.blind(write.f) else seen)
 
     def is_blind(self, write: Write) -> bool:
         """Return whether the write can skip the read: it overwrites the state, and timestamps resolve conflicts.
@@ -93,11 +100,20 @@ class Coordinator(NodeComponent):
         """
         return self.node.sequential.blind(write.f) and self.store.by_clock
 
-    async def have_stored(self, cells: KeyVersions, answer: StepResult) -> Reply:
-        """Store each key's versions on W replicas. If fewer reply, the outcome is unknown."""
+    async def have_stored(
+        self, write: Write, cells: KeyVersions, answer: StepResult, seen: Mapping[str, VersionSet] | None
+    ) -> Reply:
+        """Store each key's versions on W replicas. If fewer reply, the outcome is unknown.
+
+        `seen` holds the states that a read-modify-write update started from. It is None for a retry, whose
+        timestamp is that of its first attempt.
+        """
+        prior = {key: NOTHING_PRIOR if seen is None else self.observer.prior_state(key) for key, _ in cells}
         polls = [self.polls.put(key, cell) for key, cell in cells]
         if not await self.polls.enough_answer(*polls):
             return Unsure(TOO_FEW_REPLICAS)
+        for (key, cell), poll in zip(cells, polls, strict=True):
+            self.observer.write_acknowledged(write.identity, prior[key], seen.get(key) if seen else None, poll, cell)
         return Ok(answer.value, self.node.name, answer.no)
 
     def next_cell(self, key: str, seen: VersionSet, state: State) -> VersionSet:

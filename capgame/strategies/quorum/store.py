@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from capgame.sim.handlers import NodeComponent, on
+from capgame.strategies.mechanisms import RareState, sight
 from capgame.strategies.quorum.conflict import LWW
 from capgame.strategies.quorum.knobs import CONFLICT, GRACE
 from capgame.strategies.quorum.messages import ReadRepair
@@ -113,6 +114,7 @@ class VersionStore(NodeComponent):
     def _record_probes(self, key: str, old: VersionSet, new: VersionSet) -> None:
         if len(new.versions) > 1 and len(new.versions) > len(old.versions):
             self.node.reached("sibling-made")
+            sight(self.node, RareState.SIBLINGS_KEPT, key)
         collected = self.graves.get(key) if self.graves else None
         if collected and any(
             covers_dot(collected, version.dot) for version in new.versions if version not in old.versions

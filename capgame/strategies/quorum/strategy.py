@@ -14,6 +14,17 @@ from capgame.sim.handlers import on
 from capgame.sim.machine import Machine
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, mean_latency
+from capgame.strategies.mechanisms import (
+    LOST_DISK,
+    MERGED_SIBLINGS,
+    NO_OVERLAP,
+    NO_WRITE_BACK,
+    OVERWRITTEN,
+    REPEATED_RETRY,
+    SKEWED_TIMESTAMPS,
+    STALE_MODE,
+    STAND_INS,
+)
 from capgame.strategies.quorum.admin import clocks_disagree, reconcile, reconcile_noop_reason, repair
 from capgame.strategies.quorum.anti_entropy import AntiEntropy
 from capgame.strategies.quorum.conflict import LWW, MERGE, is_set_type, visible_state, why_cannot_reconcile
@@ -98,6 +109,17 @@ class Quorum(Strategy):
     }
     void: ClassVar[tuple[str, ...]] = ("lose-sync",)
     knobs = KNOBS
+    mechanisms = (
+        STALE_MODE,
+        SKEWED_TIMESTAMPS.at(conflict="lww"),
+        STAND_INS,
+        NO_OVERLAP,
+        NO_WRITE_BACK,
+        MERGED_SIBLINGS.at(conflict="siblings"),
+        REPEATED_RETRY,
+        OVERWRITTEN,
+        LOST_DISK,
+    )
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)

@@ -7,6 +7,7 @@ from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import on
 from capgame.sim.requests import Read, Refused, Reply, Write
 from capgame.strategies.locks import with_lease_terms
+from capgame.strategies.mechanisms import sight_if_superseded
 from capgame.strategies.raft.authority import LeaderAuthority
 from capgame.strategies.raft.knobs import CHECK_QUORUM, READS
 from capgame.strategies.raft.messages import (
@@ -155,6 +156,8 @@ class Leader(RaftRole):
                 await node.wait_until(self.is_settled)
             if not (method == "lease" and self.authority.leased()) and not await self.authority.confirmed():
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=node.name))
+        if method in ("lease", "local"):
+            sight_if_superseded(node, self.server.term, read.key, read.identity)
         return log.state_machine.read(read, node.name)
 
     def is_settled(self) -> bool:

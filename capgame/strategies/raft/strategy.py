@@ -9,6 +9,14 @@ from capgame.i18n import tr, tr_lazy
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights
+from capgame.strategies.mechanisms import (
+    DEPOSED_READER,
+    LOST_DISK,
+    OUTLIVED_LEASE,
+    REPEATED_RETRY,
+    STALE_MODE,
+    TWO_LEADERS,
+)
 from capgame.strategies.raft.admin import apply_move, noop_reason
 from capgame.strategies.raft.election import Candidate, Follower
 from capgame.strategies.raft.forecast import baseline_latency, partition_outcome
@@ -48,6 +56,14 @@ class Raft(Strategy):
     lax_reads = ("lease", "local")
     rejoins = True
     knobs = KNOBS
+    mechanisms = (
+        STALE_MODE,
+        OUTLIVED_LEASE.at(reads="lease"),
+        DEPOSED_READER,
+        REPEATED_RETRY,
+        LOST_DISK,
+        TWO_LEADERS,
+    )
     weights: ClassVar[MessageWeights] = {
         AppendEntries: lambda append: len(append.entries),
         InstallSnapshot: lambda install: len(install.saved.image.states),

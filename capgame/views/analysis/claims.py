@@ -92,19 +92,42 @@ class MoveReopensGap(Claim):
 
 
 @dataclass(frozen=True, slots=True)
-class FaultEffect(Claim):
-    """Without the faults that began at `began`, there is less harm of one kind.
+class Harm:
+    """Wrong answers of the anomaly `kinds` or, if there are none, the unserved requests of `group`.
 
-    That is fewer wrong answers of the anomaly `kinds` or, if there are none, fewer unserved requests that `group` sent
-    from `since` to `until` inclusive.
+    Only those from `since` to `until` inclusive count. Without `until`, the final reads count too.
     """
 
     product: str
-    began: int
     kinds: tuple[str, ...]
     group: str
     since: int
-    until: int
+    until: int | None
+
+    def covers(self, at: int) -> bool:
+        return self.since <= at and (self.until is None or at <= self.until)
+
+
+@dataclass(frozen=True, slots=True)
+class FaultsSuffice(Claim):
+    """A replay with only these faults of the night's script has more than half of the harm.
+
+    If `is_minimal`, that no longer holds when any one of them is left out.
+    """
+
+    harm: Harm
+    faults: tuple[int, ...]
+    is_minimal: bool
+
+
+@dataclass(frozen=True, slots=True)
+class MechanismAtWork(Claim):
+    """The mechanism `name` produced wrong answers of these `kinds`. `node` is the one that its sentence names."""
+
+    product: str
+    name: str
+    kinds: tuple[str, ...]
+    node: str
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,9 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.checkers.events import took_effect
-from capgame.checkers.final_state import superseding_promotion
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.refusals import ResponseStatus, describe_refusal, measure_lateness, response_status
 from capgame.game.service import Service
@@ -17,14 +15,20 @@ from capgame.history.operation import Operation
 from capgame.i18n import capitalize, join_names, join_sentences, region_name, tr
 from capgame.moves import MoveKind
 from capgame.sim.clients import RequestClients
-from capgame.sim.cluster import Leadership, client_endpoint
+from capgame.sim.cluster import client_endpoint
+from capgame.sim.evidence import Sighting
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, format_clock
+from capgame.values.units import SECOND_US, format_clock, format_duration
+from capgame.views.analysis.claims import MechanismAtWork, Statement, join_statements
+from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.wording.anomalies import name_operations, stores_only_totals
+from capgame.workloads.lock import LockWorkload
 
 MOSTLY_TENTHS = 8  # "mostly" means at least 8 in 10
 SIGNIFICANT_ONE_IN = 5  # a share of at least 1 in 5 is no coincidence
+MECHANISM_ONE_IN = 3  # a mechanism is named if it explains at least 1/3 of the wrong answers
+MAX_ANOMALIES_EXAMINED = 60  # evenly spaced
 MIN_OPERATIONS = 10  # the smallest sample that supports a statement about operations
 
 
@@ -55,33 +59,7 @@ def was_reachable(run: HeadlessRun, group: str, node: str, span: TimeSpan) -> bo
     return not any({(client, node), (node, client)} & change.down or node in change.stopped for change in during)
 
 
-def competing_leadership(service: Service, impact: Impact) -> Leadership | None:
-    """Return the leadership that had begun while another node kept acknowledging the lost updates, or None."""
-    leaderships = service.cluster.takeovers
-    promotions = [(leadership.at, leadership.node) for leadership in leaderships]
-    rivals = Counter(rival for op in impact.operations if (rival := superseding_promotion(op, promotions)) is not None)
-    if SIGNIFICANT_ONE_IN * sum(rivals.values()) < impact.count:
-        # Too few to explain the loss. Above the threshold the remaining updates count as lost to the same takeover.
-        return None
-    return next(
-        leadership for leadership in leaderships if (leadership.at, leadership.node) == rivals.most_common(1)[0][0]
-    )
-
-
-def wiped_acknowledgers(run: HeadlessRun, impact: Impact) -> list[str]:
-    """Return the fewest nodes that acknowledged most of the lost updates and were later wiped; may be empty."""
-    # each node's latest wipe
-    wiped_at = {node: change.at for change in run.judged.nemesis.changes for node in change.wiped}
-    lost_by_node = Counter(op.node for op in impact.operations if op.node and wiped_at.get(op.node, -1) >= op.at)
-    nodes: list[str] = []
-    for node, _ in lost_by_node.most_common():
-        nodes.append(node)
-        if 2 * sum(lost_by_node[name] for name in nodes) > impact.count:
-            return sorted(nodes)
-    return []
-
-
-MECHANISM_MESSAGE_IDS = {  # what the nodes did to produce each anomaly; {by} names the nodes
+OBSERVATION_IDS = {  # what was seen, for when no mechanism applies; {by} names the nodes
     AnomalyKind.STALE_READ: "harm.stale-read.how",
     AnomalyKind.NEW_OLD_INVERSION: "harm.new-old-inversion.how",
     AnomalyKind.PHANTOM_READ: "harm.phantom-read.how",
@@ -105,18 +83,57 @@ SELF_EXPLANATORY_KINDS = (
 
 
 def explain_impact(run: HeadlessRun, impact: Impact) -> str:
-    """Return a sentence or two on how the cluster produced the impact."""
+    """Return a sentence or two on how the cluster produced the impact, or else on what was seen."""
     service = run.service
     if not impact.is_wrong_answer:
-        return join_sentences(_explain_unserved(service, impact), _explain_sticky_clients(run, impact))
-    by = _name_main_nodes([op.node for op in impact.operations if op.node])
-    if impact.kind in MECHANISM_MESSAGE_IDS:
-        return tr(MECHANISM_MESSAGE_IDS[AnomalyKind(impact.kind)], by=by)
+        reason = describe_overlong_jobs(service) or _explain_unserved(service, impact)
+        return join_sentences(reason, _explain_sticky_clients(run, impact))
     if impact.kind == AnomalyKind.SPLIT_BRAIN:
         return _explain_split_brain(service, impact)
+    return name_mechanisms(run, impact) or _describe_wrong_answers(service, impact)
+
+
+def name_mechanisms(run: HeadlessRun, impact: Impact) -> Statement:
+    """Describe each mechanism that accounts for a good part of the wrong answers; empty if there is none."""
+    evidence = RunEvidence(run)
+    sample = impact.anomalies[:: -(-impact.count // MAX_ANOMALIES_EXAMINED)]
+    by_name: dict[str, list[Sighting]] = {}
+    for mechanism, sighting in filter(None, map(evidence.explain, sample)):
+        by_name.setdefault(mechanism.name, []).append(sighting)
+    notable = [name for name, sightings in by_name.items() if MECHANISM_ONE_IN * len(sightings) >= len(sample)]
+    notable.sort(key=lambda name: -len(by_name[name]))
+    return join_statements(*(_describe_mechanism(run.service, impact, name, by_name[name]) for name in notable[:2]))
+
+
+def _describe_mechanism(service: Service, impact: Impact, name: str, sightings: Sequence[Sighting]) -> Statement:
+    node = Counter(sighting.node for sighting in sightings).most_common(1)[0][0]
+    details = dict(next(sighting for sighting in sightings if sighting.node == node).details)
+    if isinstance(at_us := details.pop("at_us", None), int):
+        details["at"] = format_clock(at_us, tenths=False)
+    by = _name_main_nodes([sighting.node for sighting in sightings])
+    text = tr(f"mechanisms.{name}", node=node, by=by, **details)
+    return Statement(text, MechanismAtWork(service.name, name, impact.anomaly_kinds, node))
+
+
+def _describe_wrong_answers(service: Service, impact: Impact) -> str:
+    by = _name_main_nodes([op.node for op in impact.operations if op.node])
+    if impact.kind in OBSERVATION_IDS:
+        return tr(OBSERVATION_IDS[AnomalyKind(impact.kind)], by=by)
     if len(impact.anomalies[0].nodes) > 1:  # replicas that diverged, with no single write to blame
         return tr("summary.copies-differ")
-    return _explain_lost_updates(run, service, impact, by)
+    what = name_operations(impact.operations, service.workload.plural)
+    if stores_only_totals(service):
+        return tr("summary.sum-short", what=what)
+    return tr("summary.no-copy-left", by=by, what=what)
+
+
+def describe_overlong_jobs(service: Service) -> str:
+    """Say that a lock is held for longer than a job's deadline, or return "" if it is not."""
+    deadline_us = max(service.level.deadline_us.values())
+    if not isinstance(service.workload, LockWorkload) or service.workload.hold_us < deadline_us:
+        return ""
+    hold, deadline = format_duration(service.workload.hold_us), format_duration(deadline_us)
+    return tr("mechanisms.overlong-job", hold=hold, deadline=deadline)
 
 
 def _explain_split_brain(service: Service, impact: Impact) -> str:
@@ -146,45 +163,6 @@ def _explain_split_brain(service: Service, impact: Impact) -> str:
     return tr("summary.two-primaries", rival=new, at=at, by=old, count=len(updates), what=what)
 
 
-def lost_to_last_writer(run: HeadlessRun, impact: Impact) -> bool:
-    """Return whether the updates lost a last-writer-wins conflict, in which case no fault is to blame.
-
-    This requires that no wipe explains the loss and that most of the keys were updated more than once.
-    """
-    if (
-        run.service.cluster.knobs.get("conflict") != "lww"
-        or impact.kind not in DATA_LOSS_KINDS
-        or wiped_acknowledgers(run, impact)
-    ):
-        return False
-    updates = Counter(op.key for op in run.service.judge.history.operations if op.f not in READ_OPERATIONS)
-    return 2 * sum(updates[op.key] > 1 for op in impact.operations) > len(impact.operations)
-
-
-def _explain_lost_updates(run: HeadlessRun, service: Service, impact: Impact, by: str) -> str:
-    """Explain why acknowledged updates are gone: a conflict, a takeover during or after them, or no surviving copy."""
-    what = name_operations(impact.operations, service.workload.plural)
-    if lost_to_last_writer(run, impact):
-        return tr("summary.last-writer-won")
-    if rival := competing_leadership(service, impact):
-        old = _name_main_nodes([op.node for op in impact.operations if op.node and op.node != rival.node])
-        return tr("summary.split-brain", rival=rival.node, at=format_clock(rival.at, tenths=False), by=old, what=what)
-    last = max(op.ended or op.at for op in impact.operations)
-    successor = next(
-        (
-            leadership.node
-            for leadership in service.cluster.takeovers
-            if leadership.at >= last and leadership.node != by
-        ),
-        None,
-    )
-    if successor is not None:
-        return tr("summary.heir-lacked", heir=successor, what=what, by=by)
-    if stores_only_totals(service):
-        return tr("summary.sum-short", what=what)
-    return tr("summary.no-copy-left", by=by, what=what)
-
-
 def _explain_unserved(service: Service, impact: Impact) -> str:
     """Describe the commonest reason why the requests were not served."""
     reasons: dict[tuple[ResponseStatus, str], list[Operation]] = {}
@@ -197,7 +175,8 @@ def _explain_unserved(service: Service, impact: Impact) -> str:
             "summary.theirs", group=region_name(impact.kind), what=name_operations(ops, service.workload.plural)
         )
         return describe_refusal(status, why, capitalize(subject), ops)
-    took, promised, late_ops = measure_lateness(ops)
+    _, promised, late_ops = measure_lateness(ops)  # the list of causes has the median
+    took = max((op.ended or op.at) - op.at for op in late_ops) // 1000
     what = name_operations(late_ops, service.workload.plural)
     return tr("summary.late", group=region_name(impact.kind), what=what, took=took, promised=promised)
 

@@ -5,13 +5,12 @@
    is reversed: without which moves would the night have been lost?
 2. No move is blamed if the offer has no known win. Nor is a move that a winning play makes after the same page (another
    move is missing), or one without which the night is lost much the same way.
-3. If no move is the cause, a fault is: the one without which the costliest impact is at least halved. Faults that begin
-   together count as one.
+3. If no move is the cause, a set of faults is. `fault_set.py` finds it.
 4. Correct moves came too late if they win when each is made within `REACTION_TIME_US` of its page.
 5. A rerun repeats the later moves blindly. Among moves whose removal helps about equally, the last is therefore blamed.
    If a later handover lost data, an earlier move is neither blamed nor credited for that alone.
-6. Each comparison costs one rerun, and `events` limits their total. One move and the nearest fault are always tried.
-   Whatever was not tried is not blamed.
+6. Each comparison costs one rerun, and `events` limits their total. One move is always tried, and a move that
+   was not tried is not blamed.
 """
 
 from __future__ import annotations
@@ -29,6 +28,7 @@ from capgame.levels.level import Level
 from capgame.levels.paging import page_times
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
+from capgame.views.analysis.fault_set import FaultSet, find_fault_set
 from capgame.views.analysis.impacts import Impact, broken_contracts, narrow_to_worst_interval, ranked_impacts
 from capgame.views.analysis.mechanism import MOSTLY_TENTHS
 from capgame.views.analysis.move_review import (
@@ -61,7 +61,7 @@ class RootCause:
     all_moves_together: bool = False  # the same holds for all moves together, but for no single one
     is_main_cause: bool = False  # the blamed move or moves decided the night
     counterfactual: HeadlessRun | None = None  # the rerun without the blamed or credited moves
-    faults: tuple[ActiveFault, ...] = ()  # the blamed faults, which all began at the same time
+    fault_set: FaultSet | None = None  # after a loss that no move decided
     # Whether the counterfactual saves at least 1/`LARGE_GAIN_ONE_IN` of what the run spent.
     is_large_gain: bool = False
     # After a win: a move that cost points, and the better result without it.
@@ -71,11 +71,16 @@ class RootCause:
     would_win_sooner: bool = False  # the same moves win if they are made promptly
 
     @property
+    def faults(self) -> tuple[ActiveFault, ...]:
+        """The faults that are known to have mattered, earliest first."""
+        return self.fault_set.faults if self.fault_set and self.fault_set.claim.is_minimal else ()
+
+    @property
     def start_us(self) -> int:
-        """When the cause began; 0 if none was found."""
+        """When the cause was complete; 0 if none was found."""
         if self.is_main_cause:
             return 0 if self.move is None else self.move.at_us
-        return self.faults[0].began if self.faults else 0
+        return self.faults[-1].began if self.faults else 0
 
 
 def find_root_cause(level: Level, run: HeadlessRun, events: int = DEFAULT_EVENT_BUDGET) -> RootCause:
@@ -84,7 +89,7 @@ def find_root_cause(level: Level, run: HeadlessRun, events: int = DEFAULT_EVENT_
     impacts = ranked_impacts(run)
     if not run.result.won and has_no_known_win(level, run.result.offer):
         return RootCause(
-            faults=_blame_faults(level, run, narrow_to_worst_interval(run, impacts[0]), budget) if impacts else ()
+            fault_set=find_fault_set(level, run, narrow_to_worst_interval(run, impacts[0]), budget) if impacts else None
         )
     reruns = _rerun_without_each_move(level, run, impacts, budget)
     if run.result.won:
@@ -101,7 +106,7 @@ def find_root_cause(level: Level, run: HeadlessRun, events: int = DEFAULT_EVENT_
     sooner = cause.counterfactual is None and _would_win_if_sooner(level, run, budget)
     return replace(
         cause,
-        faults=_blame_faults(level, run, narrow_to_worst_interval(run, impacts[0]), budget),
+        fault_set=find_fault_set(level, run, narrow_to_worst_interval(run, impacts[0]), budget),
         would_win_sooner=sooner,
     )
 
@@ -276,36 +281,3 @@ def prompt_script(run: HeadlessRun) -> tuple[str, ...]:
         page = max(at for at in pages if at <= move.at_us)
         script.append(replace(move, at_us=min(move.at_us, page + REACTION_TIME_US)).line)
     return tuple(script)
-
-
-def _blame_faults(level: Level, run: HeadlessRun, impact: Impact, budget: RerunBudget) -> tuple[ActiveFault, ...]:
-    """Return the simultaneous faults whose removal at least halves the impact; empty if none is found."""
-    for attempt, faults in enumerate(_faults_by_proximity(run, impact.decile_us(5))):
-        if not budget.try_spend() and attempt:
-            return ()
-        indices = [run.judged.level.faults.index(active.fault) for active in faults]
-        rerun = rerun_night(level, run.result, quiet=indices)
-        if 2 * _count_remaining(impact, rerun, run.service.name) <= impact.count:
-            return faults
-    return ()
-
-
-def _count_remaining(impact: Impact, rerun: HeadlessRun, product: str) -> int:
-    """Count the impact's occurrences in a rerun, whose worst product may be another one."""
-    judge = next(service.judge for service in rerun.judged.services if service.name == product)
-    if impact.is_wrong_answer:
-        kinds = impact.anomaly_kinds
-        return sum(charge.anomaly.kind in kinds for charge in judge.charges)
-    return sum(op.group == impact.kind and impact.covers(op.at) and not op.in_time for op in judge.offered)
-
-
-def _faults_by_proximity(run: HeadlessRun, at: int) -> list[tuple[ActiveFault, ...]]:
-    """Group the faults by start time: those up to `at`, latest first, then the later ones, earliest first.
-
-    Later faults count too, because a write may be lost long after it was acknowledged.
-    """
-    by_start: dict[int, list[ActiveFault]] = {}
-    for active in run.judged.nemesis.begun:
-        by_start.setdefault(active.began, []).append(active)
-    starts = sorted(by_start, key=lambda start: (start > at, abs(start - at)))
-    return [tuple(by_start[start]) for start in starts]

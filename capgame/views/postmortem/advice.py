@@ -1,19 +1,22 @@
 """Advice on what to look for next time: a question or a direction, with the fact that prompts it.
 
-The player should find the answer unaided, so no move is named. The helpers yield candidates from most to least
-informative, and the first one is used. Advice that points to a move or a knob is given only if a replay that follows
-it goes better.
+Each piece comes with ways to follow it, using the moves, knobs and offers that the level allows, and is given only if a
+replay of one of them goes better. The helpers yield from most to least informative, and the first one is used. The
+player should find the answer unaided, so a move's arguments are never named.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import chain
 
-from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, RunChoices
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Judge
@@ -22,43 +25,39 @@ from capgame.game.service import Service
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import Reason, ReasonCode, join_names, join_sentences, reason_code, region_name, tr
 from capgame.levels.level import Level
-from capgame.levels.reference_plays import winning_offers
+from capgame.levels.nights import draw_night, resolve_play
+from capgame.levels.reference_plays import winning_plays
 from capgame.levels.sections.plays import moves_for_cause
 from capgame.moves import MoveKind
 from capgame.moves.parser import parse_move
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.group import SHED_REASON
-from capgame.strategies.knob import FailureMode, Knob, KnobValue
+from capgame.strategies.knob import FailureMode, Knob
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, format_clock
+from capgame.values.units import SECOND_US, format_clock, format_duration
 from capgame.views.analysis.claims import Effect, MoveEffect, Statement, join_statements
+from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.analysis.mechanism import (
     MIN_OPERATIONS,
     MOSTLY_TENTHS,
     SIGNIFICANT_ONE_IN,
     TimeSpan,
-    competing_leadership,
+    describe_overlong_jobs,
     was_reachable,
-    wiped_acknowledgers,
 )
 from capgame.views.analysis.move_review import describe_move, has_no_known_win, winning_plays_tonight
 from capgame.views.analysis.trials import MAX_TRIALS, Trials, earliest_move_time
 from capgame.views.postmortem.ending import describe_losing_interval
 from capgame.views.postmortem.offer_advice import explain_unwinnable_offer
 from capgame.views.shift.workload_state import spare_share
-from capgame.views.wording.anomalies import name_operations
 
 OUTLIVED_FAULT_US = 5 * SECOND_US  # trouble that lasts this long after its fault ended is sustaining itself
 MAX_ALTERNATIVES = 2  # nodes or knob values tried for one piece of advice
 
-BOUND_ADVICE_IDS = {  # advice by who could have served the unserved requests
-    AvailabilityBound.MAJORITY: "advice.majority",
-    AvailabilityBound.ONE_HISTORY: "advice.one-side",
-    AvailabilityBound.ANY_REPLICA: "advice.any-copy",
-    AvailabilityBound.NOBODY: "advice.nobody",
-}
+SHED_HEADROOM = 0.6  # shedding aims at this share of a node's capacity, because replication needs the rest
+FULL_SHED_US = 2 * SECOND_US  # long enough for the queues and retries to drain
 
 
 def advice_for_impact(
@@ -71,14 +70,16 @@ def advice_for_impact(
 ) -> str:
     """Return one or two sentences of advice, or "". Pass `routing=False` if routing is known not to be the fix.
 
-    `replays` limits the trials. With none, only advice that points to no move or knob is given.
+    `replays` limits the trials of specific advice. If none of that helps, one more goes to a general suggestion.
     """
     trials = Trials(run.setting.level, run.result, replays)
-    since = max([impact.decile_us(1), *(active.began for active in faults)])
+    since = max([impact.decile_us(1), *(active.began for active in faults if active.began <= impact.decile_us(9))])
     span = TimeSpan(since, max(since, impact.decile_us(9)))
     if impact.is_wrong_answer:
-        return next(_wrong_answer_advice(run, trials, impact, span, routing=routing), "")
-    return next(_unserved_advice(run, trials, impact, span, faults, routing=routing), "")
+        specific = _wrong_answer_advice(run, trials, impact, span, routing=routing)
+    else:
+        specific = _unserved_advice(run, trials, impact, span, faults, routing=routing)
+    return next(chain(specific, _general_advice(run, Trials(run.setting.level, run.result, min(replays, 1)))), "")
 
 
 def advice_from_result(level: Level, result: RunResult) -> str:
@@ -98,8 +99,9 @@ def _unserved_advice(
     """Yield each piece of advice that applies to unserved requests, most informative first."""
     service = run.service
     group = region_name(impact.kind)
-    if short := _exhausted_share_advice(service, impact):
-        yield short
+    if describe_overlong_jobs(service):
+        return
+    yield from _exhausted_share_advice(run, trials, impact)
     if 2 * sum(op.why == SHED_REASON for op in impact.operations) > impact.count:
         yield from trials.confirm(tr("advice.shed"), _shorter_sheds(run, trials, impact))
     late = 2 * sum(response_status(op) is ResponseStatus.LATE for op in impact.operations) > impact.count
@@ -113,29 +115,65 @@ def _unserved_advice(
         if run.result.moves_done:  # a player who has made moves already knows that the trouble persists
             yield from risks
         ended = max(active.ended or 0 for active in faults)
-        yield tr("advice.outlived", at=format_clock(ended, tenths=False))
-    yield from _overload_advice(run, service, impact, span)
-    well, badly = _served_and_failing_kinds(service, impact, span)
-    if well and badly:
-        yield tr("advice.some-served", badly=badly, well=well)
+        advice = tr("advice.outlived", at=format_clock(ended, tenths=False))
+        yield from trials.confirm(advice, _sheds(run, trials, impact.kind, 100, TimeSpan(ended, ended + FULL_SHED_US)))
+    yield from _overload_advice(run, trials, impact, span)
     yield from risks
-    if routing and (bound := _most_common_bound(run, impact)):
-        advice = tr(BOUND_ADVICE_IDS[bound], group=group)
-        if bound is AvailabilityBound.MAJORITY:  # this one suggests routing
-            yield from trials.confirm(
-                advice, _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))
-            )
-        else:
-            yield advice
+    if routing and _most_common_bound(run, impact) is AvailabilityBound.MAJORITY:
+        routes = _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))
+        yield from trials.confirm(tr("advice.majority", group=group), routes)
+    yield from _stale_read_advice(run, trials, impact)
+
+
+def _general_advice(run: HeadlessRun, trials: Trials) -> Iterator[str]:
+    """Point to a move that the level's winning play makes or, in a level without one, to another offer."""
+    level, result = run.setting.level, run.result
+    if not winning_plays(level):
+        others = [offer for offer in level.offers if offer.name != result.offer]
+        for offer in sorted(others, key=lambda offer: offer.strategy != result.strategy):
+            choices = RunChoices(offer.name, result.seed)
+            yield from trials.confirm(tr("advice.other-offer", offer=offer.name), [choices])
+        return
+    made = {played.move.verb for played in result.moves_done}  # membership tests only
+    for play in winning_plays_tonight(draw_night(level, result.seed), result.offer):
+        with suppress(BadInput):
+            choices = replace(RunChoices.of_play(resolve_play(level, play, result.seed)), seed=result.seed)
+            moves = [parse_move(resolve_page_instant(line, None)) for line in choices.moves]
+            verbs = dict.fromkeys(move.verb for move in moves if move.verb not in made and not move.row.in_fog)
+            if verbs:
+                names = join_names([tr("common.quoted", move=verb) for verb in verbs])
+                yield from trials.confirm(tr("advice.other-verbs", verbs=names), [choices])
+
+
+def _stale_read_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iterator[str]:
+    asked = Counter(op.asked for op in impact.operations if op.asked and op.f in READ_OPERATIONS)
+    if asked and MoveKind.READS in run.setting.level.moves.allow:
+        node = asked.most_common(1)[0][0]
+        stale = trials.with_move(earliest_move_time(run, impact.onset_us), f"reads {node} stale")
+        yield from trials.confirm(tr("advice.own-copy", group=region_name(impact.kind), node=node), [stale])
+
+
+def _sheds(run: HeadlessRun, trials: Trials, group: str, percent: int, span: TimeSpan) -> list[RunChoices]:
+    """Return the choice of shedding the group for as long as the span lasts, if the level allows that."""
+    if MoveKind.SHED not in run.setting.level.moves.allow:
+        return []
+    at = earliest_move_time(run, span.start_us)
+    until = at + span.end_us - span.start_us
+    others = trials.without([played for played in _sheds_of(run, group) if at <= played.at_us <= until])
+    lines = [f"{format_duration(at)} shed {group} {percent}"]
+    if until < run.judged.duration:
+        lines.append(f"{format_duration(until)} shed {group} 0")
+    return [replace(others, moves=(*others.moves, *lines))]
+
+
+def _sheds_of(run: HeadlessRun, group: str) -> list[MoveResult]:
+    sheds = (played for played in run.result.moves_done if played.move.verb == MoveKind.SHED)
+    return [played for played in sheds if played.move.args[0] == group]
 
 
 def _shorter_sheds(run: HeadlessRun, trials: Trials, impact: Impact) -> list[RunChoices]:
     """Return the choices of never shedding the group, and of stopping halfway through the impact."""
-    sheds = [
-        played
-        for played in run.result.moves_done
-        if played.move.verb == MoveKind.SHED and played.move.args[0] == impact.kind
-    ]
+    sheds = _sheds_of(run, impact.kind)
     return [trials.without(sheds), trials.with_move(impact.decile_us(5), f"shed {impact.kind} 0")]
 
 
@@ -156,40 +194,34 @@ def _other_nodes(run: HeadlessRun, impact: Impact, span: TimeSpan) -> list[str]:
     ]
 
 
-def _exhausted_share_advice(service: Service, impact: Impact) -> str:
-    """Point out a replica that ran out of its escrow share while another still had some at the end; else ""."""
-    if not service.setting.strategy.divides:
-        return ""
+def _exhausted_share_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iterator[str]:
+    """Point out a replica that ran out of its escrow share while another still had some at the end."""
+    service = run.service
+    if not service.setting.strategy.divides or MoveKind.REBALANCE not in run.setting.level.moves.allow:
+        return
     left = {name: share for name in service.cluster.copies if (share := spare_share(service, name)) is not None}
     lacking = (op for op in impact.operations if reason_code(op.why) is ReasonCode.NO_SHARE)
     refused = Counter(op.asked for op in lacking if op.asked in left)
     if 2 * refused.total() <= impact.count:
-        return ""
+        return
     short = refused.most_common(1)[0][0]
     rich = max(left, key=lambda name: left[name])
-    if short == rich or left[rich] <= 0:
-        return ""
-    return tr("advice.ran-out", short=short, rich=rich, left=left[rich])
+    if short != rich and left[rich] > 0:
+        # Shares can move only while the two are connected, which is likeliest at the start.
+        at = earliest_move_time(run, 0)
+        amounts = dict.fromkeys((min(left[rich], refused[short]), -(-left[rich] // 2)))
+        moves = [trials.with_move(at, f"rebalance {rich} {short} {amount}") for amount in amounts]
+        yield from trials.confirm(tr("advice.ran-out", short=short, rich=rich, left=left[rich]), moves)
 
 
 def _distance_advice(run: HeadlessRun, trials: Trials, impact: Impact, span: TimeSpan) -> Iterator[str]:
     """Yield advice for late requests whose deadline was shorter than the network latency alone."""
-    service = run.service
-    _, deadline_ms, late_ops = measure_lateness(impact.operations)
+    _, deadline_ms, _ = measure_lateness(impact.operations)
     node = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
     round_trip_ms = run.judged.round_trip_us(impact.kind, node) // 1000
     if round_trip_ms >= deadline_ms:
         routes = _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))
         yield from trials.confirm(tr("advice.far", node=node, ms=round_trip_ms), routes)
-    strategy = service.setting.strategy
-    if not strategy.implements("asked"):
-        return
-    geography = service.cluster.geography
-    f = "read" if late_ops[0].f in READ_OPERATIONS else "write"
-    baseline_ms = strategy.good_day(geography, service.setting.knobs, impact.kind, f).total_us // 1000
-    if baseline_ms >= deadline_ms:
-        what = service.workload.plural(late_ops[0].f)
-        yield tr("advice.slow-plan", what=what, ms=baseline_ms)
 
 
 def _outlived_faults(run: HeadlessRun, impact: Impact, faults: Sequence[ActiveFault]) -> bool:
@@ -229,12 +261,13 @@ def _alternative_nodes(run: HeadlessRun, service: Service, impact: Impact, span:
     return [node for node in serving if node not in asked and was_reachable(run, impact.kind, node, span)]
 
 
-def _overload_advice(run: HeadlessRun, service: Service, impact: Impact, span: TimeSpan) -> Iterator[str]:
+def _overload_advice(run: HeadlessRun, trials: Trials, impact: Impact, span: TimeSpan) -> Iterator[str]:
     """Yield advice if the node that the group asked most was overloaded.
 
     Either it refused requests as overloaded without having been slowed by a fault, or no fault was active and the
     requests alone nearly filled it. A queue makes answers late long before anyone is refused.
     """
+    service = run.service
     asked = Counter(op.asked for op in impact.operations if op.asked)
     capacity = _capacity_per_second(service)
     if not asked or not capacity:
@@ -255,28 +288,32 @@ def _overload_advice(run: HeadlessRun, service: Service, impact: Impact, span: T
     if reported_overload or (not faults and 2 * refused.total() <= impact.count and 3 * rate >= 2 * capacity):
         since, until = (format_clock(instant, tenths=False) for instant in span)
         load_text = tr("advice.overloaded", node=node, rate=round(rate), since=since, until=until)
-        if (cost := service.setting.strategy.request_cost(_knobs_at(run, service, at))) > 1:
+        if (cost := service.setting.strategy.request_cost(RunEvidence(run).knobs_at(at))) > 1:
             capacity_text = tr("advice.each-cost", most=round(capacity), count=cost)
         elif (rest := round(capacity) - round(rate)) > 0:
             capacity_text = tr("advice.the-rest", most=round(capacity), rest=rest)
         else:
             capacity_text = tr("advice.can-do", most=round(capacity))
         has_background_job = any(node in active.loaded_nodes for active in faults)
-        yield join_sentences(load_text, capacity_text, tr("advice.other-job") if has_background_job else "")
+        advice = join_sentences(load_text, capacity_text, tr("advice.other-job") if has_background_job else "")
+        yield from trials.confirm(advice, _ways_to_unload(run, trials, impact, span, node, capacity / cost))
 
 
-def _knobs_at(run: HeadlessRun, service: Service, at: int) -> dict[str, KnobValue]:
-    """Return the knob values at time `at`, with the player's `tune` moves applied."""
-    setting = service.setting
-    tuned = {
-        other.move.args[0]: other.move.args[1]
-        for other in run.result.moves_done
-        if other.move.knob_change and other.at_us <= at
-    }
-    return {
-        name: knob.parse(tuned[setting.begins + name]) if setting.begins + name in tuned else setting.knobs[name]
-        for name, knob in setting.strategy.knobs.items()
-    }
+def _ways_to_unload(
+    run: HeadlessRun, trials: Trials, impact: Impact, span: TimeSpan, node: str, capacity: float
+) -> Iterator[RunChoices]:
+    """Yield the choices of shedding enough, routing elsewhere and not tuning. `capacity` is in requests a second."""
+    requests = [op for op in run.service.judge.offered if op.at // SECOND_US in span.seconds]
+    own = sum(op.group == impact.kind for op in requests)
+    room = SHED_HEADROOM * capacity * span.second_count - sum(
+        op.asked == node for op in requests if op.group != impact.kind
+    )
+    percent = min(90, max(20, round(100 * (1 - room / max(own, 1)))))
+    whole_impact = TimeSpan(max(0, impact.times_us[0] - SECOND_US), impact.times_us[-1])
+    yield from _sheds(run, trials, impact.kind, percent, whole_impact)
+    yield from _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))[:1]
+    if tunes := [played for played in run.result.moves_done if played.move.knob_change and played.at_us <= span.end_us]:
+        yield trials.without(tunes)
 
 
 def _capacity_per_second(service: Service) -> float:
@@ -288,20 +325,6 @@ def _capacity_per_second(service: Service) -> float:
 def _requests_during(service: Service, span: TimeSpan) -> list[Operation]:
     """Return the requests sent to any node in the span's seconds."""
     return [op for op in service.judge.offered if op.asked and op.at // SECOND_US in span.seconds]
-
-
-def _served_and_failing_kinds(service: Service, impact: Impact, span: TimeSpan) -> tuple[str, str]:
-    """Name the group's operation types that were still served during the span, and those that mostly failed."""
-    asked = Counter[str]()
-    served = Counter[str]()
-    for op in service.judge.offered:
-        if op.group == impact.kind and span.start_us <= op.at <= span.end_us:
-            asked[op.f] += 1
-            served[op.f] += op.in_time
-    well = [f for f, count in asked.items() if count >= MIN_OPERATIONS and 10 * served[f] >= 9 * count]
-    badly = [f for f, count in asked.items() if 2 * served[f] <= count]
-    plural = service.workload.plural
-    return join_names([plural(f) for f in well]), join_names([plural(f) for f in badly])
 
 
 def _most_common_bound(run: HeadlessRun, impact: Impact) -> AvailabilityBound | None:
@@ -317,19 +340,9 @@ def _wrong_answer_advice(
     run: HeadlessRun, trials: Trials, impact: Impact, span: TimeSpan, *, routing: bool
 ) -> Iterator[str]:
     """Yield each piece of advice that applies to wrong answers, most informative first."""
-    service = run.service
-    if impact.kind in DATA_LOSS_KINDS and (rival := competing_leadership(service, impact)):
-        by = Counter(op.node for op in impact.operations if op.node).most_common(1)[0][0]
-        what = name_operations(impact.operations, service.workload.plural)
-        yield tr("advice.what-changed", at=format_clock(rival.at, tenths=False), node=by, what=what)
-    if impact.kind in DATA_LOSS_KINDS and (nodes := wiped_acknowledgers(run, impact)):
-        yield tr("advice.disks-lost", nodes=join_names(nodes)) if nodes[1:] else tr("advice.disk-lost", node=nodes[0])
-    setting = service.setting
     yield from _knob_risk_advice(run, trials, impact, FailureMode.WRONG)
     if routing:
         yield from _correct_replica_advice(run, trials, impact, span)
-    if setting.offer.name not in winning_offers(setting.level) and setting.strategy.sin is FailureMode.WRONG:
-        yield tr("advice.strategy-fails", strategy=setting.strategy.title, how=setting.strategy.fails)
 
 
 def _knob_risk_advice(run: HeadlessRun, trials: Trials, impact: Impact, mode: FailureMode) -> Iterator[str]:

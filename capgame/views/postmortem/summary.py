@@ -2,7 +2,7 @@
 
 They are for a player who lost ten seconds ago, so they use whole sentences, few numbers and no jargon.
 
-"What happened" is the costliest impact at its worst, and the move or fault that caused it.
+"What happened" is the costliest impact at its worst, and the move or the set of faults that caused it.
 
 "What to try" must be true without giving the solution away. After a loss it is another offer if this one cannot win, or
 the result without a harmful move if that is much better, or else what to look for. After a win it is what the next star
@@ -26,17 +26,15 @@ from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import current_language, join_clauses, join_names, punctuate, tr
 from capgame.levels.level import Level
-from capgame.nemesis.descriptions import describe_past_fault
-from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.analysis.best_run import best_known_run, describe_advantages, rival_score
 from capgame.views.analysis.claims import (
     BetterChoices,
     Effect,
-    FaultEffect,
     MoveEffect,
     Statement,
     WithoutMoves,
+    claims_of,
     join_statements,
 )
 from capgame.views.analysis.gap import ScoreGap, find_gap, question_decision
@@ -48,7 +46,7 @@ from capgame.views.analysis.impacts import (
     worst_avoided_impact,
 )
 from capgame.views.analysis.luck import describe_luck
-from capgame.views.analysis.mechanism import SELF_EXPLANATORY_KINDS, explain_impact, lost_to_last_writer
+from capgame.views.analysis.mechanism import SELF_EXPLANATORY_KINDS, explain_impact
 from capgame.views.analysis.move_review import (
     correct_moves,
     corrected_script,
@@ -70,11 +68,10 @@ from capgame.views.analysis.trials import Trials
 from capgame.views.postmortem.advice import advice_for_impact, advice_from_result
 from capgame.views.postmortem.cost import describe_cost
 from capgame.views.postmortem.ending import describe_costliest_interval, describe_ending, format_score
+from capgame.views.postmortem.faults import describe_fault_set
 from capgame.views.postmortem.next_star import ScoreOutlook, next_star_outlook, three_star_outlook
 from capgame.views.postmortem.offer_advice import suggest_other_offer
 from capgame.views.postmortem.view import PostmortemSummary
-from capgame.views.shift.cluster_map import cut_sides
-from capgame.views.wording.regions import with_region_names
 
 FIRST_ACT = 1  # its nights have one decision each, which the advice already covers
 
@@ -88,7 +85,7 @@ def summarize_run(
     budget = RerunBudget(events, run.result.events)
     question = question_decision(level, gain.gap, budget).question if gain.gap and level.act > FIRST_ACT else ""
     # If there is a gap, the search for the moves to credit gets only what the question left of the budget.
-    cause = find_root_cause(level, run, budget.runs_left * run.result.events if gain.gap else events)
+    cause = find_root_cause(level, run, budget.events_left if gain.gap else events)
     worst = impacts[0] if impacts else None
     if worst is not None and not run.result.won:
         worst = narrow_to_worst_interval(run, worst)
@@ -123,16 +120,14 @@ def summarize_against_best(level: Level, result: RunResult) -> PostmortemSummary
 def preliminary_summary(level: Level, result: RunResult) -> PostmortemSummary:
     """Return what can be said before the root-cause search, using one rerun and the best known run.
 
-    That is the cost and, for a loss, the mechanism and first advice, or, for a win, what the next star needs.
+    That is the cost and, for a loss, the mechanism and where to look, or, for a win, what the next star needs.
     """
     run, gain = _rerun_with_outlook(_PlayedNight.of(level, result))
     impacts = ranked_impacts(run)
     if result.won or not impacts:
         return PostmortemSummary("", describe_cost(run, impacts), gain.text, distance_to_best=gain.distance_to_best)
     worst = narrow_to_worst_interval(run, impacts[0])
-    return PostmortemSummary(
-        explain_impact(run, worst), describe_cost(run, impacts), _preliminary_advice(level, run, worst)
-    )
+    return PostmortemSummary(explain_impact(run, worst), describe_cost(run, impacts), _preliminary_advice(level, run))
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,34 +176,16 @@ def _describe_what_happened(
     if cause.is_main_cause:
         blame = tr("summary.move-led", move=describe_move(cause.move)) if cause.move else tr("summary.moves-led")
         return join_statements(Statement(blame, MoveEffect(_omitted_moves(run, cause), Effect.HURT)), mechanism)
-    faults = (
-        []
-        if lost_to_last_writer(run, worst)
-        else [text for fault in cause.faults if (text := _describe_fault(run, fault))]
-    )
-    if faults:
-        at = _format_time(cause.faults[0].began)
-        if faults[1:]:
-            blame = tr("summary.two-faults", at=at, fault=faults[0], other=faults[1])
-        else:
-            blame = tr("summary.fault", at=at, fault=faults[0])
-        group = "" if worst.is_wrong_answer else worst.kind
-        since, until = worst.times_us[0], worst.times_us[-1]
-        claim = FaultEffect(run.service.name, cause.faults[0].began, worst.anomaly_kinds, group, since, until)
-        return join_statements(Statement(blame, claim), mechanism)
     if not run.judged.nemesis.begun:
         return join_statements(tr("summary.no-fault"), mechanism)
+    if cause.fault_set and cause.fault_set.faults:
+        return join_statements(describe_fault_set(run, cause.fault_set), mechanism)
+    if cause.fault_set:
+        mechanism = join_statements(mechanism, Statement(tr("summary.faults-not-needed"), cause.fault_set.claim))
     if tried := _helpful_moves(level, run, moves_tried_against(level, run, worst)):
-        return _praise(tr("summary.after-moves", moves=describe_moves(tried), how=mechanism), tried, Effect.HELPED)
+        text = Statement(tr("summary.after-moves", moves=describe_moves(tried), how=mechanism), *claims_of(mechanism))
+        return _praise(text, tried, Effect.HELPED)
     return mechanism
-
-
-def _describe_fault(run: HeadlessRun, fault: ActiveFault) -> str:
-    """Return a past-tense clause. That of a cut starts with the side that the map marked as cut off."""
-    if sides := cut_sides(run.judged, fault):
-        others = sides.others or tr("faults.everybody-else")
-        return tr("faults.cut-off-from", side=sides.apart, other=others, count=sides.size)
-    return describe_past_fault(fault, tell=with_region_names(run.judged.nemesis.topology.regions, tr))
 
 
 def _omitted_moves(run: HeadlessRun, cause: RootCause) -> tuple[MoveResult, ...]:
@@ -327,15 +304,10 @@ def _advice_with_gap(level: Level, run: HeadlessRun, cause: RootCause, worst: Im
     return join_statements(look_for, _describe_gap(level, gap), question)
 
 
-def _preliminary_advice(level: Level, run: HeadlessRun, worst: Impact) -> str:
-    """Return the advice that needs no further rerun. Advice about a move is withheld until one confirms it."""
-    if run.result.outcome is not RunOutcome.LOST or has_no_known_win(level, run.result.offer):
-        return advice_from_result(level, run.result)
+def _preliminary_advice(level: Level, run: HeadlessRun) -> str:
+    """Return where to start looking. Advice is withheld until a rerun confirms it."""
     gap = _gap_after_loss(level, run)
-    look_for = advice_for_impact(run, worst, routing=False, replays=0) if gap is None or gap.is_about(worst) else ""
-    if gap is None or gap.is_after_shift:
-        return look_for or advice_from_result(level, run.result)
-    return join_statements(look_for, _describe_gap(level, gap))
+    return advice_from_result(level, run.result) if gap is None or gap.is_after_shift else _describe_gap(level, gap)
 
 
 def _gap_after_loss(level: Level, run: HeadlessRun) -> ScoreGap | None:

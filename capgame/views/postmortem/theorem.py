@@ -69,7 +69,8 @@ class _StablePeriod:
 def theorem_sentence(run: HeadlessRun) -> str:
     """Relate the run to the CAP theorem. With several products it is about the weakest one.
 
-    A second sentence follows if most failures came outside the partition, where the theorem is no excuse.
+    Late answers come first if they were the largest cost. A sentence follows if most failures came outside the
+    partition. The theorem is no excuse for either.
     """
     periods = _stable_periods(run)
     partitions = [period for period in periods if period.separates(run.service.cluster.members)]
@@ -78,9 +79,12 @@ def theorem_sentence(run: HeadlessRun) -> str:
     sentence = _describe_partitioned_run(run, periods, partitions)
     failed = [op for op in run.service.judge.offered if op.completion is not OK]
     outside = sum(not _overlaps_any(partitions, op) for op in failed)
-    if outside <= len(failed) - outside:
-        return sentence
-    return tr("tradeoff.and-outside", sentence=sentence, count=outside)
+    if outside > len(failed) - outside:
+        sentence = tr("tradeoff.and-outside", sentence=sentence, count=outside)
+    uptime = run.result.uptime
+    if uptime.late > len(failed) and uptime.points <= run.result.truth.points:
+        return tr("summary.mostly-late", count=uptime.late, sentence=sentence)
+    return sentence
 
 
 def failed_customer(run: HeadlessRun) -> CustomerExample:
@@ -212,7 +216,9 @@ def _describe_unpartitioned_run(run: HeadlessRun, periods: Sequence[_StablePerio
     unanswered = result.uptime.refused + result.uptime.unanswered
     late = result.uptime.late
     costs = {"unanswered": unanswered, "late": late, "wrong": len(result.anomalies)}
-    cost = join_clauses([tr(f"tradeoff.{name}", count=count) for name, count in costs.items() if count])
+    wrong_cost_most = result.truth.points < result.uptime.points
+    order = sorted(costs, key=lambda name: ((name == "wrong") != wrong_cost_most, -costs[name]))
+    cost = join_clauses([tr(f"tradeoff.{name}", count=costs[name]) for name in order if costs[name]])
     links = (pair for fault in run.judged.nemesis.begun for pair in fault.degraded_links)
     if any(all(end in service.cluster.members for end in pair) for pair in links):
         return tr("tradeoff.bad-link-and-cost", cost=cost) if cost else tr("tradeoff.bad-link")

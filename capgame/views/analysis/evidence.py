@@ -1,0 +1,213 @@
+"""Matches a wrong answer with the rare state that explains it. `strategies/mechanisms.py` lists the states."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from functools import cached_property
+
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.events import took_effect
+from capgame.checkers.final_state import superseding_promotion
+from capgame.game.attribution import DiskLoss, disk_losses
+from capgame.game.headless import HeadlessRun
+from capgame.history.operation import Operation
+from capgame.moves import MoveKind
+from capgame.sim.evidence import Sighting
+from capgame.strategies.knob import KnobValue
+from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS, Mechanism, RareState, Scope
+from capgame.values.sequential import READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, Register
+
+
+class RunEvidence:
+    """What one service of a finished run is known to have gone through."""
+
+    def __init__(self, run: HeadlessRun) -> None:
+        self.run, self.service = run, run.service
+        self.operations = self.service.judge.history.operations
+        self.is_sum = isinstance(self.service.cluster.sequential, Counter | Bank)
+        self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
+        self.disk_losses = disk_losses(run.judged.nemesis)
+        self._moves = [record for record in run.judged.operator.records if record.done]
+        self._by_identity: dict[tuple[str, int], Sighting] = {}
+        self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
+        for sighting in self.service.cluster.evidence.sightings:
+            self._by_identity.setdefault((sighting.state, sighting.identity), sighting)
+            self._by_key[sighting.state, sighting.key].append(sighting)
+
+    def explain(self, anomaly: Anomaly) -> tuple[Mechanism, Sighting] | None:
+        """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
+        if not anomaly.operations or (anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1):
+            return None  # no request is to blame for replicas that differ
+        for mechanism in self.service.setting.strategy.mechanisms:
+            if anomaly.kind not in mechanism.kinds:
+                continue
+            sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
+            if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():
+                return mechanism, sighting
+        return None
+
+    def knobs_at(self, at: int) -> dict[str, KnobValue]:
+        """Return the knob values at a time, with the player's `tune` moves applied."""
+        setting = self.service.setting
+        knobs = dict(setting.knobs)
+        for name, text in filter(None, (record.move.knob_change for record in self._moves if record.due <= at)):
+            if name.startswith(setting.begins):
+                knob = setting.strategy.knobs[name.removeprefix(setting.begins)]
+                knobs[knob.name] = knob.parse(text)
+        return knobs
+
+    def read_mode(self, node: str, at: int) -> str:
+        """Return what the latest `reads` move had set for the node by then, or ""."""
+        moves = (record.move for record in reversed(self._moves) if record.due <= at)
+        return next((move.args[1] for move in moves if move.verb == MoveKind.READS and move.args[0] == node), "")
+
+    def involved(self, anomaly: Anomaly) -> list[Operation]:
+        """Return the charged operation, then those that prove it wrong."""
+        return [self.operations[number - 1] for number in anomaly.operations]
+
+    @cached_property
+    def updates(self) -> Mapping[str, list[Operation]]:
+        """The updates of each key, in order of invocation."""
+        by_key = defaultdict[str, list[Operation]](list)
+        for op in self.operations:
+            if op.f not in READ_OPERATIONS:
+                by_key[op.key].append(op)
+                if op.f == TRANSFER:
+                    by_key[op.value[0]].append(op)
+        return by_key
+
+    def reported(self, mechanism: Mechanism, anomaly: Anomaly, state: RareState | None = None) -> Sighting | None:
+        """Return a sighting of the mechanism's state, or else of `state`, that has the anomaly in its scope."""
+        state = state or mechanism.state
+        on_key = self._by_key[state, anomaly.key]
+        if mechanism.scope is Scope.KEY or (mechanism.scope is Scope.WRITE and self.is_sum):
+            return on_key[0] if on_key and on_key[0].at <= anomaly.at else None
+        for op in self.involved(anomaly)[: 1 if mechanism.scope is Scope.READ else None]:
+            if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
+                return sighting
+        return None
+
+    def _sighting_without_identity(self, state: RareState, op: Operation) -> Sighting | None:
+        """Match by node and time, because with `identity: off` a request does not carry its operation's id."""
+        if self.service.level.workload.identity or op.ended is None:
+            return None
+        for sighting in self._by_key[state, op.key]:
+            node, at = sighting.details.get("acknowledger", sighting.node), sighting.details.get("at_us", sighting.at)
+            if node == op.node and isinstance(at, int) and op.at <= at <= op.ended:
+                return sighting
+        return None
+
+    def promises_fresh_reads(self, at: int) -> bool:
+        """Return whether lag alone cannot make a read stale."""
+        strategy, knobs = self.service.setting.strategy, self.knobs_at(at)
+        return strategy.claim(knobs, self.service.cluster.sequential) in ("linearizable", "regular")
+
+
+def _observed(mechanism: Mechanism, op: Operation, **details: object) -> Sighting:
+    return Sighting(mechanism.state, op.at, op.node or op.asked or "", op.key, op.id, details)
+
+
+def _superseded_read_with_drift(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    sighting = evidence.reported(mechanism, anomaly, RareState.SUPERSEDED_READ)
+    if sighting is None or evidence.read_mode(sighting.node, sighting.at) == "stale":
+        return None
+    # The lease is too long if its holder's clock is slow, or if the clock of a node that waits for it is fast.
+    for active in evidence.run.judged.nemesis.begun:
+        drift = active.fault.amount("drift") if active.wrong_clock_nodes and active.began <= sighting.at else 0
+        for node in active.wrong_clock_nodes if drift else ():
+            if (drift < 0) == (node == sighting.node):
+                return Sighting(mechanism.state, sighting.at, sighting.node, sighting.key, details={"drifting": node})
+    return None
+
+
+def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """The write may also have reached the new primary, and then been lost with its disk."""
+    sighting = evidence.reported(mechanism, anomaly)
+    if sighting is None:
+        return None
+    acknowledged_us = sighting.details["at_us"]
+    assert isinstance(acknowledged_us, int)
+    losses = (loss for loss in evidence.disk_losses if loss.node == sighting.node)
+    return None if any(acknowledged_us <= loss.at <= sighting.at for loss in losses) else sighting
+
+
+def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    charged = evidence.involved(anomaly)[0]
+    is_read = charged.f in READ_OPERATIONS or anomaly.kind not in LOSSES
+    if anomaly.kind in OLD_ANSWERS and not evidence.promises_fresh_reads(charged.at):
+        return None
+    writes = evidence.updates[anomaly.key] if evidence.is_sum or is_read else [charged]
+    for loss in sorted(evidence.disk_losses, key=lambda loss: (loss.node not in anomaly.nodes, -loss.at)):
+        if loss.at <= anomaly.at and any(_was_lost_with(evidence, write, loss) for write in writes):
+            return Sighting(mechanism.state, loss.at, loss.node, anomaly.key)
+    return None
+
+
+def _was_lost_with(evidence: RunEvidence, write: Operation, loss: DiskLoss) -> bool:
+    if not took_effect(write) or write.ended is None or write.ended < loss.since or write.at > loss.at:
+        return False
+    return write.node == loss.node or not evidence.service.setting.strategy.acknowledges_alone
+
+
+def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    service = evidence.service
+    charged = evidence.involved(anomaly)[0]
+    deduplicates = "retry" not in service.setting.strategy.voids(service.setting.knobs, service.cluster.sequential)
+    suspects: Iterator[Operation]
+    if anomaly.kind not in OLD_ANSWERS:
+        is_lost_debit = anomaly.kind is AnomalyKind.MONEY_MADE and charged.f == WITHDRAW
+        suspects = iter(() if is_lost_debit else (charged,))
+    elif isinstance(service.cluster.sequential, Register) and evidence.promises_fresh_reads(charged.at):
+        # The second application of a write brings its value back after newer ones.
+        values = [op.value for op in evidence.involved(anomaly) if op.f in READ_OPERATIONS]
+        suspects = (write for write in evidence.updates[anomaly.key] if write.value in values)
+    else:
+        return None
+    resent = next((op for op in suspects if op.f not in READ_OPERATIONS and op.attempts > 1), None)
+    return _observed(mechanism, resent) if resent and (resent.anew or not deduplicates) else None
+
+
+def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    for op in evidence.involved(anomaly):
+        if (
+            op.f not in READ_OPERATIONS
+            and took_effect(op)
+            and (rival := superseding_promotion(op, evidence.promotions))
+        ):
+            return _observed(mechanism, op, rival=rival[1], at_us=rival[0])
+    return None
+
+
+def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    read = evidence.involved(anomaly)[0]
+    leaders = [node for at, node in evidence.promotions if at <= read.at]
+    asks_leader = leaders[-1:] == [read.node] or evidence.read_mode(read.node or "", read.at) == "strong"
+    return None if asks_leader else _observed(mechanism, read)
+
+
+def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    read = evidence.involved(anomaly)[0]
+    if read.f not in READ_OPERATIONS or evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
+        return None
+    return _observed(mechanism, read)
+
+
+def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    charged = evidence.involved(anomaly)[0]
+    earlier = (op for op in evidence.updates[anomaly.key] if op.at <= anomaly.at and took_effect(op))
+    elsewhere = any(op.f == charged.f and op.node != charged.node for op in earlier)
+    return _observed(mechanism, charged) if elsewhere else None
+
+
+# How to find the states that a strategy does not report itself, or that need a further check.
+FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | None]] = {
+    RareState.SUPERSEDED_READ_WITH_DRIFT: _superseded_read_with_drift,
+    RareState.PROMOTED_WITHOUT_WRITE: _promoted_without_write,
+    RareState.DISK_LOST: _disk_lost,
+    RareState.UPDATE_RESENT: _update_resent,
+    RareState.ACKNOWLEDGED_AFTER_TAKEOVER: _acknowledged_after_takeover,
+    RareState.READ_OWN_COPY: _read_own_copy,
+    RareState.TOLD_TO_READ_STALE: _told_to_read_stale,
+    RareState.SPENT_AT_SEVERAL_NODES: _spent_at_several_nodes,
+}
