@@ -53,8 +53,12 @@ hints:
 debrief:
   aha: >
     A partition cuts off replicas, but not always customers. On its own, n3 can only wait or be wrong. Its customers
-    have another route, so nobody has to choose. With pb-async you'll lose almost every night, and hardly anyone will
-    complain.
+    have another route, so nobody has to choose.
+  endings:
+    - when: [offer is raft, outcome is won]
+      say: >
+        A partition cuts off replicas, but not always customers. On its own, n3 could only wait or be wrong, but its
+        customers had another route. Try pb-async too: you'll lose almost every night, and hardly anyone will complain.
   ask: If one of your regions were cut off, which customers could still reach a healthy one?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"
