@@ -65,7 +65,7 @@ def frontier_notes(canvas: Canvas, frontier: NightFrontier, selected: int | None
     """Return the sentence on which way the run was off, and below it the selected play."""
     palette = canvas.palette
     if frontier.pending:
-        verdict = [(Span(line, palette.muted),) for line in wrap(tr("balance.working"), width)]
+        verdict: list[tuple[Span, ...]] = [(Span(line, palette.muted),) for line in wrap(tr("balance.working"), width)]
     else:
         verdict = [(Span(line, palette.text, True),) for line in wrap(frontier.verdict, width)]
     verdict += [()] * (2 - len(verdict))
