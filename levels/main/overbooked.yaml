@@ -51,7 +51,7 @@ plays:
   - {name: best escrow, strategy: escrow, expect: [stars is 2]}
   - {name: too early, strategy: crdt, moves: [page 1 + 5s freeze n3], expect: [stars is 2, correctness is 100%]}
   - {name: reference, strategy: crdt, moves: [page 1 + 15s freeze n3], expect: [stars is 3]}
-  - {name: a little late, strategy: crdt, moves: [page 1 + 20s freeze n3], expect: [outcome is won]}
+  - {name: a little late, strategy: crdt, moves: [page 1 + 20s freeze n3], expect: [stars is 3, counts.oversold >= 5]}
   - {name: too late, strategy: crdt, moves: [page 1 + 25s freeze n3], expect: [stars < 3, counts.oversold >= 10]}
   - {name: idle crdt, strategy: crdt, expect: [stars < 3, uptime is 100%]}
 lesson: {choice: on}
