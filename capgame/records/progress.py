@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import reduce
 from pathlib import Path
 from typing import Any
@@ -34,7 +34,15 @@ from capgame.records.save_entries import (
     table_at,
     update_player_values,
 )
-from capgame.records.save_file import COUNTER_KEYS, OPENED_KEY, RUN_COUNTER_KEYS, InMemorySave, SaveDocument, SaveFile
+from capgame.records.save_file import (
+    COUNTER_KEYS,
+    OPENED_KEY,
+    RUN_COUNTER_KEYS,
+    InMemorySave,
+    SaveDocument,
+    SaveFile,
+    is_count,
+)
 from capgame.records.save_merge import merge_saves
 
 
@@ -59,6 +67,9 @@ class BestRun:
     uptime: int
     truth: int  # correctness
     night: str = ""  # the seed; empty for runs saved by older versions
+    # The shares behind the points; None for runs saved by older versions.
+    uptime_ppm: int | None = field(default=None, compare=False)
+    truth_ppm: int | None = field(default=None, compare=False)
 
 
 class Progress:
@@ -102,8 +113,10 @@ class Progress:
             return None
         moves, uptime, truth = (run[name] for name in RUN_COUNTER_KEYS)
         night = run.get("night")
+        shares = (run[name] if is_count(run.get(name)) else None for name in ("uptime_ppm", "truth_ppm"))
         return BestRun(
-            run["score"], run["stars"], run["offer"], moves, uptime, truth, night if isinstance(night, str) else ""
+            run["score"], run["stars"], run["offer"], moves, uptime, truth, night if isinstance(night, str) else "",
+            *shares,
         )  # fmt: skip
 
     def fewest(self, level: str) -> int | None:

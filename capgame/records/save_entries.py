@@ -146,4 +146,6 @@ def _run_summary(result: RunResult) -> SaveDocument:
         "uptime": result.uptime.points,
         "truth": result.truth.points,
         "night": result.seed,
+        "uptime_ppm": round(result.uptime.value * WHOLE_PPM),
+        "truth_ppm": round(result.truth.value * WHOLE_PPM),
     }

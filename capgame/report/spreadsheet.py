@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import csv
-import io
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
@@ -17,21 +16,22 @@ from capgame.levels.catalogue import pinned_name
 from capgame.records.ranking import RankingEntry
 from capgame.records.share_text import OUTCOME_LABELS
 
-FORMULA_PREFIXES = ("=", "+", "-", "@", "\t", "\r")  # these start a formula
+# Where a formula could start. In many locales a spreadsheet splits at semicolons, and then ignores our quotes.
+FORMULA_START = re.compile(r'(^|;)(?=[\s"]*[-=+@＝＋－＠])')
+NEEDS_QUOTES = re.compile('[,;"]')
 
 
 def csv_line(cells: Iterable[str | float]) -> str:
     """Return one row with its newline. Text that looks like a formula is prefixed with an apostrophe."""
-    buffer = io.StringIO()
-    csv.writer(buffer, lineterminator="\n").writerow(map(_escape_cell, cells))
-    return buffer.getvalue()
+    return ",".join(map(_format_cell, cells)) + "\n"
 
 
-def _escape_cell(value: str | float) -> str | float:
+def _format_cell(value: str | float) -> str:
+    """Return a cell as it is written. The `csv` module cannot quote for a second separator."""
     if not isinstance(value, str):
-        return value
-    text = sanitize(value).replace("\n", " ")
-    return f"'{text}" if text.startswith(FORMULA_PREFIXES) else text
+        return str(value)
+    text = FORMULA_START.sub(r"\1'", sanitize(value).replace("\n", " "))
+    return '"{}"'.format(text.replace('"', '""')) if NEEDS_QUOTES.search(text) else text
 
 
 RANKING_COLUMNS = (

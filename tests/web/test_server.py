@@ -64,6 +64,7 @@ def test_only_the_key_opens_the_game(tmp_path: Path) -> None:
         assert "SameSite=Lax" in came.headers["Set-Cookie"]
         assert quote("web.save-kept", name="Ada") in QuotableText(await (await client.get("/")).text())
         assert (await client.get("/results")).status == (await client.get("/results.csv")).status == 403
+        assert (await client.get("/results-excel.csv")).status == 403
         headers = {"Origin": str(client.make_url("")).rstrip("/")}
         assert quote("web.results-title") in QuotableText(
             await (await client.post("/join", data={"key": "0"}, headers=headers)).text()
@@ -173,10 +174,24 @@ def test_names_are_text(tmp_path: Path) -> None:
         assert "<td>2</td>" in page
         assert "two-rooms" not in page
         table = await (await client.get("/results.csv")).text()
-        assert "\n'=1+1,first-cut,2,640,4,1,MIRA4,raft,3,300,340\n" in table
+        assert "\n'=1+1,first-cut,2,640,4,1,MIRA4,raft,3,300,340,,\n" in table
         assert "\x1b" not in table
+        assert (await (await client.get("/results-excel.csv")).read()).startswith(b"\xef\xbb\xbfplayer,")
 
     serve(tmp_path, act)
+
+
+@pytest.mark.parametrize("slots", [5, 0])
+def test_the_player_and_a_way_to_switch_are_above_the_game(tmp_path: Path, slots: int) -> None:
+    """Also while the server is full."""
+
+    async def act(client: TestClient, players: PlayerStore) -> None:
+        await join(client, players.keys.play, "<b>Ada")
+        bar = (await (await client.get("/")).text()).partition('<form class="player"')[2].partition("</form>")[0]
+        assert quote("web.playing-as", name="&lt;b&gt;Ada") in QuotableText(bar)
+        assert 'action="leave"' in bar
+
+    serve(tmp_path, act, players=slots)
 
 
 def test_who_comes_too_late_is_told_so(tmp_path: Path) -> None:

@@ -3,7 +3,7 @@
 1. The link carries its key in the URL fragment, which browsers send neither in requests nor as a Referer. The join page
    posts the key once and receives a cookie.
 2. All keys derive from one secret, stored in a file that only its owner can read. Deleting that file invalidates every
-   link and cookie.
+   link and cookie, also while the server runs.
 3. A player's cookie is what grants access to their save. Names prove nothing and need not be unique.
 """
 
@@ -22,6 +22,7 @@ from capgame.runtime.files import write_atomically
 from capgame.values.seed import LOOKALIKE_CHARACTERS, SEED_ALPHABET
 
 SECRET_FILE, PLAYERS_FOLDER, PLAYER_FILE = "secret", "players", "player.json"
+SECRET_BYTES = 32
 MAX_NAME_LENGTH = 40
 MAX_PLAYERS = 2_000  # per saves folder; otherwise anyone with the link could fill the disk
 KEY_LENGTH = 12  # characters of five bits each
@@ -77,13 +78,31 @@ class PlayerStore:
     """The saves of all players, under one folder. Raises BadInput if the folder is not writable."""
 
     def __init__(self, folder: Path) -> None:
-        self._folder = folder / PLAYERS_FOLDER
+        self._folder, self._secret_path = folder / PLAYERS_FOLDER, folder / SECRET_FILE
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
-            self.keys = AccessKeys(_load_or_create_secret(folder / SECRET_FILE))
+            self._stored_secret = _load_or_create_secret(self._secret_path)
         except OSError as error:
             expected = tr("errors.a-writable-folder")
             raise BadInput(Problem("--saves", str(folder), expected, error.strerror or "")) from None
+        self.keys = AccessKeys(self._stored_secret)
+
+    def refresh_keys(self) -> bool:
+        """Replace the keys if the secret's file was deleted or changed, and return whether it was."""
+        try:
+            if self._secret_path.read_bytes() == self._stored_secret:
+                return False
+        except FileNotFoundError:
+            if not self._stored_secret:
+                return False
+        except OSError:  # such as too many open files, which is no reason to lock everybody out
+            return False
+        try:
+            self._stored_secret = _load_or_create_secret(self._secret_path)
+        except OSError:  # the disk is full; the new keys then last until the server stops
+            self._stored_secret = b""
+        self.keys = AccessKeys(self._stored_secret or os.urandom(SECRET_BYTES))
+        return True
 
     def add(self, name: str) -> Player | None:
         """Create a player. Return None if there are too many or the disk is full."""
@@ -128,11 +147,11 @@ def _load_or_create_secret(path: Path) -> bytes:
         handle = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     except FileExistsError:
         existing = path.read_bytes()
-        if len(existing) >= 32:
+        if len(existing) >= SECRET_BYTES:
             return existing
         path.unlink()  # truncated, for example by a full disk
         return _load_or_create_secret(path)
     with os.fdopen(handle, "wb") as file:
-        secret = os.urandom(32)
+        secret = os.urandom(SECRET_BYTES)
         file.write(secret)
     return secret

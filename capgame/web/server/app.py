@@ -16,6 +16,7 @@ import socket
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from importlib import resources
 from pathlib import Path
 from urllib.parse import SplitResult, urlsplit
@@ -30,11 +31,12 @@ from capgame.values.seed import seed_from_name
 from capgame.web.server.access import Player, PlayerStore, clean_name
 from capgame.web.server.game_process import GameRequest
 from capgame.web.server.games import ServedGame, ServedGames
-from capgame.web.server.results import PlayerResults, collect_results, played_levels, results_csv
+from capgame.web.server.results import PlayerResults, collect_results, played_levels, results_csv, results_csv_for_excel
 
 # Browsers share cookies between all ports of a host, so each server adds its own suffix to these names.
 PLAYER_COOKIE, TEACHER_COOKIE = "capgame-player", "capgame-teacher"
 YEAR_S = 365 * 24 * 3600
+SECRET_POLL_S = 1.0  # how soon a revocation ends the games that are open
 HEARTBEAT_S = 40.0  # a browser has half of this to answer a ping; a busy one can take several seconds
 MAX_INPUT_BYTES = 1_000_000  # enough for the pasted share code of a long run
 MAX_TERMINAL_SIZE, MIN_TERMINAL_SIZE = (240, 80), (20, 8)  # cells
@@ -61,6 +63,7 @@ class GameServer:
     ) -> None:
         self.games, self.levels = games, levels
         self._players, self._assignment = players, assignment
+        self.on_new_keys: Callable[[], None] = lambda: None
         self._url = urlsplit(url)
         loader = jinja2.PackageLoader("capgame.web.server", "pages")
         self._templates = jinja2.Environment(loader=loader, autoescape=True, trim_blocks=True)
@@ -76,7 +79,8 @@ class GameServer:
             web.post("/leave", self._leave),
             web.get("/socket", self._game_socket),
             web.get("/results", self._results_page),
-            web.get("/results.csv", self._results_csv),
+            web.get("/results.csv", partial(self._download, results_csv, "capgame.csv")),
+            web.get("/results-excel.csv", partial(self._download, results_csv_for_excel, "capgame-excel.csv")),
             web.static("/files", files),
             web.static("/terminal", terminal),
         ])  # fmt: skip
@@ -90,6 +94,7 @@ class GameServer:
             raise web.HTTPForbidden(text=tr("web.no-origin"))
         if not self._is_own_host(request.host) or (changes_state and not self._is_own_origin(origin, request.host)):
             raise web.HTTPForbidden(text=tr("web.no-address"))
+        await self._apply_revocation()
         response = await handler(request)
         if not response.prepared:
             response.headers.update(SECURITY_HEADERS)
@@ -97,6 +102,17 @@ class GameServer:
                 "Cache-Control", "no-cache" if isinstance(response, web.FileResponse) else "no-store"
             )
         return response
+
+    async def watch_secret(self) -> None:
+        """Notice a revocation even if no request arrives, as while everybody is playing."""
+        while True:
+            await asyncio.sleep(SECRET_POLL_S)
+            await self._apply_revocation()
+
+    async def _apply_revocation(self) -> None:
+        if self._players.refresh_keys():
+            self.on_new_keys()
+            await asyncio.shield(self.games.end_all())
 
     def _is_own_host(self, host: str) -> bool:
         """Guard against DNS rebinding: an attacker can point their own host name here, but not an IP address."""
@@ -173,7 +189,7 @@ class GameServer:
         if player is None:
             return self._render("join.html")
         if refusal := self.games.refusal_for(player.id):
-            return self._render("full.html", 503, why=capitalize(refusal))
+            return self._render("full.html", 503, name=player.name, why=capitalize(refusal))
         return self._render("play.html", name=player.name)
 
     async def _game_socket(self, request: web.Request) -> web.StreamResponse:
@@ -190,6 +206,9 @@ class GameServer:
             player.folder, size, assignment.level, assignment.seed_for(player.name), assignment.folders, assignment.week
         )
         async with self.games.attach(player.id, game_request) as game:
+            if self._player(request) is None:  # revoked while the game was starting
+                await self.games.end(player.id, game)
+                return browser
             forwarding = asyncio.create_task(_forward_output(game, browser))
             try:
                 async for message in browser:
@@ -204,11 +223,13 @@ class GameServer:
         rows = await self._result_rows()
         return self._render("results.html", rows=rows, levels=played_levels(rows, self.levels))
 
-    async def _results_csv(self, request: web.Request) -> web.Response:
+    async def _download(
+        self, format_rows: Callable[[Sequence[PlayerResults]], str], name: str, request: web.Request
+    ) -> web.Response:
         if not self._is_teacher(request):
             raise web.HTTPForbidden(text=tr("web.results-link"))
-        headers = {"Content-Disposition": 'attachment; filename="capgame.csv"'}
-        return web.Response(text=results_csv(await self._result_rows()), content_type="text/csv", headers=headers)
+        headers = {"Content-Disposition": f'attachment; filename="{name}"'}
+        return web.Response(text=format_rows(await self._result_rows()), content_type="text/csv", headers=headers)
 
     def _is_teacher(self, request: web.Request) -> bool:
         return self._players.keys.verify_cookie(self._read_cookie(request, TEACHER_COOKIE)) == TEACHER_COOKIE
@@ -266,7 +287,7 @@ STOP_SIGNALS = ("SIGINT", "SIGTERM", "SIGHUP")
 
 
 async def serve(server: GameServer, host: str, port: int, on_ready: Callable[[], None]) -> None:
-    """Serve until a stop signal arrives. `on_ready` is called once browsers can connect."""
+    """Serve until a stop signal arrives. `on_ready` is called once browsers can connect, and after each revocation."""
     stop = asyncio.Event()
     for name in STOP_SIGNALS:
         with suppress(NotImplementedError, AttributeError):  # on Windows, Ctrl-C cancels this task instead
@@ -279,8 +300,13 @@ async def serve(server: GameServer, host: str, port: int, on_ready: Callable[[],
         except OSError as error:
             raise _bind_error(error, host, port) from None
         async with server.games.supervise():
+            server.on_new_keys = on_ready
             on_ready()
-            await stop.wait()
+            watching = asyncio.create_task(server.watch_secret())
+            try:
+                await stop.wait()
+            finally:
+                watching.cancel()
     finally:
         await runner.cleanup()
 

@@ -10,7 +10,10 @@ from capgame.report.spreadsheet import csv_line
 from capgame.web.server.access import Player
 from capgame.week import WON_MARK, WeekRecord, load_records
 
-COLUMNS = ("player", "level", "stars", "score", "played", "won", "night", "strategy", "moves", "uptime", "truth")
+COLUMNS = (
+    "player", "level", "stars", "score", "played", "won", "night", "strategy", "moves", "uptime", "truth",
+    "uptime_percent", "truth_percent",
+)  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,17 +62,24 @@ def played_levels(rows: Sequence[PlayerResults], levels: Sequence[str]) -> list[
 
 def results_csv(rows: Sequence[PlayerResults]) -> str:
     """Return one line per player and level, and one per week. For a week, `played` and `won` count nights."""
-    lines: list[Sequence[str | int]] = [COLUMNS]
+    lines: list[Sequence[str | float]] = []
     for row in rows:
         for standing in row.standings:
             best, run = standing.best, standing.run
             totals = (standing.level, best.stars, best.score, best.played, best.won)
-            best_run: tuple[str | int, ...] = (
-                (run.night, run.offer, run.moves, run.uptime, run.truth) if run else ("",) * 5
-            )
-            lines.append((row.name, *totals, *best_run))
+            lines.append((row.name, *totals, *(_best_run_cells(run) if run else ())))
         lines += [
-            (row.name, "week", "", week.score, len(week.nights), week.marks.count(WON_MARK), week.name, *[""] * 4)
+            (row.name, "week", "", week.score, len(week.nights), week.marks.count(WON_MARK), week.name)
             for week in row.weeks
         ]
-    return "".join(map(csv_line, lines))
+    return "".join(csv_line((*line, *[""] * (len(COLUMNS) - len(line)))) for line in (COLUMNS, *lines))
+
+
+def results_csv_for_excel(rows: Sequence[PlayerResults]) -> str:
+    """Return `results_csv` with a byte order mark, without which Excel garbles names that are not ASCII."""
+    return "\ufeff" + results_csv(rows).replace("\n", "\r\n")
+
+
+def _best_run_cells(run: BestRun) -> tuple[str | float, ...]:
+    percentages = ("" if ppm is None else ppm // 100 / 100 for ppm in (run.uptime_ppm, run.truth_ppm))
+    return (run.night, run.offer, run.moves, run.uptime, run.truth, *percentages)

@@ -9,7 +9,8 @@ history.replaceState(null, "", location.pathname); // hide any key in the addres
 const WIDTH = 0.6, HEIGHT = 1.32; // of a cell, per pixel of font size
 const SMALLEST = 8; // fits 80 columns on a phone
 const fontSize = () => {
-  const fitting = Math.min(innerWidth / 120 / WIDTH, innerHeight / 36 / HEIGHT); // columns and rows
+  const height = innerHeight - document.querySelector(".player").offsetHeight;
+  const fitting = Math.min(innerWidth / 120 / WIDTH, height / 36 / HEIGHT); // columns and rows
   return Math.max(SMALLEST, Math.floor(fitting));
 };
 element.dataset.fontSize = fontSize();
