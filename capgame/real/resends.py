@@ -7,12 +7,17 @@ So, as in Jepsen, the additional attempt is an operation of its own whose outcom
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
+from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.online import OnlineChecker
 from capgame.checkers.registers.cas import CasRegisterChecker
+from capgame.checkers.registers.durability import stored_value
 from capgame.game.service import Service
-from capgame.history.operation import INFO, Operation
+from capgame.history.operation import FAIL, INFO, Operation
 from capgame.sim.requests import Ok, Write
+from capgame.values.sequential import READ
 
 RESENT_REASON = "sent again"  # the `error` of such an operation in the history
 
@@ -23,10 +28,12 @@ class ResendRecorder:
     def __init__(self, service: Service) -> None:
         self._service, self._judge = service, service.judge
         self._unrefused: dict[tuple[str, Any], int] = {}  # by key and value, which identify a write: attempts
-        # The online checkers of the weaker models need unique values, so there only the history has the attempts.
-        self._is_judged = self._judge.model == "linearizable"
-        if self._is_judged and service.level.workload.retry:
-            self._judge.replace_checker(CasRegisterChecker(self._judge.explain))
+        if service.level.workload.retry:
+            judge = self._judge
+            if judge.model == "linearizable":
+                judge.replace_checker(CasRegisterChecker(judge.explain))  # it allows repeated values
+            else:
+                judge.replace_checker(IgnoringResentValues(service.workload.referee(judge.model, judge.explain)))
 
     def sending(self, write: Write) -> None:
         """Note that a server is about to receive the write."""
@@ -48,9 +55,25 @@ class ResendRecorder:
             counters.operations, counters.new_process(), earlier.group, earlier.f, earlier.key, earlier.value, now, -1
         )
         attempt.part_of = earlier.part_of or earlier.id  # it is no request of its own, and costs no uptime
-        if self._is_judged:
-            judge.invoke(attempt)
-            judge.complete(attempt, INFO, Ok(None, ""), RESENT_REASON)
+        judge.invoke(attempt)
+        judge.complete(attempt, INFO, Ok(None, ""), RESENT_REASON)
+
+
+class IgnoringResentValues:
+    """Adapts a checker that needs unique values: it sees no extra attempt, and no later read of such a value."""
+
+    def __init__(self, checker: OnlineChecker) -> None:
+        self._checker = checker
+        self._resent: set[tuple[str, Any]] = set()  # keys and values; never iterated
+
+    def invoke(self, op: Operation) -> None:
+        if op.part_of:
+            self._resent.add((op.key, stored_value(op)))
         else:
-            judge.history.invoke(attempt)
-            judge.history.complete(attempt, INFO, now, why=RESENT_REASON)
+            self._checker.invoke(op)
+
+    def complete(self, op: Operation) -> Anomaly | None:
+        if op.part_of:
+            return None
+        is_ambiguous = op.f == READ and (op.key, op.value) in self._resent
+        return self._checker.complete(replace(op, completion=FAIL, value=None) if is_ambiguous else op)

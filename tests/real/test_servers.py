@@ -27,6 +27,7 @@ from capgame.api.levels import load_level
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.real import BACKENDS, find_program
+from capgame.real.resends import RESENT_REASON
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="these tests find processes in /proc")
 
@@ -392,3 +393,47 @@ def test_the_next_run_removes_abandoned_data_but_not_that_of_a_run_in_progress(s
     ServerProcesses(["n1"]).close()
     assert list(scratch.iterdir()) == [in_progress.root]
     in_progress.close()
+
+
+@pytest.mark.slow
+def test_a_locale_that_is_not_installed_does_not_stop_a_server(backend, monkeypatch):
+    """Redis exits on one from 7.2 on."""
+    for variable in ("LANG", "LC_ALL"):
+        monkeypatch.setenv(variable, "xx_XX.UTF-8")
+    assert json.loads(run_command(backend, "--json", duration="1s").stdout)["backend"]["name"] == backend
+
+
+@pytest.mark.slow
+def test_redis_is_really_told_to_take_snapshots():
+    """Redis 6.2 ignores `--save "9 1"` without a word."""
+    require("redis")
+    from capgame.real.redis import _call
+    from capgame.real.session import open_real_session
+
+    config = configure_run(load_level(level("redis", strategies={"primary-backup": {"persistence": "snapshot"}})))
+
+    async def saving_rule():
+        async with open_real_session(config, "redis") as session, session._servers.driver._connection("n1") as link:
+            return await _call(link, "CONFIG", "GET", "save")
+
+    assert trio.run(saving_rule) == {"save": "9 1"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["linearizable", "sequential"])
+def test_an_abandoned_attempt_that_takes_effect_later_is_not_blamed_on_the_server(backend, model, tmp_path):
+    """Writes wait in the paused n2, are retried on n1 and overwritten there, and commit again when n2 resumes."""
+    keys = {
+        "cluster": {"regions": {"west": {"nodes": "n1 n2 n3", "clients": "20/s"}}},
+        "strategies": {"etcd": STRATEGY["etcd"], "redis": {"primary-backup": {}}}[backend],
+        "workload": {"kind": "register", "keys": 1, "reads": "60%", "retry": 2, "identity": "off"},
+        "deadline": "400ms",
+        "faults": [{"at": "500ms", "for": "1500ms", "pause": "n2"}],
+        "duration": "4s",
+        "score": {"uptime": "10%", "model": model},
+    }
+    history = tmp_path / "history.edn"
+    result = json.loads(run_command(backend, "--history", str(history), "--json", **keys).stdout)
+    assert RESENT_REASON in history.read_text()
+    assert not result.get("counts")  # a starved run has none
+    assert command("check", str(history)).returncode == 0

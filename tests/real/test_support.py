@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
+from contextlib import nullcontext
 
 import pytest
 from command import capgame as command
@@ -140,3 +141,24 @@ def test_the_table_names_only_knobs_that_exist(backend):
     declared = STRATEGIES[backend.strategy].knobs
     assert {*backend.live_knobs} <= {*backend.knobs} <= {*declared}
     assert all(declared[name].live for name in backend.live_knobs)
+
+
+@pytest.mark.parametrize(
+    ("program", "output", "is_refused"),
+    [
+        ("etcd", "etcd Version: 3.3.15", True),
+        ("etcd", "etcd Version: 3.4.0-rc.1", False),
+        ("etcd", "etcd Version: 3.10.2", False),
+        ("redis-server", "Redis server v=6.0.16 sha=00000000:0 bits=64", True),
+        ("redis-server", "Redis server v=6.2.6 sha=21d37acc:1 bits=64", False),
+        ("valkey-server", "Valkey server v=9.1.0 sha=30d80890:0 bits=64", False),
+        ("etcd", "a build of our own", False),
+    ],
+)
+def test_a_server_that_is_too_old_is_refused(program, output, is_refused, tmp_path):
+    path = tmp_path / program
+    path.write_text(f"#!/bin/sh\necho '{output}'\n")
+    path.chmod(0o755)
+    spec = next(spec for spec in BACKENDS.values() if program in spec.programs)
+    with refusal("real.too-old") if is_refused else nullcontext():
+        backends.check_version(spec, str(path))
