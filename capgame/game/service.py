@@ -86,6 +86,7 @@ class Service:
             seat=setting.strategy.seat,
         )
         self.cluster.stocks = self.workload.stocks
+        self.cluster.clients_retry = self.level.workload.retry > 0
         self.finals: FinalValues = {}  # each replica's answers in the settle phase
         self.flights: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
         self.findings: dict[str, str] = {}  # the latest probe report for each machine

@@ -14,7 +14,7 @@ from capgame.levels.validation.endings import check_endings
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
 from capgame.levels.validation.requests import check_requests
-from capgame.levels.validation.run_size import check_run_size
+from capgame.levels.validation.run_size import check_run_size, size_warnings
 from capgame.levels.validation.unused_keys import find_unused_keys
 from capgame.levels.validation.validator import validate_level
 from capgame.levels.yaml.reader import read_yaml, reject_no_break_spaces
@@ -55,4 +55,5 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
     for variant in [force_cause(level, cause.name) for cause in level.causes] or [level]:
         check_run_size(variant, tree, name)
     plays = tuple(resolve_play(level, play) for play in level.plays)
-    return replace(level, plays=plays, warnings=find_unused_keys(level, tree, name))
+    warnings = (*find_unused_keys(level, tree, name), *size_warnings(level, tree, name))
+    return replace(level, plays=plays, warnings=warnings)

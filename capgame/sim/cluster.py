@@ -57,6 +57,7 @@ class Cluster:
         self.copies = geography.copies
         self.directory: Any = None  # the lease directory, if the strategy uses one
         self.stocks: tuple[str, ...] = ()  # keys that have an initial stock
+        self.clients_retry = True  # if not, no node needs to keep what it would answer a retry with
         self._last_epoch = 1
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the data type that the cluster replicates

@@ -10,6 +10,7 @@ Rules:
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import MutableMapping
 from typing import Any, NamedTuple
 
@@ -268,10 +269,19 @@ class Cart(SequentialSpec):
         if f == VIEW:
             return (state,), StepResult(state)
         if f == CART_ADD:
-            return (tuple(sorted({*state, argument})),), StepResult(argument)
+            return (_with_element(state, argument),), StepResult(argument)
         if f == REMOVE:
             return (tuple(element for element in state if element != argument),), StepResult(argument)
         raise self.unknown(f, argument)
+
+
+def _with_element(elements: State, element: int) -> State:
+    if type(elements) is not tuple:  # a user's strategy may keep a set
+        elements = tuple(sorted(elements))
+    index = bisect_left(elements, element)
+    if elements[index : index + 1] == (element,):
+        return elements
+    return (*elements[:index], element, *elements[index:])
 
 
 SET_ACL = "set-acl"

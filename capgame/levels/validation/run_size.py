@@ -13,13 +13,16 @@ from __future__ import annotations
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.schema.diagnostics import locate_problem
-from capgame.levels.yaml.tree import YamlMapping
+from capgame.levels.sections.workload import WorkloadSpec
+from capgame.levels.yaml.tree import YamlMapping, format_position
 from capgame.nemesis.faults import Fault
-from capgame.values.units import PER_SECOND_MILLI, SECOND_US, format_duration
+from capgame.values.sequential import CART_ADD, REMOVE
+from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM, format_duration
 
 EVENTS_MAX = 50_000_000
+LARGE_CART_ITEMS = 2_000  # from about here on, copying carts costs more than everything else
 COST_PER_EVENT_US = 15
 ESTIMATE_ROUNDING_US = 60 * SECOND_US  # estimates are shown in whole minutes
 
@@ -42,6 +45,27 @@ def check_run_size(level: Level, tree: YamlMapping, name: str) -> None:
     expected = tr("loader.too-much-work", most=limit, takes=estimate)
     advice = tr("loader.work-advice")
     raise BadInput(locate_problem(tree.key_marks["duration"], Problem("level", summary, expected, advice), name)[1])
+
+
+def size_warnings(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, ...]:
+    """Warn about carts that grow large. Every view and message has a whole cart, so the cost is quadratic."""
+    operations = count_operations(level)
+    parts = [(product.share_ppm, product.workload) for product in level.products] or [(WHOLE_PPM, level.workload)]
+    sizes = [_final_cart_size(workload, operations * share // WHOLE_PPM) for share, workload in parts]
+    if max(sizes) <= LARGE_CART_ITEMS:
+        return ()
+    where = format_position(name, tree.key_marks[PRODUCTS_KEY if level.products else "workload"])
+    reason = tr("sizes.large-cart", items=f"{max(sizes):,}")
+    return (Problem("workload", "", reason, where=where, missing=True),)
+
+
+def _final_cart_size(workload: WorkloadSpec, operations: int) -> int:
+    if workload.kind != "cart":
+        return 0
+    shares = dict(workload.shares)
+    growth_ppm = shares.get(CART_ADD, 0) - shares.get(REMOVE, 0)
+    busiest_ppm: int = max(workload.parameters.get("hot") or 0, WHOLE_PPM // workload.parameters["carts"])
+    return operations * growth_ppm * busiest_ppm // WHOLE_PPM**2
 
 
 def estimate_events(level: Level) -> int:

@@ -90,7 +90,8 @@ class Coordinator(NodeComponent):
         cells = tuple(
             [(key, self.next_cell(key, seen[key], state)) for key, state in zip(touched, new_states, strict=True)]
         )
-        self.begun[write.identity] = cells, answer
+        if self.node.cluster.clients_retry:  # the versions of a cart would take memory quadratic in its size
+            self.begun[write.identity] = cells, answer
         return await self.have_stored(write, cells, answer, {} if spec.blind(write.f) else seen)
 
     def is_blind(self, write: Write) -> bool:
