@@ -13,6 +13,7 @@ import errno
 import ipaddress
 import signal
 import socket
+import sys
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -300,7 +301,7 @@ async def serve(server: GameServer, host: str, port: int, on_ready: Callable[[],
         except OSError as error:
             raise _bind_error(error, host, port) from None
         async with server.games.supervise():
-            server.on_new_keys = on_ready
+            server.on_new_keys = partial(_announce_revocation, on_ready)
             on_ready()
             watching = asyncio.create_task(server.watch_secret())
             try:
@@ -309,6 +310,11 @@ async def serve(server: GameServer, host: str, port: int, on_ready: Callable[[],
                 watching.cancel()
     finally:
         await runner.cleanup()
+
+
+def _announce_revocation(print_links: Callable[[], None]) -> None:
+    print(tr("web.revoked"), file=sys.stderr)
+    print_links()
 
 
 def _bind_error(error: OSError, host: str, port: int) -> BadInput:
