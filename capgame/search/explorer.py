@@ -4,7 +4,8 @@
    unbeaten plays, so that a protocol that starts badly still gets its chance.
 2. A neighbour has one move more or less, or one dial turned halfway to the nearest setting that was tried. Repeating
    that is a bisection, so a dial is searched coarsely first and finely where it matters.
-3. Half of the proposals come from the play with the best score, and the rest from the whole frontier.
+3. Moves that did most on their own, with any offer, are added first.
+4. Half of the proposals come from the play with the best score, and the rest from the whole frontier.
 
 The rounds don't depend on the number of workers, so the result doesn't either.
 """
@@ -14,10 +15,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice, zip_longest
 
+from capgame.moves import Move
 from capgame.search.measurements import Measurement, Runner, unbeaten
 from capgame.search.space import Candidate, PlaySpace
 
 PROPOSALS_PER_ROUND = 8  # by each offer
+NOTABLE_GAIN = 0.01  # in uptime or correctness; any move shifts later events a little, and the result with them
 
 
 class Explorer:
@@ -29,6 +32,7 @@ class Explorer:
         self._seed = seed
         self._tried: dict[Candidate, None] = {}  # also those that crashed or cannot be played
         self._rounds = 0
+        self._gains: dict[Move, float] = {}  # the most that a move gained on its own, by the move with its time
         self.measured: dict[Candidate, Measurement] = {}
         self.exhausted = False  # no unbeaten play had an untried neighbour
 
@@ -41,6 +45,8 @@ class Explorer:
             results = self._runner.measure([(candidate, self._seed) for candidate in batch])
             self.measured |= {candidate: result for (candidate, _), result in results.items()}
             self._rounds += 1
+            for play in (play for play in batch if len(play.moves) == 1 and play in self.measured):
+                self._gains[play.moves[0]] = max(self._gain(play), self._gains.get(play.moves[0], 0))
             proposals = list(_interleave(self._propose(offer) for offer in offers))
             self.exhausted = not proposals
             batch = proposals[: max(0, budget - self._runner.runs)]
@@ -61,20 +67,30 @@ class Explorer:
         """
         measured = self.measured
         plays = [play for play, result in measured.items() if play.offer == offer and not result.has_refused_move]
+        plays = [play for play in plays if len(play.moves) != 1 or self._gain(play) >= NOTABLE_GAIN]
         safe = [play for play in plays if measured[play].keeps_contracts]
         simple: dict[tuple[str, ...], Candidate] = {}
         for play in sorted(plays, key=lambda play: -measured[play].balance):
             if len(play.moves) <= 1:
                 simple.setdefault(tuple(move.text for move in play.moves), play)
-        idle = simple.get(())
-        effective = [play for play in simple.values() if play is idle or not idle or measured[play] != measured[idle]]
-        parents = dict.fromkeys([*unbeaten(measured, safe), *unbeaten(measured, plays), *effective])
+        parents = dict.fromkeys([*unbeaten(measured, safe), *unbeaten(measured, plays), *simple.values()])
         return sorted(parents, key=lambda play: (not measured[play].keeps_contracts, -measured[play].balance))
 
+    def _gain(self, play: Candidate) -> float:
+        """Return how much a play's moves add to its uptime or to its correctness, whichever is more."""
+        result, without = self.measured[play], self.measured.get(play.with_moves(()))
+        if without is None or result.keeps_contracts > without.keeps_contracts:
+            return NOTABLE_GAIN
+        return max(result.uptime - without.uptime, result.correctness - without.correctness)
+
     def _neighbours(self, parent: Candidate) -> Iterator[Candidate]:
-        turned = [self._bisect(dial, dial.index(parent)) for dial in self._space.dials(parent) if parent in dial]
-        untried = (play for play in self._space.with_one_more_move(parent) if play not in self._tried)
-        return _interleave([_interleave(turned), chain(self._space.with_one_move_less(parent), untried)])
+        space = self._space
+        turned = _interleave(self._bisect(dial, dial.index(parent)) for dial in space.dials(parent) if parent in dial)
+        further = sorted(space.further_moves(parent), key=lambda move: -self._gains.get(move, NOTABLE_GAIN))
+        added = (parent.with_moves([move, *parent.moves]) for move in further)
+        untried = (play for play in chain(space.with_one_move_less(parent), added) if play not in self._tried)
+        undone = (play for play in space.with_a_move_undone(parent) if play not in self._tried)
+        return _interleave([undone, turned, untried])
 
     def _bisect(self, dial: Sequence[Candidate], index: int) -> Iterator[Candidate]:
         """Yield the settings halfway from `index` to the nearest tried one, or to the end, in both directions."""

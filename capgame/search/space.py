@@ -90,20 +90,22 @@ class PlaySpace:
                 variants = (replace(move, args=(*move.args[:-1], amount)) for amount in amounts)
                 yield [candidate.with_move_replaced(index, variant) for variant in variants]
 
-    def with_one_more_move(self, candidate: Candidate) -> Iterator[Candidate]:
-        """Yield the candidate with a move undone later, and then with each other move at each page."""
-        if len(candidate.moves) >= MOVES_MAX:
-            return
-        for move in candidate.moves:
-            if undo := self._undo(candidate, move):
+    def with_a_move_undone(self, candidate: Candidate) -> Iterator[Candidate]:
+        """Yield the candidate with each of its moves undone, at the later pages and halfway to the end."""
+        for move in candidate.moves if len(candidate.moves) < MOVES_MAX else ():
+            undo = self._undo(candidate, move)
+            if undo and all(other.text != undo.text for other in candidate.moves):
                 later = [at for at in self._instants if at > (move.at or 0)]
-                for at in [*(page for page in self._pages if page in later), *later[len(later) // 2 :][:1]]:
+                for at in [*later[len(later) // 2 :][:1], *(page for page in self._pages if page in later)]:
                     yield candidate.with_moves([*candidate.moves, replace(undo, at=at)])
+
+    def further_moves(self, candidate: Candidate) -> list[Move]:
+        """Return each move that the candidate doesn't make yet, at each page."""
+        if len(candidate.moves) >= MOVES_MAX:
+            return []
         made = [move.text for move in candidate.moves]
-        for at in self._pages or (0,):
-            for move in self._first_moves[candidate.offer]:
-                if move.text not in made:
-                    yield candidate.with_moves([replace(move, at=at), *candidate.moves])
+        others = [move for move in self._first_moves[candidate.offer] if move.text not in made]
+        return [replace(move, at=at) for at in self._pages or (0,) for move in others]
 
     def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
         for index in range(len(candidate.moves)):

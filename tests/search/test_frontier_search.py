@@ -117,7 +117,7 @@ def test_a_search_option_without_search_is_refused(option):
 
 def test_moves_count_from_the_latest_page_and_must_be_affordable():
     space = PlaySpace(load_text(LEVEL, "seats.yaml"), "KIWI")
-    (first, *_) = space.with_one_more_move(Candidate("crdt"))
+    first = Candidate("crdt").with_moves(space.further_moves(Candidate("crdt"))[:1])
     assert space.script(first) == ("page 1 + 0s freeze n1",)
     second = Move("freeze", ("n2",), 9 * SECOND_US)
     assert space.is_playable(first)
