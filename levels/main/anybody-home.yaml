@@ -42,7 +42,7 @@ score:
   uptime: 65%
   correctness: 72%
   prices: {stale-read: 2, lost-write: 5, diverged-write: 5}
-  stars: [700, 890]
+  stars: [700, 870]
 
 show:
   settings:
@@ -57,8 +57,8 @@ plays:
   - {name: too short, strategy: raft, knobs: {election-timeout: 200ms}, moves: [page 1 + 0s route us n2], expect: [outcome is lost]}
   - {name: reference, strategy: raft, knobs: {election-timeout: 1s}, moves: [page 1 + 0s route us n2], expect: [stars is 3, correctness is 100%]}
   - {name: too long, strategy: raft, moves: [page 1 + 0s route us n2], expect: [outcome is won, stars < 3]}
-  - {name: best primary-backup, strategy: primary-backup, moves: [page 1 + 0s route us n2, page 1 + 0s promote n2], expect: [stars is 2]}
-  - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route us n2, page 1 + 0s route asia n2], expect: [stars is 2, uptime is 100%]}
+  - {name: best primary-backup, strategy: primary-backup, moves: [page 1 + 0s route us n2, page 1 + 0s promote n2], expect: [stars is 3]}
+  - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route us n2, page 1 + 0s route asia n2], expect: [stars is 3, uptime is 100%]}
   - {name: two replicas, strategy: crdt, moves: [page 1 + 0s route us n2], expect: [stars is 2, uptime is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost]}
 lesson: {choice: on}
