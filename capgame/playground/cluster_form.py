@@ -43,8 +43,8 @@ RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")
 DEFAULT_PARAMETER_VALUE = "8"  # for required parameters, such as the number of keys
 READ_PERCENT = 60  # share of read-only operations
-# The generic mix does not suit these: some strategies lack compare-and-set, and with few locks most are taken. The seats
-# last for most of a default night, but not all: without a last seat, selling without coordination would never be wrong.
+# The generic mix does not suit these: some strategies lack compare-and-set, and with few locks most are taken. Seats
+# run out late in a default night, because without a last seat uncoordinated sales would never be wrong.
 WORKLOAD_OVERRIDES = {
     "register": {"reads": "70%"}, "config": {"reads": "70%"}, "tickets": {"seats": "2500", "reserve": "100%"},
     "lock": {"locks": "24", "work": "100%"},

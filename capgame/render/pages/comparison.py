@@ -247,7 +247,7 @@ def _wrong_kinds(result: Measurement, most: int | None = None) -> str:
 def _describe_wrong_answers(result: Measurement, width: int) -> str:
     """List all kinds, or else the commonest and the number of other wrong answers, or else only the total."""
     commonest = f"{_wrong_kinds(result, 1)} +{result.wrong - result.wrong_by_kind[0][1]:,}"
-    return first_that_fits(width, _wrong_kinds(result), commonest, f"{result.wrong:,}")
+    return first_that_fits(width, _wrong_kinds(result), commonest, f"{_wrong_kinds(result, 1)} +", f"{result.wrong:,}")
 
 
 def _mean_ms(latency: Latency | None) -> str:
