@@ -59,6 +59,6 @@ def draw_playground_budget(canvas: Canvas, area: Rect, budget: BudgetView, colou
         )
         x, y = (x, y + 1) if area.height > 2 else (end + 1, y)
     if budget.usage is not None:
-        # The shortest wordings, such as "3 of 34 wrong", would be read as a share of all answers.
-        text = first_that_fits(area.right - x, *budget.usage.texts[:2])
+        # Beside the model, the shortest wordings ("3 of 34 wrong") would be read as a share of all answers.
+        text = first_that_fits(area.right - x, *budget.usage.texts[: 2 if model else None])
         canvas.put(x, y, text, colour if budget.spent or broken else palette.muted)

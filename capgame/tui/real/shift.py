@@ -11,6 +11,7 @@ from textual.screen import Screen
 
 from capgame.game.config import RunConfig
 from capgame.i18n import join_sentences, tr, tr_lazy
+from capgame.render.shift.headline import suggestions_fit
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.keys import KeyHints
 from capgame.tui.real.debrief import DebriefScreen
@@ -86,7 +87,9 @@ class RealShiftScreen(ShiftScreen):
         self._paged_until_us = session.now
         if pages:
             message = join_sentences(*(sentence for page in pages for sentence in read_page(session, page)))
-            moves = (KeySuggestion(verb.key, verb.verb) for verb in moves_for_alert(self.view))
+            moves = [KeySuggestion(verb.key, verb.verb) for verb in moves_for_alert(self.view)]
+            while moves and not suggestions_fit((*moves, CLOSE_SUGGESTION), self.size.width):
+                moves.pop()
             self._show_banner(Headline(tr("game.page"), "trouble", message, (*moves, CLOSE_SUGGESTION)))
         elif session.lag.worst_us > session.lag.limit_us and self._state.scored:
             self._state.scored = False
