@@ -8,7 +8,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.terminal import open_game
 
-TUTORIAL_ARGUMENTS = (arguments.SAVES, arguments.LEVELS, arguments.INK)
+TUTORIAL_ARGUMENTS = (arguments.SAVES, arguments.LEVELS, arguments.LOAD, arguments.INK)
 TUTORIAL_EXAMPLES = ("capgame tutorial",)
 
 

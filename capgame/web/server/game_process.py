@@ -14,7 +14,7 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from multiprocessing.connection import Connection
 from pathlib import Path
 from socket import socket
@@ -25,6 +25,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
+from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.compat.socket_driver import send_download, socket_driver_factory
 from capgame.tui.preferences.options import PlayerOptions
@@ -54,6 +55,7 @@ def run_game(connection: socket, request: GameRequest, keeper: Connection, worke
     for name in REMOVED_VARIABLES:
         os.environ.pop(name, None)
     os.environ.update(BROWSER_VARIABLES)
+    match_loaded_files(request.user_files)
     level = find_level(request.level, request.folders) if request.level else find_first_level(request.folders)
     os.chdir(request.saves)  # relative file names resolve inside the player's folder
     confine_to_folder(request.saves)
@@ -180,3 +182,4 @@ class GameRequest:
     seed: str = ""
     folders: tuple[Path, ...] = ()
     week: str = ""
+    user_files: tuple[UserFile, ...] = field(default_factory=lambda: tuple(LOADED_FILES.values()))  # the host's
