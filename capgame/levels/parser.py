@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, Problem
 from capgame.levels.hashing import compute_level_hash
 from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.nights import draw_night, force_cause, resolve_play
@@ -48,12 +48,29 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
     level = read_products(tree, name) if PRODUCTS_KEY in tree else validate_level(tree, name)
     level = replace(level, source=decode_text(data), path=name)
     level = draw_night(replace(level, hash=compute_level_hash(level)))
-    check_plays(level, level.plays, tree, name)
-    check_third_stars(level, tree, name)
-    check_endings(level, tree, name)
-    check_requests(level, tree, name)
-    for variant in [force_cause(level, cause.name) for cause in level.causes] or [level]:
-        check_run_size(variant, tree, name)
+    _check_whole_level(level, tree, name)
     plays = tuple(resolve_play(level, play) for play in level.plays)
     warnings = (*find_unused_keys(level, tree, name), *size_warnings(level, tree, name))
     return replace(level, plays=plays, warnings=warnings)
+
+
+def _check_whole_level(level: Level, tree: YamlMapping, name: str) -> None:
+    """Run the checks that need a valid level, and raise BadInput with the problems of all of them."""
+    checks = (_check_own_plays, check_third_stars, check_endings, check_requests, _check_size_of_each_cause)
+    problems: list[Problem] = []
+    for check in checks:
+        try:
+            check(level, tree, name)
+        except BadInput as error:
+            problems += error.problems
+    if problems:
+        raise BadInput(*dict.fromkeys(problems))
+
+
+def _check_own_plays(level: Level, tree: YamlMapping, name: str) -> None:
+    check_plays(level, level.plays, tree, name)
+
+
+def _check_size_of_each_cause(level: Level, tree: YamlMapping, name: str) -> None:
+    for variant in [force_cause(level, cause.name) for cause in level.causes] or [level]:
+        check_run_size(variant, tree, name)

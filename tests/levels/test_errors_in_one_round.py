@@ -84,3 +84,10 @@ def test_an_added_fault_on_the_leader_warns_too(strategy: str) -> None:
     text = LEVEL.replace("crdt", "crdt, raft")
     result = capgame("run", "-", "--strategy", strategy, "--fault", "1s pause: leader", "--until", "0s", given=text)
     assert (quote("authoring.no-leader") in result.stderr) == (strategy == "crdt")
+
+
+def test_mistakes_in_claims_and_in_requests_come_together() -> None:
+    play = "plays: [{name: idle, expect: [1s leader is n9]}]\n"
+    request = "requests: [{at: 1s, to: n1, op: withdraw, key: k0, value: 1}]\n"
+    apart = [problem.thing for part in (play, request) for problem in problems_of(LEVEL + part)]
+    assert [problem.thing for problem in problems_of(LEVEL + play + request)] == apart

@@ -80,7 +80,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "postmortem": ("PostmortemScreen", idle_result),
     "details": ("PostmortemScreen", idle_result, "d"),
     "show me": ("SequenceScreen", idle_result, "v"),
-    "code": ("ScrollingPageScreen", idle_result, "y"),
+    "code": ("ShareScreen", idle_result, "y"),
     "pasted code": ("ScrollingPageScreen", CODE),
     "author": ("EditorScreen",),
     "puzzles": ("PuzzleListScreen", "o"),

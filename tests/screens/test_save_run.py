@@ -10,7 +10,12 @@ from players import playing
 from quotes import quote
 
 import capgame
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.records.progress import Progress
+from capgame.rewind.race import Opponent
 from capgame.runtime.pools.base import InlinePool
+from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.widgets.clipboard import CopyResult
@@ -55,3 +60,11 @@ def test_saving_never_replaces_another_file(tmp_path: Path, monkeypatch: pytest.
 def test_without_a_working_directory_the_save_folder_is_used(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Path, "cwd", lambda: tmp_path / "deleted")
     assert save_for_sending("run.txt", "one", tmp_path / "saves") == tmp_path / "saves" / "run.txt"
+
+
+@pytest.mark.parametrize("shipped", [False, True])
+def test_the_briefing_marks_a_rivals_own_level(shipped: bool, tmp_path: Path) -> None:
+    level = find_level("first-cut") if shipped else shot().level
+    campaign = Campaign(level, Progress(tmp_path))
+    campaign.opponent = Opponent(level, shot().result)
+    assert (campaign.briefing().level_number == tr("saving.own-tag")) is not shipped

@@ -49,6 +49,7 @@ SERVE_ARGUMENTS = (
     CliArgument("--week", tr_lazy("week.serve"), "WEEK"),
     arguments.SAVES,
     arguments.LEVELS,
+    arguments.LOAD,
 )
 SERVE_EXAMPLES = ("capgame serve", "capgame serve --host 0.0.0.0 --level first-cut --seed-per")
 SERVE_ABOUT = (tr_lazy("usage.serve-about"),)

@@ -40,6 +40,7 @@ SCREEN_MODULES = (
     "playground.comparison_screen",
     "week.screens",
     "widgets.quit_screen",
+    "sharing.share_screen",
     "editor.screen",
     "home.manual_screen",
     "real.starting",

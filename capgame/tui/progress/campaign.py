@@ -337,7 +337,7 @@ class Campaign:
         """Return the briefing's view for the current level and plan."""
         from capgame.views.briefing.details import briefing_view
 
-        return briefing_view(
+        view = briefing_view(
             self.level,
             offer=self.offer,
             knobs=self.knobs(self.offer),
@@ -348,6 +348,8 @@ class Campaign:
             new=self._introduced,
             tried=self.progress.best(self.key).played > 0,
         )
+        is_theirs = self.opponent is not None and self.opponent.level.hash == self.level.hash and not self.level.shipped
+        return replace(view, level_number=tr("saving.own-tag")) if is_theirs else view
 
     @property
     def _introduced(self) -> tuple[LevelFeature, ...]:
