@@ -12,7 +12,7 @@ docs/architecture.md has the map of the code. Good places to start reading:
 
 from capgame.compat import hooks, lazy
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 TYPE_CHECKING = False  # importing `typing` would double the time that this module takes
 if TYPE_CHECKING:

@@ -31,5 +31,8 @@ class Evidence:
     acknowledged: dict[Any, Any] = field(default_factory=dict)  # about the writes that any node acknowledged
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned
 
+    def note(self, state: str, at: int, node: str, key: str, identity: int, details: Mapping[str, object]) -> None:
+        self.sightings.append(Sighting(state, at, node, key, identity, details))
+
     def note_epoch(self, epoch: int) -> None:
         self.latest_epoch = max(self.latest_epoch, epoch)

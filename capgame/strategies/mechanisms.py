@@ -12,7 +12,6 @@ from enum import Enum, StrEnum
 from typing import Any, Self
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.sim.evidence import Sighting
 from capgame.sim.node import Node
 
 
@@ -94,7 +93,9 @@ LOSSY_FAILOVER = Mechanism("lossy-failover", RareState.PROMOTED_WITHOUT_WRITE, O
 NOT_PERSISTED = Mechanism("not-persisted", RareState.RESTARTED_WITHOUT_WRITE, OLD_OR_LOST, Scope.WRITE)
 TWO_LEADERS = Mechanism("two-leaders", RareState.ACKNOWLEDGED_AFTER_TAKEOVER, OLD_OR_LOST)
 LOST_DISK = Mechanism("lost-disk", RareState.DISK_LOST, OLD_OR_LOST)
-REPEATED_RETRY = Mechanism("repeated-retry", RareState.UPDATE_RESENT, (*REPEATS, *OLD_ANSWERS))
+REPEATED_RETRY = Mechanism("repeated-retry", RareState.UPDATE_RESENT, REPEATS)
+# A write that is applied again brings an old value back. List this late: a stale value may have been resent by chance.
+REPEATED_WRITE = Mechanism("repeated-retry", RareState.UPDATE_RESENT, OLD_ANSWERS)
 OVERWRITTEN = Mechanism("overwritten", RareState.UPDATE_OVERWRITTEN, (*OLD_OR_LOST, *OVERSPENDING), Scope.KEY)
 MERGED_SIBLINGS = Mechanism("merged-siblings", RareState.SIBLINGS_KEPT, (AnomalyKind.RESURRECTED_ITEM,), Scope.KEY)
 OVERDRAWN_SHARE = Mechanism("overdrawn-share", RareState.SHARE_OVERDRAWN, OVERSPENDING, Scope.KEY)
@@ -106,7 +107,7 @@ STALE_MODE = Mechanism("stale-mode", RareState.TOLD_TO_READ_STALE, OLD_ANSWERS)
 def sight(node: Node, state: RareState, key: str, identity: int = 0, **details: object) -> None:
     """Record that the node has reached a rare state. It does not affect the run."""
     cluster = node.cluster
-    cluster.evidence.sightings.append(Sighting(state, cluster.timeline.now, node.name, key, identity, details))
+    cluster.evidence.note(state, cluster.timeline.now, node.name, key, identity, details)
 
 
 def sight_if_superseded(node: Node, epoch: int, key: str, identity: int) -> None:

@@ -86,11 +86,14 @@ class BankWorkload(Workload):
         return key, (f"{self.letter}{other}", amount)
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
-        from capgame.checkers.numeric import bank  # imported late: a run needs only its own checker
+        from capgame.checkers.numeric import bank, repeats  # imported late: a run needs only its own checker
 
         opening = self.sequential.initial
         sessions = SumSessionChecker(bank.postings, opening)
-        return checker_for_model(model, bank.BankChecker(opening, context), sessions, context)
+        checker = checker_for_model(model, bank.BankChecker(opening, context), sessions, context)
+        return repeats.RepeatTolerantChecker(
+            checker, bank.postings, (AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE)
+        )
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.numeric import bank_final_state

@@ -45,10 +45,11 @@ class CounterWorkload(Workload):
         return self.pick(arrival.draw, group), None if arrival.f == COUNTER_READ else 1
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
-        from capgame.checkers.numeric import counter
+        from capgame.checkers.numeric import counter, repeats
 
-        sessions = SumSessionChecker(lambda op: [(op.key, op.value)], grow_only=True)
-        return checker_for_model(model, counter.CounterChecker(context), sessions, context)
+        sessions = SumSessionChecker(counter.add_postings, grow_only=True)
+        checker = checker_for_model(model, counter.CounterChecker(context), sessions, context)
+        return repeats.RepeatTolerantChecker(checker, counter.add_postings)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.numeric import counter

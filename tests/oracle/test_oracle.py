@@ -13,7 +13,10 @@ from capgame.game.scoring.refusals import ResponseStatus
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
-from capgame.views.analysis import impacts
+from capgame.strategies import STRATEGIES, mechanisms
+from capgame.strategies.cap import CapLabel
+from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
+from capgame.views.analysis import fault_set, impacts
 from capgame.views.analysis.trials import Trials
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
 from capgame.views.postmortem import ending
@@ -22,8 +25,9 @@ from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from tests.oracle import facts, postmortems, previews, screens
+from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
-from tests.oracle.runs import check_level, check_run, check_runs
+from tests.oracle.runs import check_generated, check_level, check_run, check_runs
 from tests.oracle.scenarios import STYLES, levels, scenario
 from tests.oracle.truth import Truth
 
@@ -209,3 +213,54 @@ def test_refusals_that_are_counted_as_timeouts_are_caught(monkeypatch):
 def test_blaming_one_group_for_an_outage_of_several_is_caught(monkeypatch):
     monkeypatch.setattr(ending, "_sent_most_unserved", lambda *_: True)
     assert false_kinds(check_ending_of("chain-gang", strategy="chain", seed="G9")) == {"WorstHitGroup"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", range(12))
+def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
+    report = Report()
+    check_generated(number, report)
+    assert_all_true(report)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("first", range(0, 300, 50))
+def test_three_hundred_generated_levels_make_no_false_claim(first):
+    report = Report()
+    for number in range(first, first + 50):
+        check_generated(number, report)
+    assert_all_true(report)
+
+
+def test_every_mechanism_has_a_check():
+    assert {each.name for each in vars(mechanisms).values() if isinstance(each, Mechanism)} == set(CASES)
+
+
+def check_case(name, check=postmortems.check_postmortem):
+    level = load_text((Path(__file__).parents[1] / "views" / "explanations" / f"{name}.yaml").read_text("utf-8"))
+    report = Report()
+    check(level, run_level(level, traced=False), report)
+    return false_kinds(report)
+
+
+@pytest.mark.parametrize("suffices", [True, False])
+def test_a_set_of_faults_that_is_too_small_or_too_large_is_caught(monkeypatch, suffices):
+    name = "unfinished-write" if suffices else "two-typicals"
+    monkeypatch.setattr(fault_set._Search, "_suffices", lambda *_: suffices)
+    assert check_case(name) == {"FaultsSuffice"}
+
+
+def test_blaming_quorum_sizes_for_stand_ins_is_caught(monkeypatch):
+    confused = replace(NO_OVERLAP, state=mechanisms.RareState.STAND_IN_COUNTED)
+    monkeypatch.setattr(STRATEGIES["quorum"], "mechanisms", (confused,))
+    assert check_case("sloppy") == {"MechanismAtWork"}
+
+
+def test_advice_that_no_replay_supports_is_caught(monkeypatch):
+    monkeypatch.setattr(Trials, "confirm", lambda _, advice, __: iter([advice]))
+    assert "advice without a replay" in check_case("sloppy")
+
+
+def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
+    monkeypatch.setattr(postmortems, "run_label", lambda *_: CapLabel.CP)
+    assert check_case("sloppy", postmortems.check_labels) == {"label cp"}

@@ -71,6 +71,6 @@ def test_the_version_stands_in_one_place() -> None:
 
 def test_the_version_rises_with_the_rules() -> None:
     """Add a row when `RULES_VERSION` changes: a replay's rules must identify the releases that can verify it."""
-    first_version_of_rules = {11: (0, 1), 12: (0, 2)}
+    first_version_of_rules = {11: (0, 1), 12: (0, 2), 13: (0, 3)}
     assert tuple(map(int, capgame.__version__.split(".")[:2])) >= first_version_of_rules[RULES_VERSION]
     assert len(set(first_version_of_rules.values())) == len(first_version_of_rules)

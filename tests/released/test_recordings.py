@@ -47,12 +47,15 @@ SLOW = "unfriend-slow-replication"
 HINTED = "somebody-elses-disk-hints"
 REBOOTED = "your-monitor-is-lying-rebooted"
 HIDDEN_SPLIT = "split-brain-won"
+REPEATED = "repeated-withdrawals"
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, *MENDED}))
+@pytest.mark.parametrize(
+    "name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, *MENDED})
+)
 def test_what_was_played_to_its_end_verifies(name: str) -> None:
     """On the edition of the level that it was played on, as a file and as a code."""
     for samples in (REPLAYS, CODES):
@@ -277,3 +280,12 @@ def test_a_split_brain_that_rules_11_missed_shows_both_results(samples, tmp_path
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["stars"], document["today"]["outcome"]) == (11, 3, "lost")
+
+
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+def test_reads_that_rules_12_charged_for_a_repeated_withdrawal_show_both_results(samples, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(samples[REPEATED], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["rules"], document["score"], document["today"]["score"]) == (12, 0, 272)

@@ -100,7 +100,7 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
 
 def test_the_promises_are_exact_shares_with_estimated_counts():
     (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
-    assert quote("chooser.uptime", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
+    assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
     for count, kind in ((6, "lost-write"), (540, "stale-read")):
         assert f"{count} {tr(f'harm.{kind}.name', count=count)}" in rooms.correctness
     for level in LEVELS:

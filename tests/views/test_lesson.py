@@ -9,6 +9,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.playground.cleanup import describe_dropped, drop_invalid_plays_and_requests
 from capgame.report.text import text_report
 from capgame.views.analysis.claims import LostOnOtherNights
 from capgame.views.postmortem.lesson import lesson_view
@@ -105,3 +106,9 @@ def test_another_way_to_play_gets_the_general_lesson(name, offer, moves, is_gene
     level = find_level(name)
     lesson = lesson_view(level, run_level(level, strategy=offer, moves=moves, traced=False).result)
     assert (lesson.aha == tr("lesson.general", text=level.debrief.aha.strip())) is is_general
+
+
+def test_the_playground_drops_an_ending_whose_offer_is_gone_and_says_so():
+    edited = drop_invalid_plays_and_requests(LEVEL.replace("raft: {leader: n1}, ", ""))
+    assert [ending.say for ending in load_text(edited).debrief.endings] == ["R was 2."]
+    assert describe_dropped(LEVEL, edited) == tr("lesson.endings-gone", count=1)

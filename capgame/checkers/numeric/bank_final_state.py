@@ -13,6 +13,7 @@ from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.bank import BANK_UPDATES, BankChecker, is_jepsen_transfer, postings
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, final_bounds, find_imbalances
+from capgame.checkers.numeric.repeats import RepeatTolerantChecker, hidden_repeats
 from capgame.checkers.numeric.subset_sum import smallest_subset_reaching, smallest_subset_within
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.value_types import is_number
@@ -36,7 +37,9 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
     # without a debit, no account can be overdrawn
     has_debits = any(op.f != DEPOSIT and took_effect(op) for op in updates)
     online_anomalies = (
-        run_online_checker(BankChecker(opening), RecordedHistory(updates), unlimited_budget()).anomalies
+        run_online_checker(
+            RepeatTolerantChecker(BankChecker(opening), postings), RecordedHistory(updates), unlimited_budget()
+        ).anomalies
         if has_debits
         else ()
     )
@@ -49,6 +52,7 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
     anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS, blamed)
     if not anomalies:
         anomalies = list(_torn_transfers(entries, ending, opening))
+    anomalies += list(hidden_repeats(BankChecker(opening), ending, postings, BANK_IMBALANCE_KINDS, anomalies))
     return anomalies + list(_final_overdrafts(entries, ending, opening, overdrafts, blamed))
 
 

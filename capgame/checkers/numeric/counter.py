@@ -31,6 +31,7 @@ from capgame.checkers.messages.timed_text import punctuate, tr
 from capgame.checkers.numeric.decimals import with_decimal_arithmetic
 from capgame.checkers.numeric.ledger import AcknowledgedTotals, BrokenClaim, SumLedger
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, find_imbalances
+from capgame.checkers.numeric.repeats import hidden_repeats
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import InitialValueSpec, Model
@@ -146,7 +147,13 @@ def counter_final_anomalies(ending: FinalState, initial: Any = 0) -> list[Anomal
     for op in ending.operations:
         if op.f == ADD and is_number(op.value):
             entries.setdefault(op.key, []).append(Posting(op, op.value))
-    return find_imbalances(entries, ending, initial_sum(initial), COUNTER_IMBALANCE_KINDS)
+    found = find_imbalances(entries, ending, initial_sum(initial), COUNTER_IMBALANCE_KINDS)
+    strict = CounterChecker(initial=initial)
+    return [*found, *hidden_repeats(strict, ending, add_postings, COUNTER_IMBALANCE_KINDS, found, marked=False)]
+
+
+def add_postings(op: Operation) -> list[tuple[str, Any]]:
+    return [(op.key, op.value)]
 
 
 SUM_VALUE = ValueSpec(tr_lazy("records.a-number"), is_number, judged=True)

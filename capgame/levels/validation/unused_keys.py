@@ -117,6 +117,11 @@ def _unused_in_score(product: Product) -> Iterator[UnusedKey]:
 def _unused_in_workload(product: Product) -> Iterator[UnusedKey]:
     if not product.workload.retry and not product.workload.identity:
         yield UnusedKey(("workload", "identity"), tr("unused.without", key="retry"))
+    hold_us, deadline_us = product.workload.parameters.get("hold", 0), max(product.deadline_us.values())
+    if hold_us and hold_us >= deadline_us:
+        reason = tr("unused.overlong-job", hold=format_duration(hold_us), deadline=format_duration(deadline_us))
+        yield UnusedKey(("workload", "hold"), reason)
+        yield UnusedKey(("deadline",), reason)
 
 
 def _unused_in_offers(level: Level, product: Product) -> Iterator[UnusedKey]:

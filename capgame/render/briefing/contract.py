@@ -155,7 +155,7 @@ def _deadline_text(contract: ContractView) -> str:
 
 def _uptime_allowance_text(contract: ContractView) -> str:
     weights = "".join(tr("screens.weighs", weight=weight, kind=tr_term(f)) for f, weight in contract.weights)
-    return tr("screens.may-fail", unanswered=contract.unanswered, heavier=weights)
+    return tr("screens.may-fail", unanswered=contract.unanswered, requests=contract.requests, heavier=weights)
 
 
 def _correctness_allowance_text(contract: ContractView) -> str:

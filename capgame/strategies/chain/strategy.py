@@ -39,6 +39,7 @@ from capgame.strategies.mechanisms import (
     LOST_DISK,
     OUTLIVED_LEASE,
     REPEATED_RETRY,
+    REPEATED_WRITE,
     STALE_MODE,
     TWO_LEADERS,
 )
@@ -71,6 +72,7 @@ class Chain(Strategy):
         OUTLIVED_LEASE,
         DEPOSED_READER,
         REPEATED_RETRY,
+        REPEATED_WRITE,
         LOST_DISK,
         TWO_LEADERS,
     )

@@ -29,6 +29,7 @@ from capgame.strategies.mechanisms import (
     NO_WRITE_BACK,
     OVERWRITTEN,
     REPEATED_RETRY,
+    REPEATED_WRITE,
     STALE_MODE,
     RareState,
     sight,
@@ -80,10 +81,11 @@ class Majority(Strategy):
     }
     knobs = declare_knobs(TIMEOUT, WRITE_BACK)
     mechanisms = (
-        STALE_MODE,
-        NO_WRITE_BACK.at(write_back=False),
         REPEATED_RETRY,
         OVERWRITTEN,
+        STALE_MODE,
+        NO_WRITE_BACK.at(write_back=False),
+        REPEATED_WRITE,
         LOST_DISK,
     )
 

@@ -18,6 +18,7 @@ from capgame.strategies.mechanisms import (
     OUTLIVED_LEASE,
     OWN_COPY,
     REPEATED_RETRY,
+    REPEATED_WRITE,
     STALE_MODE,
     TWO_LEADERS,
 )
@@ -112,6 +113,7 @@ class PrimaryBackup(Strategy):
         STALE_MODE,
         OWN_COPY.at(reads="nearest"),
         REPEATED_RETRY,
+        REPEATED_WRITE,
         LOST_DISK,
     )
     probes: ClassVar[Mapping[str, str]] = {

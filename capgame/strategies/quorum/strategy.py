@@ -21,6 +21,7 @@ from capgame.strategies.mechanisms import (
     NO_WRITE_BACK,
     OVERWRITTEN,
     REPEATED_RETRY,
+    REPEATED_WRITE,
     SKEWED_TIMESTAMPS,
     STALE_MODE,
     STAND_INS,
@@ -110,14 +111,15 @@ class Quorum(Strategy):
     void: ClassVar[tuple[str, ...]] = ("lose-sync",)
     knobs = KNOBS
     mechanisms = (
+        REPEATED_RETRY,
+        OVERWRITTEN,  # once an update is lost, every later read of the key is wrong, whichever replicas it asks
         STALE_MODE,
         SKEWED_TIMESTAMPS.at(conflict="lww"),
         STAND_INS,
         NO_OVERLAP,
         NO_WRITE_BACK,
         MERGED_SIBLINGS.at(conflict="siblings"),
-        REPEATED_RETRY,
-        OVERWRITTEN,
+        REPEATED_WRITE,
         LOST_DISK,
     )
 

@@ -14,6 +14,7 @@ from capgame.strategies.mechanisms import (
     LOST_DISK,
     OUTLIVED_LEASE,
     REPEATED_RETRY,
+    REPEATED_WRITE,
     STALE_MODE,
     TWO_LEADERS,
 )
@@ -61,6 +62,7 @@ class Raft(Strategy):
         OUTLIVED_LEASE.at(reads="lease"),
         DEPOSED_READER,
         REPEATED_RETRY,
+        REPEATED_WRITE,
         LOST_DISK,
         TWO_LEADERS,
     )

@@ -28,7 +28,6 @@ from capgame.views.briefing.cards import (
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
 from capgame.views.wording.anomalies import anomaly_name
 
-REQUEST_SPREAD_RATIO = 1.15  # above this ratio of most to fewest requests, no single estimate is shown
 # Keyed by (wrong answers have prices, something is forbidden). With prices the promised share is not a share of the
 # answers: 97% of 1,800 leaves room for 540 stale reads at 0.1 each. So only the counts are shown.
 ALLOWANCE_IDS = {
@@ -215,13 +214,8 @@ def _describe_uptime_promise(promised: ContractView) -> str:
     if promised.uptime_ppm == WHOLE_PPM:
         sentence = tr("chooser.uptime-all", deadline=deadline)
     else:
-        id_ = (
-            "chooser.uptime-of-every"
-            if promised.max_requests > REQUEST_SPREAD_RATIO * promised.requests
-            else "chooser.uptime"
-        )
-        sentence = tr(
-            id_,
+        sentence = tr(  # a ratio, because the number of requests varies from night to night
+            "chooser.uptime-of-every",
             share=format_share(promised.uptime_ppm),
             unanswered=promised.unanswered,
             requests=promised.requests,

@@ -130,10 +130,15 @@ def _lost_updates(comparison: Comparison) -> Iterator[Consequence]:
 
 def _later_losses(comparison: Comparison) -> Iterator[Consequence]:
     lost, usual = comparison.outcome.lost_later, comparison.baseline.lost_later
-    if lost and (not usual or lost >= 2 * usual + MIN_COUNT_CHANGE):
-        name = comparison.service.name
-        claims = comparison.claims(LaterUpdatesLost(name, lost), baseline=[LaterUpdatesLost(name, usual)])
-        yield Consequence(tr("preview.loses-later", updates=updates_noun(comparison.service)), claims, Severity.HARM)
+    service = comparison.service
+    claims = comparison.claims(LaterUpdatesLost(service.name, lost), baseline=[LaterUpdatesLost(service.name, usual)])
+    updates = updates_noun(service)
+    # Last-writer-wins loses updates with any routing, and how many depends on where the writers are.
+    reroutes_writers = comparison.trial.move.verb == MoveKind.ROUTE and service.cluster.knobs.get("conflict") == "lww"
+    if reroutes_writers and usual and lost >= (1 + MIN_SHARE_CHANGE) * usual + MIN_COUNT_CHANGE:
+        yield Consequence(tr("preview.overwrites-more", updates=updates, lost=lost, usual=usual), claims, Severity.HARM)
+    elif lost and (not usual or lost >= 2 * usual + MIN_COUNT_CHANGE):
+        yield Consequence(tr("preview.loses-later", updates=updates), claims, Severity.HARM)
 
 
 def _stranded_after_healing(comparison: Comparison) -> Iterator[Consequence]:

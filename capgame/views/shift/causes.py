@@ -37,6 +37,7 @@ from capgame.views.shift.state import (
 
 LONG_QUEUE_LENGTH = 10
 FREQUENT_LEADER_CHANGES = 3
+WRITE_ONLY_CONDITIONS = (Condition.FROZEN, Condition.DISK_FULL)
 
 Path = tuple[str, ...]
 
@@ -151,20 +152,26 @@ def _slowness(state: ObservedState, name: str) -> NodeImpaired | Backlog | None:
 
 
 def _blockages(state: ObservedState, group: str, name: str) -> Iterator[_Obstacle]:
-    """Yield what stops requests altogether, nearest first."""
+    """Yield what stops requests altogether, nearest first. What stops only writes comes after what stops reads too."""
     if cut := _cut(state, CLIENT_PREFIX + group, name):
         yield _Obstacle((name,), (cut,), tr("trouble.out-of-reach", group=region_name(group), node=name))
     full_path = _path(state, name)
+    write_only = []
     for path in (full_path[:length] for length in range(1, len(full_path) + 1)):
         last = path[-1]
         if outage := _outage(state, last):
-            yield _Obstacle(path, (outage,), describe_node(outage, _subject(state, path)))
+            obstacle = _Obstacle(path, (outage,), describe_node(outage, _subject(state, path)))
+            if isinstance(outage, NodeImpaired) and outage.condition in WRITE_ONLY_CONDITIONS:
+                write_only.append(obstacle)
+            else:
+                yield obstacle
         if last != name and (cut := _cut(state, name, last)):
             role = tr_term(state.design.leader_role)
             yield _Obstacle(path, (cut,), tr("trouble.leader-out-of-reach", node=name, leader=last, role=role))
         if _lacks_majority(state, last):
             text = tr("trouble.no-majority", who=_subject(state, path))
             yield _Obstacle(path, (NoMajority(state.product, last, state.now),), text)
+    yield from write_only
     yield from _missing_acknowledgements(state, full_path)
 
 
