@@ -86,8 +86,10 @@ def test_an_added_fault_on_the_leader_warns_too(strategy: str) -> None:
     assert (quote("authoring.no-leader") in result.stderr) == (strategy == "crdt")
 
 
-def test_mistakes_in_claims_and_in_requests_come_together() -> None:
-    play = "plays: [{name: idle, expect: [1s leader is n9]}]\n"
+def test_mistakes_in_plays_and_in_requests_come_together() -> None:
+    play = (
+        "plays: [{name: idle, expect: [outcome is won], moves: [page 3 + 1s route dc n2]}]\nmoves: {allow: [route]}\n"
+    )
     request = "requests: [{at: 1s, to: n1, op: withdraw, key: k0, value: 1}]\n"
     apart = [problem.thing for part in (play, request) for problem in problems_of(LEVEL + part)]
     assert [problem.thing for problem in problems_of(LEVEL + play + request)] == apart
