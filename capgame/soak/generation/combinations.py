@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import cache
 
 from capgame.errors import BadInput
 from capgame.game.config import build_topology, configure_run
@@ -40,7 +39,6 @@ PAIR_STRIDE = 1_009  # a prime above the number of pairs, so that none is skippe
 DISK_FATES = ("keep", "lose", "lose", WIPE)
 
 
-@cache
 def fault_move_pairs(strategy: type[Strategy]) -> tuple[tuple[str, str], ...]:
     """Return every (swarm kind, verb) that the strategy supports."""
     has_locks = LOCK_WORKLOAD in weighted_workloads(strategy)
