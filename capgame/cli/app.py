@@ -132,7 +132,7 @@ def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
         print_error(tr("cli.interrupted"))
         return EXIT_INTERRUPTED
     except OSError as error:  # such as a full disk under a temporary file; named files have errors of their own
-        print_error(f"capgame: {error}")
+        print_error(tr("crashes.system-error", error=error))
         return CapgameError.exit_code
     except MemoryError:
         pass  # the traceback keeps the memory alive, so report it after this clause
