@@ -48,7 +48,9 @@ class _Columns:
     @classmethod
     def fitting(cls, width: int, rows: Sequence[ComparisonRow]) -> _Columns:
         """Give the names the room that they need, and the rest to the wrong answers."""
-        label, share, latency = 8, 8, 10
+        label = 8
+        share = max(8, *(text_width(tr(f"compare.head-{name}")) + 1 for name in ("uptime", "correct")))
+        latency = text_width(tr("compare.head-latency")) - 3  # its heading also takes the gap before it
         rest = width - NAME_X - label - 2 * share - latency - 3
         longest = max(text_width(_run_name(row.candidate)) for row in rows)
         name = min(longest + 2, rest - WRONG_WIDTH_MIN)

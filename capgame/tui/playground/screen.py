@@ -106,6 +106,7 @@ class PlaygroundScreen(ShiftScreen):
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
+        self._live_view.shows_everything = self.workshop.shows_everything
         yield self._request_panel
 
     async def frame(self, real_us: int) -> None:
@@ -166,6 +167,10 @@ class PlaygroundScreen(ShiftScreen):
         if action == "product" and self.is_mounted:  # with a single product, the digits open the nodes' menus
             action = "node"
         return action != "hint" and not replaying and super().check_action(action, parameters)
+
+    def action_details(self) -> None:
+        super().action_details()
+        self.workshop.shows_everything = self._live_view.shows_everything
 
     def action_partition(self) -> None:
         self._map.toggle_partition()

@@ -71,6 +71,7 @@ class Workshop:
 
     def __init__(self, text: str, drafts: DraftStore, pins: tuple[StrategySetting, ...] = ()) -> None:
         self._text, self._drafts, self._pins = text, drafts, pins
+        self.shows_everything = False  # the player has asked for all details
         self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
