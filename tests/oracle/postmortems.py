@@ -54,7 +54,7 @@ MESSAGES = {
         "summary.too-late summary.corrected advice.knob advice.shed advice.far advice.majority advice.others-answered "
         "advice.others-right advice.others-kept advice.another-wins advice.same-moves-win verdict.sooner "
         "comparison.timing advice.outlived advice.overloaded advice.ran-out advice.own-copy advice.other-offer "
-        "advice.other-verbs"
+        "advice.other-verb"
     ),
     FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed summary.search-cut-short",
     MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),

@@ -54,7 +54,7 @@ def test_quorums_that_do_not_overlap_are_named_with_their_sizes():
     level = load("sloppy", changes=[("r: 2, w: 2, sloppy: off", "r: 2, w: 1, sloppy: off")])
     summary = summarize(level, strategy="strict")
     assert mechanisms(summary) == [("no-overlap", "n2")]
-    assert tr("mechanisms.no-overlap", r=2, w=1, n=3, by="n2") in summary.happened
+    assert tr("mechanisms.no-overlap", r=2, w=1, n=3) in summary.happened
 
 
 def test_stand_ins_are_named_where_r_plus_w_exceeds_n():

@@ -26,7 +26,7 @@ from capgame.views.analysis.intervals import describe_interval
 from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.analysis.root_cause import RootCause
-from capgame.views.postmortem.advice import advice_for_impact, advice_from_result
+from capgame.views.postmortem.advice import advice_for_impact, advice_from_result, general_advice
 from capgame.views.postmortem.offer_advice import explain_unwinnable_offer
 from capgame.views.postmortem.summary import (
     _describe_prevented_harm,
@@ -114,10 +114,12 @@ def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
 
 
 @pytest.mark.slow
-def test_the_winning_plays_move_is_suggested_if_one_transfer_of_shares_does_not_help() -> None:
+def test_the_best_runs_move_is_suggested_if_one_transfer_of_shares_does_not_help() -> None:
     run = run_level(find_level("the-last-seat"), traced=False)
     said = advice_for_impact(run, narrow_to_worst_interval(run, ranked_impacts(run)[0]))
-    assert said == tr("advice.other-verbs", verbs=tr("common.quoted", move="rebalance"))
+    assert not said
+    verb = tr("common.quoted", move="rebalance")
+    assert general_advice(find_level("the-last-seat"), run.result) == tr("advice.other-verb", verb=verb)
 
 
 @pytest.mark.slow

@@ -18,6 +18,7 @@ class AcknowledgedWrite(NamedTuple):
     holders: tuple[str, ...]  # the nodes that had replied when it was acknowledged
     w: int
     had_stand_in: bool
+    was_overwritten: bool = False
 
 
 class PriorState(NamedTuple):
@@ -68,9 +69,12 @@ class QuorumObserver:
             sight(self.node, RareState.STAMPED_TOO_EARLY, key, identity)
         writes = self.evidence.acknowledged.setdefault(key, {})
         keeps_both = not by_clock and is_set_type(self.node.sequential)
-        others = (write.version.dot for write in writes.values() if write.version != version)
-        if seen is not None and not keeps_both and any(not covers_dot(seen.context, dot) for dot in others):
-            sight(self.node, RareState.UPDATE_OVERWRITTEN, key)
+        if seen is not None and not keeps_both:
+            for actor, write in writes.items():
+                missed = write.version != version and not covers_dot(seen.context, write.version.dot)
+                if missed and not write.was_overwritten:  # a write that is gone for good is missed by every later one
+                    writes[actor] = write._replace(was_overwritten=True)
+                    sight(self.node, RareState.UPDATE_OVERWRITTEN, key)
         if self.actor not in writes or writes[self.actor].version.dot < version.dot:
             writes[self.actor] = AcknowledgedWrite(version, tuple(poll.got), poll.need, _has_stand_in(poll))
 

@@ -88,6 +88,9 @@ class RunEvidence:
                 return sighting
         return None
 
+    def count(self, state: RareState, key: str) -> int:
+        return len(self._by_key[state, key])
+
     def _sighting_without_identity(self, state: RareState, op: Operation) -> Sighting | None:
         """Match by node and time, because with `identity: off` a request does not carry its operation's id."""
         if self.service.level.workload.identity or op.ended is None:
@@ -130,6 +133,16 @@ def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly
     assert isinstance(acknowledged_us, int)
     losses = (loss for loss in evidence.disk_losses if loss.node == sighting.node)
     return None if any(acknowledged_us <= loss.at <= sighting.at for loss in losses) else sighting
+
+
+def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """A few overwrites are usual on a busy key, so they explain its losses only if there were about as many."""
+    if anomaly.kind in LOSSES:
+        anomalies = (charge.anomaly for charge in evidence.service.judge.charges)
+        losses = sum(other.key == anomaly.key and other.kind in LOSSES for other in anomalies)
+        if 4 * evidence.count(mechanism.state, anomaly.key) < 3 * losses:
+            return None
+    return evidence.reported(mechanism, anomaly)
 
 
 def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
@@ -204,6 +217,7 @@ def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly
 FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | None]] = {
     RareState.SUPERSEDED_READ_WITH_DRIFT: _superseded_read_with_drift,
     RareState.PROMOTED_WITHOUT_WRITE: _promoted_without_write,
+    RareState.UPDATE_OVERWRITTEN: _update_overwritten,
     RareState.DISK_LOST: _disk_lost,
     RareState.UPDATE_RESENT: _update_resent,
     RareState.ACKNOWLEDGED_AFTER_TAKEOVER: _acknowledged_after_takeover,

@@ -9,11 +9,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
 from dataclasses import replace
-from itertools import chain
 
-from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import MoveResult, RunResult
@@ -23,9 +20,8 @@ from capgame.game.scoring.judge import Judge
 from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, response_status
 from capgame.game.service import Service
 from capgame.history.operation import Completion, Operation
-from capgame.i18n import Reason, ReasonCode, join_names, join_sentences, reason_code, region_name, tr
+from capgame.i18n import Reason, ReasonCode, join_sentences, reason_code, region_name, tr
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.reference_plays import winning_plays
 from capgame.levels.sections.plays import moves_for_cause
 from capgame.moves import MoveKind
@@ -36,7 +32,8 @@ from capgame.strategies.knob import FailureMode, Knob
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
-from capgame.views.analysis.claims import Effect, MoveEffect, Statement, join_statements
+from capgame.views.analysis.best_run import best_known_run, effective_moves
+from capgame.views.analysis.claims import BetterChoices, Effect, MoveEffect, Statement, join_statements
 from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.analysis.mechanism import (
@@ -48,7 +45,7 @@ from capgame.views.analysis.mechanism import (
     was_reachable,
 )
 from capgame.views.analysis.move_review import describe_move, has_no_known_win, winning_plays_tonight
-from capgame.views.analysis.trials import MAX_TRIALS, Trials, earliest_move_time
+from capgame.views.analysis.trials import MAX_TRIALS, Trials, earliest_move_time, goes_better
 from capgame.views.postmortem.ending import describe_losing_interval
 from capgame.views.postmortem.offer_advice import explain_unwinnable_offer
 from capgame.views.shift.workload_state import spare_share
@@ -70,16 +67,35 @@ def advice_for_impact(
 ) -> str:
     """Return one or two sentences of advice, or "". Pass `routing=False` if routing is known not to be the fix.
 
-    `replays` limits the trials of specific advice. If none of that helps, one more goes to a general suggestion.
+    `replays` limits the trials.
     """
     trials = Trials(run.setting.level, run.result, replays)
     since = max([impact.decile_us(1), *(active.began for active in faults if active.began <= impact.decile_us(9))])
     span = TimeSpan(since, max(since, impact.decile_us(9)))
     if impact.is_wrong_answer:
-        specific = _wrong_answer_advice(run, trials, impact, span, routing=routing)
-    else:
-        specific = _unserved_advice(run, trials, impact, span, faults, routing=routing)
-    return next(chain(specific, _general_advice(run, Trials(run.setting.level, run.result, min(replays, 1)))), "")
+        return next(_wrong_answer_advice(run, trials, impact, span, routing=routing), "")
+    return next(_unserved_advice(run, trials, impact, span, faults, routing=routing), "")
+
+
+def general_advice(level: Level, result: RunResult) -> str:
+    """Point to a move of the best known run or, in a level without a winning play, to another offer; else ""."""
+    if not winning_plays(level):
+        trials = Trials(level, result, 1)
+        others = sorted(level.offers, key=lambda offer: offer.strategy != result.strategy)
+        for name in (offer.name for offer in others if offer.name != result.offer):
+            advice = tr("advice.other-offer", offer=name)
+            if confirmed := next(trials.confirm(advice, [RunChoices(name, result.seed)]), ""):
+                return confirmed
+        return ""
+    best = best_known_run(level, result.seed)
+    if best is None or best.result.offer != result.offer or not goes_better(best.result, result):
+        return ""
+    made = {played.move.verb for played in result.moves_done}  # membership tests only
+    for played in effective_moves(best.result):
+        if played.move.verb not in made:
+            advice = tr("advice.other-verb", verb=tr("common.quoted", move=played.move.verb))
+            return Statement(advice, BetterChoices(RunChoices.of_result(best.result, level)))
+    return ""
 
 
 def advice_from_result(level: Level, result: RunResult) -> str:
@@ -123,26 +139,6 @@ def _unserved_advice(
         routes = _routes(run, trials, impact, impact.kind, _other_nodes(run, impact, span))
         yield from trials.confirm(tr("advice.majority", group=group), routes)
     yield from _stale_read_advice(run, trials, impact)
-
-
-def _general_advice(run: HeadlessRun, trials: Trials) -> Iterator[str]:
-    """Point to a move that the level's winning play makes or, in a level without one, to another offer."""
-    level, result = run.setting.level, run.result
-    if not winning_plays(level):
-        others = [offer for offer in level.offers if offer.name != result.offer]
-        for offer in sorted(others, key=lambda offer: offer.strategy != result.strategy):
-            choices = RunChoices(offer.name, result.seed)
-            yield from trials.confirm(tr("advice.other-offer", offer=offer.name), [choices])
-        return
-    made = {played.move.verb for played in result.moves_done}  # membership tests only
-    for play in winning_plays_tonight(draw_night(level, result.seed), result.offer):
-        with suppress(BadInput):
-            choices = replace(RunChoices.of_play(resolve_play(level, play, result.seed)), seed=result.seed)
-            moves = [parse_move(resolve_page_instant(line, None)) for line in choices.moves]
-            verbs = dict.fromkeys(move.verb for move in moves if move.verb not in made and not move.row.in_fog)
-            if verbs:
-                names = join_names([tr("common.quoted", move=verb) for verb in verbs])
-                yield from trials.confirm(tr("advice.other-verbs", verbs=names), [choices])
 
 
 def _stale_read_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iterator[str]:
@@ -208,10 +204,10 @@ def _exhausted_share_advice(run: HeadlessRun, trials: Trials, impact: Impact) ->
     rich = max(left, key=lambda name: left[name])
     if short != rich and left[rich] > 0:
         # Shares can move only while the two are connected, which is likeliest at the start.
-        at = earliest_move_time(run, 0)
-        amounts = dict.fromkeys((min(left[rich], refused[short]), -(-left[rich] // 2)))
-        moves = [trials.with_move(at, f"rebalance {rich} {short} {amount}") for amount in amounts]
-        yield from trials.confirm(tr("advice.ran-out", short=short, rich=rich, left=left[rich]), moves)
+        move = trials.with_move(
+            earliest_move_time(run, 0), f"rebalance {rich} {short} {min(left[rich], refused[short])}"
+        )
+        yield from trials.confirm(tr("advice.ran-out", short=short, rich=rich, left=left[rich]), [move])
 
 
 def _distance_advice(run: HeadlessRun, trials: Trials, impact: Impact, span: TimeSpan) -> Iterator[str]:

@@ -65,7 +65,7 @@ from capgame.views.analysis.root_cause import (
     prompt_script,
 )
 from capgame.views.analysis.trials import Trials
-from capgame.views.postmortem.advice import advice_for_impact, advice_from_result
+from capgame.views.postmortem.advice import advice_for_impact, advice_from_result, general_advice
 from capgame.views.postmortem.cost import describe_cost
 from capgame.views.postmortem.ending import describe_costliest_interval, describe_ending, format_score
 from capgame.views.postmortem.faults import describe_fault_set
@@ -296,7 +296,7 @@ def _advice_with_gap(level: Level, run: HeadlessRun, cause: RootCause, worst: Im
     """
     gap = _gap_after_loss(level, run)
     if gap is None:
-        return advice_for_impact(run, worst, cause.faults)
+        return advice_for_impact(run, worst, cause.faults) or general_advice(level, run.result)
     question, routing = question_decision(level, gap, RerunBudget(events, run.result.events))
     look_for = (
         advice_for_impact(run, worst, cause.faults, routing=routing) if gap.is_about(worst) or not question else ""
