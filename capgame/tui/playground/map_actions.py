@@ -42,6 +42,7 @@ class MapActions:
     ) -> None:
         self._backdrop, self._kinds, self._change_faults = backdrop, kinds, change_faults
         self._shift, self._state = backdrop.shift, backdrop.state
+        self._hovered: ClickTarget | None = None
 
     @property
     def _active(self) -> list[ActiveFault]:
@@ -74,15 +75,16 @@ class MapActions:
 
     def hover(self, target: ClickTarget | None) -> None:
         """Say on the command row what a click would do."""
-        tip = ""
+        if target == self._hovered:
+            return
+        self._hovered, tip = target, ""
         if target is not None and self._is_idle:
             if change := change_for_click(*target, self._active):
                 tip = tr("playground.click-to", action=describe_change(change))
             elif target[0] == "node":
                 tip = tr("playground.click-node", node=target[1])
-        if tip != self._state.tip:
-            self._state.tip = tip
-            self._shift.repaint()
+        self._state.tip = tip
+        self._shift.repaint()
 
     def toggle_partition(self) -> None:
         if change := toggle_partition(self._shift.setting.topology, self._active):
