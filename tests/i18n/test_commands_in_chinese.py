@@ -32,7 +32,8 @@ STALE = """{:process 0, :type :invoke, :f :write, :value 1}
 def test_every_line_of_help_is_translated_and_fits(name: str) -> None:
     lines = capgame(name, "--help", "--lang", "zh").stdout.splitlines()
     assert max(map(text_width, lines)) <= 80
-    assert [line for line in lines[:-2] if line and not HAN.search(line)] == []
+    prose = [line for line in lines[:-2] if line and not line.startswith(f"  capgame {name} ")]  # examples are typed
+    assert [line for line in prose if not HAN.search(line)] == []
 
 
 def test_an_error_and_its_advice_are_translated() -> None:
