@@ -43,11 +43,6 @@ def check_golden_with_messages(path: Path, make: Callable[[], str]) -> None:
         assert actual == expected
 
 
-def ids_in(make: Callable[[], object]) -> set[str]:
-    """Return the ids of the messages that `make()` uses."""
-    return set(_render(make, lambda id_: catalogue(id_.partition(".")[0])[id_], language=f"{id(make)} today")[1])
-
-
 def _render(make, wording, language):
     """Return the text and the messages that it used. A unique language name keeps cached texts out."""
     used = {}

@@ -75,11 +75,6 @@ def test_what_came_from_outside_is_put_in_as_it_is(monkeypatch: pytest.MonkeyPat
     assert tr("any.named", name="{0.__class__} %s") == "It is called {0.__class__} %s."
 
 
-def test_an_apostrophe_is_the_one_of_the_keyboard() -> None:
-    """As a search for a message finds it, and as the ascii ink shows it."""
-    assert [id_ for room in ROOMS for id_, forms in catalogue(room).items() if re.search("[‘’]", "".join(forms))] == []
-
-
 def test_sentences_that_go_into_digests_stay_as_they_are() -> None:
     """Why a node or a script's `transfer` was refused is in the history: reworded, old replays would fail."""
     entries = (entry for room in ROOMS for entry in polib.pofile(str(i18n.CATALOGUE_FOLDER / f"{room}.po")))

@@ -13,9 +13,9 @@ import capgame
 from capgame.game.results.schema import RULES_VERSION
 
 ROOT = Path(__file__).parents[2]
-# Put together here, so that this file does not find itself.
-REGISTRIES = re.compile("python" + r"hosted|pypi\." + r"org|registry\." + "npmjs|dev" + "pi")
-MACHINES = re.compile(r"(?<![\w.~])/(?:home|root|work|opt|Users|farm)/\w")
+# An internal domain, or a package index other than PyPI.
+PRIVATE_HOSTS = re.compile(r"://[\w.-]+\.(?:internal|lan|svc)\b|://(?!pypi\.org/)[\w.:@/-]+/\+?simple\b")
+MACHINE_PATHS = re.compile(r"(?<![\w.~])/(?:home|root|work|opt|Users|farm)/\w")
 
 
 def tracked() -> list[Path]:
@@ -37,9 +37,8 @@ def texts() -> list[tuple[Path, str]]:
     return found
 
 
-@pytest.mark.parametrize("pattern", [REGISTRIES, MACHINES], ids=["registry", "machine path"])
-def test_no_file_holds(pattern: re.Pattern[str]) -> None:
-    """No package registry's address and no path of somebody's machine."""
+@pytest.mark.parametrize("pattern", [PRIVATE_HOSTS, MACHINE_PATHS], ids=["private host", "machine path"])
+def test_no_file_names_a_private_host_or_machine_path(pattern: re.Pattern[str]) -> None:
     found = [
         f"{path.relative_to(ROOT)}:{number}: {line.strip()[:80]}"
         for path, text in texts()
@@ -50,8 +49,21 @@ def test_no_file_holds(pattern: re.Pattern[str]) -> None:
     assert not found, "\n".join(found)
 
 
+@pytest.mark.parametrize(
+    ("address", "is_private"),
+    [
+        ("cache.internal:8080/", True),
+        ("mirror:3141/team/pypi/+simple/", True),
+        ("pypi.org/simple/", False),
+        ("pypi.org/project/textual/", False),
+    ],
+)
+def test_a_mirror_counts_as_a_private_host_and_pypi_does_not(address: str, is_private: bool) -> None:
+    assert bool(PRIVATE_HOSTS.search(f"https://{address}")) == is_private
+
+
 def test_no_lock_file_is_tracked() -> None:
-    """A lock file records where its packages came from."""
+    """A lock file records the hosts that its packages came from, which may be private."""
     assert not [path for path in tracked() if path.name in {"uv.lock", "poetry.lock", "Pipfile.lock", "pdm.lock"}]
 
 
