@@ -4,7 +4,7 @@
 
 A screen has a hundred messages, and a message appears on a dozen screens. So a golden with messages lists their texts
 in a footer, and is rendered with those texts again. It checks which message is where, its parameters and the layout,
-and rewording a message changes no golden. tests/i18n/test_nothing_is_cut.py checks that the current wording fits.
+and rewording a message changes no golden. tests/i18n/test_no_clipped_text.py checks that the current wording fits.
 """
 
 from __future__ import annotations

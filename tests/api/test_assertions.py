@@ -71,7 +71,7 @@ def run_pytest(folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
         ("assert not stopped.won", "unfinished"),
     ],
 )
-def test_a_misleading_assertion_passes_and_is_noticed(code: str, advice: str, names, tmp_path: Path) -> None:
+def test_assertion_that_cannot_fail_is_reported(code: str, advice: str, names, tmp_path: Path) -> None:
     (notice,) = notices_for(code, names, tmp_path)
     assert "test_it.py:1" in notice
     assert quote(f"authoring.assert-{advice}") in QuotableText(notice)
@@ -99,7 +99,7 @@ def test_a_correct_assertion_is_left_alone(code: str, names, tmp_path: Path) -> 
     assert notices_for(code, names, tmp_path) == []
 
 
-def test_the_plain_booleans_say_what_happened(names) -> None:
+def test_result_booleans_reflect_the_run(names) -> None:
     lost, stopped = names["lost"], names["stopped"]
     assert (lost.finished, stopped.finished) == (True, False)
     assert (lost.kept("no-lost-writes"), stopped.kept("no-lost-writes")) == (False, True)
@@ -123,7 +123,7 @@ def test_an_unknown_name_warns_outside_an_assertion_too(table: str, name: str, n
         values[name]
 
 
-def test_the_tables_are_still_plain_data(names) -> None:
+def test_result_tables_serialize_as_plain_data(names) -> None:
     lost = names["lost"]
     assert json.dumps(lost.contracts) == '{"no-lost-writes": "broken"}'
     assert pickle.loads(pickle.dumps(lost.counts)) == dict(lost.counts)
@@ -133,21 +133,21 @@ def test_the_tables_are_still_plain_data(names) -> None:
 @pytest.mark.parametrize(
     ("play", "fixture"), [(capgame.run, capgame.RunFixture), (capgame.start, capgame.StartFixture)]
 )
-def test_none_is_the_default_and_the_fixture_types_have_every_argument(play, fixture) -> None:
+def test_optional_arguments_accept_none_and_match_the_fixture_types(play, fixture) -> None:
     _, *optional = inspect.signature(play).parameters
     assert list(inspect.signature(fixture.__call__).parameters) == ["self", "level", *optional]
     played = play(LEVEL, **dict.fromkeys(optional))
     assert (played if play is capgame.run else played.finish()) == capgame.run(LEVEL)
 
 
-def test_none_is_the_default_in_a_game() -> None:
+def test_game_methods_accept_none_for_optional_arguments() -> None:
     with capgame.start(LEVEL) as game:
         game.advance_until(lambda seen: seen.now >= 0.1, within=None, every=None, product=None)
         assert game.write("n1", "price", 12, group=None, product=None).ok
 
 
 @pytest.mark.slow
-def test_the_summary_lists_each_mistake_from_a_worker(tmp_path: Path) -> None:
+def test_pytest_summary_lists_misleading_assertions_from_xdist_workers(tmp_path: Path) -> None:
     (tmp_path / "test_it.py").write_text((CASES / "cannot_fail.py").read_text())
     output = run_pytest(tmp_path, "-n1").stdout
     source = (tmp_path / "test_it.py").read_text().splitlines()
@@ -169,7 +169,7 @@ def test_a_pack_is_collected_once_its_strategy_is_named(tmp_path: Path) -> None:
     assert "2 tests collected" in run_pytest(pack, "--collect-only").stdout
 
 
-def test_a_registered_class_serves_a_level_that_names_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_registered_strategy_can_be_used_by_a_level_that_names_it(monkeypatch: pytest.MonkeyPatch) -> None:
     from capgame.strategies import STRATEGIES
 
     level = LEVEL.replace("[primary-backup]", "{second: {is: solo}}")

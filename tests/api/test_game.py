@@ -36,7 +36,7 @@ score: {uptime: 50%}
 """
 
 
-def test_an_injected_fault_gives_the_digest_of_the_command_line():
+def test_injected_fault_gives_the_same_digest_as_the_fault_option():
     with capgame.start(LEVEL) as game:
         game.advance("2s")
         game.inject("cut: n1 | n2 n3", duration="4s")
@@ -159,7 +159,7 @@ def test_a_fault_on_one_line_may_start_with_a_wildcard():
     assert capgame.run(LEVEL, faults=[line], until="4s") == capgame.run(LEVEL, faults=[keys], until="4s")
 
 
-def test_what_fog_shows_does_not_depend_on_the_size_of_the_steps():
+def test_observation_under_fog_does_not_depend_on_step_size():
     whole, stepped = capgame.start("your-monitor-is-lying"), capgame.start("your-monitor-is-lying")
     for game in (whole, stepped):
         game.inject("crash: n1 n2 n3")
@@ -255,7 +255,7 @@ def test_a_level_is_the_same_from_a_path_text_or_dict(tmp_path):
         capgame.load_level({"id": object()})
 
 
-def test_it_works_inside_a_running_event_loop():
+def test_api_works_inside_a_running_event_loop():
     async def notebook_cell():
         game = capgame.start(LEVEL)
         game.advance("1s")
@@ -303,7 +303,7 @@ def test_a_strategy_that_answers_with_another_data_type_is_a_simulation_error():
     ],
     ids=["a list of offers", "a play for the first offer"],
 )
-def test_an_own_strategy_is_added_to_the_level(level):
+def test_custom_strategy_class_is_added_to_the_offers(level):
     class Own(STRATEGIES["majority"]):
         pass
 
@@ -327,7 +327,7 @@ def test_importing_the_package_loads_nothing_else():
     assert loaded.split() == ["capgame", "capgame.compat", "capgame.compat.hooks", "capgame.compat.lazy"]
 
 
-def test_the_handle_of_another_game_heals_nothing():
+def test_heal_rejects_a_fault_from_another_game():
     with capgame.start(LEVEL) as game, capgame.start(LEVEL) as other:
         game.inject("cut: n1 | n2 n3")
         with pytest.raises(capgame.BadInput, match="this game"):
@@ -341,7 +341,7 @@ def test_the_sides_of_a_partition_may_be_sets():
         assert game.observe().cuts == ("n1 | n2 n3",)
 
 
-def test_an_own_class_cannot_replace_a_built_in_strategy(monkeypatch):
+def test_custom_class_cannot_replace_a_built_in_strategy(monkeypatch):
     built_in = STRATEGIES["quorum"]
     monkeypatch.setitem(STRATEGIES, "quorum", built_in)
     monkeypatch.setitem(STRATEGIES, "my-quorum", type("Quorum", (), {}))  # removes the entry afterwards

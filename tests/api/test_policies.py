@@ -30,7 +30,7 @@ def bot(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_policy_gives_the_run_of_its_moves_everywhere(bot):
+def test_policy_gives_the_same_run_as_its_moves_in_the_api_run_and_sweep(bot):
     result = capgame.run("first-cut", policy=bot)
     assert result.stars == 3
     assert result == capgame.run("first-cut", moves=result.script)

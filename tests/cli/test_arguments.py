@@ -1,4 +1,4 @@
-"""Arguments, exit codes, and the manners of a program in a pipe."""
+"""Argument parsing, exit codes, and behaviour in a pipe."""
 
 from __future__ import annotations
 
@@ -24,8 +24,7 @@ ROOT = Path(__file__).parents[2]
 CAPGAME = [sys.executable, "-m", "capgame"]
 
 
-def test_unknown_command_names_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 2, and nothing on standard output."""
+def test_unknown_command_exits_2_and_suggests_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["fault"]) == 2
     said = capsys.readouterr()
     assert not said.out
@@ -36,7 +35,9 @@ def test_unknown_command_names_the_nearest(capsys: pytest.CaptureFixture[str]) -
 
 
 @pytest.mark.parametrize("words", [["--saves", "mine", "run", "first-cut"], ["--ink", "line", "run", "--seed", "7"]])
-def test_a_command_after_an_option_is_told_to_come_first(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+def test_command_after_an_option_gets_advice_to_put_it_first(
+    words: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
     assert run(words) == 2
     assert (
         capsys.readouterr().err
@@ -44,7 +45,7 @@ def test_a_command_after_an_option_is_told_to_come_first(words: list[str], capsy
     )
 
 
-def test_unknown_argument_names_the_nearest() -> None:
+def test_unknown_option_suggests_the_nearest() -> None:
     """A misspelt option is not taken for a value."""
     with refusal("errors.did-you-mean", names="--seed"):
         parse_arguments("capgame run", [arguments.LEVEL, arguments.SEED], ["--sed", "7", "first-cut"])
@@ -52,28 +53,25 @@ def test_unknown_argument_names_the_nearest() -> None:
 
 @pytest.mark.parametrize("words", [[], ["first-cut", "--seed"]])
 def test_missing_argument_points_at_help(words: list[str]) -> None:
-    """argparse's sentence, our next step."""
     with pytest.raises(CapgameError, match=quote("cli.see-help", prog="capgame run").pattern):
         parse_arguments("capgame run", [arguments.LEVEL, arguments.SEED], words)
 
 
 @pytest.mark.parametrize("words", [["--seed", ""], ["--seed="], ["--move", ""]])
-def test_an_empty_value_is_a_mistake(words: list[str]) -> None:
-    """A shell's unset variable does not mean the default."""
+def test_empty_option_value_is_rejected(words: list[str]) -> None:
+    """An unset shell variable must not select the default."""
     with refusal("cli.empty-advice"):
         parse_arguments("capgame run", [arguments.LEVEL, arguments.SEED, arguments.MOVE], ["first-cut", *words])
 
 
 @pytest.mark.parametrize("pair", ["reads", "=local", "reads=local reads=log"])
-def test_knobs_are_pairs(pair: str) -> None:
-    """KEY=VALUE, once a key."""
+def test_malformed_or_repeated_knob_is_rejected(pair: str) -> None:
     with pytest.raises(BadInput):
         parse_knobs(pair.split())
 
 
 @pytest.mark.slow
-def test_no_terminal_no_game() -> None:
-    """One line that names `capgame run`, exit 2."""
+def test_play_without_a_terminal_exits_2_and_suggests_run() -> None:
     for words in ([], ["play", "first-cut"]):
         said = subprocess.run([*CAPGAME, *words], cwd=ROOT, stdin=subprocess.DEVNULL, capture_output=True, check=False)
         assert said.returncode == 2
@@ -96,14 +94,13 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
     assert gc.isenabled()  # or every later test leaves its runs in memory: gigabytes
 
 
-def test_closed_streams_are_no_terminal() -> None:
-    """Python has no stdin at all when a shell closes it."""
+def test_closed_stdin_is_not_treated_as_a_terminal() -> None:
+    """`sys.stdin` is None when the shell closes it."""
     said = subprocess.run(["sh", "-c", f"{sys.executable} -m capgame <&-"], cwd=ROOT, capture_output=True, check=False)
     assert (said.returncode, said.stdout) == (2, b"")
 
 
-def test_reader_that_goes_away_is_no_error() -> None:
-    """`capgame moves | head -0` says nothing on standard error."""
+def test_broken_pipe_prints_no_error() -> None:
     reader, writer = os.pipe()
     os.close(reader)
     said = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=writer, stderr=subprocess.PIPE, check=False)
@@ -112,8 +109,7 @@ def test_reader_that_goes_away_is_no_error() -> None:
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no device that is always full")
-def test_full_disk_is_no_traceback() -> None:
-    """Exit 2, one line."""
+def test_full_disk_exits_2_with_one_line() -> None:
     with Path("/dev/full").open("w") as full:
         said = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)
     assert said.returncode == 2
@@ -121,8 +117,7 @@ def test_full_disk_is_no_traceback() -> None:
     assert said.stderr.count(b"\n") == 1
 
 
-def test_locale_without_glyphs_still_prints() -> None:
-    """A help text with a dash prints in ASCII, too."""
+def test_output_works_in_an_ascii_locale() -> None:
     environment = os.environ | {"PYTHONIOENCODING": "ascii", "PYTHONUTF8": "0"}
     said = subprocess.run([*CAPGAME, "fault"], cwd=ROOT, env=environment, capture_output=True, check=False)
     assert said.returncode == 2
@@ -130,33 +125,31 @@ def test_locale_without_glyphs_still_prints() -> None:
 
 
 @pytest.mark.parametrize("name", ["faults", "moves", "strategies", "levels"])
-def test_lists_are_one_document(name: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_list_commands_print_one_json_document(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     """`--json` prints one document with the list under the command's name."""
     assert run([name, "--json"]) == 0
     assert json.loads(capsys.readouterr().out)[name]
 
 
 @pytest.mark.parametrize("name", ["faults", "moves", "strategies", "levels"])
-def test_lists_fit_eighty_columns(name: str, capsys: pytest.CaptureFixture[str]) -> None:
-    """As a table for people."""
+def test_list_commands_fit_80_columns(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([name]) == 0
     assert max(map(len, capsys.readouterr().out.splitlines())) <= 80
 
 
 @pytest.mark.parametrize("words", [["faults", "cutt"], ["strategies", "rafd"], ["--ink", "ful"]])
-def test_unknown_row_names_the_nearest(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 2."""
+def test_unknown_list_entry_suggests_the_nearest(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert run(words) == 2
     assert quote("errors.did-you-mean") in QuotableText(capsys.readouterr().err)
 
 
-def test_table_shows_no_escapes(capsys: pytest.CaptureFixture[str]) -> None:
-    """Cells may come from anybody's level."""
+def test_print_table_strips_terminal_escapes(capsys: pytest.CaptureFixture[str]) -> None:
+    """Cells may come from untrusted levels."""
     print_table(("a", "b"), [("\x1b[31m", "x")])
     assert "\x1b" not in capsys.readouterr().out
 
 
-def test_files_that_cannot_be_used_are_named(tmp_path: Path) -> None:
+def test_unusable_file_error_names_the_option(tmp_path: Path) -> None:
     """Missing, too long, not text, not writable."""
     (tmp_path / "long").write_bytes(b"x" * 11)
     (tmp_path / "binary").write_bytes(b"\xff")

@@ -1,4 +1,4 @@
-"""`capgame break`: an exit code for each answer, and a level that shows what it found."""
+"""`capgame break`: its exit codes, and the level that it writes to reproduce a violation."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def broken(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, dict[s
     return code, json.loads(capsys.readouterr().out)
 
 
-def test_what_breaks_a_claim_is_a_level_that_run_plays(capsys: pytest.CaptureFixture[str]) -> None:
+def test_violation_is_written_as_a_level_that_reproduces_it(capsys: pytest.CaptureFixture[str]) -> None:
     code, said = broken(capsys, "--most", "5")
     assert (code, said["held"], said["broken"]["price"], said["broken"]["kind"]) == (1, 4, 5, "stale-read")
     assert [fault["price"] for fault in said["broken"]["script"]] == [2, 3]
@@ -67,23 +67,22 @@ def test_what_breaks_a_claim_is_a_level_that_run_plays(capsys: pytest.CaptureFix
     assert run(["run", "watch-broken.yaml", "--json", "--expect", "counts.stale-read > 0"]) == 0
 
 
-def test_a_claim_that_holds_is_no_failure(capsys: pytest.CaptureFixture[str]) -> None:
+def test_claim_that_holds_exits_0_and_writes_no_level(capsys: pytest.CaptureFixture[str]) -> None:
     code, said = broken(capsys, "--knob", "reads=log", "--most", "5")
     assert (code, said["held"], said["broken"], said["knobs"]["reads"]) == (0, 5, None, "log")
     assert not Path("watch-broken.yaml").exists()
 
 
 @pytest.mark.slow
-def test_too_few_runs_decide_nothing(capsys: pytest.CaptureFixture[str]) -> None:
-    """It says where to go on."""
+def test_exhausted_run_limit_exits_3_and_says_where_to_resume(capsys: pytest.CaptureFixture[str]) -> None:
     code, said = broken(capsys, "--knob", "reads=log", "--most", "5", "--runs", "4")
     assert (code, said["tried"], said["held"]) == (3, 4, 4)
     assert run(["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5", "--runs", "4"]) == 3
     assert quote("cli.break-undecided-from", place=said["place"]) in QuotableText(capsys.readouterr().out)
 
 
-def test_a_strategy_of_ones_own_is_broken_too(capsys: pytest.CaptureFixture[str]) -> None:
-    """It is the one that is meant, if no other is named; to see it, it is loaded again."""
+def test_loaded_strategy_is_attacked_by_default(capsys: pytest.CaptureFixture[str]) -> None:
+    """The printed command loads the strategy again."""
     Path("mine.py").write_text(MINE, encoding="utf-8")
     code, said = broken(capsys, "--load", "mine.py", "--most", "2")
     assert (code, said["strategy"], said["broken"]["kind"]) == (1, "first-come", "new-old-inversion")
@@ -101,14 +100,14 @@ def test_a_strategy_of_ones_own_is_broken_too(capsys: pytest.CaptureFixture[str]
         (["--seed", "MANGOS"], "--seed: " + is_not("MANGOS", "values.seed-length")),
     ],
 )
-def test_what_is_wrong_is_said_before_the_search(
+def test_bad_options_are_rejected_before_the_search(
     words: list[str], says: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["break", "watch.yaml", *words]) == 2
     assert says in QuotableText(capsys.readouterr().err)
 
 
-def test_a_search_that_goes_on_vouches_only_for_what_it_played(capsys):
+def test_resumed_search_reports_only_the_range_that_it_covered(capsys):
     sound = ["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5"]
     assert broken(capsys, *sound[4:], "--from", "2", "--runs", "1")[1]["place"] == 3
     assert run([*sound, "--from", "999999"]) == 2

@@ -1,4 +1,4 @@
-"""`capgame check`: a verdict, an exit code, and nothing that a terminal would obey."""
+"""`capgame check`: verdicts, exit codes and safe output."""
 
 from __future__ import annotations
 
@@ -42,12 +42,12 @@ def at(tmp_path: Path):
 
 
 def fake(monkeypatch, check_, *things):
-    """A model of the test's own, so that what is said depends on nothing else."""
+    """Replace the register model with a stub checker."""
     model = specs_model.Model("register", "Register", "", "", "", check_, things)
     monkeypatch.setitem(specs_model.MODELS, "register", model)
 
 
-def test_valid_is_0(at, capsys) -> None:
+def test_valid_history_exits_0(at, capsys) -> None:
     assert run(["check", at(VALID), "--model", "register"]) == 0
     said = capsys.readouterr()
     assert QuotableText(said.out).startswith(quote("check.headline-valid"))
@@ -55,7 +55,7 @@ def test_valid_is_0(at, capsys) -> None:
     assert not said.err
 
 
-def test_invalid_is_1_with_a_sentence_for_each_anomaly(at, capsys) -> None:
+def test_invalid_history_exits_1_and_describes_each_anomaly(at, capsys) -> None:
     path = at(STALE)
     assert run(["check", path, "--model", "register"]) == 1
     first, second, *_ = capsys.readouterr().out.splitlines()
@@ -64,7 +64,7 @@ def test_invalid_is_1_with_a_sentence_for_each_anomaly(at, capsys) -> None:
     assert second.startswith("  " + tr("check.line", line=4))
 
 
-def test_what_is_left_of_the_same_kind_is_another_one(at, capsys) -> None:
+def test_explanation_says_when_another_anomaly_of_the_same_kind_remains(at, capsys) -> None:
     refused = VALID.replace(":ok, :f :write", ":fail, :f :write")
     assert run(["check", at(refused), "--model", "register"]) == 1
     assert quote("check.without-same", kind="phantom-read") in QuotableText(capsys.readouterr().out)
@@ -89,9 +89,7 @@ def test_json_has_the_operations_as_data(at, capsys) -> None:
     assert (read["at_us"], read["ended_us"], read["called"], read["returned"]) == (3, 4, 2, 3)
 
 
-def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
-    """The budget comes from --steps; what was decided is said."""
-
+def test_exhausted_step_budget_exits_3_and_lists_decided_keys(at, capsys, monkeypatch) -> None:
     def spend(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
         with pytest.raises(BudgetExhausted):
             budget.step(1_001)
@@ -108,7 +106,7 @@ def test_a_budget_that_does_not_last_is_3(at, capsys, monkeypatch) -> None:
     ]
 
 
-def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) -> None:
+def test_all_anomalies_are_counted_but_only_the_first_ten_are_listed(at, capsys, monkeypatch) -> None:
     anomalies = tuple(Anomaly(AnomalyKind.STALE_READ, 0, "k", (2,), (), f"number {n}") for n in range(5_000))
     fake(monkeypatch, lambda *_: CheckResult(Verdict.INVALID, anomalies))
     assert run(["check", at(VALID), "--model", "register"]) == 1
@@ -120,7 +118,7 @@ def test_many_anomalies_are_counted_and_few_are_told(at, capsys, monkeypatch) ->
 
 
 def test_no_escape_sequence_of_a_history_reaches_the_terminal(at, capsys, monkeypatch) -> None:
-    """Not from a value, not from a key, not from an operation's name."""
+    """Covers values, keys and operation names."""
 
     def shout(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
         op = recorded.operations[0]
@@ -139,16 +137,16 @@ def test_no_escape_sequence_of_a_history_reaches_the_terminal(at, capsys, monkey
     assert "\x1b" not in capsys.readouterr().err
 
 
-def test_a_workload_has_a_model(at, capsys) -> None:
+def test_workload_option_selects_its_model(at, capsys) -> None:
     assert run(["check", at(VALID), "--workload", "register"]) == 0
     assert quote("check.headline-valid", model="cas-register") in QuotableText(capsys.readouterr().out)
 
 
-def test_every_workload_has_a_model_that_there_is() -> None:
+def test_every_workload_maps_to_an_existing_model() -> None:
     assert set(models.MODEL_ID_BY_WORKLOAD.values()) <= set(model.MODELS)
 
 
-def test_standard_input_is_a_history_too(capsys, monkeypatch) -> None:
+def test_history_can_be_read_from_stdin(capsys, monkeypatch) -> None:
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(VALID.encode())))
     assert run(["check", "-", "--model", "register"]) == 0
     assert QuotableText(capsys.readouterr().out).startswith(
@@ -156,8 +154,8 @@ def test_standard_input_is_a_history_too(capsys, monkeypatch) -> None:
     )
 
 
-def test_what_a_history_begins_with_can_be_said(at, capsys) -> None:
-    """A read of nil is a fact where nil is the beginning, and Knossos' 0 is not."""
+def test_initial_option_sets_the_starting_value(at, capsys) -> None:
+    """By default a read of nil carries no information, as in Knossos; `--initial nil` makes it count."""
     nil = STALE.replace(":ok, :f :read, :value 0", ":ok, :f :read, :value nil")
     assert run(["check", at(nil), "--model", "register"]) == 0
     assert quote("check.silent", count=1) in QuotableText(capsys.readouterr().out)
@@ -197,13 +195,13 @@ LEFT_OVER = """
         (["--initial", "1", "--initial", "2"], 2, "--initial: " + is_not("2", "cli.with-another")),
     ],
 )
-def test_a_store_need_not_have_been_empty(at, capsys, words: list[str], code: int, said: str) -> None:
+def test_initial_option_covers_a_store_that_was_not_empty(at, capsys, words: list[str], code: int, said: str) -> None:
     assert run(["check", at(LEFT_OVER), "--model", "register", *words]) == code
     told = capsys.readouterr()
     assert said in QuotableText(told.out + told.err)
 
 
-def test_what_a_key_began_with_is_data_like_any_other_value(at, capsys) -> None:
+def test_stale_read_of_an_unknown_initial_value_is_detected(at, capsys) -> None:
     text = LEFT_OVER + "".join(
         f'{{:process 0, :type :{type_}, :f :{f}, :value ["b" {value}], :index {index}}}\n'
         for index, (type_, f, value) in enumerate(
@@ -280,12 +278,12 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         ),
     ],
 )
-def test_bad_words_are_2(at, capsys, words: list[str], said: str) -> None:
+def test_bad_options_exit_2(at, capsys, words: list[str], said: str) -> None:
     assert run(["check", at(VALID), *words]) == 2
     assert said in QuotableText(capsys.readouterr().err)
 
 
-def test_a_history_that_no_model_judges_says_what_is_in_it(at, capsys) -> None:
+def test_unsupported_history_error_lists_its_operations(at, capsys) -> None:
     text = VALID.replace(":write", ":launch").replace(":read", ":land")
     assert run(["check", at(text)]) == 2
     assert "history: " + is_not("launch and land", "check.judged-by-any") + " — " + quote(
@@ -293,7 +291,7 @@ def test_a_history_that_no_model_judges_says_what_is_in_it(at, capsys) -> None:
     ) in QuotableText(capsys.readouterr().err)
 
 
-def test_a_file_that_is_not_there_is_2(tmp_path, capsys) -> None:
+def test_missing_file_exits_2(tmp_path, capsys) -> None:
     assert run(["check", str(tmp_path / "none"), "--model", "register"]) == 2
     assert quote("errors.is-not", expected=quote("errors.a-readable-file")) + " — No such file" in QuotableText(
         capsys.readouterr().err
@@ -302,14 +300,13 @@ def test_a_file_that_is_not_there_is_2(tmp_path, capsys) -> None:
     assert quote("errors.is-not", expected=quote("formats.a-report")) in QuotableText(capsys.readouterr().err)
 
 
-def test_a_broken_file_says_where(at, capsys) -> None:
+def test_parse_error_gives_line_and_column(at, capsys) -> None:
     path = at(VALID + "{:process 1, :type :start, :f :read}")
     assert run(["check", path, "--model", "register"]) == 2
     assert f"{path}:6:20: :type: " + is_not(":start", "formats.a-type") in QuotableText(capsys.readouterr().err)
 
 
-def test_what_run_writes_can_be_checked(tmp_path, capsys) -> None:
-    """Both forms, and the same verdict."""
+def test_history_exported_by_run_can_be_checked(tmp_path, capsys) -> None:
     for form in ("edn", "jsonl"):
         path = str(tmp_path / f"run.{form}")
         assert run(["run", "first-cut", "--strategy", "raft", "--until", "2s", "--history", path]) == 0
@@ -324,7 +321,7 @@ def test_what_run_writes_can_be_checked(tmp_path, capsys) -> None:
 
 
 @pytest.mark.parametrize("model", ["counter", "pn-counter"])
-def test_a_counter_begins_with_what_somebody_says(at, capsys, model: str) -> None:
+def test_counter_starts_at_the_initial_option(at, capsys, model: str) -> None:
     path = at(
         "{:process 0, :type :invoke, :f :add, :value 3} {:process 0, :type :ok, :f :add, :value 3}"
         "{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value 13}"
@@ -335,13 +332,13 @@ def test_a_counter_begins_with_what_somebody_says(at, capsys, model: str) -> Non
     assert quote("errors.is-not", expected=quote("check.a-first-count")) in QuotableText(capsys.readouterr().err)
 
 
-def test_a_beginning_that_no_judge_would_look_at_is_refused(at, capsys) -> None:
+def test_initial_option_is_rejected_for_a_model_that_starts_empty(at, capsys) -> None:
     path = at("{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}")
     assert run(["check", path, "--model", "list-append", "--initial", "[1]"]) == 2
     assert quote("check.begins-empty") in QuotableText(capsys.readouterr().err)
 
 
-def test_a_store_that_may_not_have_been_empty_is_told_with_its_option(at, capsys) -> None:
+def test_read_of_an_unwritten_value_suggests_the_initial_option(at, capsys) -> None:
     path = at("{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value 5}")
     assert run(["check", path, "--model", "register"]) == 1
     assert quote("check.not-empty") in QuotableText(capsys.readouterr().out)

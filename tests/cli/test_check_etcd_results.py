@@ -15,7 +15,7 @@ REPORT = Path(__file__).parent / "histories" / "etcd-member-id"
 
 
 def copy_report(target: Path, old: str = "", new: str = "") -> Path:
-    """Copy the report, with a replacement in what its second client saw."""
+    """Copy the report, replacing text in the second client's operations."""
     shutil.copytree(REPORT, target)
     file = target / "client-2" / "operations.json"
     file.write_text(file.read_text().replace(old, new))
@@ -56,12 +56,12 @@ def test_a_test_with_one_run_is_checked_like_that_run(results: Path) -> None:
     assert capgame.check_history(results / "TestPause").verdict == "valid"
 
 
-def test_a_run_without_clients_is_not_left_out(results: Path) -> None:
+def test_run_without_clients_is_an_error(results: Path) -> None:
     (results / "TestPause" / "1798444000000000004").mkdir()
     assert command("check", str(results / "TestPause"), "--jobs", "1").returncode == 2
 
 
-def test_what_takes_one_history_refuses_several_runs(results: Path) -> None:
+def test_single_history_commands_reject_a_folder_of_several_runs(results: Path) -> None:
     assert command("check", str(results), "--look").returncode == 2
     assert command("report", str(results), "--model", "etcd", "--out", str(results / "page.html")).returncode == 2
     with pytest.raises(capgame.BadInput, match="3"):

@@ -65,14 +65,14 @@ def write(tmp_path):
         ),
     ],
 )
-def test_reports_of_other_tools(pattern, options, verdict, anomalies, operations) -> None:
+def test_reports_of_other_tools_get_the_expected_verdict(pattern, options, verdict, anomalies, operations) -> None:
     paths = sorted(HISTORIES.glob(pattern))
     document = check(paths, options)
     assert (document["verdict"], list(document["counts"]), document["operations"]) == (verdict, anomalies, operations)
     assert check(paths, f"{options} --verdict-only")["verdict"] == verdict
 
 
-def test_unchecked_revisions_are_named_with_what_checking_them_finds() -> None:
+def test_unchecked_revisions_are_reported_with_the_verdict_of_the_stricter_model() -> None:
     path = HISTORIES / "etcd-revision-back.json"
     assert quote("verdict.stricter-invalid", model="etcd") in capgame("check", str(path), "--model", "register").stdout
     assert [(it["name"], it["count"]) for it in check([path], "--model register")["skipped"]] == [("Revision", 5)]
@@ -83,18 +83,18 @@ def test_a_guess_about_final_reads_is_stated() -> None:
     assert quote("verdict.finals-guessed", count=2) in said.stdout
 
 
-def test_one_client_of_a_report_proves_nothing() -> None:
+def test_single_client_file_of_a_report_is_unknown() -> None:
     document = check([HISTORIES / "etcd-report/client-1/operations.json"], "--model register")
     assert (document["verdict"], document["skipped"][0]["part"]) == ("unknown", "file")
 
 
-def test_one_client_proves_nothing_from_inside_its_folder_either(monkeypatch) -> None:
+def test_single_client_file_is_unknown_by_a_relative_path_too(monkeypatch) -> None:
     monkeypatch.chdir(HISTORIES / "etcd-report/client-1")
     document = check(["operations.json"], "--model register")
     assert (document["verdict"], document["skipped"][0]["part"]) == ("unknown", "file")
 
 
-def test_a_folder_names_its_watches_and_the_file_of_an_anomaly(tmp_path) -> None:
+def test_report_folder_lists_skipped_watches_and_the_file_of_an_anomaly(tmp_path) -> None:
     report = shutil.copytree(HISTORIES / "etcd-report", tmp_path / "report")
     (report / "server-1").mkdir()
     (report / "client-2").mkdir()
@@ -140,7 +140,7 @@ def lab_get(value, version, err="OK"):
         ([lab_put("a", 0), lab_put("b", 1, "ErrOdd"), lab_get("b", 2)], "unknown", "unknown"),
     ],
 )
-def test_errors_and_versions_of_the_mit_labs(write, exchanges, values, versions) -> None:
+def test_mit_lab_errors_and_versions_are_interpreted(write, exchanges, values, versions) -> None:
     paths = write(go(*exchanges))
     assert check(paths, OPS)["verdict"] == versions
     for options in (f"--model register {OPS}", "--model append-kv --operation 0=get --operation 1=put"):
@@ -202,7 +202,7 @@ def go_read(value, **output):
         ([({"Op": "write", "Id": 1, "Value": 5}, {}), ({"Op": "read", "Id": 2}, 0)], "unknown"),
     ],
 )
-def test_fields_as_go_writes_them(write, exchanges, verdict) -> None:
+def test_go_style_result_fields_are_interpreted(write, exchanges, verdict) -> None:
     assert check(write(go(*exchanges)), "--model cas-register")["verdict"] == verdict
 
 
@@ -324,7 +324,7 @@ def test_extra_keys_of_jepsens_formats_are_counted_on_every_line(write, content,
         ("--ignore-field Zone", "formats.unused-field"),
     ],
 )
-def test_an_option_without_effect_says_so(option, sentence) -> None:
+def test_option_without_effect_is_reported(option, sentence) -> None:
     path = str(HISTORIES / "etcd-report")
     assert quote(sentence) in capgame("check", path, *option.split()).stdout
     assert quote(sentence) not in capgame("check", path).stdout
@@ -390,7 +390,7 @@ def test_an_initial_value_for_a_key_needs_a_history_with_keys(write) -> None:
     assert (said.returncode, quote("verdict.no-keys", value=5) in said.stderr) == (2, True)
 
 
-def test_a_wrong_refusal_says_which_version_the_key_had(write) -> None:
+def test_wrong_version_refusal_reports_the_actual_version(write) -> None:
     puts = [
         ({"Op": "put", "Key": "k", "Value": "a", "Version": n}, {"Err": err})
         for n, err in enumerate(("OK", "ErrVersion"))

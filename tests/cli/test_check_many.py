@@ -1,4 +1,4 @@
-"""`capgame check` as a tool for CI: several files, JUnit, JSON, and what a verdict leans on."""
+"""`capgame check` in CI: several files, JUnit, JSON, and the assumptions behind a verdict."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def files(tmp_path: Path):
     ("texts", "code"),
     [((VALID, VALID), 0), ((VALID, INVALID, EMPTY), 1), ((VALID, EMPTY), 2), ((VALID, "hello"), 2)],
 )
-def test_the_exit_code_is_that_of_the_worst(files, capsys, texts, code) -> None:
+def test_exit_code_is_the_worst_of_all_files(files, capsys, texts, code) -> None:
     assert run(["check", *files(*texts), "--model", "register"]) == code
     told = capsys.readouterr().out.splitlines()
     assert len(told) == len(texts) + 1
@@ -44,7 +44,7 @@ def test_the_exit_code_is_that_of_the_worst(files, capsys, texts, code) -> None:
     assert told[-1] == quote("check.histories", count=len(texts))
 
 
-def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
+def test_summary_line_gives_the_anomaly_and_its_line(files, capsys) -> None:
     run(["check", *files(INVALID, EMPTY), "--model", "register"])
     wrong, refused, total = capsys.readouterr().out.splitlines()
     assert " register: 1 phantom-read — " + tr("check.line", line=3) + quote(
@@ -59,15 +59,15 @@ def test_a_summary_line_says_what_is_wrong_and_where(files, capsys) -> None:
     )
 
 
-def test_whoever_is_refused_is_named(files, capsys) -> None:
-    """Also where the reason is not in the file, but in what was asked."""
+def test_every_rejected_file_is_named(files, capsys) -> None:
+    """Also when the cause is an option and not the file."""
     names = files(VALID, EMPTY)
     assert run(["check", *names, "nowhere.edn"]) == 2
     for name, line in zip([*names, "nowhere.edn"], capsys.readouterr().out.splitlines(), strict=False):
         assert line == quote("cli.refused", why=f"{name}: …")
 
 
-def test_several_are_one_json_document(files, capsys) -> None:
+def test_several_files_give_one_json_document(files, capsys) -> None:
     names = files(VALID, INVALID, EMPTY)
     assert run(["check", *names, "--model", "register", "--json"]) == 1
     found = json.loads(capsys.readouterr().out)
@@ -115,20 +115,20 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
         ),
     ],
 )
-def test_what_a_verdict_leans_on_is_said(files, capsys, text, words, said) -> None:
+def test_assumptions_behind_a_verdict_are_printed(files, capsys, text, words, said) -> None:
     run(["check", *files(text), *words])
     assert said in QuotableText(capsys.readouterr().out)
     run(["check", *files(text), *words, "--initial", "0", "--failed-cas", "nothing"])
     assert "if " not in capsys.readouterr().out
 
 
-def test_more_steps_are_proposed_where_they_were_spent(files, capsys) -> None:
+def test_exhausted_budget_suggests_more_steps(files, capsys) -> None:
     text = "".join(f"{n} :invoke :cas [{n % 3} {n % 2}]\n" for n in range(20)) + "0 :ok :cas [0 0]\n"
     assert run(["check", *files(text), "--model", "cas-register", "--steps", "1"]) == 3
     assert tr("check.may-decide", more="--steps 10") in capsys.readouterr().out
 
 
-def test_every_model_has_a_row(capsys) -> None:
+def test_every_model_is_listed_by_the_command_and_in_the_manual(capsys) -> None:
     assert run(["check", "--models"]) == 0
     rows = capsys.readouterr().out
     manual = (Path(__file__).parents[2] / "docs" / "models.md").read_text()

@@ -1,4 +1,4 @@
-"""`capgame edit`: which file is meant, and that no shipped level is changed."""
+"""`capgame edit`: resolving the file to open, without changing a shipped level."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | N
         ("night.yaml", quote("cli.no-terminal")),
     ],
 )
-def test_what_cannot_be_opened_is_said(
+def test_bad_edit_target_exits_2_with_advice(
     said: str, told: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["edit", said, "--saves", str(tmp_path)]) == 2

@@ -29,12 +29,12 @@ class {name}(STRATEGIES["majority"]):
 
 
 def python(*words: str) -> str:
-    """In a process of its own: what is loaded stays."""
+    """Run Python in a subprocess, so that loaded strategies don't leak into this one."""
     return subprocess.run([sys.executable, *words], capture_output=True, text=True, check=True).stdout
 
 
 @pytest.mark.slow
-def test_a_shipped_level_offers_it_first_under_another_id() -> None:
+def test_loaded_strategy_is_the_first_offer_of_a_renamed_shipped_level() -> None:
     said = python("-m", "capgame", "sweep", "first-cut", "--load", MINE, "--seeds", "1", "--jobs", "1", "--json")
     first, *others = json.loads(said)["runs"]
     assert (first["level"], first["strategy"]) == ("my-first-cut", "read-one-write-all")
@@ -42,7 +42,7 @@ def test_a_shipped_level_offers_it_first_under_another_id() -> None:
 
 
 @pytest.mark.slow
-def test_a_running_worker_follows_the_files_of_its_parent(tmp_path: Path) -> None:
+def test_running_worker_reloads_the_strategy_files_of_its_parent(tmp_path: Path) -> None:
     path = tmp_path / "mine.py"
     with ProcessPool(1) as pool:
         title = partial(eval, "__import__('capgame.strategies').strategies.STRATEGIES['raft'].title")
@@ -97,7 +97,7 @@ def test_lint_plays_a_loaded_strategy_in_workers_and_its_commands_load_it(tmp_pa
 
 
 @pytest.mark.slow
-def test_a_replay_needs_its_strategy_to_be_named(tmp_path: Path) -> None:
+def test_replay_of_a_loaded_strategy_needs_the_load_option(tmp_path: Path) -> None:
     replay, page = str(tmp_path / "night.capreplay"), str(tmp_path / "night.md")
     assert capgame("run", NIGHT, "--load", LAZY_ABD, "--until", "2s", "--save", replay).returncode == 0
     for command in (["replay", replay], ["report", replay, "--out", page], ["diff", replay, replay]):

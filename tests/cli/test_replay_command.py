@@ -1,4 +1,4 @@
-"""`capgame replay` as a shell sees it: exit codes, one document, and what goes to which stream."""
+"""`capgame replay`: exit codes, JSON, and what goes to which stream."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 
 @pytest.fixture(scope="module")
 def saved(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """A replay that the command itself wrote."""
+    """The text of a replay written by `capgame run --save`."""
     path = tmp_path_factory.mktemp("saved") / "mine.capreplay"
     said = capgame("run", "first-cut", "--move", "16s route eu n1", "--save", str(path))
     assert (said.returncode, said.stderr) == (0, "")
     return path.read_text(encoding="ascii")
 
 
-def test_verified_says_what_was_played(saved: str) -> None:
+def test_verified_replay_prints_its_level_offer_seed_and_outcome(saved: str) -> None:
     said = capgame("replay", "-", given=saved)
     assert (said.returncode, said.stderr) == (0, "")
     assert said.stdout.startswith(
@@ -40,8 +40,8 @@ def test_verified_says_what_was_played(saved: str) -> None:
     )
 
 
-def test_json_is_the_result_and_nothing_else(saved: str) -> None:
-    """The same document as the run's own, but for its wall time."""
+def test_json_equals_the_result_of_the_run(saved: str) -> None:
+    """Except for the wall time."""
     said = capgame("replay", "-", "--json", "--verify", given=saved)
     assert (said.returncode, said.stderr) == (0, "")
     found = json.loads(said.stdout)
@@ -66,16 +66,17 @@ def test_json_is_the_result_and_nothing_else(saved: str) -> None:
         ("capgame replay 1", "\x1b]0;gone\x07", 2, "-:1: file: "),
     ],
 )
-def test_what_is_not_verified(saved: str, old: str, new: str, code: int, says: str) -> None:
-    """The answer is the exit code; why is on standard error, with nothing a terminal would obey."""
+def test_tampered_replay_fails_with_a_sanitized_reason_on_stderr(
+    saved: str, old: str, new: str, code: int, says: str
+) -> None:
     said = capgame("replay", "-", "--json", given=saved.replace(old, new))
     assert (said.returncode, said.stdout) == (code, "")
     assert says in said.stderr
     assert not {"\x1b", "\x07"} & set(said.stderr)
 
 
-def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(tmp_path: Path) -> None:
-    """Its replay verifies where its file is not, and says whose level it is on standard error."""
+def test_custom_level_with_a_shipped_id_is_flagged(tmp_path: Path) -> None:
+    """The replay verifies without the level's file."""
     level = tmp_path / "first-cut.yaml"
     level.write_text(find_level("first-cut").source.replace("deadline: 400ms", "deadline: 900ms"), encoding="utf-8")
     kept = tmp_path / "mine.capreplay"
@@ -87,8 +88,8 @@ def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(tmp_path: Path) ->
     assert quote("cli.own-level") in said.stderr
 
 
-def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
-    """As an argument, on standard input, and with what a chat leaves around it."""
+def test_printed_share_code_verifies(saved: str) -> None:
+    """As an argument, and on standard input with a chat's quoting and line breaks."""
     *said, last = capgame("replay", "-", given=saved).stdout.splitlines()
     code = last.removeprefix("as a code: ")
     for again in (capgame("replay", code), capgame("replay", "-", given=f"> look:\n> `{code[:50]}\n> {code[50:]}`\n")):
@@ -104,15 +105,14 @@ def test_a_file_names_its_code_and_the_code_verifies(saved: str) -> None:
         ("cap1:", 2, "code: " + quote("errors.is-not-at-all", expected=quote("records.whole"))),
     ],
 )
-def test_a_code_that_is_none_says_so(code: str, exit_code: int, says: str) -> None:
+def test_invalid_share_code_is_rejected(code: str, exit_code: int, says: str) -> None:
     said = capgame("replay", code)
     assert (said.returncode, said.stdout) == (exit_code, "")
     assert said.stderr.startswith(says)
 
 
 @pytest.mark.parametrize("content", [b"", b"\0" * 100, b"\xff\xfe", b"x" * 10_000_000, None], ids=range(5))
-def test_rubbish_is_bad_input(tmp_path: Path, content: bytes | None) -> None:
-    """Empty, NULs, no text, ten megabytes, and no file at all."""
+def test_garbage_file_exits_2_with_a_short_error(tmp_path: Path, content: bytes | None) -> None:
     path = tmp_path / "rubbish.capreplay"
     if content is not None:
         path.write_bytes(content)

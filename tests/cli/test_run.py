@@ -28,8 +28,7 @@ def document(words: list[str], capsys: pytest.CaptureFixture[str]) -> dict[str, 
     return found
 
 
-def test_plain_output_is_a_page(capsys: pytest.CaptureFixture[str]) -> None:
-    """At most 40 lines; lost alone, with the way to see it again."""
+def test_plain_output_fits_40_lines_and_ends_with_the_command_to_repeat_it(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["run", "first-cut", "--strategy", "raft"]) == 0
     page = capsys.readouterr().out
     assert page.count("\n") <= 40
@@ -41,8 +40,7 @@ def test_plain_output_is_a_page(capsys: pytest.CaptureFixture[str]) -> None:
     assert page.endswith("\ncapgame run first-cut\n")
 
 
-def test_json_is_one_document(capsys: pytest.CaptureFixture[str]) -> None:
-    """Keys are snake_case but for the kinds and the names of contracts and knobs; the sums add up."""
+def test_json_has_snake_case_keys_and_consistent_totals(capsys: pytest.CaptureFixture[str]) -> None:
     found = document([*SHORT, "--json"], capsys)
     own = [found, found["level"], found["uptime"], found["truth"], found["timeline"][0], *found["refusals"]]
     assert all(re.fullmatch(r"[a-z][a-z_]*", key) for keys in own for key in keys)
@@ -53,22 +51,22 @@ def test_json_is_one_document(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_two_runs_differ_in_nothing_but_wall_time(capsys: pytest.CaptureFixture[str]) -> None:
-    """Same words, same document."""
     first, second = (document([*SHORT, "--json"], capsys) for _ in range(2))
     del first["wall_s"], second["wall_s"]
     assert first == second
 
 
-def test_moves_come_from_a_file_as_well(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """One a line, comments apart; together with `--move` in the order of time."""
+def test_moves_file_is_merged_with_move_options_in_time_order(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     script = tmp_path / "moves"
     script.write_text("# by hand\n13s route eu n1  # at last\n")
     found = document([*SHORT, "--moves", str(script), "--move", "12.5s route us n2", "--json"], capsys)
     assert [move["text"] for move in found["moves"]] == ["route us n2", "route eu n1"]
 
 
-def test_a_failed_claim_says_how_to_see_it_again(capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 1; expected, got, command; the document is still the only thing on standard output."""
+def test_failed_expectation_exits_1_and_prints_the_command_to_reproduce_it(capsys: pytest.CaptureFixture[str]) -> None:
+    """Standard output still has only the JSON."""
     assert run([*SHORT, "--json", "--expect", "13s leader is n3", "--expect", "truth is 100%"]) == 1
     said = capsys.readouterr()
     json.loads(said.out)
@@ -80,8 +78,7 @@ def test_a_failed_claim_says_how_to_see_it_again(capsys: pytest.CaptureFixture[s
     ]
 
 
-def test_a_play_is_run_whole(capsys: pytest.CaptureFixture[str]) -> None:
-    """With its moves and its claims, and nothing beside it but another night."""
+def test_play_option_runs_a_named_play_and_allows_only_another_seed(capsys: pytest.CaptureFixture[str]) -> None:
     assert document(["run", "first-cut", "--play", "reference", "--json"], capsys)["stars"] == 3
     assert document(["run", "first-cut", "--play", "reference", "--seed", "7", "--json"], capsys)["seed"] == "7"
     assert run(["run", "first-cut", "--play", "reference", "--strategy", "raft"]) == 2
@@ -89,14 +86,13 @@ def test_a_play_is_run_whole(capsys: pytest.CaptureFixture[str]) -> None:
     assert quote("errors.did-you-mean", names="reference") in QuotableText(capsys.readouterr().err)
 
 
-def test_everybody_gets_a_seed_of_their_own(capsys: pytest.CaptureFixture[str]) -> None:
-    """The same one at every call, whatever the case of the name."""
+def test_seed_per_gives_each_name_a_stable_seed(capsys: pytest.CaptureFixture[str]) -> None:
+    """Case and surrounding spaces are ignored."""
     seeds = [document([*SHORT, "--seed-per", name, "--json"], capsys)["seed"] for name in ("Ada", "ada ", "Grace")]
     assert seeds[0] == seeds[1] != seeds[2]
 
 
 def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Jepsen's EDN, JSON lines, and the trace as JSON lines."""
     for name in ("h.edn", "h.jsonl"):
         assert run([*SHORT, "--history", str(tmp_path / name)]) == 0
     assert run([*SHORT, "--trace", str(tmp_path / "trace")]) == 0
@@ -137,14 +133,13 @@ def test_bad_input_says_what_was_expected(words: list[str], expected: str, capsy
     assert not said.out
 
 
-def test_unknown_level_names_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 2."""
+def test_unknown_level_exits_2_and_suggests_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["run", "first-cutt"]) == 2
     assert quote("errors.did-you-mean", names="first-cut") in QuotableText(capsys.readouterr().err)
 
 
 def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
-    """As a table, and as a document; a person sees a picture as well."""
+    """As a table and as JSON; a terminal also gets a chart."""
     assert run(["frontier", "first-cut"]) == 0
     table = capsys.readouterr().out
     assert table.splitlines()[0].split() == [
@@ -164,10 +159,9 @@ def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypa
 
 
 @pytest.mark.parametrize(("words", "pipes", "says"), [([], "", True), (["--json"], "", False), ([], "stdout", False)])
-def test_a_person_is_told_where_a_run_was_saved(
+def test_saved_path_is_printed_only_on_a_terminal_without_json(
     words: list[str], pipes: str, says: bool, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch
 ) -> None:
-    """And no script."""
     for name in ("stdout", "stderr"):
         monkeypatch.setattr(getattr(sys, name), "isatty", lambda name=name: name != pipes)
     kept = tmp_path / "mine.capreplay"
@@ -176,7 +170,7 @@ def test_a_person_is_told_where_a_run_was_saved(
 
 
 def test_a_saved_run_verifies_until_it_is_changed(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """0 as it was saved, 1 with another score, 2 as rubbish."""
+    """Exit 0 as saved, 1 with a changed score, and 2 for garbage."""
     kept = tmp_path / "mine.capreplay"
     assert run(["run", "first-cut", "--move", "16s route eu n1", "--save", str(kept)]) == 0
     assert run(["replay", str(kept)]) == 0

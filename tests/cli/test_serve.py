@@ -1,4 +1,4 @@
-"""`capgame serve`: what it refuses before anybody comes."""
+"""`capgame serve`: argument errors and start-up."""
 
 from __future__ import annotations
 
@@ -17,10 +17,9 @@ from capgame.web.server.access import PlayerStore
 from capgame.web.server.app import GameServer
 
 
-def test_without_its_extra_it_says_how_to_get_it(
+def test_missing_serve_extra_gets_install_advice(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Nobody has to know what a missing module belongs to."""
     monkeypatch.delitem(sys.modules, "capgame.web.server.app", raising=False)
     monkeypatch.setitem(sys.modules, "aiohttp", None)
     assert run(["serve", "--players", "0"]) == 2
@@ -48,16 +47,17 @@ def test_a_missing_module_outside_the_extra_is_not_blamed_on_it(monkeypatch, cap
         (["--level", "first-cut", "--seed", "?"], quote("values.seed-letter")),
     ],
 )
-def test_a_wrong_argument_is_told_at_once(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:
-    """With what was expected."""
+def test_bad_argument_exits_2_and_says_what_was_expected(
+    words: list[str], expected: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert run(["serve", *words]) == 2
     assert expected in QuotableText(capsys.readouterr().err)
 
 
-def test_the_host_that_was_named_is_ours_and_so_is_a_level_in_a_file(
+def test_host_and_level_file_options_reach_the_server_and_its_links(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    """Its link opens the game, and its results are shown though it is in no folder of levels."""
+    """The level's results are shown although it is in no levels folder."""
     mine = tmp_path / "mine.yaml"
     mine.write_text(find_level("first-cut").source.replace("id: first-cut", "id: mine"))
 

@@ -49,7 +49,7 @@ def test_each_night_is_the_run_of_the_play_on_that_night(level: str) -> None:
     assert len({run["moves"][0]["text"] for run in alone}) == 2
 
 
-def test_a_swept_knob_overrides_the_plays(level: str) -> None:
+def test_swept_knob_overrides_the_knob_of_the_play(level: str) -> None:
     (own,), (same, other) = sweep(level, "--seeds", "1"), sweep(level, "--seeds", "1", "--knob", "r=1..2")
     assert own["digest"] == same["digest"] != other["digest"]
 

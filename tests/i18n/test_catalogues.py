@@ -1,4 +1,4 @@
-"""The sentences of the catalogues: each is there once, is asked for, and with the names that it has."""
+"""The message catalogues: every id is unique, used, and given the right placeholders."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ AN_ID = re.compile(rf"""(f?)["']((?:{"|".join(ROOMS)})\.(?:[\w.-]|\{{[^{{}}]*\}}
 
 @cache
 def asked() -> list[tuple[str, set[str]]]:
-    """What code asks for by a plain id, and the names that it gives."""
+    """Return the literal message ids in the source, each with the placeholder names passed."""
     trees = (ast.parse(text) for text in SOURCES if "capgame.i18n" in text)
     calls = [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Call) and node.args]
     return [
@@ -41,7 +41,7 @@ def asked() -> list[tuple[str, set[str]]]:
 
 
 @pytest.mark.parametrize("room", ROOMS)
-def test_every_sentence_stands_once_and_is_read_as_a_library_reads_it(room: str) -> None:
+def test_catalogue_has_unique_ids_and_parses_as_in_polib(room: str) -> None:
     entries = polib.pofile(str(i18n.CATALOGUE_FOLDER / f"{room}.po"))
     assert len(entries) == len(catalogue(room)) > 0
     assert all(entry.msgid.strip() and entry.msgctxt.startswith(f"{room}.") for entry in entries)
@@ -49,7 +49,7 @@ def test_every_sentence_stands_once_and_is_read_as_a_library_reads_it(room: str)
 
 
 @pytest.mark.slow
-def test_what_code_asks_for_is_there_with_its_names() -> None:
+def test_every_message_used_in_code_exists_with_matching_placeholders() -> None:
     assert len(asked()) > 1000
     for id_, given in asked():
         forms = catalogue(id_.partition(".")[0])[id_]
@@ -57,26 +57,26 @@ def test_what_code_asks_for_is_there_with_its_names() -> None:
         assert chooses.union(*map(placeholders_in, forms)) == given or "None" in given, id_
 
 
-def test_nothing_is_there_that_nobody_asks_for() -> None:
-    """An id stands in code whole, or as a format that gives it."""
+def test_no_message_is_unused() -> None:
+    """An id counts as used if the source has it as a literal or a matching f-string."""
     found = [one for text in SOURCES for one in AN_ID.findall(text)]
     formats = "|".join(".+".join(map(re.escape, re.split(r"\{.*?\}", id_))) for is_format, id_ in found if is_format)
     left = {id_ for room in ROOMS for id_ in catalogue(room)} - {id_ for _, id_ in found}
     assert sorted(id_ for id_ in left if not re.fullmatch(formats, id_)) == []
 
 
-def test_a_number_chooses_its_form(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_count_selects_the_plural_form(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(messages, "catalogue", lambda room: {f"{room}.tried": ("{count} script", "{count} scripts")})
     assert [tr("any.tried", count=count) for count in (0, 1, 2)] == ["0 scripts", "1 script", "2 scripts"]
 
 
-def test_what_came_from_outside_is_put_in_as_it_is(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_placeholder_values_are_not_formatted_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(messages, "catalogue", lambda room: {f"{room}.named": ("It is called {name}.",)})
     assert tr("any.named", name="{0.__class__} %s") == "It is called {0.__class__} %s."
 
 
-def test_sentences_that_go_into_digests_stay_as_they_are() -> None:
-    """Why a node or a script's `transfer` was refused is in the history: reworded, old replays would fail."""
+def test_messages_that_go_into_digests_are_unchanged() -> None:
+    """Refusal reasons are recorded in the history, so rewording one would break old replays."""
     entries = (entry for room in ROOMS for entry in polib.pofile(str(i18n.CATALOGUE_FOLDER / f"{room}.po")))
     frozen = [
         entry.msgid + entry.msgid_plural

@@ -1,4 +1,4 @@
-"""Commands speak Chinese to people, and what they write for programs is the same in both languages."""
+"""Output for people is translated; output for programs is the same in every language."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def test_an_error_and_its_advice_are_translated() -> None:
     )
 
 
-def test_a_mistake_within_a_cut_has_the_same_column(tmp_path: Path) -> None:
+def test_error_in_a_cut_has_the_same_position_in_both_languages(tmp_path: Path) -> None:
     text = next(shipped_folder().glob("1-*/first-cut.yaml")).read_text("utf-8")
     assert "cut: n3 | n1 n2" in text
     level = tmp_path / "first-cut.yaml"
@@ -61,7 +61,7 @@ def test_a_verdict_is_translated_and_junit_is_not(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_replays_and_histories_are_the_same_to_the_byte(tmp_path: Path) -> None:
+def test_replays_and_histories_are_byte_identical_across_languages(tmp_path: Path) -> None:
     for language in ("en", "zh"):
         files = ("--save", str(tmp_path / f"{language}.capreplay"), "--history", str(tmp_path / f"{language}.edn"))
         capgame("run", "first-cut", "--strategy", "pb-async", "--until", "20s", *files, "--lang", language)
@@ -69,8 +69,8 @@ def test_replays_and_histories_are_the_same_to_the_byte(tmp_path: Path) -> None:
         assert (tmp_path / f"en.{suffix}").read_bytes() == (tmp_path / f"zh.{suffix}").read_bytes()
 
 
-def test_a_ranking_s_table_is_the_same_to_the_byte(tmp_path: Path) -> None:
-    """With a note on each row: the same run twice, and one that is refused."""
+def test_ranking_csv_is_byte_identical_across_languages(tmp_path: Path) -> None:
+    """Includes the notes for a duplicate and a rejected run."""
     assert capgame("run", "first-cut", "--until", "2s", "--save", str(tmp_path / "a.capreplay")).stderr == ""
     text = (tmp_path / "a.capreplay").read_text("utf-8")
     (tmp_path / "b.capreplay").write_text(text, "utf-8")
@@ -81,14 +81,14 @@ def test_a_ranking_s_table_is_the_same_to_the_byte(tmp_path: Path) -> None:
     assert (tmp_path / "en").read_bytes() == (tmp_path / "zh").read_bytes()
 
 
-def test_a_new_level_is_explained_in_the_author_s_language(tmp_path: Path) -> None:
+def test_new_level_template_is_translated(tmp_path: Path) -> None:
     capgame("new", str(tmp_path / "mine.yaml"), "--lang", "zh")
     text = (tmp_path / "mine.yaml").read_text("utf-8")
     assert [comment for comment in re.findall("#.*", text)[1:] if not HAN.search(comment)] == []
     assert HAN.search(load_text(text, "mine.yaml").story)
 
 
-def test_a_schema_has_its_hints_in_the_language_that_is_asked_for_and_the_same_rules() -> None:
+def test_schema_translates_its_hints_but_not_its_rules() -> None:
     hint = re.compile(r'"(?:description|patternErrorMessage)": "(?:\\.|[^"])*"')
     printed = (capgame("schema", "--lang", language).stdout for language in ("en", "zh"))
     english, chinese = (json.dumps(json.loads(one), ensure_ascii=False) for one in printed)
@@ -96,7 +96,7 @@ def test_a_schema_has_its_hints_in_the_language_that_is_asked_for_and_the_same_r
     assert {one for one in hint.findall(chinese) if not HAN.search(one)} == set()
 
 
-def test_the_editor_s_lint_finds_in_the_editor_s_language(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+def test_editor_lint_reports_in_the_editor_language(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     level = tmp_path / "mine.yaml"
     capgame("new", str(level))
     level.write_text(level.read_text("utf-8").replace("duration: 60s", "duration: long"), "utf-8")

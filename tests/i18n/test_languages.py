@@ -1,4 +1,4 @@
-"""Which language is spoken, what falls back to English, and what is the same in every language."""
+"""Language selection, fallback to English, and the tools for translators."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def forget() -> None:
 
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Catalogues of the test's own, with the room `any` and those of the command, and no levels."""
+    """A temporary catalogue folder with the domain `any`, the domains that the command needs, and no levels."""
     for room in ("words", "errors", "cli", "usage"):
         shutil.copy(i18n.CATALOGUE_FOLDER / f"{room}.po", tmp_path)
     write(tmp_path / "any.po", ("any.hello", "Hello, {name}.", ""), ("any.bye", "Bye.", ""))
@@ -87,7 +87,9 @@ def test_the_locale_is_read_as_gettext_reads_it(environment: dict[str, str], lan
     assert locale_language(environment) == language
 
 
-def test_flag_then_variable_then_setting_then_locale(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_language_precedence_is_flag_then_variable_then_setting_then_locale(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     line = ["levels", "--saves", str(tmp_path)]
     for name, value in (("LC_ALL", "zh_CN.UTF-8"), ("LANGUAGE", ""), ("CAPGAME_LANG", "")):
         monkeypatch.setenv(name, value)
@@ -102,29 +104,29 @@ def test_flag_then_variable_then_setting_then_locale(tmp_path: Path, monkeypatch
 @pytest.mark.parametrize(
     "line", ["run first-cut --json", "--ink ascii", "--ink=ascii", "rank a --csv b", "completion bash"]
 )
-def test_scripts_and_the_ascii_ink_get_english(line: str) -> None:
+def test_machine_readable_output_and_ascii_mode_use_english(line: str) -> None:
     assert choose_language([*line.split(), "--lang", "zh"]) == ("en", line.split())
 
 
-def test_what_is_meant_for_another_program_stays() -> None:
+def test_lang_flag_after_a_double_dash_is_passed_through() -> None:
     assert choose_language(["test", "--", "--lang", "go"]) == ("en", ["test", "--", "--lang", "go"])
 
 
 @pytest.mark.parametrize("line", [["--lang", "klingon"], ["--lang"], ["--lang="]])
-def test_a_language_that_there_is_not_is_refused(line: list[str]) -> None:
+def test_unknown_language_is_rejected(line: list[str]) -> None:
     with refusal("words.name-one", languages=join_names(i18n.languages(), "or")):
         choose_language(line)
 
 
 @pytest.mark.parametrize("save", ["{", "[]", '{"player": {"settings": {"language": ["zh_CN"]}}}'])
-def test_a_strange_save_names_no_language(save: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_malformed_save_falls_back_to_english(save: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CAPGAME_LANG", "")
     monkeypatch.setenv("LC_ALL", "C")
     (tmp_path / "progress.json").write_text(save)
     assert choose_language(["--saves", str(tmp_path)])[0] == "en"
 
 
-def test_a_worker_speaks_the_language_of_whoever_asks() -> None:
+def test_pool_worker_uses_the_language_of_its_caller() -> None:
     with ProcessPool(1) as pool:
         for language in (ZH, "en"):
             set_language(language)
@@ -134,7 +136,7 @@ def test_a_worker_speaks_the_language_of_whoever_asks() -> None:
 # ── what is said
 
 
-def test_what_is_missing_out_of_date_or_faulty_is_said_in_english(folder: Path) -> None:
+def test_missing_outdated_or_faulty_translation_falls_back_to_english(folder: Path) -> None:
     set_language("de")
     for entry in ("any.bye", "Bye.", ""), ("any.hello", "Hi, {name}.", "Hi!"), ("any.hello", "Hello, {name}.", "{nom}"):
         write(folder / "de" / "any.po", entry)
@@ -144,7 +146,7 @@ def test_what_is_missing_out_of_date_or_faulty_is_said_in_english(folder: Path) 
 
 
 @pytest.mark.usefixtures("last_translated")
-def test_a_table_made_at_import_follows_the_language() -> None:
+def test_lazy_message_follows_the_current_language() -> None:
     label = pickle.loads(pickle.dumps(tr_lazy("settings.language")))
     with using_language(ZH):
         assert str(label) == f"{label}" == tr("settings.language") != label == json.loads(json.dumps(label))
@@ -152,26 +154,26 @@ def test_a_table_made_at_import_follows_the_language() -> None:
 
 
 @pytest.mark.usefixtures("last_translated")
-def test_chinese_has_blanks_beside_latin_only() -> None:
+def test_chinese_has_spaces_only_beside_latin_text() -> None:
     set_language(ZH)
     assert join_names(["n1", "n2", "n3"], "or") == "n1、n2 或 n3"
     assert join_names(["读", "写"], "or") == "读或写"
     assert join_sentences("断了。", "", "n1 还在。") == "断了。n1 还在。"
 
 
-def test_other_languages_keep_their_blanks_beside_quotation_marks(folder: Path) -> None:
+def test_other_languages_keep_spaces_beside_quotation_marks(folder: Path) -> None:
     write(folder / "pt" / "any.po", ("any.hello", "Hello, {name}.", "“Olá”, diz {name} “alto”."))
     set_language("pt")
     assert join_sentences("Sim.", tr("any.hello", name="n1")) == "Sim. “Olá”, diz n1 “alto”."
 
 
-def test_a_level_is_translated_by_its_text(folder: Path) -> None:
+def test_level_prose_is_looked_up_by_its_english_text(folder: Path) -> None:
     write(folder / "de" / "prose.po", ("first-cut.story", "One database, three copies.", "Eine Datenbank."))
     set_language("de")
     assert [tr_prose("One database,\nthree copies.\n"), tr_prose("My own.")] == ["Eine Datenbank.", "My own."]
 
 
-def test_the_made_up_language_is_a_third_longer_and_keeps_names() -> None:
+def test_pseudo_language_is_a_third_longer_and_keeps_placeholder_values() -> None:
     english = tr("words.written", count=3, folder="here")
     with using_language(i18n.PSEUDO_LANGUAGE):
         made_up = tr("words.written", count=3, folder="here")
@@ -183,7 +185,7 @@ def test_the_made_up_language_is_a_third_longer_and_keeps_names() -> None:
 # ── the files
 
 
-def test_a_new_language_is_begun_and_kept_up_to_date(folder: Path) -> None:
+def test_update_catalogues_creates_a_language_and_tracks_entry_states(folder: Path) -> None:
     def states() -> dict[str, str]:
         forget()
         found = words.entry_states("de", words.english_entries())
@@ -205,7 +207,7 @@ POLISH = "nplurals=3; plural=(n==1 ? 0 : n%10>=2 && n%10<=4 && (n%100<12 || n%10
 
 
 def in_polish(folder: Path, *forms: str, rule: str = POLISH, encoding: str = "utf-8") -> list[str]:
-    """What is said of 1, 2 and 5 with these forms, from files as Poedit writes them."""
+    """Write a Polish catalogue as Poedit does, and return the messages for counts of 1, 2 and 5."""
     entry = '\nmsgctxt "any.moves"\nmsgid "{count} move"\nmsgid_plural "{count} moves"\n'
     (folder / "any.po").write_text(HEAD.format(POLISH) + entry + 'msgstr[0] ""\n', encoding="utf-8")
     (folder / "pl").mkdir(exist_ok=True)
@@ -226,34 +228,34 @@ def in_polish(folder: Path, *forms: str, rule: str = POLISH, encoding: str = "ut
         (("ruch", "{count:s} ruchy", "ruchów"), ["ruch", "2 moves", "ruchów"], "faulty"),
     ],
 )
-def test_a_language_has_as_many_forms_as_its_header_says(folder: Path, forms, said: list[str], state: str) -> None:
+def test_plural_forms_follow_the_catalogue_header(folder: Path, forms, said: list[str], state: str) -> None:
     assert in_polish(folder, *forms) == said
     assert [one for one, room, _ in words.entry_states("pl", words.english_entries()) if room == "any"] == [state]
 
 
 @pytest.mark.parametrize("how", [{"encoding": "iso-8859-2"}, {"rule": "nplurals=3; plural=(n ? ? 1);"}])
-def test_a_file_that_cannot_be_read_is_english_in_the_game_and_named_to_its_translator(folder: Path, how) -> None:
+def test_unreadable_catalogue_falls_back_to_english_and_is_reported_by_words(folder: Path, how) -> None:
     assert in_polish(folder, "ruch", "ruchy", "ruchów", **how) == ["1 move", "2 moves", "5 moves"]
     refused = capgame("words", "pl")
     assert refused.returncode == 2
     assert re.search(r"pl.(any|words)\.po", refused.stderr)
 
 
-def test_a_language_is_not_begun_twice_and_has_its_code_for_a_name_at_first(folder: Path) -> None:
+def test_new_language_is_created_once_and_named_by_its_code(folder: Path) -> None:
     for name in ("pt_BR", "pt"):
         capgame("words", name, "--write")
     assert [i18n.native_name(language) for language in i18n.languages()[1:]] == ["pt_BR"]
 
 
 @pytest.mark.parametrize("language", i18n.languages()[1:])
-def test_translations_have_the_names_of_their_english(language: str) -> None:
+def test_translations_have_the_same_placeholders_as_the_english(language: str) -> None:
     english = {path.stem: list(polib.pofile(str(path))) for path in i18n.CATALOGUE_FOLDER.glob("*.po")}
     found = list(words.entry_states(language, english))
     assert [entry.msgctxt for state, _, entry in found if state == "faulty"] == []
     assert any(state == "done" for state, _, _ in found)
 
 
-def test_the_shifts_of_the_dates_are_told_in_chinese_though_their_levels_have_changed(tmp_path: Path) -> None:
+def test_daily_shifts_on_older_editions_are_translated(tmp_path: Path) -> None:
     count = len(ROTATIONS[0].levels)
     with using_language(ZH):
         days = daily_shift_views(Progress(tmp_path), count, FIRST_DATE + timedelta(days=count - 1))
@@ -261,8 +263,8 @@ def test_the_shifts_of_the_dates_are_told_in_chinese_though_their_levels_have_ch
     assert sum(day.story.isascii() for day in days) < count / 2  # one that was just reworded may be English
 
 
-def test_every_earlier_edition_of_a_level_is_among_what_is_translated() -> None:
-    """Old replays are shown with their own level's words."""
+def test_earlier_editions_of_a_level_are_offered_for_translation() -> None:
+    """Old replays are shown with the text of their own edition."""
     gathered = {entry.msgid for entry in words.english_entries()[i18n.PROSE]}
     stories = {" ".join(edition.story.split()) for edition in load_all_editions(find_level("stampede"))}
     assert len(stories) > 1

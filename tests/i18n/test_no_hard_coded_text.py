@@ -87,13 +87,13 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
 
 
 @pytest.mark.parametrize("room", DONE)
-def test_no_sentence_stands_outside_the_catalogues(room: str) -> None:
+def test_no_user_facing_text_is_hard_coded(room: str) -> None:
     paths = sorted(TOP.glob(room))
     assert paths
     found = [f"{path.name}:{line}: {text}" for path in paths for line, text in sentences(path.read_text("utf-8"))]
     assert not found, "capgame/i18n/__init__.py says how these get into a catalogue"
 
 
-def test_a_sentence_is_found_however_it_is_put_together() -> None:
+def test_hard_coded_text_is_detected_in_f_strings_and_concatenations() -> None:
     source = '"""A docstring."""\nsay("room.an-id", a=f"{n} ms")\nx = f"{who} is down"\ny = who + " leads"\n'
     assert sorted(sentences(source)) == [(3, "{} is down"), (4, " leads")]

@@ -1,4 +1,4 @@
-"""The game in another language: what is the same to the byte, and what changes without leaving it."""
+"""Playing in another language: recorded data stays the same, and the language can be switched in the game."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ HAN = re.compile("[\u4e00-\u9fff]")
 
 
 @pytest.mark.slow
-def test_what_scripts_read_is_the_same_in_every_language(tmp_path: Path) -> None:
-    """Of a run with pages, refusals, wrong answers and a move that is refused."""
+def test_json_and_saved_files_are_the_same_in_every_language(tmp_path: Path) -> None:
+    """The run has pages, refusals, anomalies and a refused move."""
     files = {"--save": "run.capreplay", "--history": "run.edn", "--trace": "trace.jsonl"}
     written, told = {}, {}
     for language in ("en", "zh"):
@@ -45,7 +45,7 @@ def test_what_scripts_read_is_the_same_in_every_language(tmp_path: Path) -> None
     assert english | {"wall_s": 0} == chinese | {"wall_s": 0}
 
 
-def test_a_code_is_the_same_in_every_language() -> None:
+def test_share_code_is_the_same_in_every_language() -> None:
     def code(language: str) -> str:
         with using_language(language):
             level = find_level("first-cut")
@@ -54,7 +54,7 @@ def test_a_code_is_the_same_in_every_language() -> None:
     assert code("en") == code(ZH)
 
 
-def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() -> None:
+def test_plain_text_reason_is_translated_with_the_punctuation_of_the_language() -> None:
     why = "n2 has no share left, and cannot reach n1"
     shown = tr("refusals.shown-no-share-cannot-reach", node="n2")
     assert punctuate("{}: {}.", "eu", tr_reason(why)) == f"eu: {shown}."
@@ -68,7 +68,7 @@ def test_a_reason_is_known_by_its_wording_and_punctuation_is_the_language_s() ->
     ]
 
 
-def test_the_language_is_changed_in_the_settings_and_kept(tmp_path: Path) -> None:
+def test_language_changed_in_settings_applies_at_once_and_is_saved(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path, won=True) as player:
             await player.until(lambda: "The First Cut" in player.text)
@@ -88,8 +88,8 @@ def test_the_language_is_changed_in_the_settings_and_kept(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("language", [ZH, PSEUDO_LANGUAGE])
-async def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_path: Path) -> None:
-    """Home, briefing, plan, help and shift: every line is whole, and the first keys of each have room."""
+async def test_screens_before_a_shift_fit_80x24_when_translated(language: str, tmp_path: Path) -> None:
+    """Covers home, briefing, plan, help and shift, and the main key hint of each."""
     options = PlayerOptions(language=language, reduced_motion=True, kernel="stepped", prepares_rewind=False)
     async with playing(tmp_path, size=(80, 24), won=True, options=options) as player:
         for key, does in (("", "play"), ("enter", "start"), ("tab", "start"), ("?", "scroll"), ("escape", "start")):
@@ -103,8 +103,8 @@ async def test_the_way_into_a_shift_fits_the_least_terminal(language: str, tmp_p
         assert tr("screens.attention-head") in player.text
 
 
-def test_a_fault_is_changed_on_its_sheet_as_in_english() -> None:
-    """What it lacks has a word on the sheet, which does not get into the level."""
+def test_fault_form_round_trips_in_chinese() -> None:
+    """Translated placeholders for empty fields must not get into the level."""
     set_language(ZH)
     fault = {"at": "3s", "link": "n1 <-> n2", "delay": "50ms"}
     assert fault_form._fault_entry(fault_form.answers_for_fault(fault)) == fault

@@ -31,7 +31,7 @@ NESTED = Reason(ReasonCode.NO_SHARE, node="n1", why=Reason(ReasonCode.CANNOT_REA
 NESTED_TEXT = "n1 has no share left, and cannot reach n2"
 
 
-def test_a_reason_is_its_text_in_traces_json_and_comparisons():
+def test_reason_equals_its_text_in_traces_json_and_comparisons():
     assert format_message(Refused(NESTED)) == f"Refused {NESTED_TEXT}"
     assert repr((1, Refused(NESTED))) == f"(1, Refused(why='{NESTED_TEXT}'))"
     assert json.dumps({NESTED: [NESTED]}) == json.dumps({NESTED_TEXT: [NESTED_TEXT]})
@@ -55,7 +55,7 @@ def test_a_copy_keeps_its_code_and_parameters(clone):
 
 
 @pytest.mark.parametrize("id_", catalogue("reasons"))
-def test_the_text_of_an_old_file_is_read_as_the_reason_that_wrote_it(id_):
+def test_reason_text_from_an_old_file_parses_back_to_its_code(id_):
     params = {name: f"{name}1" for name in placeholders_in(catalogue("reasons")[id_][0])}
     reason = Reason(ReasonCode(id_), **params)
     assert parse_reason(str(reason)) == (id_, params)
@@ -110,6 +110,6 @@ def test_every_code_is_produced_and_always_with_its_parameters():
     assert produced == set(ReasonCode)
 
 
-def test_no_shipped_code_refuses_with_plain_text():
+def test_no_shipped_code_refuses_with_a_plain_string():
     plain = re.compile(r"""\b(Refused|Unsure|NoQuorum)\(\s*f?["']""")
     assert [path.name for path, text in SOURCES.items() if plain.search(text)] == []

@@ -67,21 +67,20 @@ def test_no_lock_file_is_tracked() -> None:
     assert not [path for path in tracked() if path.name in {"uv.lock", "poetry.lock", "Pipfile.lock", "pdm.lock"}]
 
 
-def test_every_part_of_the_package_is_a_package() -> None:
-    """Each folder with modules has an `__init__.py`; without one the layer contract would not see it."""
+def test_every_folder_of_modules_has_an_init_file() -> None:
+    """Without one, the layer contracts would not cover the folder."""
     folders = {path.parent for path in tracked() if path.suffix == ".py" and (ROOT / "capgame") in path.parents}
     assert not [str(folder.relative_to(ROOT)) for folder in folders if not (folder / "__init__.py").is_file()]
 
 
-def test_the_version_stands_in_one_place() -> None:
-    """pyproject.toml reads it from the package."""
+def test_pyproject_reads_the_version_from_the_package() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
     assert project["project"]["dynamic"] == ["version"]
     assert project["tool"]["hatch"]["version"]["path"] == "capgame/__init__.py"
     assert re.fullmatch(r"\d+\.\d+\.\d+", capgame.__version__)
 
 
-def test_the_version_rises_with_the_rules() -> None:
+def test_package_version_rises_with_the_rules_version() -> None:
     """Add a row when `RULES_VERSION` changes: a replay's rules must identify the releases that can verify it."""
     first_version_of_rules = {11: (0, 1), 12: (0, 2), 13: (0, 3)}
     assert tuple(map(int, capgame.__version__.split(".")[:2])) >= first_version_of_rules[RULES_VERSION]

@@ -26,7 +26,6 @@ def test_the_overview_has_one_line_per_command_with_the_game_first(language, cap
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_knows_the_version(name: str, capsys: pytest.CaptureFixture[str]) -> None:
-    """`--version` works wherever `--help` does."""
+def test_every_command_accepts_version(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([name, "--version"]) == 0
     assert capsys.readouterr().out.startswith("capgame ")

@@ -1,4 +1,4 @@
-"""Which way imports go, and what a quick answer may load."""
+"""Import rules between the layers, and what fast commands may load."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_layer_contracts_hold() -> None:
 
 
 def loaded_by(*words: str) -> set[str]:
-    """The packages that a command has loaded by its end."""
+    """Return the top-level packages that a command imports."""
     program = (
         "import sys; from capgame.__main__ import main; code = main(sys.argv[1:]); "
         "print(sorted({name.split('.')[0] for name in sys.modules})); raise SystemExit(code)"
@@ -37,15 +37,14 @@ def loaded_by(*words: str) -> set[str]:
     return set(ast.literal_eval(found.stdout.splitlines()[-1]))
 
 
-def test_version_loads_nothing_heavy() -> None:
-    """`capgame --version` answers before any of the libraries it is built on is loaded."""
+def test_version_flag_imports_no_heavy_library() -> None:
     heavy = {"textual", "rich", "trio", "outcome", "pydantic", "ruamel", "pytest", "asyncio", "platformdirs"}
     assert not loaded_by("--version") & heavy
 
 
 @pytest.mark.slow
-def test_a_run_without_a_screen_loads_nothing_to_draw_with_and_no_event_loop() -> None:
-    """Each process of a pool begins with these imports, and they take as long as a short run."""
+def test_headless_run_imports_no_ui_library_or_event_loop() -> None:
+    """Every pool worker pays for these imports, which take as long as a short run."""
     assert not loaded_by("run", "first-cut", "--until", "1s") & {"textual", "rich", "trio", "asyncio"}
 
 
@@ -54,7 +53,7 @@ def sources() -> list[Path]:
 
 
 def calls(path: Path, *names: str) -> Iterator[str]:
-    """Which of these functions a file calls; without any of the words, it need not be parsed."""
+    """Yield those of the named functions that the file calls."""
     text = path.read_text(encoding="utf-8")
     if any(f"{name}(" in text for name in names):
         called = [node.func for node in ast.walk(ast.parse(text)) if isinstance(node, ast.Call)]
@@ -76,7 +75,7 @@ def test_trio_is_entered_in_three_places() -> None:
 
 
 @pytest.mark.parametrize("part", SIMULATED)
-def test_what_is_simulated_never_asks_for_identity_or_hash(part: str) -> None:
+def test_simulated_code_never_calls_id_or_hash(part: str) -> None:
     """`id()` and `hash()` differ from run to run, so nothing that reaches a run's result may call them."""
     place = ROOT / "capgame" / part
     for path in [place.with_suffix(".py")] if not place.is_dir() else sorted(place.rglob("*.py")):

@@ -17,13 +17,13 @@ from capgame.views.preview.dispatch import PREVIEWERS
 PACKAGE = Path(capgame.__file__).parent
 
 
-def test_every_kind_is_in_every_table():
+def test_every_fault_and_move_kind_is_in_every_registry():
     assert list(FAULTS) == list(FaultKind)
     assert list(VERBS) == list(MoveKind)
     assert {*HANDLERS} == {*PREVIEWERS} == {*MoveKind}
 
 
-def test_a_kind_looks_like_its_string_in_every_output():
+def test_kind_enums_format_and_serialize_like_their_strings():
     def outputs(word):
         return [str(word), repr((word,)), f"{word:>12}", "%s %r" % (word, word), json.dumps({word: word}), hash(word)]  # noqa: UP031
 

@@ -1,4 +1,4 @@
-"""The manual: as a man page, as pages in the terminal, and as what a shell completes."""
+"""The man page, `capgame docs` and shell completion."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.parametrize(("language", "page"), [("en", "capgame.1"), ("zh_CN", "zh_CN/capgame.1")])
-def test_the_man_page_is_todays(language: str, page: str) -> None:
+def test_man_page_is_up_to_date(language: str, page: str) -> None:
     """`ACCEPT_GOLDENS=1 pytest -n0 tests/project/test_manual.py` writes it."""
     set_language(language)
     check_golden(ROOT / "docs" / page, man_page())
 
 
-def test_the_reference_of_levels_names_every_key() -> None:
-    """As Markdown in a pipe; on a terminal no column is cut."""
+def test_level_reference_lists_every_key() -> None:
+    """A pipe gets Markdown; on a terminal, wide tables become lists."""
     said = capgame("docs", "level-reference").stdout
     assert all(f"`{row.path}`" in said for row in reference_rows())
     assert (
@@ -41,7 +41,7 @@ def test_the_reference_of_levels_names_every_key() -> None:
     )
 
 
-def test_the_page_of_commands_is_in_the_readers_language() -> None:
+def test_commands_page_is_translated() -> None:
     english, chinese = (capgame("docs", "commands", "--lang", language).stdout for language in ("en", "zh"))
     for language, page in ("en", english), ("zh_CN", chinese):
         set_language(language)
@@ -56,7 +56,7 @@ def test_a_translated_page_is_shown_and_others_fall_back_to_english() -> None:
     assert untranslated.stdout == (ROOT / "docs/dask.md").read_text(encoding="utf-8")
 
 
-def test_each_topic_is_listed() -> None:
+def test_docs_command_lists_every_topic() -> None:
     assert {line.split()[0] for line in capgame("docs").stdout.splitlines()[1:]} == {"commands", *manual_topics()}
     assert quote("errors.did-you-mean", names="levels") in capgame("docs", "level").stderr
 
@@ -74,8 +74,8 @@ def test_each_topic_is_listed() -> None:
         ("capgame run no-such-level --play ", set()),
     ],
 )
-def test_a_shell_completes(line: str, comes: set[str], tmp_path: Path) -> None:
-    """What argcomplete's scripts ask at each tab, and read from a file where they are told to."""
+def test_tab_completion_offers_the_expected_words(line: str, comes: set[str], tmp_path: Path) -> None:
+    """Calls the program as argcomplete's shell scripts do."""
     told = tmp_path / "told"
     asked = {"_ARGCOMPLETE": "1", "_ARGCOMPLETE_SHELL": "bash", "_ARGCOMPLETE_STDOUT_FILENAME": str(told)}
     place = {"COMP_LINE": line, "COMP_POINT": str(len(line)), "_ARGCOMPLETE_IFS": "\n"}
@@ -84,6 +84,6 @@ def test_a_shell_completes(line: str, comes: set[str], tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("shell", ["bash", "zsh", "fish"])
-def test_each_shell_gets_its_script(shell: str) -> None:
+def test_completion_script_is_printed_for_each_shell(shell: str) -> None:
     assert "complete" in capgame("completion", shell).stdout
     assert f"capgame completion {shell}" in capgame("completion").stdout

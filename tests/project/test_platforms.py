@@ -1,4 +1,4 @@
-"""capgame with what Windows lacks taken away, and with what macOS must not do forbidden, in every process."""
+"""Runs capgame without the POSIX features that Windows lacks, and with fork forbidden as on macOS."""
 
 import os
 import subprocess
@@ -53,7 +53,7 @@ def run_python(folder, startup, *words):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("startup", [WITHOUT_POSIX, LIKE_MACOS], ids=["without POSIX", "like macOS"])
-def test_a_shift_plays_to_its_score(tmp_path, startup):
+def test_shift_gives_the_same_digest_on_imitated_platforms(tmp_path, startup):
     digest = run_python(tmp_path, startup, ROOT / "tests" / "portable_shift.py").splitlines()[-1]
     assert digest == run_level(find_level("first-cut"), moves=["14s route eu n1"]).result.digest
 

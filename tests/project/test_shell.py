@@ -35,9 +35,9 @@ def test_windows_gets_the_quoting_of_cmd(word, quoted, monkeypatch):
 @pytest.mark.skipif(sys.platform == "win32", reason="quoting for a POSIX shell")
 class TestPosix:
     @given(st.lists(st.text(alphabet="a 1'\"$`\\!%&<>#*~\n中")))
-    def test_any_words_come_back(self, words):
+    def test_joined_words_round_trip_through_shlex(self, words):
         assert shlex.split(shell.join(words)) == words
 
     @pytest.mark.parametrize("word", ["$HOME", "`date`", "go!"])
-    def test_nothing_is_expanded(self, word):
+    def test_shell_expansions_are_quoted(self, word):
         assert shell.quote(word) == f"'{word}'"

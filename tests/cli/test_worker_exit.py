@@ -24,15 +24,15 @@ pool.submit(partial(subprocess.call, ["sh", "-c", f"kill -9 {{os.getpid()}}; sle
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere they finish first what they are at")
 @pytest.mark.parametrize("copies", [False, True], ids=["begun anew", "copies"])
-def test_workers_end_with_whom_they_work_for(copies: bool) -> None:
-    """With what they began. All of them hold the pipes of this test open for as long as they live."""
+def test_workers_exit_when_their_parent_dies(copies: bool) -> None:
+    """So do their children. Any survivor would keep this test's pipes open."""
     command = [sys.executable, "-c", KILLED.format(copies=copies)]
     killed = subprocess.run(command, capture_output=True, timeout=60, check=False)
     assert (killed.returncode, killed.stdout) == (-9, b"")
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere it finds nobody who asks")
-def test_a_worker_whose_owner_died_before_it_began_ends_at_once() -> None:
+def test_worker_exits_at_once_if_its_parent_died_before_it_started() -> None:
     begun = subprocess.run(
         [sys.executable, "-c", _WORKER_PROGRAM, "1"], stdin=subprocess.DEVNULL, timeout=60, check=False
     )

@@ -1,4 +1,4 @@
-"""A verdict of `capgame check` says what it rests on, and where nothing could have been wrong it is unknown."""
+"""`capgame check` reports what a history exercised, and says unknown if nothing could have gone wrong."""
 
 from __future__ import annotations
 
@@ -42,7 +42,9 @@ def line(process, type_, f, value):
 
 
 def ended(asked, *endings):
-    """A history in which one was asked after the other, by a new client where the last never heard; "" is no end."""
+    """Return a sequential history with these completions. "" leaves an operation open; it and `info` start a new
+    process.
+    """
     text, process = "", 0
     for words, ending in zip(asked, endings, strict=True):
         f, value, answer = forms(words)
@@ -53,7 +55,7 @@ def ended(asked, *endings):
 
 
 def forms(words):
-    """The name, what is asked and what is answered: two forms of EDN, of which the first is closed before a blank."""
+    """Split "f argument result" into three; the argument may be an EDN collection with spaces."""
     f, rest = words.split(" ", 1)
     depth = 0
     for place, character in enumerate(rest):
@@ -65,7 +67,7 @@ def forms(words):
 
 @pytest.fixture
 def check(tmp_path, capsys):
-    """The exit code, and what is printed."""
+    """Return a function that checks a history and returns the exit code and output."""
 
     def run_(text, *words):
         path = tmp_path / "h.edn"
@@ -76,12 +78,12 @@ def check(tmp_path, capsys):
     return run_
 
 
-def test_every_model_is_asked() -> None:
+def test_cases_cover_every_model() -> None:
     assert {*ASKED, "etcd", "versioned-register"} == set(MODELS)  # these two have formats of their own
 
 
 @pytest.mark.parametrize("model", ASKED)
-def test_a_system_that_never_served_is_not_valid(model, check) -> None:
+def test_history_without_a_successful_operation_is_unknown(model, check) -> None:
     for ending in ("fail", "info", ""):
         code, said = check(ended(ASKED[model], ending, ending), "--model", model)
         assert code == 3, said
@@ -92,25 +94,25 @@ def test_a_system_that_never_served_is_not_valid(model, check) -> None:
 
 
 @pytest.mark.parametrize("model", ASKED)
-def test_right_answers_are_valid(model, check) -> None:
+def test_correct_answers_are_valid(model, check) -> None:
     code, said = check(ended(ASKED[model], "ok", "ok"), "--model", model)
     assert code == 0, said
 
 
 @pytest.mark.parametrize("model", ASKING)
-def test_updates_alone_test_nothing_where_only_answers_can_be_wrong(model, check) -> None:
+def test_updates_without_a_successful_read_are_unknown(model, check) -> None:
     update, question = ASKED[model]
     assert check(ended((update, question), "ok", "fail"), "--model", model)[0] == 3
     assert check(ended((update,), "ok"), "--model", model)[0] == 3
 
 
-def test_jobs_are_what_a_lock_is_judged_by(check) -> None:
+def test_lock_verdict_needs_a_successful_job(check) -> None:
     job = "job nil nil"
     assert check(ended(("acquire nil nil", job), "ok", "fail"), "--model", "lock")[0] == 3
     assert check(ended(("acquire nil nil", job), "ok", "ok"), "--model", "lock")[0] == 0
 
 
-def test_the_reason_says_what_never_succeeded_and_where_to_look(check) -> None:
+def test_unknown_verdict_names_the_operation_that_never_succeeded(check) -> None:
     failed = ended(REGISTER, "fail", "fail").replace(":fail, :f :read", ":fail, :error :no-leader, :f :read")
     _, said = check(failed, "--model", "register")
     assert quote(
@@ -122,7 +124,7 @@ def test_the_reason_says_what_never_succeeded_and_where_to_look(check) -> None:
     assert quote("checkers.untested-none", name="read") in QuotableText(said)
 
 
-def test_a_set_that_was_read_as_nil_was_never_read(check) -> None:
+def test_nil_read_of_a_set_or_counter_does_not_count_as_a_read(check) -> None:
     """A register may hold nil, and a set cannot."""
     asked = ("add 1 1", "read nil nil")
     for model in ("set", "set-full", "counter"):
@@ -132,8 +134,8 @@ def test_a_set_that_was_read_as_nil_was_never_read(check) -> None:
     assert check(ended(("write 1 1", "read nil nil"), "ok", "ok"), "--model", "register")[0] == 0
 
 
-def test_a_kind_that_never_succeeded_is_a_warning_where_others_did(check) -> None:
-    """Also where the others were wrong."""
+def test_operation_that_never_succeeded_gets_a_warning(check) -> None:
+    """Also when the verdict is invalid."""
     right = ended((*REGISTER, "cas [1 2] nil"), "ok", "ok", "info")
     code, said = check(right, "--model", "cas-register")
     assert code == 0
@@ -143,8 +145,8 @@ def test_a_kind_that_never_succeeded_is_a_warning_where_others_did(check) -> Non
     assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in QuotableText(said)
 
 
-def test_every_kind_has_its_numbers(check) -> None:
-    """An answer of nil is one, and what was never answered is as unsure as info."""
+def test_completions_are_counted_per_operation(check) -> None:
+    """A read of nil counts as ok, and an operation that never completed as info."""
     asked = ("write 1 1", "read nil 1", "read nil nil", "read nil nil", "write 2 2")
     history = ended(asked, "ok", "ok", "ok", "", "fail")
     _, said = check(history, "--model", "register")
@@ -167,7 +169,7 @@ def test_every_kind_has_its_numbers(check) -> None:
     }
 
 
-def test_of_several_histories_each_line_and_case_has_them(tmp_path, capsys) -> None:
+def test_completion_counts_appear_in_summary_lines_and_junit_cases(tmp_path, capsys) -> None:
     (tmp_path / "1.edn").write_text(ended(REGISTER, "ok", "ok"))
     (tmp_path / "2.edn").write_text(ended((*REGISTER, "cas [1 2] nil"), "ok", "ok", "fail"))
     names = [str(tmp_path / "1.edn"), str(tmp_path / "2.edn")]
@@ -191,8 +193,8 @@ def test_of_several_histories_each_line_and_case_has_them(tmp_path, capsys) -> N
         ) + "  " + tr("check.column-unsure") in case.findtext("system-out")
 
 
-def test_what_only_an_option_makes_telling_is_named(check) -> None:
-    """A failed cas tells nothing, unless it found another value."""
+def test_verdict_that_depends_on_the_failed_cas_option_says_so(check) -> None:
+    """By default a failed cas carries no information; with `--failed-cas differs` it saw another value."""
     history = ended(("write 1 1", "cas [1 2] nil"), "ok", "fail")
     code, said = check(history, "--model", "cas-register")
     assert code == 3

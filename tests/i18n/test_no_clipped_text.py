@@ -1,6 +1,6 @@
-"""Every screen on the least terminal, in Chinese and in a language that is a third longer than English.
+"""No screen clips text at the smallest terminal size, in Chinese or in the longer pseudo-language.
 
-Where a sentence has no room, shorten it, or give it another line. `capgame --lang xx` at 80x24 shows what fails here.
+To fix a failure, shorten the message or give it another line. `capgame --lang xx` at 80x24 shows the problem.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ Tour = Callable[[Callable[[Player], Awaitable[None]]], None]
 
 @pytest.fixture(params=WAYS)
 def tour(request: pytest.FixtureRequest, tmp_path: Path) -> Tour:
-    """Goes a way through the game from home, and fails with each picture in which something was cut."""
+    """Return a function that plays a route from the home screen and fails with every frame that has clipped text."""
     language, size = request.param
 
     async def main(way) -> None:
@@ -81,12 +81,12 @@ async def reach(player: Player, kind: type, *keys: str) -> None:
 
 
 async def rest(player: Player) -> None:
-    """Until all that is worked out beside the screen is on it."""
+    """Wait for all background workers to finish."""
     await player.until(lambda: not any(worker.is_running for worker in player.app.workers))
 
 
 async def look_at(player: Player, *keys: str) -> None:
-    """A page that opens over the screen, if there is one for that key, and back."""
+    """Open the page that these keys show, if any, scroll to its end and close it."""
     before = player.app.screen
     await player.press(*keys)
     if player.app.screen is not before:
@@ -94,7 +94,7 @@ async def look_at(player: Player, *keys: str) -> None:
         await player.until(lambda: player.app.screen is before)
 
 
-def test_each_way_to_cut_a_sentence_is_seen() -> None:
+def test_each_kind_of_clipping_is_detected() -> None:
     ways = (
         lambda canvas: canvas.put(0, 0, clip("nõdéé ís dõwn", 9)),
         lambda canvas: canvas.put(0, 0, wrap("这台机器已经停了", 8, 1)[0]),
@@ -115,7 +115,7 @@ def test_each_way_to_cut_a_sentence_is_seen() -> None:
 
 
 @pytest.mark.slow
-def test_home_and_what_opens_from_it(tour: Tour) -> None:
+def test_home_screen_and_its_pages_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         progress, names = player.app.progress, level_names()
         await player.press(*["down"] * len(names), "d", "d")
@@ -147,7 +147,7 @@ async def briefing(player: Player, name: str) -> None:
 
 
 async def shift(player: Player) -> None:
-    """With a look at everything, and the beginning of every move, where it first stops; then left alone."""
+    """At the first pause, open every panel and start every move; then let the shift run to its end."""
     await reach(player, ShiftScreen, "enter")
     await player.press("space")
     await player.until_it_stops()
@@ -178,7 +178,7 @@ async def postmortem(player: Player) -> None:
 @pytest.mark.parametrize(
     "name", [name if name == "two-rooms" else pytest.param(name, marks=SOAK) for name in level_names()]
 )
-def test_a_level_from_its_briefing_to_its_postmortem(tour: Tour, name: str) -> None:
+def test_briefing_shift_and_postmortem_are_not_clipped(tour: Tour, name: str) -> None:
     async def way(player: Player) -> None:
         await briefing(player, name)
         await shift(player)
@@ -189,7 +189,7 @@ def test_a_level_from_its_briefing_to_its_postmortem(tour: Tour, name: str) -> N
 
 @SOAK
 @pytest.mark.parametrize("name", level_names())
-def test_the_postmortem_of_a_win(tour: Tour, name: str) -> None:
+def test_postmortem_of_a_win_is_not_clipped(tour: Tour, name: str) -> None:
     async def way(player: Player) -> None:
         level = find_level(name)
         play = next(play for play in level.plays if play.name == "reference")
@@ -201,7 +201,7 @@ def test_the_postmortem_of_a_win(tour: Tour, name: str) -> None:
 
 
 @pytest.mark.slow
-def test_the_shifts_of_the_dates_and_the_question_before_quitting(tour: Tour, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("capgame.tui.week.tonight_screen.today", lambda: date(2026, 12, 24))
 
     async def way(player: Player) -> None:
@@ -215,7 +215,7 @@ def test_the_shifts_of_the_dates_and_the_question_before_quitting(tour: Tour, mo
 
 @pytest.mark.slow
 @pytest.mark.parametrize("nights", [2, pytest.param(7, marks=SOAK)])
-def test_a_week_from_its_list_to_its_story(tour: Tour, nights: int) -> None:
+def test_week_screens_are_not_clipped(tour: Tour, nights: int) -> None:
     async def way(player: Player) -> None:
         await reach(player, WeekListScreen, "t")
         await player.app.switch_screen(opening_screen("KIWI", player.app.screen.game))
@@ -237,7 +237,7 @@ def test_a_week_from_its_list_to_its_story(tour: Tour, nights: int) -> None:
     tour(way)
 
 
-def test_a_test_of_somebody_s_own_nodes(tour: Tour, tmp_path: Path) -> None:
+def test_maelstrom_screen_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     async def way(player: Player) -> None:
         (folder := tmp_path / "nodes").mkdir()
         report = lost_in_a_cut(folder).end()
@@ -249,7 +249,7 @@ def test_a_test_of_somebody_s_own_nodes(tour: Tour, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_the_playground_and_its_sheets(tour: Tour) -> None:
+def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         await reach(player, PlaygroundScreen, "b")
         await player.until(lambda: not player.shift.live.busy)
@@ -265,7 +265,7 @@ def test_the_playground_and_its_sheets(tour: Tour) -> None:
 
 
 @pytest.mark.slow
-def test_the_other_chair(tour: Tour) -> None:
+def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         await reach(player, PuzzleListScreen, "o")
         await rest(player)
@@ -283,7 +283,7 @@ def test_the_other_chair(tour: Tour) -> None:
     tour(way)
 
 
-def test_a_judged_history(tour: Tour) -> None:
+def test_history_screen_is_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         events = (0, "write", 1, 1), (0, "write", 2, 2), (1, "read", "nil", 1)
         text = "".join(
@@ -299,7 +299,7 @@ def test_a_judged_history(tour: Tour) -> None:
     tour(way)
 
 
-def test_the_editor(tour: Tour, tmp_path: Path) -> None:
+def test_editor_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     async def way(player: Player) -> None:
         desk = EditorScreen(OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS_FOLDER, new_level_text("night")))
         desk._parser._pool = InlinePool()

@@ -1,4 +1,4 @@
-"""The bar of a long command: on a terminal's standard error, and nowhere else."""
+"""Progress bars appear on standard error, and only if it is a terminal."""
 
 import io
 import re
@@ -24,7 +24,7 @@ class Stream(io.StringIO):
 
 @pytest.fixture
 def stderr_is(monkeypatch):
-    """What puts a stream in the place of standard error; pytest has its own there until the test itself begins."""
+    """Return a function that replaces stderr. The test must call it, because pytest swaps stderr after set-up."""
     monkeypatch.setattr(progress, "SHOW_AFTER_S", 0)
     monkeypatch.setattr(progress, "REFRESH_INTERVAL_S", 0)
     monkeypatch.setenv("TERM", "xterm")
@@ -36,7 +36,7 @@ def stderr_is(monkeypatch):
     return put
 
 
-def test_a_terminal_sees_how_far_it_is_and_has_its_line_back(stderr_is):
+def test_bar_shows_progress_on_a_terminal_and_is_erased_at_the_end(stderr_is):
     stderr = stderr_is(terminal=True)
     seen, asked = threading.Event(), iter(range(1_000_000))
 
@@ -53,21 +53,21 @@ def test_a_terminal_sees_how_far_it_is_and_has_its_line_back(stderr_is):
     assert shown.endswith("\x1b[2K"), "the bar is taken away"
 
 
-def test_a_pipe_sees_nothing_and_nobody_is_asked(stderr_is):
+def test_bar_is_not_drawn_or_polled_in_a_pipe(stderr_is):
     stderr = stderr_is(terminal=False)
     with DelayedProgressBar("first-cut", lambda: pytest.fail("nobody sees it")):
         pass
     assert stderr.getvalue() == ""
 
 
-def test_a_file_with_an_odd_name_gives_the_terminal_no_order(stderr_is):
+def test_escapes_in_an_item_name_are_sanitized(stderr_is):
     stderr = stderr_is(terminal=True)
     with BatchProgressBar("runs", 1) as bar:
         bar.complete_item("\x1b]0;mine\x07.txt")
     assert "?]0;mine?.txt" in stderr.getvalue()
 
 
-def test_a_long_name_leaves_the_figures_their_room(stderr_is, monkeypatch):
+def test_long_item_name_does_not_push_out_the_counts(stderr_is, monkeypatch):
     monkeypatch.setenv("COLUMNS", "80")
     stderr = stderr_is(terminal=True)
     with BatchProgressBar("runs", 60) as bar:
@@ -77,8 +77,8 @@ def test_a_long_name_leaves_the_figures_their_room(stderr_is, monkeypatch):
     assert re.search(rf" {done} \d:\d\d:\d\d {tr('cli.bar-left')} [\d-]:[\d-]{{2}}:[\d-]{{2}} folder/", shown)
 
 
-def test_a_bar_never_goes_back(stderr_is, monkeypatch):
-    """More runs may turn out to be needed than were foreseen, and what was known already tells of none."""
+def test_bar_never_moves_backwards(stderr_is, monkeypatch):
+    """An item's total may grow, and a cached item reports no runs."""
     stderr_is(terminal=True)
     shown = mock.MagicMock()
     monkeypatch.setattr(progress, "_make_batch_progress", lambda *_: shown)

@@ -1,4 +1,4 @@
-"""Whatever is in a file that somebody has: it is read or refused in words, soon, and no escape reaches a terminal."""
+"""Fuzzes every file format: a corrupted file is read or rejected quickly, and no terminal escape is printed."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ MEGABYTES_MOST = 1_000
 
 
 def histories() -> list[bytes]:
-    """A few seconds of a run, in each form."""
+    """Return the history of a short run in each export format."""
     (service,) = run_level(find_level("first-cut"), until_us=4_000_000).session.services
     return ["\n".join(lines(service.judge.history)).encode() for lines in HISTORY_WRITERS.values()]
 
@@ -84,7 +84,7 @@ def judge(data: bytes) -> None:
 
 
 def open_save(data: bytes) -> Progress:
-    """As the game does, from a file, with all that home asks of it."""
+    """Load a save file and query everything that the home screen needs."""
     with TemporaryDirectory() as folder:
         (Path(folder) / SAVE_FILE_NAME).write_bytes(data)
         progress = Progress(Path(folder))
@@ -97,7 +97,7 @@ def open_save(data: bytes) -> Progress:
 
 
 def choose(data: bytes) -> str:
-    """What the settings in a save come to, as they are written on the screen."""
+    """Return the labels that the settings screen shows for this save."""
     settings = PreferenceStore(open_save(data), PlayerOptions(), {})
     keyboard = settings.options.keymap
     assert all(
@@ -132,18 +132,18 @@ TRIED = [
 
 
 def most_memory_kb() -> int:
-    """That this process ever took; what ran in it before may have taken more."""
+    """Return this process's peak memory, which includes earlier tests."""
     resource = pytest.importorskip("resource")  # not on Windows
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
 
 
 def is_obeyed(letter: str) -> bool:
-    """By a terminal: anything but a blank of some width or a letter that Python does not know yet."""
+    """Return whether a terminal could treat the character as a control code."""
     return not letter.isprintable() and letter != "\n" and category(letter) not in {"Zs", "Cn"}
 
 
 def spoiled(dice: random.Random, data: bytes) -> bytes:
-    """With some pieces gone, doubled, moved, or replaced by something odd."""
+    """Return the data with random pieces deleted, doubled or replaced."""
     for _ in range(dice.randint(1, 4)):
         at, much = dice.randrange(len(data) + 1), dice.choice((0, 1, 2, 8, 40, 400))
         piece = data[at : at + much]
@@ -154,7 +154,7 @@ def spoiled(dice: random.Random, data: bytes) -> bytes:
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("tried", TRIED)
-def test_whatever_is_in_a_file_it_is_read_or_refused_in_words(kind: str, tried: range) -> None:
+def test_corrupted_file_is_read_or_rejected_within_time_and_memory_limits(kind: str, tried: range) -> None:
     read, samples = KINDS[kind]
     whole, before = samples(), most_memory_kb()
     for seed in tried:
@@ -170,12 +170,11 @@ def test_whatever_is_in_a_file_it_is_read_or_refused_in_words(kind: str, tried: 
     assert most_memory_kb() - before < MEGABYTES_MOST * 1_000
 
 
-def test_what_a_terminal_would_obey_is_not_said() -> None:
-    """Escapes, controls, a change of direction, and ends of lines that only some know."""
+def test_sanitize_replaces_escapes_and_control_characters() -> None:
+    """Direction overrides and Unicode line separators count as control characters."""
     assert plain("a\x1b[2Jb\x9bc\u202ed\u2028e\u2029é\n") == "a?[2Jb?c?d?e?é\n"
 
 
-def test_what_is_no_key_is_not_put_on_one() -> None:
-    """Half a letter has no name that a screen could show."""
+def test_invalid_keys_in_a_saved_keymap_are_ignored() -> None:
     strange = {"r": "\ud800", "\x1b[2J": "z"}
     assert choose(json.dumps({"player": {SETTINGS_SAVE_KEY: {KEYMAP_SAVE_KEY: strange}}}).encode()) == choose(b"{}")

@@ -1,4 +1,4 @@
-"""No history, however odd its operations and values are, ends `check` in a traceback, under no model."""
+"""Fuzzes `capgame check`: no random history causes a traceback under any model."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ ODD = [
 
 
 def history(dice, names):
-    """Few processes, that each do one thing after the other."""
+    """Return a random history of a few sequential processes."""
     open_, lines, clock = {}, [], 0
     for _ in range(dice.randint(2, 24)):
         process = dice.randrange(4)
@@ -54,7 +54,7 @@ def history(dice, names):
 @pytest.mark.parametrize("kind", NAMES)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("rounds", seeds(2, 40))
-def test_there_is_a_verdict_or_a_reason(model, kind, rounds, tmp_path, capsys):
+def test_random_history_gets_a_verdict_or_an_error_message(model, kind, rounds, tmp_path, capsys):
     dice = random.Random(f"{model} {kind} {rounds}")
     path = tmp_path / "h.edn"
     for _ in rounds:

@@ -1,4 +1,4 @@
-"""No code compares, splits or searches a sentence: it would break with the next wording, and in another language."""
+"""No code compares, splits or searches a translated message, which would break in another wording or language."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def is_sentence(node: ast.AST, held: set[str]) -> bool:
 
 
 def looked_into(node: ast.AST) -> list[ast.expr]:
-    """What a piece of code compares, splits or searches, and for what."""
+    """Return the expressions that this node compares, splits or searches."""
     match node:
         case ast.Call(func=ast.Attribute(), args=[ast.Constant(mark), *_]) if mark in LAYOUT:
             return []
@@ -60,7 +60,7 @@ def looked_into(node: ast.AST) -> list[ast.expr]:
 
 
 def offences(source: str) -> Iterator[str]:
-    """A sentence is followed within its function. A constant made by `tr_lazy` compares as its id does, and may be."""
+    """Yield the lines that parse a message. Variables are tracked per function; `tr_lazy` constants are exempt."""
     tree = ast.parse(source)
     for part in (each for node in tree.body for each in (node.body if isinstance(node, ast.ClassDef) else [node])):
         nodes = list(ast.walk(part))
@@ -80,7 +80,7 @@ def held_in(nodes: list[ast.AST]) -> set[str]:
 
 
 @pytest.mark.slow
-def test_no_code_looks_into_a_sentence() -> None:
+def test_no_code_parses_a_translated_message() -> None:
     sources = {path.relative_to(TOP).as_posix(): path.read_text(encoding="utf-8") for path in TOP.rglob("*.py")}
     found = [f"{name}:{one}" for name, text in sources.items() if name not in ALLOWED for one in offences(text)]
     assert not found, "hand on the value that it was made of, or give the part an entry:\n" + "\n".join(found)
@@ -99,5 +99,5 @@ def test_no_code_looks_into_a_sentence() -> None:
         're.sub("[.]$", "", sentence)',
     ],
 )
-def test_each_way_to_do_so_is_found(code: str) -> None:
+def test_each_kind_of_message_parsing_is_detected(code: str) -> None:
     assert len(list(offences(f"def paint(): {code}"))) == 1

@@ -1,4 +1,4 @@
-"""Whoever runs out of memory, or crashes, has not found anything wrong: exit code 1 is a verdict."""
+"""Running out of memory or crashing never exits with 1, which means a failed check."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def full(*_: object, **__: object) -> None:
 
 @pytest.fixture
 def histories(tmp_path: Path) -> list[str]:
-    """One that is valid, and one that is not."""
+    """Return the paths of a valid and an invalid history."""
     for name, text in (("a.txt", VALID), ("b.txt", INVALID)):
         (tmp_path / name).write_text(text)
     return [str(tmp_path / "a.txt"), str(tmp_path / "b.txt")]
@@ -36,8 +36,8 @@ def histories(tmp_path: Path) -> list[str]:
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux holds a process to its address space")
-def test_a_history_that_does_not_fit_is_undecided_and_the_next_is_judged(tmp_path: Path, histories: list[str]) -> None:
-    """In a process that may really not have more."""
+def test_history_too_large_for_memory_is_unknown_and_the_next_is_checked(tmp_path: Path, histories: list[str]) -> None:
+    """Runs in a subprocess with a real memory limit."""
     large, junit = tmp_path / "large.edn", tmp_path / "junit.xml"
     with large.open("w") as file:
         file.write('{:process 0 :type :invoke :f :write :value "')
@@ -60,7 +60,9 @@ sys.exit(main())"""
 
 
 @pytest.mark.parametrize("part", ["read_history", "report_lines"])
-def test_memory_may_end_anywhere(part: str, histories: list[str], monkeypatch, capsys) -> None:
+def test_memory_error_at_any_stage_gives_an_unknown_verdict(
+    part: str, histories: list[str], monkeypatch, capsys
+) -> None:
     monkeypatch.setattr(pipeline, part, full)
     assert run(["check", histories[1], "--model", "register", "--json"]) == 3
     found = json.loads(capsys.readouterr().out)
@@ -69,7 +71,7 @@ def test_memory_may_end_anywhere(part: str, histories: list[str], monkeypatch, c
 
 
 @pytest.mark.parametrize("error", [MemoryError, RecursionError])
-def test_a_verdict_stands_without_its_explanation(error, histories: list[str], monkeypatch, capsys) -> None:
+def test_verdict_is_kept_when_its_explanation_fails(error, histories: list[str], monkeypatch, capsys) -> None:
     def explain(*_: object) -> None:
         raise error
 
@@ -80,7 +82,7 @@ def test_a_verdict_stands_without_its_explanation(error, histories: list[str], m
     assert quote("check.unexplained") in told
 
 
-def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch, capsys) -> None:
+def test_crash_on_one_file_exits_3_and_the_others_are_checked(histories: list[str], monkeypatch, capsys) -> None:
     def read(file, name: str, **ways: object):
         if name == histories[1]:
             raise RecursionError("too deep")
@@ -97,7 +99,7 @@ def test_a_crash_costs_one_verdict_and_is_none(histories: list[str], monkeypatch
 
 
 @pytest.mark.parametrize(("error", "code"), [(MemoryError, 3), (RecursionError, 70), (ZeroDivisionError, 70)])
-def test_no_command_crashes_with_the_exit_code_of_an_answer(error, code: int, monkeypatch, capsys) -> None:
+def test_crash_or_memory_error_has_its_own_exit_code(error, code: int, monkeypatch, capsys) -> None:
     def act(_: object) -> int:
         raise error
 

@@ -1,4 +1,4 @@
-"""What a command writes is whole, or what was there stays."""
+"""A command writes a file completely, or leaves the old one."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ QUICK = ("run", "first-cut", "--until", "1s", "--save")
 
 
 def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 2 names the file; nothing of the new one is left beside it."""
+    """The error names the file, and no temporary file remains."""
     path = tmp_path / "mine.capreplay"
     path.write_text("old")
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
@@ -35,15 +35,16 @@ def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.Captur
     assert path.read_text().startswith("capgame replay 1")
 
 
-def test_a_dash_is_no_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Where it is read it is standard input; written, it was a file that nobody found."""
+def test_dash_is_rejected_as_an_output_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """For input it means stdin, so a file named `-` would be a surprise."""
     monkeypatch.chdir(tmp_path)
     assert run([*QUICK, "-"]) == 2
     assert [*tmp_path.iterdir()] == []
 
 
-def test_a_full_disk_takes_no_runs_with_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """What a sweep found is told, and then that its table was not written."""
+def test_sweep_prints_its_results_before_failing_on_a_full_disk(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (100, hard))
     try:
@@ -56,8 +57,8 @@ def test_a_full_disk_takes_no_runs_with_it(tmp_path: Path, capsys: pytest.Captur
     assert quote("errors.is-not", value="…o.csv'", expected=quote("errors.a-writable-file")) in QuotableText(said.err)
 
 
-def test_a_full_disk_leaves_no_half_of_a_new_level(tmp_path: Path) -> None:
-    """It would be in the way the next time."""
+def test_full_disk_leaves_no_partial_new_level(tmp_path: Path) -> None:
+    """A partial file would block the next attempt."""
     path = tmp_path / "mine.yaml"
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (300, hard))
@@ -68,8 +69,7 @@ def test_a_full_disk_leaves_no_half_of_a_new_level(tmp_path: Path) -> None:
     assert run(["new", str(path)]) == 0
 
 
-def test_a_pipe_is_written_to(tmp_path: Path) -> None:
-    """As is what a shell has open; and neither is replaced."""
+def test_fifos_and_open_descriptors_are_written_in_place(tmp_path: Path) -> None:
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
     read: list[str] = []

@@ -1,4 +1,4 @@
-"""What there is, in words and as data: strategies, faults and moves, each from its own declared table."""
+"""`capgame strategies`, `faults` and `moves`, as tables and as JSON."""
 
 from __future__ import annotations
 
@@ -29,13 +29,11 @@ def said(capsys: pytest.CaptureFixture[str], words: str) -> str:
 
 
 @pytest.mark.parametrize("words", TABLES)
-def test_a_table_is_no_wider_than_80(capsys: pytest.CaptureFixture[str], words: str) -> None:
-    """In characters: a curly apostrophe is one of them."""
+def test_tables_fit_80_columns(capsys: pytest.CaptureFixture[str], words: str) -> None:
     assert max(map(len, said(capsys, words).splitlines())) <= 80
 
 
-def test_every_strategy_is_told_as_data(capsys: pytest.CaptureFixture[str]) -> None:
-    """Eight of them, with papers, promises, verbs, probes, and knobs with type, range, default and help."""
+def test_strategies_json_describes_every_strategy_and_knob(capsys: pytest.CaptureFixture[str]) -> None:
     told = {one["name"]: one for one in json.loads(said(capsys, "strategies --json"))["strategies"]}
     assert sorted(told) == sorted(STRATEGIES)
     assert len(told) == 8
@@ -55,8 +53,8 @@ def test_every_strategy_is_told_as_data(capsys: pytest.CaptureFixture[str]) -> N
             assert knob["type"] not in ranged or ranged[knob["type"]] in knob, (name, knob)
 
 
-def test_every_fault_and_every_move_is_told_as_data(capsys: pytest.CaptureFixture[str]) -> None:
-    """A move says which strategies know it: what is done to a machine all of them suffer."""
+def test_faults_and_moves_json_list_every_kind(capsys: pytest.CaptureFixture[str]) -> None:
+    """Each move lists the strategies that support it; moves on a machine work with all."""
     faults = json.loads(said(capsys, "faults --json"))["faults"]
     assert [row["word"] for row in faults] == list(FAULTS)
     assert all(row["help"] and row["example"] for row in faults)
@@ -66,8 +64,7 @@ def test_every_fault_and_every_move_is_told_as_data(capsys: pytest.CaptureFixtur
     assert moves["rebalance"]["strategies"] == ["escrow"]
 
 
-def test_a_move_says_in_words_too_which_strategies_know_it(capsys: pytest.CaptureFixture[str]) -> None:
-    """Where not all of them do."""
+def test_moves_table_names_the_strategies_of_a_strategy_specific_move(capsys: pytest.CaptureFixture[str]) -> None:
     words = QuotableText(" ".join(said(capsys, "moves").split()))
     assert quote("moves.rebalance") + " (escrow)" in words
     assert quote("moves.reconfigure") + " (raft, chain)" in words
@@ -81,15 +78,16 @@ def test_a_move_says_in_words_too_which_strategies_know_it(capsys: pytest.Captur
         ("strategies raft", "election-timeout"),
     ],
 )
-def test_a_name_behind_a_table_tells_more(capsys: pytest.CaptureFixture[str], words: str, told: str) -> None:
-    """Of all three alike, and one that is unknown is told the nearest."""
+def test_name_argument_prints_details_or_suggests_the_nearest(
+    capsys: pytest.CaptureFixture[str], words: str, told: str
+) -> None:
     assert told in " ".join(said(capsys, words).split())
     assert run([*words.split()[:1], words.split()[1][:-1]]) == 2
     assert words.split()[1] in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("word", FAULTS)
-def test_the_pager_of_a_fault_names_the_target_of_its_example(word, capsys):
+def test_fault_details_show_the_pager_text_for_the_example_target(word, capsys):
     assert run(["faults", word]) == 0
     said = capsys.readouterr().out
     spelt = {"link": quote("faults.between", sides="n1 … n3"), "cut": quote("faults.out-of-reach", side="n3")}
