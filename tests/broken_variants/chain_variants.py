@@ -12,7 +12,7 @@ from capgame.strategies.chain import Chain
 from capgame.strategies.chain.configuration import ChainConfiguration
 from capgame.strategies.chain.roles import ChainMember, Head, Middle
 from capgame.strategies.state_machine import StateMachine
-from tests.broken_variants.twin import Twin, crash, cut, link
+from tests.broken_variants.variant import Twin, crash, cut, link
 
 
 class WithoutEpochs(Chain):

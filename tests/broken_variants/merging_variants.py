@@ -15,7 +15,7 @@ from capgame.strategies.escrow.strategy import Escrow
 from capgame.strategies.gossip.messages import Delta
 from capgame.values.crdt import DotContext, DotStore, ORSet
 from capgame.values.rights import EscrowRights
-from tests.broken_variants.twin import Twin, cut, link
+from tests.broken_variants.variant import Twin, cut, link
 
 
 class CountsAgain(Crdt):

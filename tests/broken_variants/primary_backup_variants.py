@@ -23,7 +23,7 @@ from capgame.strategies.primary_backup.messages import (
     WitnessVote,
 )
 from capgame.strategies.primary_backup.witness import WitnessNode
-from tests.broken_variants.twin import Twin, crash, cut
+from tests.broken_variants.variant import Twin, crash, cut
 
 
 class UnfencedController(FailoverController):

@@ -13,7 +13,7 @@ from capgame.sim.requests import Ok, Reply, Write
 from capgame.strategies.raft import AppendEntries, AppendEntriesReply, Candidate, InstallSnapshot, Leader, Raft
 from capgame.strategies.raft.server import RaftServer
 from capgame.values.quorum import Membership
-from tests.broken_variants.twin import Twin, crash, cut, link
+from tests.broken_variants.variant import Twin, crash, cut, link
 
 
 class VotesBlindly(Raft):

@@ -14,7 +14,7 @@ from capgame.strategies.majority.recovery import WIPE_VECTOR_KEY
 from capgame.strategies.majority.strategy import Majority
 from capgame.values.vector import EMPTY_VECTOR
 from capgame.values.version import Version
-from tests.broken_variants.twin import Twin, crash, cut, link
+from tests.broken_variants.variant import Twin, crash, cut, link
 
 
 class CountsTwice(Majority):

@@ -9,26 +9,26 @@ from sampling import sample_cases, seeds
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.quorum import Quorum
 from tests.broken_variants import (
-    chain_twins,
-    majority_twins,
-    merging_twins,
-    primary_backup_twins,
-    quorum_twins,
-    raft_twins,
+    chain_variants,
+    majority_variants,
+    merging_variants,
+    primary_backup_variants,
+    quorum_variants,
+    raft_variants,
 )
-from tests.broken_variants.quorum_twins import CalledLinearizable
-from tests.broken_variants.twin import Twin
+from tests.broken_variants.quorum_variants import CalledLinearizable
+from tests.broken_variants.variant import Twin
 
 SEEDS = 200  # within so many a twin must be caught
 MOST = 4  # faults that it takes
 
 TWINS = {
-    **raft_twins.TWINS,
-    **chain_twins.TWINS,
-    **primary_backup_twins.TWINS,
-    **majority_twins.TWINS,
-    **quorum_twins.TWINS,
-    **merging_twins.TWINS,
+    **raft_variants.TWINS,
+    **chain_variants.TWINS,
+    **primary_backup_variants.TWINS,
+    **majority_variants.TWINS,
+    **quorum_variants.TWINS,
+    **merging_variants.TWINS,
 }
 each_twin = pytest.mark.parametrize("twin", TWINS.values(), ids=TWINS)
 

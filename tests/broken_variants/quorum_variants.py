@@ -14,7 +14,7 @@ from capgame.strategies.quorum.messages import ReadRepair
 from capgame.strategies.quorum.polls import ReplicaPoll
 from capgame.values.sequential import State
 from capgame.values.siblings import VersionSet
-from tests.broken_variants.twin import Twin, cut, link
+from tests.broken_variants.variant import Twin, cut, link
 
 
 class CalledLinearizable(Quorum):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from capgame.soak.shrink import Shrinker
-from tests.broken_variants.test_twins import MOST, SEEDS, TWINS
-from tests.broken_variants.twin import Twin
+from tests.broken_variants.test_variants import MOST, SEEDS, TWINS
+from tests.broken_variants.variant import Twin
 
 
 @pytest.mark.soak
