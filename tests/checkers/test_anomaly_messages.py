@@ -1,4 +1,4 @@
-"""Every kind of anomaly says one whole, exact sentence."""
+"""The exact message of each kind of register anomaly."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ def test_a_stale_read_names_the_acknowledged_write():
     )
 
 
-def test_what_came_right_before_is_told_to_be_before():
-    """Both at 0.0 s, they would be in no order."""
+def test_close_times_get_enough_decimals_to_show_their_order():
+    """With one decimal, both would print as 0.0 s."""
     shift = Scripted(step_us=6_000)
     shift.wrote(57, node="n1")
     assert shift.saw(0, node="n3").sentence == quote(
@@ -37,7 +37,7 @@ def test_what_came_right_before_is_told_to_be_before():
     )
 
 
-def test_what_the_world_knows_comes_as_a_last_clause():
+def test_fault_context_is_appended_to_the_message():
     shift = Scripted(cut_off)
     shift.wrote(57, node="n1")
     assert shift.saw(0, node="n3").sentence == (
@@ -51,7 +51,7 @@ def test_what_the_world_knows_comes_as_a_last_clause():
     )
 
 
-def test_an_inversion_names_who_had_read_the_newer_value():
+def test_an_inversion_names_the_client_that_read_the_newer_value():
     shift = Scripted()
     shift.wrote(41)
     shift.write(57)
@@ -85,7 +85,7 @@ def test_an_inversion_that_takes_two_proofs_names_both():
     assert older.completion is None
 
 
-def test_a_phantom_says_that_nobody_wrote_it():
+def test_a_phantom_read_message_says_the_value_was_never_written():
     shift = Scripted()
     assert shift.saw(99, node="n3").sentence == quote(
         "judge.although",
@@ -104,7 +104,7 @@ def test_a_phantom_of_a_failed_write_names_the_refusal():
     )
 
 
-def test_a_read_of_a_write_that_is_refused_afterwards_says_so():
+def test_a_read_of_a_write_that_fails_later_names_the_failure():
     shift = Scripted()
     write = shift.write(99)
     shift.saw(99, node="n3")
@@ -115,7 +115,7 @@ def test_a_read_of_a_write_that_is_refused_afterwards_says_so():
     )
 
 
-def test_an_answer_without_a_node_is_said_without_one():
+def test_the_message_omits_an_unknown_node():
     shift = Scripted()
     shift.wrote(57, node=None)
     assert shift.saw(0, node=None).sentence == quote(
@@ -125,7 +125,7 @@ def test_an_answer_without_a_node_is_said_without_one():
     )
 
 
-def test_a_lost_write_says_what_was_there_instead():
+def test_a_lost_write_message_lists_the_final_values():
     shift = Scripted()
     shift.wrote(57, node="n1")
     [anomaly] = durability.lost_writes(FinalState(shift.history.operations, {"k3": {"n1": 0, "n2": 0, "n3": 41}}))
@@ -160,12 +160,12 @@ def test_a_disagreement_names_every_replica():
     )
 
 
-def test_a_replica_with_an_empty_text_had_nothing():
+def test_an_empty_string_on_a_replica_is_shown_as_nothing():
     assert phrases.format_replica_values({"n1": "a", "n2": ""}) == tr("judge.had", nodes="n1", value="a") + ", " + tr(
         "judge.had", nodes="n2", value=tr("judge.nothing")
     )
 
 
-def test_only_a_number_is_a_version():
+def test_only_numeric_values_get_a_version_prefix():
     op = Scripted().wrote(57)
     assert [phrases.format_register_value(value, op) for value in (57, "a", None)] == ["v57", "a", "nil"]

@@ -1,5 +1,6 @@
-"""A mistake planted in a small history that is right: the verdict is that of trying every order, and without the blamed
-operation all the rest is right, whenever one operation can be to blame."""
+"""With one anomaly planted in a small valid history, the verdict matches brute force and the right operation
+is blamed.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +35,7 @@ def without(recorded, identity):
 
 @pytest.mark.parametrize("few", seeds(24, 1_000))
 @pytest.mark.parametrize("model", SERVED)
-def test_the_blamed_operation_is_one_without_which_the_rest_is_right(model, few):
+def test_removing_the_blamed_operation_makes_the_history_valid_if_any_single_removal_does(model, few):
     for seed in few:
         recorded = planted(model, seed)
         judged = MODELS[model].check(recorded, CheckBudget())

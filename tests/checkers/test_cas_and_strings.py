@@ -1,4 +1,4 @@
-"""Registers with compare-and-set, and texts: what is charged, and the sentence that says why."""
+"""Compare-and-set registers and appendable strings: which operations are charged, and with what message."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.checkers.recording import Recording
 
 
 def op(number, f, value, called, returned, completion=Completion.OK, no="", key="x"):
-    """An operation of another system's history: it has a process, and neither group nor node."""
+    """Build an operation as another system records it, with a process but no group or node."""
     return Operation(
         number,
         number,
@@ -46,12 +46,12 @@ def got(*operations, initial=""):
 # ── what is right
 
 
-def test_a_cas_sets_what_it_expected():
+def test_a_successful_cas_writes_its_new_value():
     assert judged(op(1, "cas", (0, 1), 0, 1), op(2, "read", 1, 2, 3)).verdict is Verdict.VALID
     assert judged(op(1, "cas", (0, 1), 0, 1), op(2, "read", 0, 2, 3)).verdict is Verdict.INVALID
 
 
-def test_a_failed_cas_asserts_only_where_its_reader_says_so():
+def test_a_failed_cas_constrains_the_value_only_if_it_reports_a_mismatch():
     fails = op(1, "cas", (0, 1), 0, 1, Completion.FAIL)
     differs = op(1, "cas", (0, 1), 0, 1, Completion.FAIL, "differs")
     assert judged(fails).verdict is Verdict.VALID
@@ -59,7 +59,7 @@ def test_a_failed_cas_asserts_only_where_its_reader_says_so():
     assert judged(differs, initial=None).verdict is Verdict.VALID
 
 
-def test_nil_is_an_answer_where_keys_begin_with_it_and_says_nothing_elsewhere():
+def test_a_nil_read_is_checked_only_if_the_initial_value_is_nil():
     wrote, read = op(1, "write", 1, 0, 1), op(2, "read", None, 2, 3)
     tried = op(3, "cas", (1, 2), 4, 5)
     for more in ((), (tried,)):  # by zones, and by search
@@ -67,7 +67,7 @@ def test_nil_is_an_answer_where_keys_begin_with_it_and_says_nothing_elsewhere():
         assert judged(wrote, read, *more, initial=None).verdict is Verdict.INVALID
 
 
-def test_a_cas_that_nobody_heard_of_may_have_happened_at_any_later_time_or_never():
+def test_an_indeterminate_cas_may_take_effect_later_or_never():
     lost = op(1, "cas", (1, 2), 0, None, None)
     wrote = op(2, "write", 1, 2, 3)
     for value in (1, 2):
@@ -102,7 +102,7 @@ def test_a_cas_of_an_old_value_names_the_newer_one():
     ]
 
 
-def test_a_no_that_cannot_be_true_names_what_made_it_false():
+def test_a_false_cas_mismatch_names_the_write_that_disproves_it():
     result = judged(op(1, "write", 1, 0, 1), op(2, "cas", (1, 2), 2, 3, no="differs"))
     assert sentences(result) == [
         (
@@ -117,7 +117,7 @@ def test_a_no_that_cannot_be_true_names_what_made_it_false():
     ]
 
 
-def test_a_cas_of_what_nobody_had_written_is_a_phantom():
+def test_a_cas_from_an_unwritten_value_is_a_phantom_read():
     result = judged(op(1, "write", 1, 0, 1), op(2, "cas", (7, 2), 2, 3))
     assert sentences(result) == [
         (
@@ -132,13 +132,13 @@ def test_a_cas_of_what_nobody_had_written_is_a_phantom():
     ]
 
 
-def test_a_refused_write_is_charged_to_who_read_it_and_not_to_who_read_the_same_value_earlier():
+def test_a_failed_write_charges_its_reader_but_not_an_earlier_reader_of_the_same_value():
     earlier = op(1, "write", 2, 1, 2), op(2, "read", 2, 3, 4), op(3, "write", 5, 5, 6)
     (anomaly,) = judged(*earlier, op(4, "write", 2, 7, 10, Completion.FAIL), op(5, "read", 2, 8, 9)).anomalies
     assert (anomaly.kind, anomaly.operations) == (AnomalyKind.PHANTOM_READ, (5, 4))
 
 
-def test_where_one_thing_does_not_prove_it_the_sentence_says_that_no_order_explains_it():
+def test_without_a_single_proof_the_message_says_no_order_exists():
     """Either write may have come last; a cas and a read disagree about it."""
     result = judged(
         op(1, "write", 1, 0, 5),
@@ -162,7 +162,7 @@ def test_where_one_thing_does_not_prove_it_the_sentence_says_that_no_order_expla
     )
 
 
-def test_live_the_second_of_two_that_replaced_the_same_value_is_charged_and_nobody_for_reading_it():
+def test_online_check_charges_the_second_cas_from_one_value_but_not_its_readers():
     shift = Recording(CasRegisterChecker(), key="k1")
     for value in ((0, 1), (1, 2), (1, 3)):
         shift.did("cas", value)
@@ -191,7 +191,7 @@ def test_a_get_returns_everything_that_was_appended():
     ]
 
 
-def test_a_text_that_nobody_wrote_is_a_phantom():
+def test_an_unwritten_string_is_a_phantom_read():
     assert sentences(got(op(1, "append", "a", 0, 1), op(2, "get", "az", 2, 3))) == [
         (
             AnomalyKind.PHANTOM_READ,
@@ -206,7 +206,7 @@ def test_a_text_that_nobody_wrote_is_a_phantom():
     ]
 
 
-def test_texts_are_appended_in_one_order():
+def test_readers_must_agree_on_the_order_of_appends():
     both = [op(1, "append", "a", 0, 5), op(2, "append", "b", 1, 6)]
     result = got(*both, op(3, "get", "ab", 7, 8), op(4, "get", "ba", 9, 10))
     assert sentences(result) == [
@@ -223,13 +223,13 @@ def test_texts_are_appended_in_one_order():
     ]
 
 
-def test_a_put_replaces_the_text():
+def test_a_put_replaces_the_string():
     put = [op(1, "append", "a", 0, 1), op(2, "put", "b", 2, 3), op(3, "append", "c", 4, 5)]
     assert got(*put, op(4, "get", "bc", 6, 7)).verdict is Verdict.VALID
     assert got(*put, op(4, "get", "abc", 6, 7)).verdict is Verdict.INVALID
 
 
-def test_an_append_that_nobody_heard_of_may_be_there_or_not():
+def test_an_indeterminate_append_may_or_may_not_be_visible():
     lost, kept = op(1, "append", "a", 0, None, None), op(2, "append", "b", 1, 2)
     for text in ("b", "ab", "ba"):
         assert got(lost, kept, op(3, "get", text, 4, 5)).verdict is Verdict.VALID

@@ -1,4 +1,4 @@
-"""What a causal judge does for a read does not grow with the sessions that have nothing to do with it."""
+"""The cost of a causal check of one read does not grow with the number of unrelated sessions."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.checkers.recording import Recording
 
 
 def lines_for_a_read(sessions: int) -> int:
-    """So many write a key, then one once more, and reads it: how many lines of Python that takes."""
+    """Return how many lines of Python it takes to check one read of a key that `sessions` sessions have written."""
     told = Recording(CausalChecker())
     for process in range(sessions):
         told.did("write", process + 1, process=process)
@@ -33,6 +33,5 @@ def lines_for_a_read(sessions: int) -> int:
     return lines
 
 
-def test_a_read_looks_at_what_appeared_since() -> None:
-    """Not at the last write of everybody who ever wrote the key."""
+def test_cost_of_a_read_is_independent_of_the_number_of_earlier_writers() -> None:
     assert lines_for_a_read(200) == lines_for_a_read(10)

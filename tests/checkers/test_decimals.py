@@ -1,4 +1,4 @@
-"""Cents add up as clients wrote them, whether a system counts in decimals or in binary fractions."""
+"""Amounts add up correctly whether a system reports decimals or binary floats."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.checkers.recording import Recording
         ("durability", "deposit", "balance"),
     ],
 )
-def test_ten_cents_and_twenty_are_thirty(model, add, read):
+def test_decimal_amounts_add_up_without_float_error(model, add, read):
     for answer, verdict in ((0.3, "valid"), (0.1 + 0.2, "valid"), (0.31, "invalid"), (0.2, "invalid")):
         shift = Recording()
         shift.did(add, 0.1)
@@ -36,7 +36,7 @@ def test_ten_cents_and_twenty_are_thirty(model, add, read):
         json.dumps([it.amount for it in found.anomalies])
 
 
-def test_a_snapshot_of_cents_has_one_total():
+def test_bank_snapshots_with_decimal_balances_keep_their_total():
     shift = Recording(key="")
     shift.did("read", (("a", 0.1), ("b", 0.7)))
     shift.did("transfer", (("from", "b"), ("to", "a"), ("amount", 0.2)))
@@ -44,5 +44,5 @@ def test_a_snapshot_of_cents_has_one_total():
     assert MODELS["bank"].check(shift.recorded(), CheckBudget()).verdict.value == "valid"
 
 
-def test_the_fewest_that_are_alike_cover_what_is_missing():
+def test_smallest_subset_is_found_among_equal_amounts():
     assert smallest_subset_within([(2, "a"), (2, "b"), (2, "c")], 3, 5) == ["a", "b"]

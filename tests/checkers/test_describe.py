@@ -1,4 +1,4 @@
-"""An operation in one line says what was done, and not more than is known."""
+"""One-line descriptions of operations claim no more than the history shows."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ TRANSFER = ((EdnLiteral(":amount"), 5), (EdnLiteral(":from"), 0), (EdnLiteral(":
         (lambda shift, op: shift.info(op), "checkers.tried-cas"),
     ],
 )
-def test_only_a_cas_that_succeeded_has_changed_anything(end, did):
+def test_only_a_successful_cas_is_described_as_a_change(end, did):
     shift = Recording(key="x")
     op = shift.begin("cas", (1, 2))
     end(shift, op)
     assert f" {tr(did, key='x', old='v1', new='v2')}, " in describe_operation(op)
 
 
-def test_a_transfer_of_jepsen_says_who_pays_whom():
+def test_a_jepsen_transfer_is_described_with_payer_and_payee():
     op = Recording(key="").did("transfer", TRANSFER)
     assert " " + quote("checkers.did-transfer", amount=5, key=0, payee=1) + ", " + quote(
         "checkers.acknowledged"
@@ -37,7 +37,7 @@ def test_a_transfer_of_jepsen_says_who_pays_whom():
     assert operation_label(op) == "tr 0→1 5"
 
 
-def test_a_snapshot_says_who_has_what():
+def test_a_bank_snapshot_is_described_with_every_balance():
     op = Recording(key="").did("read", ((0, 5), (1, 15)))
     assert " " + quote("checkers.asked-read", what=tr("checkers.all") + ": 0=5 and 1=15") + ", " + quote(
         "checkers.answered"
@@ -45,7 +45,7 @@ def test_a_snapshot_says_who_has_what():
     assert operation_label(op) == "r {0=5,1=15}"
 
 
-def test_what_has_no_key_is_called_by_what_it_is():
+def test_an_account_without_a_key_is_called_the_account():
     shift = Recording(key="")
     assert " " + quote("checkers.asked-balance", what=quote("judge.the-account") + ": 5") + ", " + quote(
         "checkers.answered"

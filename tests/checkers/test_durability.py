@@ -1,4 +1,4 @@
-"""What counts as lost, diverged or in disagreement when the shift is over."""
+"""Lost and diverged register writes at the end of a run."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_a_concurrent_write_may_have_overwritten_it():
     assert lost(shift, {"k3": {"n1": 2}}) == []
 
 
-def test_an_indeterminate_final_value_is_concurrent_for_ever_and_proves_nothing():
+def test_an_indeterminate_write_as_final_value_proves_no_loss():
     shift = Scripted()
     shift.info(shift.write(1))
     shift.wrote(2)
@@ -72,7 +72,7 @@ def test_only_acknowledged_writes_can_be_lost():
     assert lost(shift, {"k3": {"n1": 0}}) == []
 
 
-def test_a_value_that_failed_or_that_nobody_wrote_vouches_for_nothing():
+def test_a_failed_or_unwritten_final_value_does_not_excuse_a_lost_write():
     shift = Scripted()
     failing = shift.write(1)
     shift.wrote(2)
@@ -81,7 +81,7 @@ def test_a_value_that_failed_or_that_nobody_wrote_vouches_for_nothing():
     assert lost(shift, {"k3": {"n1": 99}}) == [2]
 
 
-def test_a_key_that_nobody_could_be_asked_about_is_unknown():
+def test_a_key_without_final_reads_is_unknown():
     shift = Scripted()
     shift.wrote(1)
     result = durability.check_final_registers(FinalState(shift.history.operations, {"k3": {}}))
@@ -105,8 +105,8 @@ def test_a_write_acknowledged_before_the_promotion_is_lost():
     assert anomaly.kind is AnomalyKind.LOST_WRITE
 
 
-def test_only_the_promotion_in_force_makes_a_write_diverge():
-    """n1 was deposed and promoted again before it acknowledged: nobody else was in office."""
+def test_only_the_latest_promotion_makes_a_write_diverge():
+    """n1 was deposed and promoted again before it acknowledged, so it was the only primary."""
     shift = Scripted()
     shift.wrote(1, node="n1")
     promotions = [(1, "n2"), (2, "n1")]
@@ -114,7 +114,7 @@ def test_only_the_promotion_in_force_makes_a_write_diverge():
     assert anomaly.kind is AnomalyKind.LOST_WRITE
 
 
-def test_a_disagreement_is_charged_once_a_key():
+def test_diverged_replicas_are_charged_once_per_key():
     shift = Scripted()
     one, other = shift.wrote(1), shift.wrote(2)
     finals = {"k3": {"n1": 1, "n2": 2, "n3": 1}, "k4": {"n1": 0, "n2": 0}}
@@ -123,7 +123,7 @@ def test_a_disagreement_is_charged_once_a_key():
     assert anomaly.nodes == ("n1", "n2", "n3")
 
 
-def test_a_settled_shift_is_valid():
+def test_converged_replicas_with_the_last_write_are_valid():
     shift = Scripted()
     shift.wrote(1)
     assert (
@@ -133,8 +133,7 @@ def test_a_settled_shift_is_valid():
 
 
 @pytest.mark.slow
-def test_whatever_is_called_lost_makes_the_final_read_impossible():
-    """Losses are proved, never guessed: no order of the writes explains a replica that shows what is left."""
+def test_every_reported_lost_write_is_confirmed_by_brute_force():
     found = 0
     for seed in range(1_000):
         history = run(seed).history

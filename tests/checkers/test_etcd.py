@@ -35,7 +35,7 @@ def verdict(report, model="etcd"):
 
 
 def corrupt(report, rng):
-    """Replace the answer to one request with what the server said to it at another time, or change one number."""
+    """Replace one response with what the server would return at another time, or change its revision."""
     op = rng.choice([op for op in report if not op["Output"]["Error"]])
     if rng.random() < 0.6:
         earlier = [it["Input"] for it in report if it is not op and rng.random() < 0.6]
@@ -47,7 +47,7 @@ def corrupt(report, rng):
 
 
 @pytest.mark.slow
-def test_the_verdict_is_that_of_trying_every_order() -> None:
+def test_verdict_matches_brute_force() -> None:
     verdicts = []
     for seed in range(400):
         report = simulate(seed, 9, clients=3, keys=2, failing=0.15)
@@ -60,7 +60,7 @@ def test_the_verdict_is_that_of_trying_every_order() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("model", ["etcd", "register"])
-def test_a_long_report_with_an_outage_is_decided_both_ways(model) -> None:
+def test_a_long_report_with_an_outage_is_valid_until_one_response_is_corrupted(model) -> None:
     report = simulate(1, 1500, clients=8, keys=10, failing=0.01, outages=1)
     assert verdict(report, model) == "valid"
     lists = [op for op in report if op["Input"] == read("key", "kez") and not op["Output"]["Error"]]
@@ -107,7 +107,7 @@ def test_every_kind_of_response_is_checked(requests, change, model) -> None:
     assert check(report, model).anomalies[0].operations[0] == len(report)
 
 
-def test_a_long_value_is_the_same_as_its_hash() -> None:
+def test_a_long_value_matches_its_hash() -> None:
     report = served(txn(put("a", "0123456789012345678901"), delete("b")), read("a"))
     digest = 2166136261
     for byte in b"0123456789012345678901":
@@ -118,7 +118,7 @@ def test_a_long_value_is_the_same_as_its_hash() -> None:
     assert verdict(report) == "invalid"
 
 
-def test_a_failed_request_of_an_old_report_returns_at_minus_one() -> None:
+def test_a_failed_request_may_have_a_return_time_of_minus_one() -> None:
     report = served(txn(put("a", "1")), read("a"))
     report[0] |= {"Output": {"Error": "timeout"}, "Return": -1}
     assert verdict(report) == "valid"

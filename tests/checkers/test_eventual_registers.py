@@ -1,4 +1,4 @@
-"""An eventually consistent register may show whatever somebody wrote, however often that was tried."""
+"""An eventually consistent register may return any value whose write may have succeeded."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from capgame.checkers.registers.eventual import EventualChecker
 from tests.checkers.recording import Recording
 
 
-def test_a_value_whose_first_write_was_refused_may_have_come_by_the_second():
+def test_a_value_is_a_phantom_only_after_all_its_writes_failed():
     shift = Recording(EventualChecker())
     first, second = shift.begin("write", 5), shift.begin("write", 5)
     shift.fail(first)

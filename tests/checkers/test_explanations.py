@@ -1,4 +1,4 @@
-"""Every kind of anomaly: its whole sentence, its witness, its story and its whole slice, at 80 and at 120 columns."""
+"""The explanation of each kind of anomaly: message, witness, walkthrough and history slice."""
 
 from __future__ import annotations
 
@@ -43,24 +43,24 @@ def page(kind):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_kind_is_explained_as_it_was(kind):
+def test_explanation_matches_the_golden_file(kind):
     check_golden_with_messages(GOLDEN / f"{kind}.txt", lambda: page(kind))
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_kind_is_what_its_history_shows(kind):
+def test_each_example_history_yields_its_anomaly_kind(kind):
     assert explained(kind).anomaly.kind is kind
 
 
 @pytest.mark.parametrize("width", [80, 120])
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_slice_is_as_wide_as_it_was_asked_to_be(kind, width):
+def test_history_slice_fits_the_requested_width(kind, width):
     lines = slice_lines(explained(kind).slice, width)
     assert max(map(len, lines)) <= width
     assert sum("≠" in line for line in lines) == 2  # in its lane, and on the axis
 
 
-def test_a_text_begins_empty_where_nobody_says_how():
+def test_append_kv_starts_empty_by_default():
     shift = Recording()
     shift.did("append", "ab")
     shift.did("get", "")

@@ -1,4 +1,4 @@
-"""Live and afterwards the same answers are charged, each once, where one leans on an update that was then refused."""
+"""Online and offline checks charge the same operation when it depends on an update that later fails."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from capgame.checkers.registers.cas import CasRegisterChecker
 from tests.checkers.recording import Recording
 
 
-def a_cas_that_found_what_another_had_left(shift):
+def cas_from_a_failed_cas(shift):
     other = shift.begin("cas", (0, 2))
     shift.end(shift.begin("cas", (2, 2)))
     shift.fail(other, no="differs")
@@ -22,14 +22,14 @@ def a_cas_that_found_what_another_had_left(shift):
     )
 
 
-def a_read_of_what_a_cas_can_never_have_left(shift):
+def read_of_an_impossible_cas(shift):
     other = shift.begin("cas", (1, 2))
     shift.did("read", 2)
     shift.fail(other)
     return quote("judge.although", answer=f"eu1…x=v2 {answer_time('0.2 s', from_='n1')}", proof=quote("judge.no-order"))
 
 
-def a_value_that_differed_by_a_write_under_way(shift):
+def cas_mismatch_from_a_failed_write(shift):
     write = shift.begin("write", 1)
     shift.fail(shift.begin("cas", (0, 2)), no="differs")
     shift.fail(write)
@@ -43,12 +43,12 @@ def a_value_that_differed_by_a_write_under_way(shift):
 @pytest.mark.parametrize(
     "happen",
     [
-        a_cas_that_found_what_another_had_left,
-        a_read_of_what_a_cas_can_never_have_left,
-        a_value_that_differed_by_a_write_under_way,
+        cas_from_a_failed_cas,
+        read_of_an_impossible_cas,
+        cas_mismatch_from_a_failed_write,
     ],
 )
-def test_the_same_answer_is_charged_once(happen):
+def test_online_and_offline_checks_charge_the_same_operation_once(happen):
     shift = Recording(CasRegisterChecker(), key="x")
     said = happen(shift)
     after = MODELS["cas-register"].check(shift.recorded(), CheckBudget()).anomalies

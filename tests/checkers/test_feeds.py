@@ -1,4 +1,4 @@
-"""What a reader of a feed is told has to fit together: the post with the list, and the list with the post."""
+"""A feed read must return a post and an access list that are consistent with each other."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from capgame.history.recorded import RecordedHistory
 
 
 def history(*said: tuple[int, str, object]) -> RecordedHistory:
-    """One thing after the other, each by a process."""
+    """Build a sequential history from (process, f, value) triples."""
     return RecordedHistory(
         [
             Operation(n, process, "eu", f, "u0", value, 10 * n, 2 * n, 100, Completion.OK, 10 * n + 5, 2 * n + 1)
@@ -37,14 +37,14 @@ ALICE = ((1, "post", 1), (1, "post", 2), (1, "set-acl", 3))
         ((1, 3), [AnomalyKind.LEAK]),  # she had taken post 1 down before she let anybody in
     ],
 )
-def test_an_old_post_with_a_new_list_is_a_leak(seen: tuple[int, int], kinds: list[AnomalyKind]) -> None:
+def test_an_old_post_with_a_new_access_list_is_a_leak(seen: tuple[int, int], kinds: list[AnomalyKind]) -> None:
     found = MODELS["transactional-causal"].check(history(*ALICE, (2, "read", seen)), CheckBudget(10_000))
     assert [anomaly.kind for anomaly in found.anomalies] == kinds
 
 
 @pytest.mark.parametrize("model", ["register", "sequential", "causal-convergence", "causal", "sessions"])
-def test_two_reads_one_after_the_other_may_see_it(model: str) -> None:
-    """The reader had the post before Alice took it down, and the list after she had let him in."""
+def test_only_transactional_causal_forbids_a_torn_feed_read(model: str) -> None:
+    """The read saw the post before Alice took it down, and the access list after she added the reader."""
     first, *later = history(ALICE[0], (2, "read", (1, 3)), *ALICE[1:]).operations
     read = replace(later[0], returned=20, ended=200)
     recorded = RecordedHistory([first, read, *later[1:]], workload="feed")

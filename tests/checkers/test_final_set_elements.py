@@ -1,4 +1,4 @@
-"""What a set holds at the end is judged by all adds of an element, however they ended."""
+"""The final contents of a set are checked against all adds of an element, whatever their outcome."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ OK, FAIL, INFO = Recording.end, Recording.fail, Recording.info
         ([("add", OK), ("remove", OK), ("add", OK)], []),
     ],
 )
-def test_an_element_is_there_if_one_add_can_have_put_it_there(did, kinds):
+def test_a_final_element_is_valid_if_any_add_can_explain_it(did, kinds):
     shift = Recording()
     for f, end in did:
         end(shift, shift.begin(f, 1))

@@ -1,4 +1,4 @@
-"""What is missing, too much or in dispute when a run is over, and what final reads of a recorded history prove."""
+"""Lost, duplicated and diverged updates at the end of a run, and the final reads of recorded histories."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def test_an_add_that_no_replica_counts_is_lost():
     )
 
 
-def test_the_fewest_adds_are_charged_that_explain_what_is_missing():
+def test_the_fewest_adds_that_explain_a_shortfall_are_charged():
     shift = Recording()
     for amount in (1, 1, 1, 5, 1):
         shift.did("add", amount)
@@ -62,7 +62,7 @@ def test_the_fewest_adds_are_charged_that_explain_what_is_missing():
     assert len(counter.counter_final_anomalies(FinalState(shift.operations, {"k2": {"n1": 0}}))) == 5
 
 
-def test_an_add_that_must_be_gone_is_named_without_doubt():
+def test_a_certainly_lost_add_is_named_without_alternatives():
     shift = Recording()
     shift.did("add", 7)
     (lost,) = counter.counter_final_anomalies(FinalState(shift.operations, {"k2": {"n1": 0}}))
@@ -73,7 +73,7 @@ def test_an_add_that_must_be_gone_is_named_without_doubt():
     )
 
 
-def test_those_that_a_deposed_node_acknowledged_are_suspected_first():
+def test_adds_acknowledged_by_a_deposed_node_are_blamed_first():
     shift = Recording()
     shift.did("add", 1, node="n1")
     shift.did("add", 1, node="n1")
@@ -82,7 +82,7 @@ def test_those_that_a_deposed_node_acknowledged_are_suspected_first():
     assert charged(lost) == [1]
 
 
-def test_adds_that_nobody_knows_about_may_count_or_not():
+def test_indeterminate_adds_may_or_may_not_count():
     shift = Recording()
     shift.did("add", 7)
     shift.info(shift.begin("add", 3))
@@ -91,7 +91,7 @@ def test_adds_that_nobody_knows_about_may_count_or_not():
     assert kinds(counter.counter_final_anomalies(FinalState(shift.operations, {"k2": {"n1": 11}}))) == ["double-add"]
 
 
-def test_an_add_that_was_sent_again_is_suspected_of_counting_twice():
+def test_a_retried_add_is_blamed_for_a_double_count():
     shift = Recording()
     shift.did("add", 1)
     shift.did("add", 1, attempts=2)
@@ -105,7 +105,7 @@ def test_an_add_that_was_sent_again_is_suspected_of_counting_twice():
     )
 
 
-def test_replicas_that_differ_are_one_charge_a_key_and_what_one_of_them_has_is_not_lost():
+def test_diverged_counters_are_charged_once_per_key_and_not_as_lost():
     shift = Recording()
     shift.did("add", 7)
     (split,) = counter.counter_final_anomalies(FinalState(shift.operations, {"k2": {"n1": 7, "n2": 0}}))
@@ -113,7 +113,7 @@ def test_replicas_that_differ_are_one_charge_a_key_and_what_one_of_them_has_is_n
     assert split.sentence == quote("judge.disagree", key="k2", copies="n1…7, n2…0")
 
 
-def test_fewest_explains_exactly_or_not_at_all():
+def test_smallest_subset_within_matches_brute_force():
     rng = random.Random("fewest")
     for _ in range(300):
         amounts = [rng.randint(1, 9) for _ in range(rng.randint(1, 8))]
@@ -131,7 +131,7 @@ def _sum(amounts, choice):
     return sum(amount for index, amount in enumerate(amounts) if choice >> index & 1)
 
 
-def test_what_nothing_explains_exactly_is_explained_by_the_largest():
+def test_smallest_subset_reaching_takes_the_largest_amounts():
     assert smallest_subset_reaching([(2, "a"), (5, "b"), (3, "c")], 6) == ["b", "c"]
 
 
@@ -149,7 +149,7 @@ def test_an_element_that_no_replica_shows_is_lost():
     )
 
 
-def test_an_element_that_somebody_may_have_removed_is_not_lost():
+def test_an_element_with_an_indeterminate_removal_is_not_lost():
     shift = Recording()
     shift.did("add", 3)
     shift.info(shift.begin("remove", 3))
@@ -169,7 +169,7 @@ def test_a_removed_element_that_all_replicas_show_is_resurrected():
     )
 
 
-def test_a_removal_that_was_asked_for_before_the_element_was_there_may_have_come_too_early():
+def test_a_removal_concurrent_with_the_add_may_have_had_no_effect():
     shift = Recording()
     add = shift.begin("add", 7)
     shift.did("remove", 7)
@@ -177,7 +177,7 @@ def test_a_removal_that_was_asked_for_before_the_element_was_there_may_have_come
     assert final_state.set_final_anomalies(FinalState(shift.operations, {"k2": {"n1": (7,)}})) == []
 
 
-def test_replicas_of_a_set_that_differ_are_one_charge():
+def test_diverged_set_replicas_are_charged_once():
     shift = Recording()
     shift.did("add", 3)
     shift.did("add", 7)
@@ -211,7 +211,7 @@ def test_a_withdrawal_that_is_gone_is_money_made():
     assert (str(made.kind), made.operations) == ("money-made", (0,))
 
 
-def test_a_shortfall_that_a_withdrawal_explains_which_was_sent_again_is_a_double_charge():
+def test_a_shortfall_equal_to_a_retried_withdrawal_is_a_double_charge():
     shift = Recording(key="a4")
     shift.did("deposit", 50)
     shift.did("withdraw", 30, attempts=3)
@@ -225,7 +225,7 @@ def test_a_shortfall_that_a_withdrawal_explains_which_was_sent_again_is_a_double
     )
 
 
-def test_a_shortfall_that_it_does_not_explain_is_money_lost():
+def test_a_shortfall_that_no_retry_explains_is_money_lost():
     shift = Recording(key="a4")
     shift.did("deposit", 50)
     shift.did("withdraw", 30, attempts=2)
@@ -234,7 +234,7 @@ def test_a_shortfall_that_it_does_not_explain_is_money_lost():
 
 
 @pytest.mark.parametrize(("sent", "final", "lost"), [("withdraw", 70, "deposit"), ("deposit", 130, "withdraw")])
-def test_an_answer_is_forgotten_rather_than_a_retry_booked_that_said_it_was_one(sent, final, lost):
+def test_a_retry_is_blamed_for_a_double_booking_only_if_it_was_sent_as_a_new_request(sent, final, lost):
     for anew in (0, 1):
         shift = Recording(key="a4")
         shift.did(lost, 30)
@@ -259,7 +259,7 @@ def test_a_transfer_may_be_lost_on_either_side():
     assert (str(lost.kind), lost.key) == ("money-lost", "a2")
 
 
-def test_a_transfer_that_nobody_knows_about_is_booked_on_both_sides_or_on_none():
+def test_an_indeterminate_transfer_applies_to_both_accounts_or_neither():
     shift = Recording(key="a1")
     shift.info(shift.begin("transfer", ("a2", 40)))
     for left, right in ((100, 100), (60, 140)):
@@ -288,7 +288,7 @@ def test_an_overdraft_that_was_charged_in_the_run_is_not_charged_again():
     assert bank_final_state.bank_final_anomalies(FinalState(shift.operations, {"a4": {"n1": -100}}), opening=200) == []
 
 
-def test_an_overdraft_that_only_the_end_proves_is_charged_with_its_amount():
+def test_an_overdraft_shown_only_by_the_final_state_is_charged_with_its_amount():
     shift = Recording(key="a4")
     shift.info(shift.begin("deposit", 100))
     shift.did("withdraw", 250)
@@ -299,7 +299,7 @@ def test_an_overdraft_that_only_the_end_proves_is_charged_with_its_amount():
     )
 
 
-def test_what_was_booked_twice_is_not_an_overdraft_as_well():
+def test_a_double_charge_is_not_also_an_overdraft():
     shift = Recording(key="a4")
     shift.did("withdraw", 80, attempts=2)
     assert kinds(
@@ -310,7 +310,7 @@ def test_what_was_booked_twice_is_not_an_overdraft_as_well():
 # ── tickets
 
 
-def test_a_reservation_that_nobody_knows_of_any_more_is_a_lost_seat():
+def test_a_reservation_missing_from_all_replicas_is_a_lost_seat():
     shift = Recording(key="e1")
     shift.did("reserve", 1, node="n3")
     (lost,) = tickets_final_state.tickets_final_anomalies(
@@ -335,7 +335,7 @@ def test_seats_that_were_charged_in_the_run_are_not_charged_again():
     )
 
 
-def test_a_reservation_that_was_never_answered_may_be_the_one_too_many():
+def test_an_indeterminate_reservation_may_oversell_the_event():
     shift = Recording(key="e1")
     shift.did("reserve", 1)
     shift.info(shift.begin("reserve", 2))
@@ -365,7 +365,7 @@ STORIES = {
 
 
 @pytest.mark.parametrize("story", STORIES.values(), ids=STORIES)
-def test_final_reads_show_what_is_durable_and_whether_replicas_agree(story):
+def test_final_reads_decide_durability_and_convergence(story):
     one, two, right, wrong = story
     for finals, durability, convergence in (
         ([right, right], Verdict.VALID, Verdict.VALID),
@@ -383,7 +383,7 @@ def test_final_reads_show_what_is_durable_and_whether_replicas_agree(story):
         assert judged("convergence", shift).verdict is convergence, finals
 
 
-def test_final_reads_that_an_unknown_update_may_separate_prove_nothing():
+def test_final_reads_that_an_indeterminate_write_may_separate_are_undecided():
     shift = Recording()
     shift.did("write", 1)
     shift.info(shift.begin("write", 2))
@@ -401,14 +401,14 @@ def test_the_last_final_read_of_a_replica_counts():
     assert judged("durability", shift).verdict is Verdict.VALID
 
 
-def test_locks_leave_nothing_to_be_read():
+def test_durability_rejects_a_lock_history():
     shift = Recording()
     shift.did("acquire")
     with refusal("checkers.fits", fitting="lock…"):
         judged("durability", shift)
 
 
-def test_a_spent_budget_is_unknown():
+def test_an_exhausted_budget_gives_an_unknown_verdict():
     shift = Recording()
     shift.did("add", 1)
     shift.did("read", 1)

@@ -1,4 +1,4 @@
-"""Durability and convergence against trying every order: updates, and then reads when nothing is under way any more."""
+"""Durability and convergence against brute force, on histories that end with reads after all updates."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ OBJECTS = {
 
 
 def ending(name, seed, readers=1):
-    """Up to 6 updates of overlapping clients, and then a read by each of the readers."""
+    """Return up to 6 overlapping updates, followed by one read per reader."""
     _, update, read, found = OBJECTS[name]
     rng = random.Random(f"{name} {seed}")
     size = rng.randint(1, 6)
@@ -95,7 +95,7 @@ def explained(name, operations):
 
 
 def register_keeps(operations):
-    """What nobody had written, or was refused, vouches for nothing: it is as good as the initial value."""
+    """Check durability by brute force. An unwritten or failed final value counts as the initial value."""
     *updates, read = operations
     written = {op.value for op in updates if op.completion is not Completion.FAIL}
     read.value = read.value if read.value in written else 0
@@ -103,13 +103,13 @@ def register_keeps(operations):
 
 
 def set_keeps(operations):
-    """Element by element, as far as somebody asked for it."""
+    """Check each added element separately."""
     *updates, view = operations
     return all(_one(updates, view, it.value) for it in updates if it.f == "add")
 
 
 def tickets_keep(operations):
-    """A ticket may be there too much, which is for the judge of the run; it may not be gone."""
+    """Check only for missing tickets; extra ones are left to the online checker."""
     *updates, view = operations
     as_set = {"reserve": "add", "cancel": "remove"}
     renamed = [_renamed(op, as_set[op.f]) for op in updates]
@@ -132,7 +132,7 @@ RUNS = [pytest.param(chunk, marks=pytest.mark.soak if chunk else []) for chunk i
 
 @pytest.mark.parametrize("chunk", RUNS)
 @pytest.mark.parametrize("name", KEEPS)
-def test_durability_is_what_trying_every_order_says(name, chunk):
+def test_durability_matches_brute_force(name, chunk):
     verdicts, wrong = Tally(), []
     for seed in range(chunk * CHUNK, (chunk + 1) * CHUNK):
         operations = ending(name, seed)
@@ -145,8 +145,8 @@ def test_durability_is_what_trying_every_order_says(name, chunk):
 
 
 @pytest.mark.parametrize("chunk", RUNS)
-def test_a_counter_that_some_order_explains_has_lost_nothing(chunk):
-    """The reverse is not asked: a sum may be wrong of which nobody can say what is missing."""
+def test_a_linearizable_counter_is_always_durable(chunk):
+    """The converse is not required: a sum can be wrong although no particular add is provably missing."""
     verdicts = Tally()
     for seed in range(chunk * CHUNK, (chunk + 1) * CHUNK):
         operations = ending("counter", seed)
@@ -161,7 +161,7 @@ def test_a_counter_that_some_order_explains_has_lost_nothing(chunk):
 
 @pytest.mark.parametrize("chunk", RUNS)
 @pytest.mark.parametrize("name", OBJECTS)
-def test_convergence_is_that_final_reads_are_equal_where_nothing_can_come_between(name, chunk):
+def test_convergence_requires_equal_final_reads_unless_an_update_is_indeterminate(name, chunk):
     verdicts = Tally()
     for seed in range(chunk * CHUNK // 4, (chunk + 1) * CHUNK // 4):
         operations = ending(name, seed, readers=3)
@@ -175,7 +175,7 @@ def test_convergence_is_that_final_reads_are_equal_where_nothing_can_come_betwee
 
 @pytest.mark.parametrize("name", OBJECTS)
 @pytest.mark.parametrize("check", [final_read_models.check_durability, final_read_models.check_convergence])
-def test_a_poor_budget_ends_in_unknown_and_never_in_a_guess(check, name):
+def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(check, name):
     for seed in range(100):
         operations = ending(name, seed, readers=2)
         right = judged(check, name, operations).verdict

@@ -1,4 +1,4 @@
-"""The general search: verdicts against trying every order, stopping and resuming, and what a budget leaves."""
+"""The general linearizability search: verdicts against brute force, resuming, and budgets."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.checkers import random_cas
 
 
 def every_order(calls, step, initial):
-    """Whether some order explains the calls: all orders are tried, with nothing left out."""
+    """Return whether some order explains the calls, without any pruning."""
     required = sum(1 << index for index, call in enumerate(calls) if call.returned != NEVER)
     reached = {(0, initial)}
     waiting = [(0, initial)]
@@ -51,8 +51,8 @@ def verdict_of(legal):
     return Verdict.VALID if legal else Verdict.INVALID
 
 
-class Nobody:
-    """A referee that hears nothing."""
+class NullChecker:
+    """An online checker that ignores every event."""
 
     def invoke(self, op):
         pass
@@ -62,10 +62,10 @@ class Nobody:
 
 
 @pytest.mark.parametrize("numbers", seeds(500, 4_000))
-def test_registers_with_cas_are_judged_as_by_trying_every_order(numbers):
+def test_cas_register_verdicts_match_brute_force(numbers):
     found = Counter()
     for seed in numbers:
-        operations = random_cas.run(seed, Nobody()).history.operations
+        operations = random_cas.run(seed, NullChecker()).history.operations
         legal = every_order(list(calls_known_at(operations, 0)), search_spec.register_step, 0)
         found[legal] += 1
         assert linearizable.check_register(RecordedHistory(operations), CheckBudget()).verdict is verdict_of(legal), (
@@ -91,7 +91,7 @@ NOS = {
 
 
 def stepping(thing, keys=()):
-    """How an object takes a call. With keys, a state is the tuple of theirs, in that order."""
+    """Return the step function of a specification. With `keys`, a state is a tuple with one entry per key."""
     places = {key: index for index, key in enumerate(keys)}
 
     def one(call, state):
@@ -115,7 +115,7 @@ def stepping(thing, keys=()):
 
 
 def _agrees(call, read, value, no):
-    """Whether the object's answer is the recorded one; nobody heard the answer of a call that did not return."""
+    """Return whether the specification's result matches the recorded one. A call without a return matches anything."""
     if call.returned == NEVER:
         return True
     return no == call.no and (not read or value == call.argument)
@@ -135,7 +135,7 @@ def random_calls(rng, asked, keys):
 
 
 @pytest.mark.parametrize("name", OBJECTS)
-def test_any_object_is_judged_as_by_trying_every_order(name):
+def test_verdicts_match_brute_force_for_every_object_type(name):
     thing, asked = OBJECTS[name]
     keys = ("a", "b") if name == "bank" else ()
     step = stepping(thing, keys)
@@ -150,9 +150,9 @@ def test_any_object_is_judged_as_by_trying_every_order(name):
     assert min(found.values()) >= 25, found
 
 
-def test_a_search_that_is_stopped_goes_on_where_it_was():
+def test_a_search_resumed_step_by_step_equals_an_uninterrupted_one():
     for seed in range(50):
-        calls = list(calls_known_at(random_cas.run(seed, Nobody()).history.operations, 0))
+        calls = list(calls_known_at(random_cas.run(seed, NullChecker()).history.operations, 0))
         whole = OrderSearch(calls, search_spec.register_step, [(0, frozenset())])
         pieces = OrderSearch(calls, search_spec.register_step, [(0, frozenset())])
         whole.run(1_000_000)
@@ -163,8 +163,8 @@ def test_a_search_that_is_stopped_goes_on_where_it_was():
 
 @pytest.mark.parametrize("numbers", seeds(200, 5_000))
 @pytest.mark.parametrize("cut_min", [2, 48])
-def test_live_and_afterwards_the_same_answers_of_a_cas_register_are_charged(cut_min, numbers, monkeypatch):
-    """With cuts after every other operation, and as they are."""
+def test_online_and_offline_cas_checks_charge_the_same_operations(cut_min, numbers, monkeypatch):
+    """Both with a checkpoint every second operation and with the usual interval."""
     monkeypatch.setattr(cas, "MIN_CHECKPOINT_OPERATIONS", cut_min)
     charged = 0
     for seed in numbers:
@@ -187,7 +187,7 @@ def operation(number, f, value, called, returned, key="x"):
 
 
 def hard(key, first, at, size=16):
-    """Writes that all overlap, and then two reads that cannot both be right: only trying all orders shows it."""
+    """Return overlapping writes and two contradictory reads, which only an exhaustive search refutes."""
     end = at + 2 * size
     writes = [operation(first + index, "write", index % 5 + 1, at + index, end + index, key) for index in range(size)]
     tried = operation(first + size, "cas", (1, 2), at + size, end + size, key)
@@ -195,7 +195,7 @@ def hard(key, first, at, size=16):
     return [*writes, tried, *reads]
 
 
-def test_what_the_budget_does_not_reach_is_unknown_and_says_which_keys():
+def test_keys_beyond_the_step_budget_are_listed_as_undecided():
     easy = [operation(1, "cas", (0, 1), 0, 1, "easy"), operation(2, "read", 1, 2, 3, "easy")]
     result = linearizable.check_register(RecordedHistory([*hard("hard", 10, 10), *easy]), CheckBudget(steps=3_000))
     assert (result.verdict, result.anomalies) == (Verdict.UNKNOWN, ())
@@ -203,21 +203,21 @@ def test_what_the_budget_does_not_reach_is_unknown_and_says_which_keys():
     assert result.why == tr("checkers.keys-undecided", why=tr("checkers.steps-spent"), count=1, all=2)
 
 
-def test_memory_is_a_budget_too():
+def test_exceeding_the_memory_budget_gives_unknown():
     result = linearizable.check_register(RecordedHistory(hard("hard", 10, 10)), CheckBudget(memory=500))
     assert (result.verdict, result.undecided) == (Verdict.UNKNOWN, ("hard",))
     assert QuotableText(result.why).startswith(quote("checkers.memory-spent"))
 
 
-def test_an_illegal_key_is_found_however_hard_the_keys_before_it_are():
-    """Keys take turns: in the order of the file the first one alone would have spent all steps."""
+def test_an_invalid_key_is_found_even_after_a_key_that_exhausts_the_budget():
+    """Keys are searched in turns. In file order, the first would use up all the steps."""
     wrong = [operation(1, "cas", (0, 1), 0, 1, "wrong"), operation(2, "read", 0, 2, 3, "wrong")]
     result = linearizable.check_register(RecordedHistory([*hard("hard", 10, 10), *wrong]), CheckBudget(steps=30_000))
     assert (result.verdict, result.undecided) == (Verdict.INVALID, ("hard",))
     assert [it.operations for it in result.anomalies] == [(2, 1)]
 
 
-def test_live_a_key_with_too_many_orders_is_given_up_and_never_charged(monkeypatch):
+def test_online_check_gives_up_on_a_key_with_too_many_orders_without_charging_it(monkeypatch):
     monkeypatch.setattr(cas, "SEARCH_STEPS", 1_000)
     referee = CasRegisterChecker()
     moments = [(op.called, 0, op) for op in hard("hard", 10, 10)]

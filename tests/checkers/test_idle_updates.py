@@ -1,4 +1,4 @@
-"""A judge that is not told of idle updates says what it would have said."""
+"""Pruning indeterminate updates that cannot matter leaves the verdict unchanged."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ from capgame.history.operation import Completion, Operation
 
 
 def history(rng):
-    """Few certain operations, and many that nobody knows the end of; of few values, or of so many that some are never
-    asked for."""
+    """Return a history with a few completed operations and many indeterminate ones."""
     operations, event, most = [], 0, rng.choice([3, 9])
     for number in range(1, rng.randint(4, 14)):
         f = rng.choice(["read", "write", "cas", "cas"])
@@ -33,7 +32,7 @@ def verdict(operations):
     return linearizable.check_linearizable({"": operations}, 0, search_spec.SEARCHABLE_REGISTER, CheckBudget()).verdict
 
 
-def test_idle_updates_decide_nothing():
+def test_pruning_idle_updates_keeps_the_verdict():
     rng = random.Random(5)
     fewer, verdicts = 0, []
     for _ in range(600):
@@ -46,13 +45,13 @@ def test_idle_updates_decide_nothing():
     assert 100 < verdicts.count(Verdict.INVALID) < 500
 
 
-def test_of_many_that_are_alike_few_are_left():
+def test_identical_indeterminate_updates_are_pruned_to_one():
     lost = [Operation(number, number, "", "cas", "", (1, 2), number, number) for number in range(1, 1_000)]
     read = Operation(1_000, 1_000, "", "read", "", 2, 1_000, 1_000, 0, Completion.OK, 1_001, 1_001)
     assert [op.id for op in prune_key([*lost, read])] == [1, 1_000]
 
 
-def test_a_write_can_do_what_a_cas_of_0_cannot():
+def test_pruning_keeps_the_only_write_that_explains_a_cas_mismatch():
     """Only the write can have made the register something else than 1."""
     written = Operation(1, 1, "", "write", "", 1, 0, 0, 0, Completion.OK, 1, 1)
     lost = [Operation(number, number, "", "cas", "", (0, 5 + number), number, number) for number in (2, 3)]

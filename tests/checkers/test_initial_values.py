@@ -1,4 +1,4 @@
-"""Keys that began with values of their own, or with what nobody knows: judged as by brute force with every value."""
+"""Keys with given or unknown initial values, against brute force over every initial value."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from tests.checkers.recording import Recording
 
 
 class AnyRegister(Register):
-    """One to which 0 may be written as well."""
+    """A register that also accepts a write of 0."""
 
     def step(self, f, argument, *states):
         return ((argument,), StepResult(argument)) if f == "write" else super().step(f, argument, *states)
@@ -61,13 +61,13 @@ CASES = {
 
 
 def left_over(operations, seed):
-    """The history without the operations that wrote some of its values: they were there before."""
+    """Drop some updates, so that their values look like initial ones."""
     rng = random.Random(seed)
     return [op for op in operations if op.f == "read" or rng.random() < 0.6]
 
 
 def beginning_as(operations, values):
-    """The same history of keys that begin as 0: what each began with and 0 have changed places."""
+    """Rewrite the history for keys that start at 0, by swapping 0 with each key's initial value."""
 
     def told(value, began):
         return 0 if value == began else ELSE if value == 0 else value
@@ -81,7 +81,7 @@ def beginning_as(operations, values):
 
 
 def found(operations, key):
-    """All that may matter as the first value of a key."""
+    """Return the candidate initial values of a key."""
     values = {op.value[0] if op.f == "cas" else op.value for op in operations if op.key == key and op.f != "write"}
     return [*sorted((it for it in values if it is not None), key=str), UNFOUND]
 
@@ -94,8 +94,8 @@ def judged(model, operations, beginnings):
 
 @pytest.mark.parametrize("model", CASES)
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
-def test_an_unknown_beginning_is_whatever_explains_the_history(model, numbers):
-    """Valid with some value for each key, invalid with none; models that leave histories undecided may do so here."""
+def test_with_unknown_initial_values_a_history_is_valid_if_any_value_explains_it(model, numbers):
+    """The causal and session models may also leave a history undecided."""
     history, explained = CASES[model]
     decided = 0
     for seed in numbers:
@@ -115,7 +115,7 @@ def test_an_unknown_beginning_is_whatever_explains_the_history(model, numbers):
 
 @pytest.mark.parametrize("model", CASES)
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
-def test_a_key_begins_with_what_somebody_says(model, numbers):
+def test_given_initial_values_match_brute_force(model, numbers):
     history, explained = CASES[model]
     for seed in numbers:
         operations = left_over(history(seed), seed)
@@ -129,8 +129,7 @@ def test_a_key_begins_with_what_somebody_says(model, numbers):
         )
 
 
-def test_what_was_overwritten_does_not_come_back():
-    """Whatever a key began with, it is stale once another value was acknowledged and read."""
+def test_an_overwritten_unknown_initial_value_is_stale():
     shift = Recording(key="x")
     for f, value in (("read", 71), ("write", 2), ("read", 2), ("read", 71)):
         shift.did(f, value)
@@ -143,8 +142,8 @@ def test_what_was_overwritten_does_not_come_back():
     assert begun.notes == (tr("checkers.from-beginning", shown="x=71", more=""),)
 
 
-def test_a_value_may_have_been_there_before_it_was_written():
-    """A cas that nobody knows the end of may have found it, and an overlapping read as well."""
+def test_the_initial_value_may_equal_a_value_written_later():
+    """An indeterminate cas may have found it before the write."""
     shift = Recording(key="x")
     shift.info(shift.begin("cas", (5, 6)))
     shift.did("read", 6)
@@ -153,7 +152,7 @@ def test_a_value_may_have_been_there_before_it_was_written():
     assert judged("cas-register", shift.operations, InitialValueOptions({"x": 4})) == "invalid"
 
 
-def test_nil_is_a_value_where_a_read_has_found_it():
+def test_a_nil_read_is_checked_against_the_given_initial_value():
     shift = Recording(key="x")
     shift.did("read", None)
     recorded = replace(shift.recorded(), initial=None)
@@ -182,7 +181,7 @@ def test_nil_is_a_value_where_a_read_has_found_it():
         ),
     ],
 )
-def test_a_beginning_that_means_nothing_is_refused(beginnings, model, said):
+def test_an_inapplicable_initial_option_is_rejected(beginnings, model, said):
     shift = Recording(key="x")
     shift.did("write", 1)
     with pytest.raises(BadInput, match=said):

@@ -1,4 +1,4 @@
-"""The workloads of Jepsen get the verdicts that its own checkers define."""
+"""Jepsen's workloads get the verdicts that its own checkers define."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ KEYS = (1, 2, 3)
 NOBODYS = 99  # an element that nobody adds
 
 
-class Servant:
-    """An object that is asked one thing at a time, and now and then forgets, repeats itself or makes something up."""
+class FaultyServer:
+    """A sequential server that sometimes loses, repeats or invents values."""
 
     def __init__(self, model, rng):
         self.model, self.rng = model, rng
@@ -30,7 +30,7 @@ class Servant:
         self.there, self.number, self.values, self.owner, self.count = [], 0, {}, None, 0
 
     def question(self):
-        """(name, what is asked)."""
+        """Return a random (f, value)."""
         rng, model = self.rng, self.model
         self.number += 1
         if model == "unique-ids":
@@ -78,7 +78,7 @@ class Servant:
         return tuple(told)
 
     def lock(self, op, wrong):
-        """A token, or None for no."""
+        """Return a fencing token, or None for a refusal."""
         free = self.owner is None or (self.owner == op.process and "reentrant" in self.model)
         if wrong or (free if op.f == "acquire" else self.owner == op.process):
             self.count += 1 if op.f == "acquire" else -1
@@ -89,7 +89,7 @@ class Servant:
 
 def history(model, seed, length=7):
     rng = random.Random(f"{model} {seed}")
-    servant, open_, operations, event = Servant(model, rng), {}, [], 0
+    servant, open_, operations, event = FaultyServer(model, rng), {}, [], 0
     processes = list(range(3))
     while len(operations) < length or open_:
         place = rng.randrange(len(processes))
@@ -113,22 +113,21 @@ def history(model, seed, length=7):
 
 
 def judged(model, operations):
-    """A counter's reads after its last add are marked as final, as Maelstrom marks them."""
+    """Check the history, marking a counter's reads after its last add as final, as Maelstrom does."""
     last = max((op.returned or 0 for op in operations if op.f == "add"), default=-1)
     final = frozenset(op.id for op in operations if model == "pn-counter" and op.f == "read" and op.called > last)
     return MODELS[model].check(RecordedHistory(operations, None, final=final), CheckBudget())
 
 
 def kept(op, element, there):
-    """What an operation on a set says of one element."""
+    """Return whether the element is present after the operation, or None if a read contradicts that."""
     if op.f != "read":
         return op.f == "add" if op.value == element else there
     return there if op.completion is not Completion.OK or (element in op.value) == there else None
 
 
 @pytest.mark.parametrize("few", seeds(100, 1_000))
-def test_an_element_may_be_added_again(few):
-    """Each element by itself is there or not, in some order of what was done to it."""
+def test_sets_with_readded_elements_match_brute_force(few):
     for seed in few:
         rng = random.Random(f"again {seed}")
         operations = history("set", seed)
@@ -147,7 +146,7 @@ def _of(element, there, op):
 
 @pytest.mark.parametrize("few", seeds(100, 1_000))
 @pytest.mark.parametrize("model", DEFINITIONS)
-def test_a_verdict_is_that_of_the_definition(model, few):
+def test_verdict_matches_the_reference_checker(model, few):
     said = Counter()
     for seed in few:
         operations = history(model, seed)
@@ -160,7 +159,7 @@ def test_a_verdict_is_that_of_the_definition(model, few):
 
 
 def read_at_the_end(seed):
-    """A set to which some add, and which one client reads when they are done; now and then with a stranger in it."""
+    """Return adds followed by one final read, which sometimes has an element that was never added."""
     rng = random.Random(f"at the end {seed}")
     operations = [op for op in history("set-full", seed) if op.f == "add"]
     end = max((op.returned or op.called for op in operations), default=0)
@@ -174,8 +173,8 @@ def view(number, at, shown):
 
 
 @pytest.mark.parametrize("few", seeds(100, 1_000))
-def test_set_full_judges_the_workload_set_as_well(few):
-    """It is undecided only where the final read shows nothing that anybody added."""
+def test_set_full_agrees_with_jepsens_set_checker_on_a_final_read(few):
+    """It is undecided only if the final read shows no added element."""
     said = Counter()
     for seed in few:
         operations = read_at_the_end(seed)
@@ -186,7 +185,7 @@ def test_set_full_judges_the_workload_set_as_well(few):
     assert min(said[True], said[False]) >= len(few) // 20, said
 
 
-def test_a_stranger_in_a_set_is_charged_once():
+def test_elements_that_were_never_added_are_charged_once():
     add = Operation(1, 1, "", "add", "", 3, 1, 1, 0, Completion.OK, 2, 2)
     operations = [add, view(2, 3, (3, 98, 99)), view(3, 5, (3, 98, 99))]
     (anomaly,) = judged("set-full", operations).anomalies
@@ -198,6 +197,6 @@ def test_a_stranger_in_a_set_is_charged_once():
     assert MODELS["set-full"].check(RecordedHistory(operations, (98, 99)), CheckBudget()).verdict.value == "valid"
 
 
-def test_an_answer_of_nil_is_told_as_nil():
+def test_a_duplicate_nil_id_is_printed_as_nil():
     given = [Operation(n, n, "", "generate", "", None, n, n, 0, Completion.OK, n + 2, n + 2) for n in (1, 2)]
     assert quote("checkers.same-id", value="nil") in QuotableText(judged("unique-ids", given).anomalies[0].sentence)

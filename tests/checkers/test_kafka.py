@@ -1,4 +1,4 @@
-"""Histories of logs get the verdict and the names that Jepsen's `kafka` workload defines."""
+"""Log histories get the verdicts and anomaly names of Jepsen's `kafka` workload."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ KINDS = 14  # that there are
 
 
 def history(*lines: str) -> str:
-    """EDN of operations one after the other, each "PROCESS [TYPE] F ASKED [ANSWERED]"."""
+    """Return the EDN of sequential operations, each given as "PROCESS [TYPE] F INVOKED [COMPLETED]"."""
     told = []
     for line in lines:
         process, *words = line.split(maxsplit=2)
@@ -46,7 +46,7 @@ def history(*lines: str) -> str:
 
 
 def halves(values: str) -> tuple[str, str]:
-    """Two forms beside each other; one that stands alone is both."""
+    """Split two adjacent forms. A single form is returned twice."""
     depth = 0
     for place, character in enumerate(values):
         depth += (character in "[{") - (character in "]}")
@@ -160,14 +160,14 @@ def kinds(text: str) -> set[str]:
         ),
     ],
 )  # fmt: skip
-def test_each_anomaly_has_its_name_and_its_near_miss_none(kind: str, wrong: list[str], right: list[str]) -> None:
+def test_each_anomaly_is_named_and_its_near_miss_is_valid(kind: str, wrong: list[str], right: list[str]) -> None:
     assert kinds(history(*wrong)) == {kind}
     found = judged(history(*right))
     assert (found.verdict.value, found.anomalies) == ("valid", ())
 
 
-def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
-    """`int-send-skip` is told, and is no fault."""
+def test_other_sends_may_interleave_with_a_transactions_sends() -> None:
+    """`int-send-skip` is reported but allowed."""
     text = history(
         '0 txn [[:send "x" 1] [:send "x" 3]] [[:send "x" [0 1]] [:send "x" [2 3]]]',
         '1 send [[:send "x" 2]] [[:send "x" [1 2]]]',
@@ -178,7 +178,7 @@ def test_writes_of_others_may_stand_between_those_of_a_transaction() -> None:
     assert found.lines == (tr("checkers.log-allowed", count=1, kind="int-send-skip"),)
 
 
-def test_a_message_that_was_not_polled_yet_is_told() -> None:
+def test_unpolled_messages_are_counted_as_unseen() -> None:
     found = judged(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[0 1]]}]]'))
     assert (found.verdict.value, found.facts["unseen"]) == ("valid", 2)
     assert found.lines == (tr("checkers.log-unseen", count=2),)
@@ -196,7 +196,7 @@ def test_consumers_that_subscribe_may_skip_and_go_back_between_polls() -> None:
         assert kinds(log) == ({"int-nonmonotonic-poll"} if name == "y" else set())
 
 
-def test_a_consumer_that_seeks_to_the_beginning_reads_anew() -> None:
+def test_a_consumer_that_seeks_to_the_beginning_may_poll_again() -> None:
     text = history(f"0 {SENT}", f"1 {ALL}", '1 assign ["x"]', f"1 {ALL}")
     assert kinds(text) == {"nonmonotonic-poll"}
     assert not kinds(text.replace('["x"]}', '["x"], :seek-to-beginning? true}'))
@@ -211,12 +211,12 @@ def test_a_consumer_that_seeks_to_the_beginning_reads_anew() -> None:
         ["0 poll [[:poll]] [[:poll {}]]"],
     ],
 )
-def test_logs_that_nobody_read_are_not_decided(did: list[str]) -> None:
+def test_a_history_without_polled_messages_is_unknown(did: list[str]) -> None:
     assert judged(history(*did)).verdict.value == "unknown"
 
 
-def test_a_charge_names_all_that_one_looks_for(tmp_path) -> None:
-    """Process, key, offset, value and line; and the model is proposed where none is given."""
+def test_a_lost_write_report_names_process_key_offset_value_and_line(tmp_path) -> None:
+    """The command also suggests the model if none is given."""
     path = tmp_path / "logs.edn"
     path.write_text(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[1 2] [2 3]]}]]'))
     said = capgame("check", str(path), "--workload", "kafka")
@@ -236,7 +236,7 @@ def test_a_charge_names_all_that_one_looks_for(tmp_path) -> None:
     assert quote("check.fitting", fitting="kafka") in capgame("check", str(path)).stderr
 
 
-def test_steps_of_another_form_are_refused() -> None:
+def test_malformed_steps_are_rejected() -> None:
     refused = history('0 send [[:send "x" 1]]', '1 poll [[:poll]] [[:poll {"x" [1 2]}]]')
     with pytest.raises(
         Exception, match=(quote("checkers.argument-of", f="poll", id=2) + "…" + quote("models.log-steps")).pattern
@@ -256,19 +256,19 @@ def test_steps_of_another_form_are_refused() -> None:
         "[]",
     ],
 )
-def test_an_ok_with_other_steps_than_were_asked_is_refused(f: str, told: str) -> None:
+def test_an_ok_whose_steps_differ_from_its_invocation_is_rejected(f: str, told: str) -> None:
     with refusal(verbatim("logs.edn:2:…") + Quote(r"\b1\b", "1")):
         judged(history(f'0 {f} [[:send "x" 1] [:poll]] {told}'))
 
 
 @pytest.mark.parametrize("told", ['[[:send "x" [0 1]]]', '[[:send "x" [0 7]]]'])
-def test_what_was_asked_counts_where_an_unknown_end_tells_less(told: str) -> None:
+def test_an_info_completion_with_other_steps_falls_back_to_the_invocation(told: str) -> None:
     asked = '[[:send "x" 1] [:send "x" 2]]'
     assert not kinds(history(f"0 info send {asked} {told}", '1 poll [[:poll]] [[:poll {"x" [[0 1] [1 2]]}]]'))
 
 
 def as_json(text: str) -> str:
-    """The same history as JSON lines, in which keys of an object are texts."""
+    """Convert the history to JSON lines, in which object keys are strings."""
     recorded = read_history(io.BytesIO(text.encode()), "logs.edn")
     told = []
     for op in recorded.operations:
@@ -289,13 +289,13 @@ def step(told):
 
 
 def as_log(text: str) -> str:
-    """The same as Jepsen prints it: four columns."""
+    """Convert the history to the four columns of Jepsen's log."""
     return "\n".join("\t".join(line.strip("{}").split(", ", 4)[place].split(" ", 1)[1] for place in (1, 2, 3, 4))
                      for line in text.splitlines())  # fmt: skip
 
 
-def test_each_format_tells_the_same() -> None:
-    """Whole numbers as keys are texts in JSON."""
+def test_edn_json_and_log_formats_give_the_same_anomalies() -> None:
+    """In JSON, integer keys become strings."""
     text = history(f"0 {SENT}", f"1 {ALL}", '2 poll [[:poll]] [[:poll {"x" [[1 2]]}]]', f"2 {ALL}").replace('"x"', "7")
     found = [judged(it).anomalies for it in (text, as_json(text), as_log(text))]
     assert found[0] == found[1] == found[2]
@@ -306,8 +306,8 @@ def test_each_format_tells_the_same() -> None:
 
 
 @pytest.mark.parametrize("few", seeds(50, 1_000))
-def test_an_honest_store_is_always_valid(few: range) -> None:
-    """Whatever its clients do: transactions, timeouts, crashes, other logs."""
+def test_a_correct_store_is_always_valid(few: range) -> None:
+    """Its clients use transactions, time out, crash and switch logs."""
     for seed in few:
         found = MODELS["kafka"].check(LogStore(seed).history(), CheckBudget())
         assert (found.verdict.value, found.anomalies) == ("valid", ()), seed
@@ -326,7 +326,7 @@ def test_a_planted_fault_is_found_and_named(fault: str, few: range) -> None:
 
 
 def noise(rng: random.Random) -> list[Operation]:
-    """A few operations in which anything may stand anywhere."""
+    """Return a few operations with arbitrary contents."""
     operations: list[Operation] = []
     for number in range(1, rng.randint(3, 9)):
         f = rng.choices(["send", "poll", "txn", "assign", "subscribe", "crash"], [6, 7, 3, 2, 1, 1])[0]
@@ -352,8 +352,7 @@ def noisy_step(name: str, rng: random.Random) -> tuple[Any, ...]:
 
 
 @pytest.mark.parametrize("few", seeds(500, 20_000))
-def test_the_anomalies_are_those_of_the_definition(few: range) -> None:
-    """Each of them by key, in histories in which anything may stand anywhere."""
+def test_anomalies_match_the_reference_checker_on_random_histories(few: range) -> None:
     seen: Counter[str] = Counter()
     for seed in few:
         operations = noise(random.Random(f"noise {seed}"))

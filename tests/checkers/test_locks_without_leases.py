@@ -1,4 +1,4 @@
-"""A lock without leases is free once anybody has released it, and who is told that it is held heard the truth."""
+"""Locks without leases, which any process may release."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def verdict(model, shift):
 
 
 @pytest.mark.parametrize("model", ["lock", "mutex", "reentrant-mutex", "fenced-mutex", "reentrant-fenced-mutex"])
-def test_held_is_an_answer_that_somebody_has_it(model):
+def test_a_held_response_is_valid_only_while_the_lock_is_held(model):
     shift = Recording()
     shift.did("acquire", process=1)
     shift.fail(shift.begin("acquire", process=2), no="held")
@@ -26,7 +26,7 @@ def test_held_is_an_answer_that_somebody_has_it(model):
 
 
 @pytest.mark.parametrize("end", [Recording.end, Recording.info, lambda *_: None, Recording.fail])
-def test_a_release_under_way_may_have_freed_the_lock_of_another(end):
+def test_a_pending_release_may_free_a_lock_held_by_another_process(end):
     shift = Recording()
     shift.did("acquire", process=1)
     release = shift.begin("release", process=2)
@@ -36,7 +36,7 @@ def test_a_release_under_way_may_have_freed_the_lock_of_another(end):
     assert [verdict("lock", shift), verdict("mutex", shift)] == [expected, expected]
 
 
-def test_the_holder_is_named_although_he_releases_the_lock_later():
+def test_the_message_names_the_holder_even_if_it_releases_later():
     shift = Recording(key="l1")
     shift.did("acquire", process=1)
     shift.did("acquire", process=2)
@@ -47,8 +47,8 @@ def test_the_holder_is_named_although_he_releases_the_lock_later():
     ) in QuotableText(anomaly.sentence)
 
 
-def test_who_asked_again_in_vain_releases_what_he_has():
-    """His client gave up the second acquire, and goes on under the same name."""
+def test_a_release_after_an_indeterminate_second_acquire_frees_the_lock():
+    """The client gave up on the second acquire and kept its process id."""
     shift = Recording()
     shift.did("acquire", process=1)
     shift.info(shift.begin("acquire", process=1))

@@ -1,4 +1,4 @@
-"""The fewest charges are the fewest: no smaller set of answers, put aside, leaves a history that is right."""
+"""The minimum number of reads whose removal makes a history valid."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def right_without(model, recorded, aside):
 
 
 @pytest.mark.parametrize("model", SERVED)
-def test_so_many_suffice_and_fewer_do_not(model):
+def test_minimum_anomaly_count_matches_brute_force(model):
     told = 0
     for seed in range(HISTORIES):
         recorded = history(model, seed)
@@ -44,8 +44,8 @@ def test_so_many_suffice_and_fewer_do_not(model):
     assert told >= 2
 
 
-def test_greedy_charges_may_be_more_than_the_fewest():
-    """One early answer that came from the future is charged to all that follow it."""
+def test_greedy_charges_may_exceed_the_minimum():
+    """Greedy blame accepts one early read of the new value, and charges all the later reads."""
     told = Recording(key="x", group="")
     told.did("write", 1, process=0)
     slow = told.begin("write", 2, process=1)
@@ -58,21 +58,20 @@ def test_greedy_charges_may_be_more_than_the_fewest():
     assert fewest("register", recorded) == 1
 
 
-def test_a_right_history_needs_none():
+def test_a_valid_history_has_a_minimum_of_zero():
     told = Recording(key="x")
     told.did("write", 1, process=0)
     told.did("read", 1, process=1)
     assert fewest("register", told.recorded()) == 0
 
 
-def test_what_is_not_an_answer_to_a_question_has_no_fewest():
+def test_the_minimum_is_none_if_an_update_is_at_fault():
     told = Recording(key="x")
     told.did("withdraw", 7, process=0)
     assert fewest("bank", told.recorded(opening=5)) is None
 
 
-def test_sets_are_hit_with_the_fewest():
-    """Where one element is in all of them, it is enough."""
+def test_minimum_hitting_set_picks_shared_elements():
     cores = [frozenset(core) for core in ({1, 2}, {2, 3}, {2, 4, 5}, {6}, {6, 7})]
     assert minimum_hitting_set(cores) == {2, 6}
     assert minimum_hitting_set([]) == set()

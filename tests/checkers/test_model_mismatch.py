@@ -1,4 +1,4 @@
-"""A history of another object than the model's is refused: where, what, what was expected, and which models fit."""
+"""A history that doesn't fit the model is rejected with its line, the expected form and the models that fit."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ OWN = {  # (operation, argument, answer) of each object
 
 
 def told(operations):
-    """One after the other, each by the same client."""
+    """Return the EDN of sequential operations by one process."""
     lines = []
     for f, argument, answer in operations:
         lines.append(f"{{:process 1 :type :invoke :f :{f} :value {argument}}}")
@@ -48,7 +48,7 @@ def refused(model, text):
 
 
 @pytest.mark.parametrize("model", OWN)
-def test_each_model_takes_its_own_and_refuses_all_others(model):
+def test_each_model_accepts_its_own_operations_and_rejects_the_others(model):
     assert checked(model, told(OWN[model])).verdict is Verdict.VALID
     for other, operations in OWN.items():
         if other != model:
@@ -58,7 +58,7 @@ def test_each_model_takes_its_own_and_refuses_all_others(model):
             assert f"--model {other}" in said or (model, other) in {("counter", "set"), ("set", "counter")}
 
 
-def test_the_line_and_the_operation_are_named():
+def test_the_error_names_the_line_and_the_operation():
     text = told([("add", "1", "1"), ("write", "1", "1")])
     assert refused("counter", text) == (
         "h.edn:3: "
@@ -70,7 +70,7 @@ def test_the_line_and_the_operation_are_named():
     )
 
 
-def test_an_argument_of_another_kind_is_named():
+def test_an_argument_of_the_wrong_type_is_named():
     assert "h.edn:1: " + quote("checkers.argument-of", model="counter", f="add", id=1) + ": " + is_not(
         '":a"', "records.a-number"
     ) in QuotableText(refused("counter", told([("add", '":a"', "nil")])))
@@ -79,7 +79,7 @@ def test_an_argument_of_another_kind_is_named():
     ) in QuotableText(refused("sequential", told([("cas", "3", "3")])))
 
 
-def test_what_a_read_returns_tells_a_set_from_a_counter():
+def test_the_type_of_read_results_distinguishes_a_set_from_a_counter():
     added = ("add", "1", "1")
     assert "h.edn:3: " + quote("checkers.answer-of", model="counter", f="read", id=2) + ": " + is_not(
         "[1]", "records.a-number"
@@ -89,12 +89,12 @@ def test_what_a_read_returns_tells_a_set_from_a_counter():
     )
 
 
-def test_one_answer_of_another_kind_is_wrong_and_not_foreign():
+def test_a_single_result_of_the_wrong_type_is_an_anomaly_not_an_input_error():
     text = told([("add", "1", "1"), ("read", "nil", "1"), ("read", "nil", '"x"')])
     assert checked("counter", text).verdict is Verdict.INVALID
 
 
-def test_a_parameter_of_another_kind_is_refused():
+def test_a_parameter_of_the_wrong_type_is_rejected():
     recorded = replace(read_history(io.BytesIO(told(OWN["tickets"]).encode()), "h.edn"), parameters={"seats": "many"})
     with refusal(
         quote("checkers.parameter", name="seats")
@@ -105,8 +105,8 @@ def test_a_parameter_of_another_kind_is_refused():
 
 
 @pytest.mark.parametrize("initial", ["x", 5, (7, 8), None])
-def test_a_beginning_of_another_kind_is_none(initial):
-    """Sums begin with 0 then, sets with nothing, texts with no character."""
+def test_an_initial_value_of_the_wrong_type_still_gives_a_verdict(initial):
+    """Sums then start at 0, and sets and strings start empty."""
     for model in ("counter", "set", "append-kv", "bank"):
         recorded = replace(read_history(io.BytesIO(told(OWN[model]).encode()), "h.edn"), initial=initial)
         assert MODELS[model].check(recorded, CheckBudget()).verdict is not Verdict.UNKNOWN

@@ -1,4 +1,4 @@
-"""An answered read of nil says nothing where keys begin as something else, also if somebody wrote nil."""
+"""A nil read is ignored unless the initial value is nil, even if nil was written."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ MODELS_OF_REGISTERS = ("register", "cas-register", "sequential", "causal", "caus
 
 
 @pytest.mark.parametrize("model", MODELS_OF_REGISTERS)
-def test_nil_means_the_same_to_every_model_of_registers(model):
+def test_every_register_model_treats_nil_reads_alike(model):
     shift = Recording()
     for value in (None, 1):
         shift.did("write", value, process=1)

@@ -1,4 +1,4 @@
-"""Counters, sets, banks, box offices and locks: checkers against their definitions, and live against afterwards."""
+"""Counter, set, bank, ticket and lock checkers against brute force, and online against offline."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ PLAIN, ALL = 1, 40  # chunks
 
 
 class Feed:
-    """A referee that remembers what it charged."""
+    """Wraps an online checker and collects its anomalies."""
 
     def __init__(self, referee):
         self.referee = referee
@@ -51,7 +51,7 @@ def counter_question(rng, number):
 
 
 def member_question(add, remove, view, share):
-    """Adds of unique members, and removes of some that there may be."""
+    """Return a generator of views, adds of unique members, and removes of members that may exist."""
 
     def question(rng, number):
         key = rng.choice("xxxy")
@@ -74,7 +74,7 @@ HOLDERS_DO = ("job", "job", "job", "release")
 
 
 def lock_run(seed, referee=None, with_jobs=False):
-    """A lock service that errs: it answers as it likes, more often right than wrong."""
+    """Return the history of a lock service that sometimes answers wrongly."""
     rng = random.Random(f"lock {seed}")
     history, open_ops, holding, held = History(), {}, {}, set()
     processes = list(range(rng.choice([2, 2, 3, 4])))
@@ -199,20 +199,20 @@ def differences(model, seeds):
 
 @pytest.mark.parametrize("chunk", range(PLAIN))
 @pytest.mark.parametrize("model", MODELS)
-def test_a_checker_says_what_its_definition_says(model, chunk):
+def test_checker_matches_brute_force(model, chunk):
     assert differences(model, range(chunk * CHUNK, (chunk + 1) * CHUNK)) == []
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("chunk", range(PLAIN, ALL))
 @pytest.mark.parametrize("model", MODELS)
-def test_a_checker_says_what_its_definition_says_of_many(model, chunk):
+def test_checker_matches_brute_force_on_many_seeds(model, chunk):
     assert differences(model, range(chunk * CHUNK, (chunk + 1) * CHUNK)) == []
 
 
 @pytest.mark.parametrize("numbers", seeds(300, 5_000))
 @pytest.mark.parametrize("model", MODELS)
-def test_live_and_afterwards_charge_the_same(model, numbers):
+def test_online_and_offline_checks_charge_the_same_operations(model, numbers):
     run, _, referee = MODELS[model][:3]
     for seed in numbers:
         feed = Feed(referee())
@@ -221,7 +221,7 @@ def test_live_and_afterwards_charge_the_same(model, numbers):
 
 
 @pytest.mark.parametrize("model", MODELS)
-def test_the_random_histories_are_worth_judging(model):
+def test_random_histories_include_valid_invalid_and_indeterminate_cases(model):
     run = MODELS[model][0]
     histories = [run(seed) for seed in range(300)]
     verdicts = Tally(judged(model, operations).verdict for operations in histories)
@@ -231,7 +231,7 @@ def test_the_random_histories_are_worth_judging(model):
 
 @pytest.mark.parametrize("numbers", seeds(80, 400))
 @pytest.mark.parametrize("model", MODELS)
-def test_a_poor_budget_ends_in_unknown_and_never_in_a_guess(model, numbers):
+def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(model, numbers):
     run, _, _, check, parameters = MODELS[model]
     for seed in numbers:
         operations = run(seed)
@@ -243,7 +243,7 @@ def test_a_poor_budget_ends_in_unknown_and_never_in_a_guess(model, numbers):
 
 
 # What is left out of the argument, in which model it must show, and how it is left out.
-TWINS = {
+BROKEN_VARIANTS = {
     "a failed update is not looked into again": ("counter", ClaimQueue, "lower", lambda *_, **__: []),
     "a deposit that failed may have covered": ("bank", ClaimQueue, "lower", lambda *_, **__: []),
     "an unknown update counts as done": ("counter", SumLedger, "unsure", SumLedger.happened),
@@ -268,8 +268,8 @@ TWINS = {
 }
 
 
-@pytest.mark.parametrize("twin", TWINS)
-def test_a_checker_that_lacks_a_part_of_the_argument_is_caught(twin, monkeypatch):
-    model, owner, name, broken = TWINS[twin]
+@pytest.mark.parametrize("variant", BROKEN_VARIANTS)
+def test_brute_force_catches_a_checker_with_one_rule_removed(variant, monkeypatch):
+    model, owner, name, broken = BROKEN_VARIANTS[variant]
     monkeypatch.setattr(owner, name, broken)
     assert any(differences(model, [seed]) for seed in range(1_500))

@@ -1,4 +1,4 @@
-"""The live judges of causal consistency and of session guarantees: as right as the checkers, and at the same moment."""
+"""The online checkers of causal consistency and session guarantees."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def history(seed, longest=9):
 
 
 def fed(referee, operations):
-    """The charges, each with the event that brought it."""
+    """Feed the operations to the checker, and return (event index, anomaly) pairs."""
     charges = []
     for called, op in iter_events(operations):
         if called:
@@ -69,7 +69,7 @@ def verdict(model, operations):
 
 @pytest.mark.parametrize("numbers", seeds(PLAIN, RUNS))
 @pytest.mark.parametrize("model", JUDGES)
-def test_the_first_charge_comes_when_the_history_so_far_turns_invalid(model, numbers):
+def test_the_first_anomaly_is_reported_as_soon_as_the_prefix_is_invalid(model, numbers):
     referee, _ = JUDGES[model]
     for seed in numbers:
         operations = history(seed)
@@ -83,8 +83,8 @@ def test_the_first_charge_comes_when_the_history_so_far_turns_invalid(model, num
 
 @pytest.mark.parametrize("numbers", seeds(PLAIN, RUNS))
 @pytest.mark.parametrize("model", JUDGES)
-def test_afterwards_the_same_is_charged(model, numbers):
-    """Of every history in which nobody reads what is written only later."""
+def test_online_and_offline_checks_charge_the_same_operations(model, numbers):
+    """Histories that read a value before its write is invoked are skipped."""
     referee, _ = JUDGES[model]
     for seed in numbers:
         operations = history(seed, 16)
@@ -98,8 +98,8 @@ def test_afterwards_the_same_is_charged(model, numbers):
 
 @pytest.mark.parametrize("numbers", seeds(PLAIN, 2_000))
 @pytest.mark.parametrize("model", JUDGES)
-def test_what_was_charged_is_enough(model, numbers):
-    """What is charged live is set aside, and what is left is valid (nobody here is refused after he was read)."""
+def test_removing_the_charged_operations_makes_the_history_valid(model, numbers):
+    """Histories with failed operations are skipped."""
     referee, truth = JUDGES[model]
     for seed in numbers:
         operations = history(seed, 7)
@@ -109,7 +109,7 @@ def test_what_was_charged_is_enough(model, numbers):
 
 
 @pytest.mark.slow
-def test_the_random_histories_are_worth_judging():
+def test_random_histories_include_every_causal_anomaly():
     kinds = Counter()
     for seed in range(1_500):
         for _, anomaly in fed(CausalChecker(), history(seed)):
@@ -129,8 +129,8 @@ def test_sessions_never_charge_a_leak(numbers):
 # ── broken twins
 
 
-class Twin(CausalChecker):
-    """A referee whose causal order lacks one part of the argument."""
+class BrokenChecker(CausalChecker):
+    """A checker whose subclasses each remove one rule from the causal order."""
 
     Order = CausalOrder
 
@@ -139,21 +139,21 @@ class Twin(CausalChecker):
         self._causality = self.Order()
 
 
-class ForgetsItsOwnWrites(Twin):
+class ForgetsItsOwnWrites(BrokenChecker):
     class Order(CausalOrder):
         def _acknowledge(self, session, written):
             session.open = None
             self._appear(written)
 
 
-class ForgetsWhatItRead(Twin):
+class ForgetsWhatItRead(BrokenChecker):
     class Order(CausalOrder):
         def _learn(self, session, op, written, clock):
             super()._learn(session, op, written, clock)
             session.clock = session.seen[-2].clock if len(session.seen) > 1 else causality.INITIAL_CLOCK
 
 
-class ForgetsTheWritersCauses(Twin):
+class ForgetsTheWritersCauses(BrokenChecker):
     class Order(CausalOrder):
         def invoke_write(self, op):
             super().invoke_write(op)
@@ -161,22 +161,22 @@ class ForgetsTheWritersCauses(Twin):
             written.clock = [0] * written.line + [written.number]
 
 
-class BindsUnknownWrites(Twin):
-    """Takes a write for done, and its session for knowing it, when its client gives up on it."""
+class BindsUnknownWrites(BrokenChecker):
+    """Treats an indeterminate write as acknowledged."""
 
     class Order(CausalOrder):
         def _start_new_line(self, session):
             self._acknowledge(session, session.open)
 
 
-class BelievesRefusedWrites(Twin):
+class BelievesRefusedWrites(BrokenChecker):
     class Order(CausalOrder):
         def _refuse(self, session, written):
             session.open = None
 
 
-@pytest.mark.parametrize("twin", Twin.__subclasses__())
-def test_a_referee_that_lacks_a_part_of_the_argument_is_caught(twin):
+@pytest.mark.parametrize("variant", BrokenChecker.__subclasses__())
+def test_brute_force_catches_a_checker_with_one_rule_removed(variant):
     def wrong(referee):
         for seed in range(1_500):
             operations = history(seed, 6)
@@ -185,14 +185,14 @@ def test_a_referee_that_lacks_a_part_of_the_argument_is_caught(twin):
                 return True
         return False
 
-    assert wrong(twin)
+    assert wrong(variant)
 
 
 # ── what it says
 
 
 class Story:
-    """A history written by hand; each call is one operation, answered a tenth of a second after it was asked."""
+    """A scripted history. Each call adds one operation that takes a tenth of a second."""
 
     def __init__(self):
         self.operations = []
@@ -208,7 +208,7 @@ class Story:
         return self
 
     def verdicts(self):
-        """By the four weaker models, strongest first."""
+        """Return whether each of the four weaker models holds, strongest first."""
         ladder = ("sequential", "causal-convergence", "causal", "sessions")
         return [verdict(model, self.operations) is Verdict.VALID for model in ladder]
 
@@ -230,7 +230,7 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
     )
 
 
-def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_end():
+def test_writes_read_in_opposite_orders_violate_causal_convergence_only():
     story = Story()(1, "w x 1")(2, "w x 2")(3, "r x 1")(3, "r x 2")(4, "r x 2")(4, "r x 1")
     assert story.verdicts() == [False, False, True, True]
     ((kind, said),) = story.said("causal-convergence")
@@ -239,24 +239,24 @@ def test_readers_that_see_two_writes_in_opposite_orders_need_one_winner_at_the_e
     assert said == although(f"eu4…x=v1 {answer_time('0.6 s', from_='n4')}", lost)
 
 
-def test_a_session_that_keeps_changing_its_mind_about_two_concurrent_writes_is_only_causal():
+def test_a_session_alternating_between_concurrent_writes_is_causal_but_not_convergent():
     story = Story()(1, "w x 1")(2, "w x 2")(3, "r x 1")(3, "r x 2")(3, "r x 1")
     assert story.verdicts() == [False, False, True, True]
 
 
-def test_an_effect_without_its_cause_is_a_leak_and_no_session_lost_anything():
+def test_an_effect_without_its_cause_is_a_leak_but_keeps_session_guarantees():
     story = Story()(1, "w acl 1")(1, "w post 2")(3, "r post 2")(3, "r acl 0")
     assert story.verdicts() == [False, False, False, True]
     knew = quote("judge.missing-cause", effect="post=v2", when=answer_time("0.3 s", from_="n3"), cause="acl=v1")
     assert story.said() == [(AnomalyKind.LEAK, although(f"eu3…acl=v0 {answer_time('0.4 s', from_='n3')}", knew))]
 
 
-def test_a_cause_may_come_through_a_third_session():
+def test_causality_is_transitive_across_sessions():
     story = Story()(1, "w x 1")(2, "r x 1")(2, "w y 2")(3, "r y 2")(3, "w z 3")(4, "r z 3")(4, "r x 0")
     assert story.verdicts() == [False, False, False, True]
 
 
-def test_not_seeing_what_one_wrote_oneself():
+def test_missing_ones_own_write_violates_every_model():
     story = Story()(1, "w x 1")(1, "r x 0")
     assert story.verdicts() == [False, False, False, False]
     own = quote("judge.own-acknowledged", value="v1", when=answer_time("0.1 s", by="n1"))
@@ -265,7 +265,7 @@ def test_not_seeing_what_one_wrote_oneself():
     ]
 
 
-def test_reading_something_older_than_before():
+def test_a_non_monotonic_read_violates_every_model():
     story = Story()(1, "w x 1")(1, "w x 2")(2, "r x 2")(2, "r x 1")
     assert story.verdicts() == [False, False, False, False]
     back = quote("judge.it-had-read", value="v2", when=answer_time("0.3 s", from_="n2"))
@@ -274,13 +274,13 @@ def test_reading_something_older_than_before():
     ]
 
 
-def test_a_write_that_follows_a_read_is_the_newer_one():
-    """Writes follow reads: whoever has seen v2 may not go back to the v1 that its writer had read."""
+def test_writes_follow_reads():
+    """A session that has seen v2 may not go back to the v1 that v2's writer had read."""
     story = Story()(1, "w x 1")(2, "r x 1")(2, "w x 2")(3, "r x 2")(3, "r x 1")
     assert [kind for kind, _ in story.said("sessions")] == [AnomalyKind.WENT_BACK]
 
 
-def test_nobody_wrote_it():
+def test_an_unwritten_value_is_a_phantom_read_in_every_weak_model():
     story = Story()(1, "w x 1")(2, "r x 9")
     said = quote(
         "judge.although",
@@ -291,8 +291,8 @@ def test_nobody_wrote_it():
         assert story.said(model) == [(AnomalyKind.PHANTOM_READ, said)]
 
 
-def test_two_answers_that_are_each_others_cause():
-    """Without real time a read may come first in the recording; not if its value was written because of it."""
+def test_a_causal_cycle_is_a_phantom_read():
+    """Without real time, a read may precede its write in the history, unless the write depends on that read."""
     assert Story()(1, "r x 1")(2, "w x 1").verdicts() == [True, True, True, True]
     story = Story()(1, "r x 2")(1, "w y 1")(2, "r y 1")(2, "w x 2")
     assert story.verdicts() == [False, False, False, True]
@@ -300,7 +300,7 @@ def test_two_answers_that_are_each_others_cause():
     assert story.said() == [(AnomalyKind.PHANTOM_READ, although(f"eu1…x=v2 {answer_time('0.1 s', from_='n1')}", later))]
 
 
-def test_an_unknown_write_binds_nobody_until_it_is_read():
+def test_an_indeterminate_write_constrains_nothing_until_it_is_read():
     story = Story()(1, "w x 1")(1, "w x 2", Completion.INFO)(2, "r x 1")
     assert story.verdicts() == [True, True, True, True]
     assert story(2, "r x 2")(2, "r x 1").verdicts() == [False, False, False, False]
@@ -322,7 +322,7 @@ def test_a_write_that_is_refused_after_it_was_read_charges_its_first_reader():
 # ── what it cannot judge
 
 
-def test_a_value_that_was_written_twice_is_unknown_and_the_rest_still_counts():
+def test_a_value_written_twice_gives_unknown_unless_another_key_is_invalid():
     story = Story()(1, "w x 1")(2, "w x 1")(2, "w x 2")(3, "r x 1")
     for check in CHECKS:
         result = check(RecordedHistory(story.operations), CheckBudget())
@@ -331,7 +331,7 @@ def test_a_value_that_was_written_twice_is_unknown_and_the_rest_still_counts():
     assert story(1, "w y 3")(1, "r y 0").verdicts() == [False, False, False, False]
 
 
-def test_a_key_with_comparisons_is_left_out_and_the_others_are_judged():
+def test_a_key_with_a_cas_is_skipped_and_the_others_are_checked():
     story = Story()(1, "w x 1")(1, "r x 1")(2, "w y 2")(2, "r y 2")
     swap = replace(story.operations[1], id=9, f="cas", value=(1, 7), called=8, returned=9)
     operations = [*story.operations, swap]
@@ -346,7 +346,7 @@ def test_a_key_with_comparisons_is_left_out_and_the_others_are_judged():
 
 
 @pytest.mark.parametrize("check", CHECKS)
-def test_a_register_without_a_name_is_left_out_by_what_it_is(check):
+def test_a_skipped_register_without_a_key_is_called_the_register(check):
     shift = Recording(key="")
     shift.did("write", 1)
     shift.did("cas", (1, 2))
@@ -355,7 +355,7 @@ def test_a_register_without_a_name_is_left_out_by_what_it_is(check):
     assert why == tr("checkers.key-left-out", key=tr("judge.the-register"), f="cas")
 
 
-def test_live_a_key_whose_value_comes_twice_is_left_out_from_then_on():
+def test_online_check_skips_a_key_once_a_value_is_written_twice():
     story = Story()(1, "w x 1")(2, "w x 1")(2, "r x 0")(2, "w y 3")(2, "r y 0")
     referee = CausalChecker()
     assert [anomaly.kind for _, anomaly in fed(referee, story.operations)] == [AnomalyKind.LOST_OWN_WRITE]

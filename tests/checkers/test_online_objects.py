@@ -1,4 +1,4 @@
-"""What the live referees of counters, sets, banks, box offices and locks charge, kind by kind, and what they say."""
+"""The anomalies and messages of the online checkers for counters, sets, banks, tickets and locks."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.checkers.recording import Recording
 # ── counter
 
 
-def test_a_read_below_what_had_been_acknowledged_is_stale():
+def test_a_counter_read_below_the_acknowledged_sum_is_stale():
     shift = Recording(CounterChecker())
     shift.did("add", 7)
     shift.did("read", 3, node="n3")
@@ -28,7 +28,7 @@ def test_a_read_below_what_had_been_acknowledged_is_stale():
     ) + ", " + quote("judge.sum-at-least", sum=7)
 
 
-def test_a_read_above_all_that_was_added_counts_something_twice():
+def test_a_counter_read_above_the_sum_of_all_adds_is_a_double_add():
     shift = Recording(CounterChecker())
     shift.did("add", 7)
     shift.did("read", 14)
@@ -38,7 +38,7 @@ def test_a_read_above_all_that_was_added_counts_something_twice():
     ) + ", " + quote("judge.sum-at-most", sum=7)
 
 
-def test_an_add_under_way_may_count_or_not():
+def test_a_pending_add_may_or_may_not_count():
     shift = Recording(CounterChecker())
     shift.begin("add", 7)
     shift.did("read", 7)
@@ -70,19 +70,19 @@ def test_a_negative_add_that_is_missing_is_stale_and_not_counted_twice():
     assert shift.kinds[2:] == ["double-add"]
 
 
-def test_a_sum_where_nobody_had_added_is_a_phantom():
+def test_a_nonzero_counter_without_adds_is_a_phantom_read():
     shift = Recording(CounterChecker())
     shift.did("read", 2)
     assert shift.kinds == ["phantom-read"]
 
 
-def test_a_counter_adds_numbers():
+def test_a_non_numeric_add_is_undecided():
     shift = Recording(CounterChecker())
     with pytest.raises(Undecided, match=quote("checkers.counter-foreign", f="add", value="x").pattern):
         shift.begin("add", "x")
 
 
-def test_the_referee_says_what_the_world_knows_about_the_node():
+def test_fault_context_is_appended_to_the_message():
     shift = Recording(CounterChecker(lambda node, _: f"{node} had been cut off since 0.0 s"))
     shift.did("add", 7)
     shift.did("read", 3, node="n3")
@@ -93,7 +93,7 @@ def test_the_referee_says_what_the_world_knows_about_the_node():
 
 
 def viewed(who, at, node, shown, proof):
-    """That a view came `with` or `without` the element 7, although that cannot be."""
+    """Return the message for a view that is wrongly `with` or `without` the element 7."""
     view = quote("judge.viewed", who=who, key="k2", when=answer_time(at, from_=node))
     return quote("judge.although", answer=quote(f"judge.{shown}", answer=view, element=7), proof=proof)
 
@@ -110,7 +110,7 @@ def test_a_view_without_an_acknowledged_element_is_stale():
     assert shift.said == viewed("eu1", "0.3 s", "n1", "without", its("add", "was-acknowledged", "0.1 s", "n2"))
 
 
-def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
+def test_an_element_that_was_seen_must_stay_even_if_its_add_is_indeterminate():
     shift = Recording(SetChecker())
     shift.info(shift.begin("add", 7))
     shift.did("view", (7,), node="n2")  # recovered
@@ -121,7 +121,7 @@ def test_an_element_that_was_seen_must_stay_although_its_add_is_unknown():
     )
 
 
-def test_an_element_that_was_removed_is_there_in_a_view_of_the_past():
+def test_a_view_with_a_removed_element_is_stale():
     shift = Recording(SetChecker())
     shift.did("add", 7)
     shift.did("remove", 7, node="n2")
@@ -169,7 +169,7 @@ def test_a_view_that_relied_on_a_removal_is_charged_when_that_fails():
     assert shift.charges[0].operations[0] == view.id
 
 
-def test_an_element_that_is_there_twice_was_added_twice():
+def test_a_duplicate_element_is_a_double_add():
     shift = Recording(SetChecker())
     shift.did("add", 7)
     shift.did("view", (7, 7))
@@ -181,7 +181,7 @@ def test_an_element_that_is_there_twice_was_added_twice():
     )
 
 
-def test_a_removal_under_way_excuses_both():
+def test_an_indeterminate_removal_allows_views_with_and_without_the_element():
     shift = Recording(SetChecker())
     shift.did("add", 7)
     shift.info(shift.begin("remove", 7))
@@ -190,7 +190,7 @@ def test_a_removal_under_way_excuses_both():
     assert shift.kinds == []
 
 
-def test_a_key_to_which_an_element_is_added_again_is_left_alone():
+def test_a_key_with_a_readded_element_is_skipped():
     shift = Recording(SetChecker())
     shift.did("add", 7)
     shift.did("add", 7)
@@ -202,7 +202,7 @@ def test_a_key_to_which_an_element_is_added_again_is_left_alone():
 # ── bank
 
 
-def test_more_paid_out_than_there_ever_was_is_an_overdraft_with_its_amount():
+def test_withdrawing_more_than_the_balance_is_an_overdraft_with_its_amount():
     shift = Recording(BankChecker(200), key="a4")
     shift.did("withdraw", 150)
     shift.did("withdraw", 120, node="n2")
@@ -218,7 +218,7 @@ def test_more_paid_out_than_there_ever_was_is_an_overdraft_with_its_amount():
     )
 
 
-def test_a_deposit_under_way_may_cover_a_withdrawal():
+def test_a_pending_deposit_may_cover_a_withdrawal():
     shift = Recording(BankChecker(0))
     shift.begin("deposit", 10)
     shift.did("withdraw", 10)
@@ -252,7 +252,7 @@ def test_a_balance_without_an_acknowledged_deposit_is_stale():
     ) + ", " + quote("judge.balance-at-least", sum=130)
 
 
-def test_a_balance_above_all_that_was_paid_in_is_money_made():
+def test_a_balance_above_the_upper_bound_is_money_made():
     shift = Recording(BankChecker(100), key="a4")
     shift.did("deposit", 30)
     shift.did("balance", 160)
@@ -262,14 +262,14 @@ def test_a_balance_above_all_that_was_paid_in_is_money_made():
     ) + ", " + quote("judge.balance-at-most", sum=130)
 
 
-def test_a_balance_below_all_that_was_paid_out_is_money_lost():
+def test_a_balance_below_the_lower_bound_is_money_lost():
     shift = Recording(BankChecker(100))
     shift.did("withdraw", 30)
     shift.did("balance", 40)
     assert shift.kinds == ["money-lost"]
 
 
-def test_it_is_a_double_charge_if_a_withdrawal_was_sent_more_than_once():
+def test_a_low_balance_after_a_retried_withdrawal_is_a_double_charge():
     shift = Recording(BankChecker(100), key="a4")
     shift.did("withdraw", 30, attempts=2)
     shift.did("balance", 40)
@@ -279,7 +279,7 @@ def test_it_is_a_double_charge_if_a_withdrawal_was_sent_more_than_once():
     ) + ", " + quote("judge.balance-at-least", sum=70)
 
 
-def test_a_transfer_is_a_debit_here_and_a_credit_there():
+def test_a_transfer_debits_one_account_and_credits_the_other():
     shift = Recording(BankChecker(100), key="a1")
     shift.did("transfer", ("a2", 100))
     shift.did("withdraw", 200, key="a2")
@@ -289,7 +289,7 @@ def test_a_transfer_is_a_debit_here_and_a_credit_there():
     assert shift.kinds == ["overdraft", "money-made"] or shift.kinds == ["overdraft", "stale-read"]
 
 
-def test_an_insufficient_that_knows_of_no_deposit_is_stale_and_one_that_was_never_true_a_phantom():
+def test_a_false_insufficient_funds_is_stale_if_once_true_and_otherwise_a_phantom():
     shift = Recording(BankChecker(10), key="a4")
     shift.did("deposit", 50)
     shift.did("withdraw", 20, no="insufficient")
@@ -317,9 +317,7 @@ DECLINED = quote("judge.declined", no="insufficient", when=answer_time("0.4 s", 
         ("deposit", "withdraw", ("withdraw", 101), DECLINED + AT_LEAST),
     ],
 )
-def test_an_answer_that_an_older_state_explains_is_stale_although_it_was_excused_by_what_then_failed(
-    known, refused, answer, said
-):
+def test_a_result_explained_by_a_pending_update_becomes_stale_when_that_update_fails(known, refused, answer, said):
     shift = Recording(BankChecker(100), key="a4")
     shift.did(known, 30)
     excuse = shift.begin(refused, 31)
@@ -330,7 +328,7 @@ def test_an_answer_that_an_older_state_explains_is_stale_although_it_was_excused
     assert said in QuotableText(shift.said)
 
 
-def test_an_insufficient_that_only_a_withdrawal_explains_which_then_failed_is_a_phantom():
+def test_insufficient_funds_explained_only_by_a_failed_withdrawal_is_a_phantom():
     shift = Recording(BankChecker(100))
     withdrawal = shift.begin("withdraw", 90)
     shift.did("withdraw", 20, no="insufficient")
@@ -362,7 +360,7 @@ def test_snapshots_sum_to_one_total():
     )
 
 
-def test_a_total_that_is_given_binds_the_first_snapshot_too():
+def test_a_given_total_applies_to_the_first_snapshot_too():
     shift = Recording(BankChecker(total=20, negative=True), key="")
     shift.did("read", (("a", 5), ("b", 5)))
     shift.did("read", (("a", 25), ("b", -5)))
@@ -393,8 +391,8 @@ def test_one_reservation_too_many_is_oversold():
     )
 
 
-def test_whoever_lists_what_was_oversold_tells_the_truth():
-    """One reservation too many was charged; a second one, that a listing shows first, is another."""
+def test_listing_an_already_charged_oversale_is_not_charged_again():
+    """A further excess reservation that a list reveals is a new anomaly."""
     shift = Recording(TicketsChecker(1))
     shift.did("reserve", 1)
     shift.did("reserve", 2)
@@ -407,7 +405,7 @@ def test_whoever_lists_what_was_oversold_tells_the_truth():
     assert shift.kinds == ["oversold", "oversold"]
 
 
-def test_a_no_to_a_booking_that_was_sent_anew_does_not_unmake_the_first():
+def test_a_refused_retry_sent_as_a_new_request_does_not_rule_out_the_first_attempt():
     """The first attempt of two may have paid out 30; the second found too little."""
     shift = Recording(BankChecker(opening=50))
     withdrawal = shift.begin("withdraw", 30, attempts=2, anew=1)
@@ -438,7 +436,7 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     )
 
 
-def test_a_ticket_is_reserved_once():
+def test_reserving_one_ticket_twice_is_oversold():
     shift = Recording(TicketsChecker(), key="e1")
     shift.did("reserve", 12)
     shift.did("reserve", 12, node="n2")
@@ -464,7 +462,7 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
     )
 
 
-def test_so_is_a_cancellation_that_finds_nothing():
+def test_a_cancel_that_misses_an_acknowledged_reservation_is_stale():
     shift = Recording(TicketsChecker(5), key="e1")
     shift.did("reserve", 1)
     shift.did("cancel", 1, no="absent", node="n2")
@@ -476,7 +474,7 @@ def test_so_is_a_cancellation_that_finds_nothing():
     )
 
 
-def test_a_list_is_no_longer_than_there_are_seats():
+def test_a_list_with_more_tickets_than_seats_is_oversold():
     shift = Recording(TicketsChecker(1), key="e1")
     shift.begin("reserve", 1)
     shift.begin("reserve", 2)
@@ -490,7 +488,7 @@ def test_a_list_is_no_longer_than_there_are_seats():
     )
 
 
-def test_a_sold_out_that_was_never_true_is_a_phantom_and_one_that_is_true_no_longer_is_stale():
+def test_a_false_sold_out_is_stale_if_once_true_and_otherwise_a_phantom():
     shift = Recording(TicketsChecker(1), key="e1")
     shift.did("reserve", 1, no="sold-out")
     shift.did("reserve", 2)
@@ -524,7 +522,7 @@ def job_of(shift, process, **more):
     return shift.did("job", 1, process=process, **more)
 
 
-def test_a_job_after_one_of_a_newer_holder_is_done_twice():
+def test_a_job_after_a_newer_holders_job_is_a_double_execution():
     shift = Recording(LockChecker(), key="l1", group="dc")
     shift.did("acquire", process=3, node="n1")
     shift.did("acquire", process=5, node="n2")
@@ -539,7 +537,7 @@ def test_a_job_after_one_of_a_newer_holder_is_done_twice():
     )
 
 
-def test_a_sleeper_who_comes_before_the_first_job_of_its_successor_writes_over_nothing():
+def test_an_old_holders_job_before_the_new_holders_first_job_is_valid():
     shift = Recording(LockChecker(), key="l1")
     shift.did("acquire", 1, process=3)
     shift.did("acquire", 2, process=5)
@@ -548,7 +546,7 @@ def test_a_sleeper_who_comes_before_the_first_job_of_its_successor_writes_over_n
     assert not shift.kinds
 
 
-def test_a_job_that_the_resource_refused_did_not_happen():
+def test_a_job_that_the_resource_refused_is_not_charged():
     shift = Recording(LockChecker())
     shift.did("acquire", process=3)
     shift.did("acquire", process=5)
@@ -556,7 +554,7 @@ def test_a_job_that_the_resource_refused_did_not_happen():
     assert shift.kinds == []
 
 
-def test_a_job_that_was_sent_before_is_nobody_elses_business():
+def test_a_job_invoked_before_the_next_acquire_is_not_charged():
     shift = Recording(LockChecker())
     shift.did("acquire", process=3)
     job = shift.begin("job", 1, process=3)
@@ -565,7 +563,7 @@ def test_a_job_that_was_sent_before_is_nobody_elses_business():
     assert shift.kinds == []
 
 
-def test_two_hold_a_mutex_at_once():
+def test_two_holders_of_a_mutex_are_a_double_execution():
     shift = Recording(LockChecker(jobs=False), key="l1")
     shift.did("acquire", process=1)
     shift.did("acquire", process=2, node="n2")
@@ -577,7 +575,7 @@ def test_two_hold_a_mutex_at_once():
     )
 
 
-def test_a_mutex_is_free_from_the_call_of_its_release():
+def test_a_mutex_may_be_free_once_its_release_is_invoked():
     shift = Recording(LockChecker(jobs=False))
     shift.did("acquire", process=1)
     release = shift.begin("release", process=1)
@@ -587,7 +585,7 @@ def test_a_mutex_is_free_from_the_call_of_its_release():
     assert shift.kinds == ["double-execution"]
 
 
-def test_nobody_is_told_that_a_free_lock_is_held():
+def test_a_held_response_for_a_free_lock_is_stale():
     shift = Recording(LockChecker(), key="l1")
     shift.did("acquire", process=1)
     shift.did("acquire", process=2, no="held")
@@ -604,9 +602,8 @@ def test_nobody_is_told_that_a_free_lock_is_held():
     )
 
 
-def test_who_asks_again_in_vain_holds_the_lock_still():
-    """A failed acquire did not happen, so it gives nothing up: neither before somebody else is given the lock nor
-    while he is."""
+def test_a_failed_second_acquire_does_not_release_the_lock():
+    """This holds whether it fails before or after another process acquires the lock."""
     shift = Recording(LockChecker(jobs=False), key="l1")
     shift.did("acquire", process=1)
     shift.fail(shift.begin("acquire", process=1))
@@ -621,8 +618,8 @@ def test_who_asks_again_in_vain_holds_the_lock_still():
     assert late.kinds == ["double-execution"]
 
 
-def test_a_mutex_that_others_may_release_is_not_judged():
-    """Whoever may release it, only the holder has to: with others, nobody knows who holds it."""
+def test_a_mutex_released_by_a_non_holder_is_skipped():
+    """After such a release the holder is unknown."""
     shift = Recording(LockChecker(jobs=False), key="l1")
     shift.did("acquire", process=1)
     shift.did("release", process=2)
@@ -637,7 +634,7 @@ def test_a_mutex_that_others_may_release_is_not_judged():
     }
 
 
-def test_tokens_grow():
+def test_fencing_tokens_must_increase():
     shift = Recording(LockChecker(tokens=True), key="l1")
     shift.did("acquire", 7, process=1)
     shift.did("acquire", 7, process=2)

@@ -1,4 +1,4 @@
-"""What the live referee charges, and what it lets pass."""
+"""The online linearizability checker for registers."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from capgame.history.recorded import RecordedHistory
 from tests.checkers.scripted import Scripted
 
 
-def test_a_register_begins_as_zero():
+def test_the_initial_value_is_zero():
     shift = Scripted()
     assert shift.saw(0) is None
 
 
-def test_reading_the_last_acknowledged_write_is_right():
+def test_reading_the_last_acknowledged_write_is_valid():
     shift = Scripted()
     shift.wrote(1)
     shift.wrote(2)
@@ -44,7 +44,7 @@ def test_a_stale_read_is_charged_to_the_newest_acknowledged_write():
     assert shift.saw(1).operations[1] == newest.id
 
 
-def test_a_charged_read_is_set_aside_and_binds_nobody():
+def test_a_charged_read_does_not_constrain_later_reads():
     shift = Scripted()
     shift.wrote(1)
     shift.wrote(2)
@@ -53,7 +53,7 @@ def test_a_charged_read_is_set_aside_and_binds_nobody():
     assert len(shift.charges) == 1
 
 
-def test_a_read_that_was_asked_before_the_newer_write_was_acknowledged_may_return_either():
+def test_a_read_concurrent_with_a_write_may_return_either_value():
     shift = Scripted()
     shift.wrote(1)
     write = shift.write(2)
@@ -63,7 +63,7 @@ def test_a_read_that_was_asked_before_the_newer_write_was_acknowledged_may_retur
     assert shift.ok(late, 2) is None
 
 
-def test_reads_may_not_go_back_from_a_write_that_is_still_open():
+def test_reading_the_old_value_after_a_pending_writes_value_is_an_inversion():
     shift = Scripted()
     shift.wrote(1)
     shift.write(2)
@@ -71,7 +71,7 @@ def test_reads_may_not_go_back_from_a_write_that_is_still_open():
     assert shift.saw(1).kind is AnomalyKind.NEW_OLD_INVERSION
 
 
-def test_concurrent_writes_may_be_read_in_any_one_order():
+def test_all_reads_must_agree_on_the_order_of_concurrent_writes():
     shift = Scripted()
     first, second = shift.write(1), shift.write(2)
     shift.ok(first)
@@ -94,7 +94,7 @@ def test_a_value_that_is_written_only_later_is_a_phantom():
     assert shift.saw(7) is None
 
 
-def test_a_failed_write_did_not_happen():
+def test_reading_a_failed_write_is_a_phantom_read():
     shift = Scripted()
     shift.wrote(1)
     shift.fail(shift.write(2))
@@ -136,14 +136,14 @@ def test_an_indeterminate_write_takes_effect_once():
     assert shift.saw(2).operations[1] == newer.id
 
 
-def test_failed_and_unknown_reads_say_nothing():
+def test_failed_and_indeterminate_reads_are_ignored():
     shift = Scripted()
     shift.wrote(1)
     assert shift.fail(shift.read()) is None
     assert shift.info(shift.read()) is None
 
 
-def test_a_late_acknowledgement_binds():
+def test_a_write_acknowledged_after_its_deadline_still_counts():
     shift = Scripted()
     write = shift.write(1)
     write.deadline_us = 1
@@ -152,20 +152,20 @@ def test_a_late_acknowledgement_binds():
     assert shift.saw(0).kind is AnomalyKind.STALE_READ
 
 
-def test_keys_are_judged_apart():
+def test_keys_are_checked_independently():
     shift = Scripted()
     shift.wrote(1, key="k1")
     assert shift.saw(0, key="k2") is None
 
 
-def test_the_verdict_does_not_depend_on_nodes_or_instants():
+def test_a_stale_read_is_found_without_node_names():
     shift = Scripted()
     shift.wrote(1, node=None)
     anomaly = shift.saw(0, node=None)
     assert (anomaly.kind, anomaly.nodes) == (AnomalyKind.STALE_READ, ())
 
 
-def test_a_history_is_judged_afterwards_as_it_was_live():
+def test_online_and_offline_checks_charge_the_same_operations():
     shift = Scripted()
     shift.wrote(1)
     shift.history.note("nemesis", shift.now, "cut n3 | n1 n2")
@@ -186,7 +186,7 @@ def test_a_history_without_anomalies_is_valid():
     assert check_register(RecordedHistory(shift.history.operations), CheckBudget()).verdict is Verdict.VALID
 
 
-def test_a_value_written_twice_is_beyond_zones_and_left_to_the_search_afterwards():
+def test_a_value_written_twice_is_undecided_online_and_searched_offline():
     shift = Scripted()
     shift.wrote(1)
     with pytest.raises(Undecided, match=quote("checkers.register-twice", value=1, key="k3").pattern):
@@ -195,7 +195,7 @@ def test_a_value_written_twice_is_beyond_zones_and_left_to_the_search_afterwards
     assert (result.verdict, result.anomalies, result.decided) == (Verdict.VALID, (), ("k3",))
 
 
-def test_two_referees_do_not_touch_each_other():
+def test_two_checkers_share_no_state():
     one, other = Scripted(), Scripted()
     one.wrote(1)
     assert other.saw(1).kind is AnomalyKind.PHANTOM_READ

@@ -1,4 +1,4 @@
-"""The live referee and the plain search agree on random histories, charge for charge."""
+"""The online register checker and the brute-force search charge the same operations on random histories."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ RUNS = pytest.mark.parametrize("numbers", seeds(600, 5_000))
 
 
 def differences(referee, numbers):
-    """Seeds on which this referee and the search charge differently."""
+    """Yield the seeds on which this checker and the search disagree."""
     stores = ((seed, run(seed, referee)) for seed in numbers)
     return (seed for seed, store in stores if _charged(store) != search.blame(store.history.operations))
 
@@ -32,12 +32,12 @@ def _charged(store):
 
 
 @RUNS
-def test_live_and_search_charge_the_same_operations(numbers):
+def test_online_check_and_brute_force_charge_the_same_operations(numbers):
     assert not list(differences(RegisterChecker, numbers))
 
 
 @RUNS
-def test_the_same_judgement_is_reached_afterwards(numbers):
+def test_online_and_offline_checks_charge_the_same_operations(numbers):
     for seed in numbers:
         store = run(seed)
         assert (
@@ -45,7 +45,7 @@ def test_the_same_judgement_is_reached_afterwards(numbers):
         ), seed
 
 
-def test_the_random_histories_are_worth_judging():
+def test_random_histories_include_both_verdicts_and_every_register_anomaly():
     stores = [run(seed) for seed in range(1_000)]
     verdicts = Counter(search.check(store.history.operations) for store in stores)
     kinds = Counter(anomaly.kind for store in stores for anomaly in store.charged)
@@ -55,8 +55,8 @@ def test_the_random_histories_are_worth_judging():
     ), kinds
 
 
-class Twin(RegisterChecker):
-    """A referee that lacks one part of the argument, in its stories or in itself."""
+class BrokenChecker(RegisterChecker):
+    """A checker whose subclasses each remove one rule."""
 
     KeyZones = KeyZones
 
@@ -64,19 +64,19 @@ class Twin(RegisterChecker):
         return self._keys.setdefault(key, self.KeyZones(self._initial))
 
 
-class BlindToBackwardZones(Twin):
+class BlindToBackwardZones(BrokenChecker):
     class KeyZones(KeyZones):
         def newer(self, zone, called):
             return (rival for rival in super().newer(zone, called) if rival.first_return < rival.last_call)
 
 
-class BlindToForwardZones(Twin):
+class BlindToForwardZones(BrokenChecker):
     class KeyZones(KeyZones):
         def newer(self, zone, called):
             return (rival for rival in super().newer(zone, called) if rival.first_return > rival.last_call)
 
 
-class ForgetsReads(Twin):
+class ForgetsReads(BrokenChecker):
     """No accepted read moves its value's zone."""
 
     class KeyZones(KeyZones):
@@ -87,8 +87,8 @@ class ForgetsReads(Twin):
             return fits
 
 
-class BindsIndeterminateWrites(Twin):
-    """Takes a write for done when its client gives up on it."""
+class BindsIndeterminateWrites(BrokenChecker):
+    """Treats an indeterminate write as acknowledged."""
 
     def complete(self, op):
         zone = self._zones(op.key).values.get(op.value)
@@ -97,14 +97,14 @@ class BindsIndeterminateWrites(Twin):
         return super().complete(op)
 
 
-class BelievesFailedWrites(Twin):
-    """A failed write may be read for all it knows."""
+class BelievesFailedWrites(BrokenChecker):
+    """Allows reads of failed writes."""
 
     def complete(self, op):
         return None if op.f == "write" and op.completion is Completion.FAIL else super().complete(op)
 
 
-@pytest.mark.parametrize("twin", Twin.__subclasses__())
-def test_a_referee_that_lacks_a_part_of_the_argument_is_caught(twin):
-    assert any(differences(twin, range(1_000)))
-    assert not any(differences(Twin, range(50)))
+@pytest.mark.parametrize("variant", BrokenChecker.__subclasses__())
+def test_brute_force_catches_a_checker_with_one_rule_removed(variant):
+    assert any(differences(variant, range(1_000)))
+    assert not any(differences(BrokenChecker, range(50)))

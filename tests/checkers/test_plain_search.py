@@ -1,4 +1,4 @@
-"""The plain search, held by histories small enough to see through."""
+"""The brute-force reference search, on histories small enough to check by eye."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def test_an_operation_without_a_return_may_happen_or_not():
     assert search.search([Call(0, NEVER, "write", 5), Call(2, 3, "read", 0)]) is Verdict.VALID
 
 
-def test_nothing_is_linearizable():
+def test_an_empty_history_is_linearizable():
     assert search.search([]) is Verdict.VALID
 
 
@@ -34,7 +34,7 @@ def test_a_search_that_runs_out_of_steps_is_unknown():
     assert search.search([*calls, Call(101, 102, "read", 99)], steps_max=50) is Verdict.UNKNOWN
 
 
-def test_an_undecided_blame_says_so():
+def test_blame_raises_when_it_runs_out_of_steps():
     shift = Scripted()
     shift.wrote(1)
     shift.saw(1)
@@ -53,7 +53,6 @@ def test_one_bad_key_makes_a_history_invalid():
 
 
 def test_the_search_agrees_with_all_permutations():
-    """Six operations or fewer, every one required: some permutation respects time and the register, or none does."""
     rng = random.Random(5)
     found = {Verdict.VALID: 0, Verdict.INVALID: 0}
     for _ in range(300):

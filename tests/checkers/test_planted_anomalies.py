@@ -1,7 +1,7 @@
-"""An anomaly planted in a history of ours that is right is found, and its sentence or its witness names it.
+"""An anomaly planted in a valid history is found, and its message or witness names it.
 
-Half of the histories are the beginnings of keys of real runs, the others are served by an honest copy, for all models
-that brute force can decide.
+Half of the histories are prefixes of real runs. The others come from a correct single replica, for every model that
+brute force can decide.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ NAMED_LEAST = 0.99
 
 
 def of_runs():
-    """The first operations on each key of runs of two levels."""
+    """Yield the first operations on each key from runs of two levels."""
     for name, offer in RUNS:
         level = find_level(name)
         offer = next((it.name for it in level.offers if it.name == offer), level.offers[0].name)
@@ -53,7 +53,7 @@ def served():
 
 
 def histories():
-    """So many, each with its model."""
+    """Return `HISTORIES` pairs of a model and a valid history."""
     real = [("register", it) for it in of_runs() if brute.linearizable(Register(), list(it.operations))]
     real = real[: HISTORIES // 2]
     made = served()
@@ -62,7 +62,7 @@ def histories():
 
 @pytest.fixture(scope="module")
 def planted():
-    """(model, plant, history with it, who was told something else) of those that brute force calls invalid."""
+    """Return (model, plant, history, altered ids) for each case that brute force finds invalid."""
     rng, found, made = random.Random("planted"), [], served()
     for number, (model, recorded) in enumerate(histories()):
         name = PLANTS[number % len(PLANTS)]
@@ -75,19 +75,18 @@ def planted():
     return found
 
 
-def test_the_planted_anomalies_are_worth_finding(planted):
-    """Most are wrong, and of every sort."""
+def test_planted_anomalies_cover_every_kind_and_model(planted):
     assert len(planted) >= HISTORIES // 2
     assert set(Counter(name for _, name, _, _ in planted)) == set(PLANTS)
     assert set(Counter(model for model, _, _, _ in planted)) == set(SERVED)
 
 
-def test_each_that_brute_force_calls_invalid_is_caught(planted):
+def test_every_planted_anomaly_that_brute_force_confirms_is_caught(planted):
     missed = [it[:2] for it in planted if MODELS[it[0]].check(it[2], CheckBudget()).verdict is not Verdict.INVALID]
     assert missed == []
 
 
-def test_sentence_or_witness_names_what_was_planted(planted):
+def test_the_message_or_witness_names_the_planted_operation(planted):
     unnamed = []
     for model, name, recorded, told in planted:
         explanation = explain_first_anomaly(MODELS[model], recorded, MODELS[model].check(recorded, CheckBudget()))

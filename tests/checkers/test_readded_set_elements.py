@@ -1,4 +1,4 @@
-"""Of an element that is added again after its removal a charge says what it says of all others."""
+"""Messages about a set element that is added again after its removal."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ from tests.checkers.recording import Recording
         ),
     ],
 )
-def test_a_wrong_view_is_told_by_what_proves_it(before, shown, after, kind, said):
+def test_a_wrong_view_of_a_readded_element_names_its_proof(before, shown, after, kind, said):
     shift = Recording()
     for f in before:
         shift.did(f, 1)

@@ -1,6 +1,6 @@
-"""Histories that other systems recorded, whose verdicts are known, through reader and judge.
+"""Histories recorded from other systems, with known verdicts.
 
-They lie beside the project, since it is not clear who may pass them on.
+They are kept outside the repository, because their licences are unclear.
 """
 
 from __future__ import annotations

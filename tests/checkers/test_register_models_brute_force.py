@@ -1,4 +1,4 @@
-"""Every model of registers says what the brute force says, on random histories: a few hundred each in a plain run."""
+"""Every register model agrees with brute force on random histories."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ REGISTER, TEXT = Register(), Text()
 
 
 def plain(seed, longest=6):
-    """A history of reads and writes of unique values, half of them with no service behind."""
+    """Return reads and writes of unique values: from a simulated service, or scrambled for odd seeds."""
     return scrambled(seed, longest) if seed % 2 else Service(seed, REGISTER, register_question(), longest).run()
 
 
 def few_values(seed, longest=8):
-    """Reads, writes and comparisons of few values, on one key or on two."""
+    """Return reads, writes and cas operations over a few values, on one or two keys."""
     return Service(seed, REGISTER, cas_question(("x",) if seed % 3 else ("x", "y")), longest).run()
 
 
@@ -66,7 +66,7 @@ def without_cas(operations):
 
 
 def judged(model, operations, initial=0):
-    """Also of a history without operations, which a file may not be."""
+    """Return the verdict. Unlike `check`, this accepts an empty history."""
     return MODELS[model].judge(RecordedHistory(operations, initial=initial), CheckBudget()).verdict
 
 
@@ -83,7 +83,7 @@ RUNS = [
 
 
 @pytest.mark.parametrize(("case", "chunk"), RUNS)
-def test_a_model_says_what_trying_everything_says(case, chunk):
+def test_verdict_matches_brute_force(case, chunk):
     model, history, truth = CASES[case]
     wrong, verdicts = [], Counter()
     for seed in range(chunk * CHUNK, (chunk + 1) * CHUNK):
@@ -98,7 +98,7 @@ def test_a_model_says_what_trying_everything_says(case, chunk):
 
 @pytest.mark.parametrize("numbers", seeds(200, 1_500))
 @pytest.mark.parametrize("model", ["sequential", "causal-convergence", "causal", "sessions"])
-def test_a_model_finds_lost_causes_where_trying_everything_does(model, numbers):
+def test_verdict_matches_brute_force_on_histories_with_causal_violations(model, numbers):
     truth = CASES[model][2]
     for seed in numbers:
         operations = scrambled(seed, 7, roles=True)
@@ -107,8 +107,7 @@ def test_a_model_finds_lost_causes_where_trying_everything_does(model, numbers):
 
 
 @pytest.mark.slow
-def test_random_histories_tell_the_models_apart():
-    """Each step down the ladder has histories on it, so no two models could be mistaken for each other."""
+def test_random_histories_separate_every_pair_of_adjacent_models():
     ladder = ("register", "sequential", "causal-convergence", "causal", "sessions")
     steps = Counter()
     for seed in range(800):
@@ -123,7 +122,7 @@ def test_random_histories_tell_the_models_apart():
 @pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(250, 4_000))
 def test_a_stronger_model_implies_the_weaker_ones(numbers):
-    """Linearizable implies sequential, that causal convergence, that causal, and that sessions."""
+    """From strongest to weakest: linearizable, sequential, causal convergence, causal, sessions."""
     ladder = ("register", "sequential", "causal-convergence", "causal", "sessions")
     for seed in numbers:
         operations = plain(seed, 14)
@@ -141,7 +140,7 @@ def test_a_linearizable_history_with_cas_is_sequential(numbers):
 
 @pytest.mark.parametrize("numbers", seeds(100, 600))
 @pytest.mark.parametrize("case", CASES)
-def test_dropping_a_read_makes_nothing_invalid(case, numbers):
+def test_dropping_a_read_keeps_a_valid_history_valid(case, numbers):
     model, history, _ = CASES[case]
     for seed in numbers:
         operations = history(seed)
@@ -153,7 +152,7 @@ def test_dropping_a_read_makes_nothing_invalid(case, numbers):
 
 @pytest.mark.parametrize("numbers", seeds(60, 400))
 @pytest.mark.parametrize("case", CASES)
-def test_a_poor_budget_ends_in_unknown_and_never_in_a_guess(case, numbers):
+def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(case, numbers):
     model, history, _ = CASES[case]
     for seed in numbers:
         operations = history(seed)
@@ -168,7 +167,7 @@ def test_a_poor_budget_ends_in_unknown_and_never_in_a_guess(case, numbers):
 
 
 @pytest.mark.parametrize("numbers", seeds(400, 4_000))
-def test_the_search_alone_is_right_with_and_without_the_forced_order(numbers, monkeypatch):
+def test_sequential_search_matches_brute_force_with_and_without_saturation(numbers, monkeypatch):
     for limit in (0, sequential.MAX_SATURATED_OPERATIONS):
         monkeypatch.setattr(sequential, "MAX_SATURATED_OPERATIONS", limit)
         for seed in numbers:
@@ -178,8 +177,7 @@ def test_the_search_alone_is_right_with_and_without_the_forced_order(numbers, mo
 
 
 @pytest.mark.parametrize("numbers", seeds(500, 4_000))
-def test_an_order_that_is_forced_both_ways_is_no_order(numbers):
-    """The saturation never refuses what is sequential, and little that is not gets past it."""
+def test_saturation_rejects_no_sequential_history_and_most_others(numbers):
     refused = missed = 0
     for seed in numbers:
         operations = scrambled(seed, 8)
@@ -193,8 +191,7 @@ def test_an_order_that_is_forced_both_ways_is_no_order(numbers):
 
 
 @pytest.mark.parametrize("numbers", seeds(300, 1_500))
-def test_what_was_charged_is_enough(numbers):
-    """With the charged operations set aside an order is left; with one of them it is not."""
+def test_removing_the_charged_operations_makes_the_history_sequential(numbers):
     for seed in numbers:
         operations = few_values(seed, 7)
         anomalies = sequential.sequential_final_anomalies(operations, (), CheckBudget())
@@ -204,7 +201,7 @@ def test_what_was_charged_is_enough(numbers):
         assert bool(charged) is not in_sequence(operations)
 
 
-def test_a_completion_that_never_came_is_like_one_that_nobody_knows():
+def test_a_missing_completion_is_treated_like_info():
     for seed in range(100):
         operations = plain(seed)
         open_ended = [

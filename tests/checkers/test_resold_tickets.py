@@ -1,4 +1,4 @@
-"""A seat with a number is sold again once it was cancelled, and each of its sales is judged."""
+"""A numbered seat can be sold again after a cancellation, and each sale is checked."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ def judged(shift):
     return found.verdict.value, [it.sentence for it in found.anomalies]
 
 
-def test_a_cancelled_ticket_is_free():
+def test_a_cancelled_ticket_can_be_sold_again():
     shift = sold_again()
     shift.did("list", ("A1",))
     assert judged(shift) == ("valid", [])
 
 
-def test_its_second_sale_is_a_sale_like_any_other():
+def test_a_resold_ticket_must_be_listed_and_cannot_be_sold_twice():
     missing, twice = sold_again(), sold_again()
     missing.did("list", ())
     twice.did("reserve", "A1")
@@ -45,7 +45,7 @@ def test_its_second_sale_is_a_sale_like_any_other():
     )
 
 
-def test_a_list_that_overlaps_both_sales_is_not_decided():
+def test_a_list_that_overlaps_both_sales_is_unknown():
     shift = Recording(key="hall")
     shift.did("reserve", "A1")
     question = shift.begin("list")
@@ -55,7 +55,7 @@ def test_a_list_that_overlaps_both_sales_is_not_decided():
     assert judged(shift) == ("unknown", [])
 
 
-def test_sold_out_is_no_answer_while_a_seat_is_free():
+def test_sold_out_is_invalid_while_a_seat_is_free():
     shift = Recording(key="hall")
     shift.did("reserve", "A1")
     shift.fail(shift.begin("reserve", "A1"), no="sold-out")

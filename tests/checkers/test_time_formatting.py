@@ -1,4 +1,4 @@
-"""Every sentence tells seconds as a reader wants them, whatever model says it."""
+"""How anomaly messages format times."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ FORK = [("txn", (("r", 1, one), ("r", 2, two))) for one, two in ((5, None), (Non
         ("long-fork", FORK),
     ],
 )
-def test_no_instant_is_told_as_it_was_written(model, did):
+def test_every_model_prints_times_as_rounded_seconds(model, did):
     shift = Recording(key="")
     for f, value in did:
         shift.did(f, value)
@@ -43,16 +43,15 @@ def test_no_instant_is_told_as_it_was_written(model, did):
     ],
     ids=["far apart", "two of three are close", "a microsecond", "at once"],
 )
-def test_instants_of_one_sentence_read_alike_only_if_they_are(instants_us: tuple[int, ...], said: str) -> None:
-    """More decimals only where they are needed."""
+def test_different_times_in_one_message_get_enough_decimals_to_differ(instants_us: tuple[int, ...], said: str) -> None:
     assert disambiguate_times(join_names([format_seconds(at) for at in instants_us], "")) == said
 
 
-def test_a_clause_is_told_apart_from_the_rest_of_its_sentence():
+def test_times_in_a_clause_differ_from_those_in_the_rest_of_the_message():
     assert disambiguate_times(format_seconds(1_920_000), beside=format_seconds(1_930_000)) == "1.92 s"
 
 
-def test_a_value_that_looks_like_an_instant_is_left_as_it_is():
+def test_a_value_that_looks_like_a_time_is_not_reformatted():
     shift = Recording(key="")
     shift.did("write", "at 0.123456 s")
     (write,) = shift.recorded().operations

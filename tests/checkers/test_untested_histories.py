@@ -1,4 +1,4 @@
-"""Where a model says that nothing was tested, it could not have charged anybody."""
+"""A history that a model calls untested is never invalid under that model."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.checkers.jepsen_definitions import DEFINITIONS
 
 
 def history(model, seed):
-    """One of which some operations, or nearly all, came to nothing."""
+    """Return a history in which many or all operations failed or timed out."""
     rng = random.Random(f"untested {model} {seed}")
     if model in random_models.ALL:
         recorded = random_models.history(model, seed)
@@ -40,7 +40,7 @@ def _failed(op, rng):
 
 @pytest.mark.parametrize("few", seeds(50, 1_000))
 @pytest.mark.parametrize("model", sorted({*random_models.ALL, *DEFINITIONS}))
-def test_no_model_charges_what_it_calls_untested(model, few) -> None:
+def test_an_untested_history_is_never_invalid(model, few) -> None:
     said = Counter()
     for seed in few:
         recorded = history(model, seed)

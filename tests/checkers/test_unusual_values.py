@@ -1,4 +1,4 @@
-"""Odd answers among right ones are judged, decimals are numbers, and what has no key is called by what it is."""
+"""Results of the wrong type, decimal amounts, and objects without a key."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from capgame.history.recorded import RecordedHistory
 
 
 def told(model, *did):
-    """The first charge in what one client did, without keys."""
+    """Return the kind and message of the first anomaly in one client's operations."""
     operations = [
         Operation(
             place + 1, 0, "", f, "", value, at=0, called=2 * place, returned=2 * place + 1, ended=0,
@@ -25,21 +25,21 @@ def told(model, *did):
 
 
 @pytest.mark.parametrize("value", ["x", (1,), True])
-def test_a_counter_holds_a_sum(value):
+def test_a_non_numeric_counter_read_is_a_phantom(value):
     kind, said = told("pn-counter", ("add", 1), ("read", 1), ("read", value))
     assert (kind, quote("checkers.read-no-sum") in QuotableText(said)) == ("phantom-read", True)
 
 
-def test_a_set_holds_each_element_once():
+def test_a_duplicate_set_element_is_a_double_add():
     assert told("set-full", ("add", 1), ("read", (1, 1)))[0] == "double-add"
 
 
-def test_a_fencing_token_is_above_all_before():
+def test_a_fencing_token_must_exceed_all_earlier_ones():
     taken = [("acquire", 2), ("release", None), ("acquire", 1)]
     assert told("fenced-mutex", *taken)[0] == "double-execution"
 
 
-def test_money_has_decimals():
+def test_durability_handles_decimal_amounts():
     kind, _ = told("durability", ("deposit", 5), ("withdraw", 2.5), ("balance", 5))
     assert kind == "money-made"
 
@@ -52,5 +52,5 @@ def test_money_has_decimals():
         ("append-kv", [("append", "a"), ("get", "b")], quote("checkers.text-got", key="", value='"b"')),
     ],
 )
-def test_what_has_no_key_is_called_by_what_it_is(model, did, name):
+def test_messages_name_an_object_without_a_key_by_its_type(model, did, name):
     assert name in QuotableText(told(model, *did)[1])

@@ -1,4 +1,4 @@
-"""What a verdict leans on is said only where it does."""
+"""Notes about what a verdict depends on appear only when they apply."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from capgame.checkers.specs.sensitivity import sensitivity_notes
 from tests.checkers.recording import Recording
 
 
-def test_the_number_that_was_refused_is_the_number_that_was_read():
+def test_reading_a_failed_write_gets_no_caveat():
     shift = Recording()
     shift.fail(shift.begin("write", 9))
     shift.did("read", 9)
@@ -16,8 +16,8 @@ def test_the_number_that_was_refused_is_the_number_that_was_read():
     assert list(sensitivity_notes(model, recorded, model.check(recorded, CheckBudget()), frozenset())) == []
 
 
-def test_a_model_is_proposed_only_if_it_takes_the_history():
-    """A set whose reads may come late is one from which nobody removes anything."""
+def test_a_model_is_suggested_only_if_it_accepts_the_history():
+    """`set-full` allows late reads, but no removals."""
     shift = Recording()
     shift.did("add", 1)
     shift.did("read", ())

@@ -1,4 +1,4 @@
-"""The weaker models of registers are decided by short arguments where values were written twice or by a cas."""
+"""Shortcuts that decide the weaker register models when values are written twice or by a cas."""
 
 from __future__ import annotations
 
@@ -25,27 +25,27 @@ def told(last):
 
 
 @pytest.mark.parametrize("model", WEAKER)
-def test_an_order_in_real_time_is_enough(model):
+def test_a_linearizable_history_satisfies_every_weaker_model(model):
     assert MODELS[model].check(told(3), CheckBudget()).verdict is Verdict.VALID
 
 
 @pytest.mark.parametrize("model", WEAKER)
-def test_an_order_of_sessions_is_enough(model):
-    """The last read is late: it still comes before the cas."""
+def test_a_sequential_history_satisfies_every_weaker_model(model):
+    """The last read is stale, but can be ordered before the cas."""
     assert MODELS[model].check(told(1), CheckBudget()).verdict is Verdict.VALID
 
 
 @pytest.mark.parametrize("model", WEAKER)
 @pytest.mark.parametrize("last", [7, 4])
-def test_a_value_that_nobody_can_have_put_there_is_a_phantom(model, last):
-    """A cas puts there what it is told only if it found what it expected."""
+def test_a_value_that_no_update_can_have_written_is_a_phantom(model, last):
+    """A cas writes its new value only if it finds the expected one."""
     result = MODELS[model].check(told(last), CheckBudget())
     assert [str(it.kind) for it in result.anomalies] == ["phantom-read"]
     assert quote("judge.did-read", value=f"k2=v{last}") in QuotableText(result.anomalies[0].sentence)
 
 
 @pytest.mark.parametrize("model", ["cas-register", "sequential", "causal"])
-def test_nobody_is_charged_for_reading_what_a_charged_cas_left(model):
+def test_reading_the_result_of_a_charged_cas_is_not_charged(model):
     shift = Recording()
     cas = shift.begin("cas", (5, 6), process=1)
     shift.end(cas)
@@ -59,15 +59,15 @@ def test_nobody_is_charged_for_reading_what_a_charged_cas_left(model):
 
 
 @pytest.mark.parametrize("model", WEAKER)
-def test_a_session_alone_has_one_order(model):
+def test_a_single_session_must_be_sequential(model):
     shift = Recording()
     shift.fail(shift.begin("cas", (0, 1), process=1), no="differs")
     assert MODELS[model].check(shift.recorded(), CheckBudget()).verdict is Verdict.INVALID
 
 
 @pytest.mark.parametrize("model", WEAKER[1:])
-def test_without_an_argument_nothing_follows(model):
-    """Two sessions replaced the same value: the causal models do not know a cas."""
+def test_a_history_that_no_shortcut_decides_is_unknown(model):
+    """Two sessions replace the same value, and the causal models do not support cas."""
     shift = Recording()
     for process in (1, 2):
         shift.end(shift.begin("cas", (0, process), process=process))
@@ -75,8 +75,7 @@ def test_without_an_argument_nothing_follows(model):
 
 
 @pytest.mark.parametrize("model", WEAKER[:3])
-def test_two_reads_that_are_one_answer_have_an_order(model):
-    """The post was read first, and whoever saw it must see the list that had been set before it."""
+def test_a_feed_read_that_sees_a_post_must_see_the_earlier_access_list(model):
     shift = Recording(key="u1")
     question = shift.begin("read", process=1)
     shift.did("set-acl", 1, process=0)

@@ -46,12 +46,12 @@ def kinds(workload, model, steps):
         ),
     ],
 )
-def test_sessions_forbid_some_old_answers_and_eventual_none(workload, steps, violation):
+def test_sessions_forbid_some_stale_reads_and_eventual_allows_all(workload, steps, violation):
     assert kinds(workload, "sessions", steps) == ([violation] if violation else [])
     assert kinds(workload, "eventual", steps) == []
 
 
 @pytest.mark.parametrize("model", ["sessions", "eventual"])
-def test_an_answer_that_no_state_explains_stays_wrong(model):
+def test_a_result_that_no_state_explains_is_invalid_in_weak_models_too(model):
     assert kinds("counter", model, [(OWN, "add", 1), (OWN, "read", 2)]) == [AnomalyKind.DOUBLE_ADD]
     assert kinds("cart", model, [(OTHER, "add", 1), (OWN, "view", (7,))]) == [AnomalyKind.PHANTOM_READ]

@@ -1,4 +1,4 @@
-"""A witness is wrong by itself, nothing of it can be left out, and the story is one that could have been."""
+"""A witness is invalid by itself and minimal, and its walkthrough is a legal order."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ ENDINGS = ("durability", "convergence")
 
 
 def invalid(model):
-    """Random histories that are wrong, each with its explanation."""
+    """Yield random invalid histories with their explanations."""
     for seed in range(20_000):
         recorded = history(model, seed)
         judged = MODELS[model].judge(recorded, CheckBudget())
@@ -48,7 +48,7 @@ def judged(model, recorded, operations):
 
 
 def without(operations, left_out):
-    """The others; and what an add had put into views is taken out of them with it."""
+    """Remove one operation. If it is an add, remove its element from the views too."""
     adds = [op for op in operations if op.f in ("add", "reserve") and op is not left_out]
     gone = left_out.f in ("add", "reserve") and not any(
         (op.key, op.value) == (left_out.key, left_out.value) for op in adds
@@ -64,7 +64,7 @@ def without(operations, left_out):
 
 
 def as_wrong(model, anomaly, found):
-    """Whether the same answer is wrong in the same way."""
+    """Return whether `found` is an equivalent anomaly of the same operation."""
     kinds = {anomaly.kind, found.kind}
     alike = len(kinds) == 1 or kinds <= EQUIVALENT_KINDS
     if model in ENDINGS:
@@ -74,7 +74,7 @@ def as_wrong(model, anomaly, found):
 
 
 def unfounded(operations):
-    """A register was found to hold what nobody has written, as far as these operations tell."""
+    """Return whether some read or cas saw a value that none of these operations wrote."""
     made = {(op.key, op.value[1] if op.f == "cas" else op.value): op for op in operations if op.f in ("write", "cas")}
     claims = [(op, op.value if op.f == "read" else op.value[0]) for op in operations if op.f in ("read", "cas")]
     return any(made.get((op.key, value), op) is op and value != 0 for op, value in claims if not op.no)
@@ -92,15 +92,15 @@ def test_a_witness_is_a_part_of_the_history(explained):
         assert model in ENDINGS or charged[0] in {op.id for op in explanation.witness.operations}
 
 
-def test_a_witness_is_wrong_by_itself(explained):
+def test_a_witness_is_invalid_by_itself(explained):
     model, found = explained
     for recorded, explanation in found:
         again = judged(model, recorded, list(explanation.witness.operations))
         assert any(as_wrong(model, explanation.anomaly, it) for it in again.anomalies)
 
 
-def test_no_operation_can_be_left_out(explained):
-    """Without it the rest is right, or wrong in another way: somebody answered what then nobody had written."""
+def test_a_witness_is_minimal(explained):
+    """Without any one operation, the rest is valid or has a different anomaly, such as a read of an unwritten value."""
     model, found = explained
     for recorded, explanation in found:
         assert explanation.witness.complete
@@ -111,8 +111,7 @@ def test_no_operation_can_be_left_out(explained):
             assert unfounded(rest) or not any(as_wrong(model, explanation.anomaly, it) for it in first)
 
 
-def test_without_an_answer_the_rest_is_right(explained):
-    """Only what others lean on leaves another wrong answer behind: a question that is left out never does."""
+def test_removing_any_read_from_a_witness_makes_it_valid(explained):
     model, found = explained
     if model in ENDINGS:
         pytest.skip("what nobody reads at the end is unknown")
@@ -124,8 +123,7 @@ def test_without_an_answer_the_rest_is_right(explained):
                 assert judged(model, recorded, rest).verdict is Verdict.VALID
 
 
-def test_a_story_in_order_could_have_been(explained):
-    """Each answer is what one copy would have said, and what had returned before another was called is before it."""
+def test_the_walkthrough_is_a_legal_linearization(explained):
     model, found = explained
     if model not in OBJECTS:
         pytest.skip("its story is not one order of one copy")
@@ -144,7 +142,7 @@ def test_a_story_in_order_could_have_been(explained):
     assert told == len(found)
 
 
-def test_a_budget_that_ends_is_said():
+def test_a_witness_is_marked_incomplete_when_the_budget_runs_out():
     recorded, _ = next(invalid("cas-register"))
     result = MODELS["cas-register"].judge(recorded, CheckBudget())
     short = explain_first_anomaly(MODELS["cas-register"], recorded, result, work=1)
@@ -153,7 +151,7 @@ def test_a_budget_that_ends_is_said():
 
 
 def test_a_long_history_has_a_small_witness():
-    """What the anomaly names is tried first, so it costs no search of the whole history."""
+    """The operations that the anomaly names are tried first, which avoids searching the whole history."""
     recorded, _ = next(invalid("register"))
     operations = list(recorded.operations)
     last = max(max(op.called, op.returned or 0) for op in operations)
@@ -167,8 +165,7 @@ def test_a_long_history_has_a_small_witness():
     assert len(explanation.witness.operations) <= 8
 
 
-def test_a_sum_of_many_adds_begins_with_those_that_had_to_count():
-    """Thousands of adds are one number; what is told of them is what the answer lacks."""
+def test_a_counter_witness_folds_many_adds_into_a_base_value():
     told = Recording(key="c", group="")
     for number in range(3_000):
         told.did("add", 2, process=number % 3)
@@ -182,8 +179,7 @@ def test_a_sum_of_many_adds_begins_with_those_that_had_to_count():
     assert [op.f for op in explanation.witness.operations] == ["add", "read"]
 
 
-def test_a_refused_cas_does_not_say_what_was_there():
-    """So who wrote the value that it expected is not needed to explain who read the value that it did not leave."""
+def test_a_witness_omits_the_write_that_a_failed_cas_expected():
     shift = Recording()
     shift.did("write", 1)
     shift.fail(shift.begin("cas", (1, 2)))

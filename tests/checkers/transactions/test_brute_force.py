@@ -1,4 +1,4 @@
-"""The judges of transactions agree with trying every order, on what a toy store did at each isolation level."""
+"""The transaction checkers agree with brute force on a toy store's histories at each isolation level."""
 
 from dataclasses import replace
 
@@ -18,7 +18,7 @@ def keeps(level, recorded, model="list-append"):
 
 
 def held(recorded, lists=True):
-    """By level, whether some order explains the history."""
+    """Return, for each isolation level, whether some order explains the history."""
     return {
         "serializable": serializable(recorded, lists),
         "strong-session-serializable": serializable(recorded, lists, in_sessions),
@@ -28,7 +28,7 @@ def held(recorded, lists=True):
 
 
 @pytest.mark.parametrize("some", seeds(20, 1_000))
-def test_lists_that_are_read_at_the_end_are_judged_exactly(some: range) -> None:
+def test_list_append_with_final_reads_matches_brute_force(some: range) -> None:
     for seed in some:
         recorded = run(seed, LEVELS[seed % len(LEVELS)])
         expected = held(recorded)
@@ -36,8 +36,8 @@ def test_lists_that_are_read_at_the_end_are_judged_exactly(some: range) -> None:
 
 
 @pytest.mark.parametrize("some", seeds(20, 1_000))
-def test_registers_are_judged_exactly_but_for_snapshots_that_show_too_little(some: range) -> None:
-    """At snapshot isolation nobody is accused of what some order explains, and one wrong history in four may pass."""
+def test_rw_register_matches_brute_force_except_for_missed_snapshot_violations(some: range) -> None:
+    """At snapshot isolation there are no false positives, but up to a quarter of the violations may be missed."""
     wrong = missed = 0
     for seed in some:
         recorded = run(seed, LEVELS[seed % len(LEVELS)], lists=False, last_reads=seed % 3 > 0)
@@ -52,7 +52,7 @@ def test_registers_are_judged_exactly_but_for_snapshots_that_show_too_little(som
 
 @pytest.mark.slow
 @pytest.mark.parametrize("some", seeds(20, 100))
-def test_the_keys_around_a_cycle_tell_the_same_of_a_long_history(some: range, monkeypatch) -> None:
+def test_the_shortcut_for_long_histories_has_no_false_positives(some: range, monkeypatch) -> None:
     monkeypatch.setattr(rw_register, "LONG_HISTORY", 0)
     for seed in some:
         recorded = run(seed, LEVELS[seed % len(LEVELS)], lists=False, keys=4, count=7)

@@ -1,4 +1,4 @@
-"""A cycle is told by the lines of the file, so that somebody who doubts it can look them up."""
+"""A cycle is explained with the file's line numbers, so that a reader can verify it."""
 
 import io
 
@@ -44,7 +44,7 @@ def test_the_smallest_cycle_is_drawn_with_a_reason_for_every_step() -> None:
     assert [op["line"] for op in found.facts["cycle"]["transactions"]] == [5, 3]
 
 
-def test_text_from_the_file_stays_text() -> None:
+def test_format_characters_in_keys_are_printed_verbatim() -> None:
     text = STALE.replace(" 5 ", ' "{0}%s" ')
     found = MODELS["list-append"].check(read_history(io.BytesIO(text.encode()), "h"), CheckBudget())
     assert '"{0}%s"' in found.anomalies[0].sentence

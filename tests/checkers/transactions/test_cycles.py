@@ -1,4 +1,4 @@
-"""Cycles in small random graphs are those that trying every way round finds."""
+"""Cycle detection against brute force on small random graphs."""
 
 import random
 from itertools import product
@@ -12,7 +12,7 @@ TOGETHER = [Operation(number + 1, number, "", TXN, "", (), 0, number) for number
 
 
 def every_cycle(graph):
-    """Each as the relations of its edges, one after the other; its first transaction is its smallest."""
+    """Yield each cycle as its smallest transaction and the relations of its edges."""
     for start in range(graph.size):
         ways = [((start,), ())]
         while ways:
@@ -34,14 +34,14 @@ def kind(relations):
 
 
 def worst(found):
-    """The smallest of the worst kind without rw, and of the worst with it."""
+    """Yield the most severe kind without rw edges and the most severe with them, each with its shortest length."""
     for kinds in (("G0", "G1c"), ("G-single-item", "G-nonadjacent-item", "G2-item")):
         there = next((name for name in kinds if name in found), None)
         if there:
             yield there, found[there]
 
 
-def test_the_smallest_of_the_worst_kinds_are_found_in_each_component() -> None:
+def test_each_component_yields_the_shortest_cycles_of_its_most_severe_kinds() -> None:
     rng = random.Random(5)
     for _ in range(400):
         graph = DependencyGraph(rng.randint(2, 6))
@@ -59,7 +59,7 @@ def test_the_smallest_of_the_worst_kinds_are_found_in_each_component() -> None:
         assert sorted(told) == sorted(expected)
 
 
-def test_junctions_stand_for_all_edges_but_those_to_oneself() -> None:
+def test_link_all_uses_few_edges_and_adds_no_self_loops() -> None:
     graph = DependencyGraph(40)
     graph.link_all(range(20), range(10, 40), RW)
     assert sum(map(len, graph.out)) < 20 * 30 / 2

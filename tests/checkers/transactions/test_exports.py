@@ -3,6 +3,6 @@
 from capgame.checkers import anomaly, transactions
 
 
-def test_the_phenomena_that_impossible_takes_come_from_the_same_package():
+def test_isolation_anomaly_kind_is_exported_with_levels_ruled_out():
     assert transactions.IsolationAnomalyKind is anomaly.IsolationAnomalyKind
     assert "read-committed" in transactions.levels_ruled_out([transactions.IsolationAnomalyKind.G1A])

@@ -1,4 +1,4 @@
-"""Transactions that nobody heard of again may be wrong all the same, if others read what they left."""
+"""Indeterminate transactions can cause anomalies if others read their writes."""
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -6,7 +6,7 @@ from capgame.history.operation import TXN, Completion, Operation
 from capgame.history.recorded import RecordedHistory
 
 
-def test_two_that_never_returned_may_have_overwritten_each_other():
+def test_two_indeterminate_transactions_can_form_a_write_cycle():
     both = [((("append", "x", n), ("append", "y", n))) for n in (1, 2)]
     operations = [Operation(n, n, "", TXN, "", steps, n, n) for n, steps in enumerate(both, 1)]
     read = ("r", "x", (1, 2)), ("r", "y", (2, 1))

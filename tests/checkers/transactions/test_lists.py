@@ -1,4 +1,4 @@
-"""Each anomaly of lists is found in the smallest history that has it, and rules out what Elle says it does."""
+"""Each list-append anomaly is found in its smallest history, and rules out the same levels as in Elle."""
 
 from dataclasses import replace
 
@@ -42,18 +42,18 @@ def judged(recorded, **parameters):
 
 
 @pytest.mark.parametrize("kinds", TOGETHER)
-def test_an_anomaly_among_transactions_at_the_same_time(kinds: str) -> None:
+def test_each_anomaly_of_concurrent_transactions_is_found(kinds: str) -> None:
     texts, out = TOGETHER[kinds]
     assert judged(history(*texts)) == (set(kinds.split()), out.split())
 
 
 @pytest.mark.parametrize("kinds", IN_TURN)
-def test_an_anomaly_that_needs_the_order_of_a_process_or_real_time(kinds: str) -> None:
+def test_each_process_or_realtime_anomaly_is_found(kinds: str) -> None:
     texts, out = IN_TURN[kinds]
     assert judged(history(*texts, in_turn=True)) == (set(kinds.split()), out.split())
 
 
-def test_charged_is_what_breaks_the_level_that_was_asked_for() -> None:
+def test_only_anomalies_that_violate_the_requested_level_are_charged() -> None:
     texts = "0:rx rz1", "1:ax1", "1:rz", "2:az1"  # the first read what the last one wrote later
     by_level = {
         level: judged(history(*texts, in_turn=True), **{"consistency-model": level})[0]
@@ -73,6 +73,6 @@ def test_charged_is_what_breaks_the_level_that_was_asked_for() -> None:
         (("!ax1", "?rx"), tr("txn.none-ok")),
     ],
 )
-def test_what_nothing_can_be_concluded_from_is_unknown(texts: tuple[str, ...], why: str) -> None:
+def test_duplicate_appends_or_no_committed_transactions_give_unknown(texts: tuple[str, ...], why: str) -> None:
     found = MODELS["list-append"].check(history(*texts), CheckBudget())
     assert (found.verdict.value, found.why) == ("unknown", why)

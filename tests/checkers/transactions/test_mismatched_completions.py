@@ -1,4 +1,4 @@
-"""Random histories are read as they are, and refused as soon as one answer is to something else than was asked."""
+"""Random histories are accepted, and rejected once a completion's steps differ from its invocation's."""
 
 import io
 import random
@@ -16,7 +16,7 @@ READ = ":r"
 
 
 def lines(recorded):
-    """Each event as Jepsen writes it: its place, its process, its type and its steps."""
+    """Return each event as [index, process, type, steps], in order."""
     events = []
     for op in recorded.operations:
         asked = tuple((name, key, None if str(name) == READ else value) for name, key, value in op.value)
@@ -50,7 +50,7 @@ def of_another_key(steps, place):
 
 
 @pytest.mark.parametrize("some", seeds(50, 1_000))
-def test_a_planted_answer_is_refused_by_its_line(some: range) -> None:
+def test_a_mismatched_completion_is_rejected_with_its_line(some: range) -> None:
     for seed in some:
         rng = random.Random(seed)
         events = lines(run(seed, LEVELS[seed % len(LEVELS)], lists=seed % 2 == 0))

@@ -1,4 +1,4 @@
-"""Each anomaly of registers is found in the smallest history that has it, and rules out what Elle says it does."""
+"""Each rw-register anomaly is found in its smallest history, and rules out the same levels as in Elle."""
 
 from dataclasses import replace
 
@@ -30,12 +30,12 @@ def judged(recorded, **parameters):
 
 
 @pytest.mark.parametrize("kinds", TOGETHER)
-def test_an_anomaly_among_transactions_at_the_same_time(kinds: str) -> None:
+def test_each_anomaly_of_concurrent_transactions_is_found(kinds: str) -> None:
     texts, out = TOGETHER[kinds]
     assert judged(history(*texts, lists=False)) == (set(kinds.split()), out.split())
 
 
-def test_writes_that_did_not_overlap_order_their_versions_where_real_time_or_processes_count() -> None:
+def test_versions_are_ordered_by_real_time_or_process_order() -> None:
     found = {"G-single-item-realtime"}, ["strong-snapshot-isolation"]
     assert judged(history("wx1", "wx2", "rx1", in_turn=True, lists=False)) == found
     assert judged(history("wx1", "wx2", "rx1 wx3", in_turn=True, lists=False)) == found
@@ -45,7 +45,7 @@ def test_writes_that_did_not_overlap_order_their_versions_where_real_time_or_pro
     assert judged(together) == ({"G-single-item-process"}, ["strong-session-snapshot-isolation"])
 
 
-def test_a_key_known_to_be_linearizable_has_that_order_whatever_is_asked() -> None:
+def test_linearizable_keys_turns_a_realtime_anomaly_into_a_plain_one() -> None:
     recorded = history("wx1", "wx2 wy1", "ry1 rx1", in_turn=True, lists=False)
     assert judged(recorded)[0] == {"G-single-item-realtime"}
     assert judged(recorded, **{"linearizable-keys": True})[0] == {"G-single-item"}
@@ -63,17 +63,17 @@ READ_BEFORE = "wx1 wy1", "ry1 wx2 wz1"  # so x was 1 before it was 2
         (("wx1 wy1", "ry1 wx2 wz1", "rz1 wv1", "rv1 rx1"), False, ("G-single-item", "consistent-view repeatable-read")),
     ],
 )
-def test_what_transactions_read_from_each_other_orders_their_other_writes(texts, in_turn, expected) -> None:
+def test_a_read_dependency_orders_the_writes_to_other_keys(texts, in_turn, expected) -> None:
     kind, out = expected
     assert judged(history(*texts, in_turn=in_turn, lists=False)) == ({kind}, out.split())
 
 
-def test_an_order_that_two_reads_force_on_two_keys_is_no_order() -> None:
-    """Each reader saw one key of a writer that the other writer had overwritten, and so each came first."""
+def test_reads_that_need_both_orders_of_two_writers_are_g2_item() -> None:
+    """The reader saw one key from each writer, so each writer must have come last."""
     recorded = history("wx1 wy1", "wx2 wy2", "rx1 ry2", lists=False)
     assert judged(recorded) == ({"G2-item"}, ["repeatable-read"])
 
 
-def test_the_order_of_a_process_counts_where_only_answers_are_known() -> None:
+def test_process_order_counts_even_if_all_transactions_overlap() -> None:
     recorded = history("0:wx1 wy1", "1:ry1 wx2", "1:rx1", lists=False)
     assert judged(recorded) == ({"G-single-item-process"}, ["strong-session-snapshot-isolation"])

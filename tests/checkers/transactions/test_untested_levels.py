@@ -1,4 +1,4 @@
-"""Nothing is said for an isolation level that no read can have ruled out."""
+"""An isolation level that no read could have ruled out is reported as untested."""
 
 import pytest
 
@@ -14,7 +14,7 @@ def judged(*texts, lists=True):
 
 
 @pytest.mark.parametrize("texts", [("ax1", "ay1"), ("rx", "ry"), ("ax1", "ry")])
-def test_transactions_that_read_nothing_written_test_nothing(texts: tuple[str, ...]) -> None:
+def test_reads_of_no_written_key_test_no_level(texts: tuple[str, ...]) -> None:
     for lists in (True, False):
         found = judged(*(text if lists else text.replace("a", "w") for text in texts), lists=lists)
         assert (found.verdict.value, found.facts["levels_tested"]) == ("unknown", [])
@@ -23,13 +23,13 @@ def test_transactions_that_read_nothing_written_test_nothing(texts: tuple[str, .
 
 
 @pytest.mark.parametrize("texts", [("ax1", "rx"), ("ax1", "rx1")])
-def test_what_may_be_strictly_serializable_was_tested_at_every_level(texts: tuple[str, ...]) -> None:
+def test_a_valid_history_that_reads_a_written_key_tests_every_level(texts: tuple[str, ...]) -> None:
     found = judged(*texts)
     assert (found.verdict.value, found.facts["levels_tested"]) == ("valid", list(ISOLATION_LEVELS))
     assert found.lines == (tr("txn.nothing-against") + ": strict-serializable",)
 
 
-def test_registers_do_not_show_which_of_two_writes_came_first() -> None:
+def test_registers_leave_read_uncommitted_untested() -> None:
     found = judged("wx1 ry1", "rx1 wy1", lists=False)
     untested = set(ISOLATION_LEVELS) - set(found.facts["levels_tested"])
     assert untested == {"read-uncommitted", "strong-session-read-uncommitted", "strong-read-uncommitted"}

@@ -57,12 +57,12 @@ def test_a_violation_of_causality_names_the_chain_of_reads() -> None:
     assert "causal-cerone" in result.facts["weakest_ruled_out"]
 
 
-def test_reads_of_registers_that_need_both_orders_of_two_writers_are_fractured() -> None:
+def test_a_read_that_needs_both_orders_of_two_writers_is_fractured() -> None:
     (anomaly,) = check(history("wx1 wy1", "wx2 wy2", "rx1 ry2", lists=False), "read-atomic", lists=False).anomalies
     assert (anomaly.kind, anomaly.operations[0], set(anomaly.operations)) == ("fractured-read", 3, {1, 2, 3})
 
 
-def test_other_levels_do_not_mention_the_levels_that_were_not_checked() -> None:
+def test_checking_serializability_does_not_report_the_atomic_visibility_levels() -> None:
     facts = check(history("ax1 ay1", "rx1 ry"), "serializable").facts
     assert {*facts["levels_ruled_out"], *facts["levels_tested"], *facts["strongest_left"]} <= set(ISOLATION_LEVELS)
 
@@ -127,14 +127,14 @@ def test_registers_agree_with_the_axioms(some: range) -> None:
 
 
 @pytest.mark.parametrize("some", seeds(20, 500))
-def test_a_store_with_snapshots_satisfies_all_four(some: range) -> None:
+def test_a_snapshot_isolation_store_satisfies_all_four_levels(some: range) -> None:
     for seed in some:
         lists = seed % 2 == 0
         recorded = toy_store.run(seed, "snapshot-isolation", count=30, keys=3, lists=lists)
         assert [check(recorded, level, lists).anomalies for level in ATOMIC_LEVELS] == [()] * 4, seed
 
 
-def test_weaker_levels_come_first() -> None:
+def test_levels_are_listed_weakest_first() -> None:
     order = list(ALL_LEVELS)
     assert all(order.index(below) < order.index(level) for level in order for below in ALL_LEVELS[level])
 
