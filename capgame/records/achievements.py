@@ -2,7 +2,7 @@
 
 A condition looks only at `RunEvidence`, never at what a screen showed, so it gives the same answer for a replay. Some
 achievements are for memorable failures. A new one needs a row in `ACHIEVEMENTS`, and in
-`tests/records/test_worth_telling.py` one run that earns it and one that just misses.
+`tests/records/test_achievements.py` one run that earns it and one that just misses.
 """
 
 from __future__ import annotations

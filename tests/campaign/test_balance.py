@@ -42,7 +42,7 @@ def results_on(level, play, seeds):
     return [run_play(level, replace(play, seed=seed, expect=())).run.result for seed in seeds]
 
 
-def test_the_act_follows_the_first_and_opens_at_its_first_level():
+def test_second_act_follows_the_first_and_starts_unlocked():
     levels = load_all_levels()
     act = [level for level in levels_in_campaign(levels, MAIN_CAMPAIGN) if level.act == 2]
     assert [(level.id, level.number) for level in act] == list(zip(NAMES, range(13, 19), strict=True))
@@ -88,13 +88,13 @@ def test_a_cp_protocol_and_another_win_with_clearly_different_mixes(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_too_little_and_too_much_both_miss_the_third_star(name):
+def test_dial_set_too_low_or_too_high_misses_the_third_star(name):
     low, reference, high = (outcome(name, play.name).run.result.stars for play in dial_plays(find_level(name)))
     assert low < reference == 3 > high
 
 
 @pytest.mark.slow
-def test_at_least_three_protocols_are_the_best_somewhere():
+def test_at_least_three_protocols_are_best_on_some_level():
     best = {max(best_results(name).values(), key=lambda result: result.score).strategy for name in NAMES}
     assert len(best) >= 3
 

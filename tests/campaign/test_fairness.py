@@ -1,4 +1,4 @@
-"""No shift is lost before its player can act, with any offer that the briefing does not warn of."""
+"""No shift is lost before the player can act, unless the briefing warns about the offer."""
 
 import pytest
 from sampling import level_names, sample_cases
@@ -14,7 +14,7 @@ SOON_US = 2_000_000  # a probe, and a second to think
 
 
 def lost_too_soon(level, offer, seed):
-    """Whether a budget or a contract is gone by the time that the quickest answer to the first page comes."""
+    """Return whether a budget or contract is already lost when the quickest response to the first page could come."""
     setting = configure_run(level, offer=offer, seed=seed)
     session = Session(setting, traced=False)
     run_headless(session.timeline, lambda: session.advance(page_times(setting.level)[0] + SOON_US))
@@ -30,18 +30,18 @@ def unfair(name, nights):
     return [(offer, seed) for offer in offers for seed in seeds if lost_too_soon(level, offer, seed)]
 
 
-def test_an_offer_that_is_lost_at_the_first_page_is_warned_of():
+def test_offer_that_is_lost_by_the_first_page_has_a_warning():
     level = find_level("first-cut")
     assert lost_too_soon(level, "pb-async", level.seed)
     assert has_no_known_win(level, "pb-async")
 
 
 @pytest.mark.parametrize("name", sample_cases(level_names(), 11))
-def test_the_first_page_comes_while_a_move_still_helps(name):
+def test_first_page_comes_before_the_shift_is_lost(name):
     assert unfair(name, 1) == []
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", level_names())
-def test_it_does_so_on_a_hundred_nights(name):
+def test_first_page_comes_before_the_shift_is_lost_on_a_hundred_seeds(name):
     assert unfair(name, 100) == []

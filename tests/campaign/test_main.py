@@ -85,7 +85,7 @@ def test_consistency_costs_time_without_a_fault():
 
 
 @pytest.mark.slow
-def test_both_sides_win_their_share_of_levels():
+def test_consistency_and_availability_each_win_several_levels():
     wins = [winning_moves(level) for level in campaign() if not level.products]
     both = [won for won in wins if len(won) == 2 and won[CONSISTENCY].isdisjoint(won[AVAILABILITY])]
     assert 3 * len(both) >= len(campaign())

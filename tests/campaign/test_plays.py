@@ -1,4 +1,4 @@
-"""What each level claims about itself: its own plays, run and judged."""
+"""Runs each level's plays and checks their expectations."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def setting_of(trial: LintTrial) -> tuple[object, ...]:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sample_cases(level_names(), 11))
 def test_the_first_play_ends_as_it_claims(name: str) -> None:
-    """Usually the level left alone. `test_references.py` plays what wins it."""
+    """Usually the idle play. `test_references.py` covers the winning one."""
     level = find_level(name)
     hold(level, level.plays[:1])
 
@@ -37,13 +37,13 @@ def test_the_first_play_ends_as_it_claims(name: str) -> None:
 @pytest.mark.soak
 @pytest.mark.parametrize("name", [*level_names(), *AUTHORS])
 def test_every_play_ends_as_it_claims(name: str) -> None:
-    """`pytest levels` tries them all as well."""
+    """`pytest levels` runs them too."""
     level = find_level(str(LEVELS / f"{name}.yaml") if name in AUTHORS else name)
     hold(level, level.plays)
 
 
 def hold(level: Level, plays: Sequence[Play]) -> None:
-    """Every expectation, those about an instant at that instant; what plays have in common is simulated once."""
+    """Check every expectation of the plays, simulating their common prefixes once."""
     claimed = claims_by_trial(replace(level, plays=tuple(plays)))
     found = {}
     for _, trials in groupby(sorted(claimed, key=setting_of), key=setting_of):
@@ -58,8 +58,7 @@ def hold(level: Level, plays: Sequence[Play]) -> None:
 
 
 @pytest.mark.parametrize("name", level_names())
-def test_the_level_proves_that_it_can_be_won(name: str) -> None:
-    """It has a reference play that claims a third star, and idle plays that claim a loss."""
+def test_level_has_a_three_star_reference_and_a_losing_idle_play(name: str) -> None:
     level = find_level(name)
     plays = {play.name: play for play in level.plays}
     assert "stars is 3" in plays["reference"].expect

@@ -21,7 +21,7 @@ REFERENCES = Path(__file__).parents[2] / "saves" / "reference"
 @pytest.mark.slow
 @pytest.mark.parametrize("name", level_names())
 def test_the_reference_replay_verifies(name: str) -> None:
-    """It wins three stars, and its code fits a message. `saves/reference/README.md` says how it is written anew."""
+    """It wins three stars and has a short share code. `saves/reference/README.md` says how to regenerate it."""
     path = REFERENCES / f"{name}{REPLAY_SUFFIX}"
     verified = verify(parse_replay(path.read_text(encoding="ascii"), f"saves/reference/{path.name}"))
     assert verified.result.stars == 3

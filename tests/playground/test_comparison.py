@@ -59,7 +59,7 @@ def settings_of(strategy: str) -> list[StrategySetting]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", [name for name in STRATEGIES if not STRATEGIES[name].divides])
-def test_no_strategy_keeps_both_bars_full_in_a_partitioned_register_playground(strategy: str) -> None:
+def test_no_strategy_has_full_uptime_and_correctness_under_a_partition(strategy: str) -> None:
     new = level_text_from_form({**NEW_PLAYGROUND, "strategy": strategy, "length": "8s"})
     text = apply_change(new, StartFault("cut", "eu | us"), 2 * SECOND_US)
     assert load_text(text).workload.kind == "register"
@@ -68,7 +68,7 @@ def test_no_strategy_keeps_both_bars_full_in_a_partitioned_register_playground(s
         assert min(night.uptime_ppm, night.correctness_ppm) < WHOLE_PPM, setting.name
 
 
-def test_the_candidates_are_the_playground_its_pins_and_every_able_strategy() -> None:
+def test_candidates_are_the_current_setting_its_pins_and_every_compatible_strategy() -> None:
     names = [candidate.name for candidate in list_candidates(PlaygroundState(CUT, pins=(ONE_AND_ONE,)))]
     assert names[:2] == ["raft", "quorum n=5 r=1 w=1 sloppy=off"]
     assert sorted(names[2:]) == sorted({*STRATEGIES} - {"raft", "escrow"})
@@ -76,7 +76,7 @@ def test_the_candidates_are_the_playground_its_pins_and_every_able_strategy() ->
     assert "escrow" in [candidate.name for candidate in list_candidates(tickets)]
 
 
-def test_a_point_has_the_figures_of_the_playground_switched_to_it() -> None:
+def test_measurement_equals_a_run_with_that_setting() -> None:
     night = measured(CUT, ONE_AND_ONE)
     result = run_level(load_text(with_setting(CUT, ONE_AND_ONE))).result
     assert (night.uptime_ppm, night.failed) == (WHOLE_PPM, 0)
@@ -97,7 +97,7 @@ def test_fault_costs_add_up_and_blame_the_first_of_two_equal_cuts() -> None:
     assert first.failed > 100
 
 
-def test_only_the_playgrounds_own_point_has_its_moves() -> None:
+def test_only_the_current_candidate_replays_the_moves() -> None:
     moves = tuple((SECOND_US, parse_immediate_move(text)) for text in ("reads n4 stale", "tune reads local"))
     state = PlaygroundState(CUT, moves, 2 * SECOND_US)
     own, untouched, *_ = list_candidates(state)

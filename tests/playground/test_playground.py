@@ -1,4 +1,4 @@
-"""The playground's level: built from a few words, changed while it runs, kept, and written down."""
+"""The playground's level: built from a form, edited while it runs, kept as a draft and exported."""
 
 from __future__ import annotations
 
@@ -50,8 +50,7 @@ def new_cluster_form(**fields: str) -> SetupForm:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_the_name_of_a_strategy_is_a_cluster_that_lives(strategy: str) -> None:
-    """With a workload that it can keep; as long as nothing breaks, everybody is answered, as it promises."""
+def test_default_playground_of_each_strategy_earns_three_stars_without_faults(strategy: str) -> None:
     knobs = {knob.name: knob.parse(knob.default) for knob in STRATEGIES[strategy].knobs.values()}
     model = WORKLOADS[supported_workloads(strategy)[0]].checked_as(STRATEGIES[strategy].model(knobs) or "eventual")
     run = Session(PlaygroundState(level_text_from_form({"strategy": strategy, "model": model, "length": "8s"})).setting)
@@ -62,8 +61,7 @@ def test_the_name_of_a_strategy_is_a_cluster_that_lives(strategy: str) -> None:
     assert build_result(run).stars == 3
 
 
-def test_what_lay_before_a_new_fault_is_as_it_was() -> None:
-    """Played again with a fault at 3 s, the run has the same digest up to there, and another one afterwards."""
+def test_adding_a_fault_keeps_the_digest_before_it() -> None:
     text = level_text_from_form({"length": "10s"})
     runs = [Session(PlaygroundState(each).setting) for each in (text, add_fault(text, CUT))]
     for run in runs:
@@ -74,8 +72,7 @@ def test_what_lay_before_a_new_fault_is_as_it_was() -> None:
     assert runs[0].timeline.trace.digest != runs[1].timeline.trace.digest
 
 
-def test_a_fault_that_is_put_in_later_makes_the_same_run() -> None:
-    """A run that goes on with one more fault ends as the one that had it from the beginning."""
+def test_fault_added_mid_run_gives_the_same_result_as_one_from_the_start() -> None:
     text = level_text_from_form({"length": "10s"})
     whole, later = Session(PlaygroundState(add_fault(text, CUT)).setting), Session(PlaygroundState(text).setting)
     run_stepped(later.advance(2 * SECOND_US))
@@ -87,8 +84,8 @@ def test_a_fault_that_is_put_in_later_makes_the_same_run() -> None:
     assert build_result(whole) == build_result(later)
 
 
-def test_what_is_new_in_a_night_that_is_over_is_seen_to_happen() -> None:
-    """And no move is taken back for it."""
+def test_editing_a_finished_run_resumes_just_before_the_change() -> None:
+    """Unless that would undo a move."""
     text = level_text_from_form({"length": "30s"})
     over = PlaygroundState(text, (), 30 * SECOND_US)
     assert resume_time_after_edit(over, add_fault(text, {**CUT, "at": "12s"})) == 11 * SECOND_US
@@ -100,8 +97,8 @@ def test_what_is_new_in_a_night_that_is_over_is_seen_to_happen() -> None:
     assert resume_time_after_edit(moved, add_fault(text, {**CUT, "at": "12s"})) == 30 * SECOND_US
 
 
-def test_another_strategy_keeps_the_rest_of_the_file() -> None:
-    """Remarks, faults and a cluster that the form has no word for stay as their author wrote them."""
+def test_changing_strategy_keeps_the_rest_of_the_file() -> None:
+    """Comments, faults and cluster settings that the form lacks stay as written."""
     text = "# mine\n" + add_fault(level_text_from_form({}), CUT).replace("clients: 20/s}", "clients: 7/s}", 1)
     form = form_from_level(load_text(text))
     other = apply_form(text, form, {**form, "strategy": "quorum"})
@@ -125,7 +122,7 @@ def test_the_model_survives_another_strategy_but_not_another_workload(model: str
     assert load_text(apply_form(text, form, {"model": "causal"})).score.model == "causal"
 
 
-def test_knobs_come_back_with_their_strategy_and_count_the_machines() -> None:
+def test_form_remembers_knobs_per_strategy_and_limits_them_to_the_cluster_size() -> None:
     state = FormState(new_cluster_form(machines="3+2"), {"strategy": "raft", "machines": "3+2"})
     for name, text in (("strategy", "quorum"), ("r", "1"), ("strategy", "crdt"), ("strategy", "quorum")):
         state.set(name, text)
@@ -135,8 +132,8 @@ def test_knobs_come_back_with_their_strategy_and_count_the_machines() -> None:
     assert next(row.choices for row in state.rows if row.name == "n")[-1] == "4"
 
 
-def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() -> None:
-    """Registers and config are what a majority holds; of a counter it loses updates that meet."""
+def test_workloads_that_a_strategy_loses_updates_on_come_last_with_a_warning() -> None:
+    """Majority suits registers and config, but loses concurrent updates of a counter."""
     assert [kind for kind in supported_workloads("majority") if preserves_updates("majority", kind)] == [
         "register",
         "config",
@@ -147,8 +144,8 @@ def test_what_a_strategy_loses_with_nothing_broken_is_offered_last_and_said() ->
     assert [quote("sandbox.not-for") in QuotableText(said) for said in told.values()] == [False, True]
 
 
-def test_another_cluster_keeps_the_names_that_faults_speak_of() -> None:
-    """And whatever else the form has no word for: who watches the machines, for one."""
+def test_changing_the_cluster_keeps_region_names() -> None:
+    """It also keeps what the form has no field for, such as monitors."""
     text = find_level("43-seconds").source
     form = form_from_level(load_text(text))
     slower = apply_form(text, form, {**form, "apart": "300ms"})
@@ -157,7 +154,7 @@ def test_another_cluster_keeps_the_names_that_faults_speak_of() -> None:
     assert [region.name for region in larger.cluster.regions] == ["east", "west"]
 
 
-def test_the_plays_of_a_file_stay_while_they_answer_something() -> None:
+def test_play_is_dropped_only_when_the_fault_that_it_answers_is_removed() -> None:
     text = find_level("first-cut").source
     assert describe_dropped(text, add_fault(text, {"at": "40s", "crash": "n2"})) == ""
     less = remove_fault(text, 0)
@@ -165,7 +162,7 @@ def test_the_plays_of_a_file_stay_while_they_answer_something() -> None:
     assert describe_dropped(text, less).endswith(": reference")
 
 
-def test_faults_are_changed_and_taken_out_one_by_one() -> None:
+def test_faults_can_be_replaced_and_removed_by_index() -> None:
     text = add_fault(add_fault(level_text_from_form({}), CUT), {"at": "9s", "crash": "n1"})
     text = replace_fault(text, 0, {**CUT, "at": "5s"})
     assert [fault["at"] for fault in raw_faults(text)] == ["5s", "9s"]
@@ -173,8 +170,8 @@ def test_faults_are_changed_and_taken_out_one_by_one() -> None:
 
 
 @pytest.mark.parametrize("name", ["first-cut", "43-seconds"])
-def test_a_fault_of_a_shipped_level_can_be_taken_out(name: str) -> None:
-    """Its plays, rules and other faults may count from it: those faults stay where they are that night."""
+def test_removing_a_fault_of_a_shipped_level_keeps_the_times_of_the_others(name: str) -> None:
+    """Plays, rules and other faults may be timed relative to it."""
     level = PlaygroundState(find_level(name).source).setting.level
     text, since = remove_fault_in_editor(level.source, level, 0)
     left = PlaygroundState(text).setting.level.faults
@@ -182,8 +179,7 @@ def test_a_fault_of_a_shipped_level_can_be_taken_out(name: str) -> None:
     assert [(fault.word, fault.at) for fault in left] == [(fault.word, fault.at) for fault in level.faults[1:]]
 
 
-def test_a_changed_fault_keeps_what_its_form_does_not_ask() -> None:
-    """When the pager rings, above all."""
+def test_editing_a_fault_keeps_keys_that_its_form_lacks() -> None:
     stage = PlaygroundState(add_fault(level_text_from_form({}), {**CUT, "page": "5s"}))
     form = FaultForm(stage.text, stage.setting.topology, "1s", leader_role="leader", index=0)
     (before,), text = (
@@ -193,8 +189,8 @@ def test_a_changed_fault_keeps_what_its_form_does_not_ask() -> None:
     assert raw_faults(text) == [{**before, "at": "4s"}]
 
 
-def test_a_saved_level_proves_itself_by_what_the_operator_did() -> None:
-    """Moves are told from the page that they answer, and are allowed."""
+def test_exported_level_has_the_moves_as_a_play() -> None:
+    """They are timed from the page that they answer, and added to the allowed moves."""
     stage = PlaygroundState(
         add_fault(level_text_from_form({}), CUT), ((8 * SECOND_US, parse_immediate_move("route us n3")),), 9 * SECOND_US
     )
@@ -204,16 +200,16 @@ def test_a_saved_level_proves_itself_by_what_the_operator_did() -> None:
     assert level.plays[0].moves == ("page 1 + 3s route us n3",)
 
 
-def test_whoever_plays_a_saved_level_can_do_something() -> None:
-    """Also where nobody has moved yet; what a level allows already stays."""
+def test_exported_level_always_allows_a_move() -> None:
+    """Even if none was made; a level's own allowed moves stay."""
     text = export_level_text(PlaygroundState(add_fault(level_text_from_form({}), CUT)), "my-cut", "My cut", "", "")
     assert load_text(text).moves.allow == ("route",)
     shipped = PlaygroundState(find_level("two-rooms").source)
     assert load_text(export_level_text(shipped, "mine", "Mine", "", "")).moves == shipped.level.moves
 
 
-def test_a_shipped_level_is_saved_with_other_moves() -> None:
-    """What its other plays do is still allowed. Products keep their promises."""
+def test_exported_shipped_level_keeps_its_plays_and_allows_the_new_moves() -> None:
+    """The products keep their promises."""
     stage = PlaygroundState(
         find_level("the-long-night").source, ((20 * SECOND_US, parse_immediate_move("freeze n1")),), 30 * SECOND_US
     )
@@ -224,8 +220,7 @@ def test_a_shipped_level_is_saved_with_other_moves() -> None:
     assert calibrate_slos(text, "mine.yaml")[0] == text
 
 
-def test_drafts_survive_and_a_broken_file_is_none(tmp_path: Path) -> None:
-    """Each goes on under its number; the last comes first."""
+def test_drafts_persist_newest_first_and_a_broken_file_gives_none(tmp_path: Path) -> None:
     first, second = DraftStore(tmp_path), None
     stage = PlaygroundState(
         level_text_from_form({}), ((SECOND_US, parse_immediate_move("route us n3")),), 2 * SECOND_US
@@ -239,8 +234,8 @@ def test_drafts_survive_and_a_broken_file_is_none(tmp_path: Path) -> None:
     assert DraftStore(tmp_path).all == []
 
 
-def test_a_draft_of_another_release_stays(tmp_path: Path) -> None:
-    """It is not offered, and goes on beside what is kept now; two games that began at once do not meet."""
+def test_draft_from_another_release_is_kept_but_not_offered(tmp_path: Path) -> None:
+    """Two games that started together get different draft numbers."""
     newer, one, other = DraftStore(tmp_path), DraftStore(tmp_path), DraftStore(tmp_path)
     newer.save(PlaygroundState(level_text_from_form({}).replace("capgame: 1", "capgame: 2")))
     for drafts in (one, other):
@@ -250,8 +245,9 @@ def test_a_draft_of_another_release_stays(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("title", "folder", "wrong"), [("x" * 121, ".", "120"), ("Mine", "y" * 300, "too long")])
-def test_what_cannot_be_saved_is_refused(title: str, folder: str, wrong: str, tmp_path: Path) -> None:
-    """Nothing is written, what was built goes on, and what was typed stands there the next time."""
+def test_failed_save_writes_nothing_and_keeps_the_form_answers(
+    title: str, folder: str, wrong: str, tmp_path: Path
+) -> None:
     said = {"title": title, "file": str(tmp_path / folder / "mine.yaml"), "story": "Once.", "teaches": ""}
     stage, saving, told = (
         PlaygroundState(level_text_from_form({})),
@@ -266,8 +262,8 @@ def test_what_cannot_be_saved_is_refused(title: str, folder: str, wrong: str, tm
     assert title != "Mine" or wrong in SaveForm(lambda _: False, "").validate(said)
 
 
-def test_a_level_that_somebody_changed_meanwhile_is_not_saved_over(tmp_path: Path, monkeypatch: Any) -> None:
-    """In a later game too; as long as nobody has, it is written again."""
+def test_externally_changed_level_file_is_not_overwritten(tmp_path: Path, monkeypatch: Any) -> None:
+    """Also after a restart. An unchanged file is overwritten."""
     monkeypatch.chdir(tmp_path)
     stage, file, first = (
         PlaygroundState(level_text_from_form({}).replace("id: playground", "id: mine")),
@@ -285,13 +281,13 @@ def test_a_level_that_somebody_changed_meanwhile_is_not_saved_over(tmp_path: Pat
     assert saving.form(stage.level, web=False)[1]["file"] == "mine-2.yaml"
 
 
-def test_machines_that_are_no_numbers_are_refused() -> None:
+def test_non_numeric_machine_count_is_rejected() -> None:
     with refusal("moves.for-example", example="3+2"):
         level_text_from_form({"machines": "many"})
 
 
-def test_letters_of_a_choice_add_up_to_a_word() -> None:
-    """One that does not go on with them begins another; the same again turns through all that begin so."""
+def test_typing_letters_selects_a_choice_by_prefix() -> None:
+    """A letter that doesn't continue the prefix starts a new one; a repeated letter cycles through the matches."""
     stage = PlaygroundState(level_text_from_form({}))
     sheet = FormState(FaultForm(stage.text, stage.setting.topology, "1s", leader_role="leader"))
     assert [step[:2] for step in sheet.rows[1].choices[:4]] == ["le", "n1", "n2", "n3"]
@@ -307,15 +303,15 @@ def test_letters_of_a_choice_add_up_to_a_word() -> None:
     assert first[0] == second[0] == "c"
 
 
-def test_whoever_plays_it_has_to_read_the_page_first() -> None:
-    """Who built it broke it themselves, and was ahead of the pager."""
+def test_exported_move_comes_at_least_two_seconds_after_the_page() -> None:
+    """The author caused the fault and could act before the page; a player can't."""
     level = find_level("first-cut")
     at = page_times(level)[0]
     for moved, after in ((at - SECOND_US, "2s"), (at, "2s"), (at + 7 * SECOND_US, "7s")):
         assert format_play_move(level, moved, parse_immediate_move("route eu n1")) == f"page 1 + {after} route eu n1"
 
 
-def test_a_level_is_saved_into_no_folder_where_there_are_none():
+def test_path_with_a_folder_is_rejected_where_folders_are_unsupported():
     said = {"title": "Mine", "file": "levels/mine.yaml"}
     assert quote("site.no-folders", name="mine.yaml") in QuotableText(
         SaveForm(Path.exists, "", folders=False).validate(said)

@@ -38,12 +38,12 @@ def body(code):
 
 @pytest.mark.parametrize("prefix", PREFIXES)
 @pytest.mark.parametrize("text", ["{}", "look at this: {} and beat it", "看这个{}。", "> `{}`\r\n"])
-def test_the_run_is_the_same(code, body, prefix, text):
+def test_code_with_a_damaged_prefix_decodes_to_the_same_run(code, body, prefix, text):
     assert decode_run(text.format(prefix + body)) == decode_run(code)
 
 
 @pytest.mark.parametrize("prefix", ["cap1%3A", "cap1：", ""])
-def test_commands_and_links_take_it(code, body, prefix):
+def test_commands_and_links_accept_a_damaged_prefix(code, body, prefix):
     assert capgame("replay", prefix + body).stdout == capgame("replay", code).stdout != ""
     assert decode_run(parse_link_fragment(percent_encode(prefix + body)).code) == decode_run(code)
 
@@ -55,7 +55,7 @@ def test_each_code_of_a_chat_is_found_once(code, body):
     assert {recording.replay.moves for recording in recordings} == {("10ms route eu n1",)}
 
 
-def test_a_week_is_told_from_a_run_without_its_prefix():
+def test_week_code_is_recognized_without_its_prefix():
     content = b"\x4b" + bytes(range(40))  # begins like a final deflate block
     bare = encode_frame(content, 1, WEEK_CODE_FORMAT).partition(":")[2]
     assert code_format(bare) == WEEK_CODE_FORMAT

@@ -1,4 +1,4 @@
-"""Where others get the game, by what an installation knows: an address for everybody, or none."""
+"""Finding the project's public URL in the installation's metadata."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ GIT = {"vcs_info": {"vcs": "git", "commit_id": "1dcd161"}}
 
 
 def installed(folder: Path, *urls: str, **origin: object) -> PathDistribution:
-    """A package with these `Project-URL`s, and this `direct_url.json`."""
+    """Return a distribution with these `Project-URL`s and this `direct_url.json`."""
     said = "".join(f"Project-URL: {url}\n" for url in urls)
     (folder / "METADATA").write_text(f"Metadata-Version: 2.4\nName: capgame\nVersion: 1\n{said}")
     if origin:
@@ -44,8 +44,8 @@ def installed(folder: Path, *urls: str, **origin: object) -> PathDistribution:
         ("", ""),
     ],
 )
-def test_an_address_is_for_everybody_or_not_said(url: str, said: str, tmp_path: Path) -> None:
-    """By whichever way it is known: the project's own word, PEP 610, or the checkout's remote."""
+def test_homepage_is_a_public_url_or_empty(url: str, said: str, tmp_path: Path) -> None:
+    """From each source: the project's metadata, PEP 610, and the checkout's remote."""
     ways = [tmp_path / way for way in ("said", "direct", "editable")]
     for way in ways:
         way.mkdir()
@@ -60,12 +60,12 @@ def test_an_address_is_for_everybody_or_not_said(url: str, said: str, tmp_path: 
     assert homepage_of(installed(ways[2], **checkout)) == said
 
 
-def test_the_projects_own_word_comes_first(tmp_path: Path) -> None:
+def test_project_url_takes_precedence_over_the_install_origin(tmp_path: Path) -> None:
     package = installed(tmp_path, "Docs, https://example.org/", url="https://example.com/fork", **GIT)
     assert homepage_of(package) == "https://example.org/"
 
 
-def test_who_knows_nothing_says_nothing(tmp_path: Path) -> None:
+def test_homepage_is_empty_without_usable_metadata(tmp_path: Path) -> None:
     assert homepage_of(installed(tmp_path)) == ""
     (tmp_path / "direct_url.json").write_text("{")
     assert homepage_of(PathDistribution(tmp_path)) == ""

@@ -1,4 +1,4 @@
-"""Links to a page that plays: what they may say, and that a terminal takes and gives them."""
+"""Links to the static site: parsing, formatting, and their use in commands."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ SITE = "https://example.org/capgame/"
         ("", ShareLink()),
     ],
 )
-def test_a_link_is_read_as_it_is_written(fragment: str, link: ShareLink) -> None:
-    """These are out in the world: they are read for good."""
+def test_released_link_formats_round_trip(fragment: str, link: ShareLink) -> None:
+    """These links have been published, so they must keep working."""
     assert (parse_link_fragment(fragment), link.at(SITE)) == (link, SITE + fragment)
 
 
-def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
+def test_link_survives_percent_encoding_and_trailing_text() -> None:
     assert parse_link_fragment("#cap1%3A0RNG") == ShareLink(code="cap1:0RNG")
     assert (
         parse_link_fragment("#level=two-rooms&utm_source=x")
@@ -57,7 +57,7 @@ def test_what_a_chat_does_to_a_link_does_no_harm() -> None:
     ],
     ids=lambda text: text[:30],
 )
-def test_a_link_that_says_something_else_is_refused(fragment: str, said: str) -> None:
+def test_invalid_link_is_rejected_with_a_printable_error(fragment: str, said: str) -> None:
     with pytest.raises(BadInput, match=said) as refused:
         parse_link_fragment(fragment)
     assert str(refused.value).isprintable()
@@ -65,14 +65,14 @@ def test_a_link_that_says_something_else_is_refused(fragment: str, said: str) ->
 
 
 @pytest.mark.slow
-def test_a_text_with_a_link_is_verified_with_all_that_it_says() -> None:
+def test_share_text_with_a_link_has_its_claims_verified() -> None:
     text = format_share_text(idle_result(), FIRST_CUT, "https://example.org/source", SITE)
     assert text.splitlines()[-1].startswith(f"capgame replay {SITE}#cap1:")
     assert capgame("replay", text).returncode == capgame("replay", "-", given=text.splitlines()[-1]).returncode == 0
     assert capgame("replay", text.replace("lost", "won")).returncode == 1
 
 
-def test_the_address_is_nobodys_name() -> None:
+def test_url_is_not_taken_for_the_sender_name() -> None:
     link = ShareLink(encode_run(idle_result(), FIRST_CUT)).at(SITE)
     assert [one.said for one in extract_recordings(f"{link}\n\nBob {link}\nAda: {link}", "chat")] == ["", "Bob", "Ada"]
 
@@ -85,7 +85,7 @@ def test_play_takes_a_link(monkeypatch: pytest.MonkeyPatch) -> None:
     assert opened == [{"level": "two-rooms", "offer": "", "seed": "KIWI"}, {"link": "cap1:0RNG"}]
 
 
-def test_the_address_that_is_set_is_one_of_a_page() -> None:
+def test_configured_site_url_is_normalized_and_validated() -> None:
     assert (configured_site_url({}), configured_site_url({"CAPGAME_SITE": f"{SITE}#level=x"})) == ("", SITE)
     for address in ("example.org", f"{SITE};ls"):
         with refusal("site.address"):

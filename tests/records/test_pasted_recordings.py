@@ -1,4 +1,4 @@
-"""Recordings as they come out of chats, mails, tables, editors and shells: each is found, and none is believed."""
+"""Recordings pasted from chats, mails, tables, editors and shells are found and verified."""
 
 from __future__ import annotations
 
@@ -40,12 +40,12 @@ SAYS_ITS_WORDS = 'capgame() { shift; printf "%s\\n" "$*"; }\n'
 
 @pytest.fixture(scope="module")
 def blink() -> RunResult:
-    """A run of next to no time, which can be verified again and again."""
+    """A 20 ms run, which is cheap to verify repeatedly."""
     return run_level(FIRST, moves=["10ms route eu n1"], until_us=20_000).result
 
 
 def anything(dice: random.Random) -> RunResult:
-    """What a run may have come to."""
+    """Return a random run result."""
     instants = sorted(dice.randrange(60_000_000) for _ in range(dice.randrange(8)))
     moves = [{"at_us": at, "text": dice.choice(("route eu n1", "fence n1", "freeze n2"))} for at in instants]
     uptime, truth = ({"spent": dice.randrange(200), "budget": 117, "points": dice.randrange(1001)} for _ in range(2))
@@ -59,7 +59,7 @@ def anything(dice: random.Random) -> RunResult:
 
 
 def wrapped(text: str) -> str:
-    """At 40 columns, wherever that is, after something that was said before."""
+    """Return the text after some chat, hard-wrapped at 40 columns."""
     said = f"have a look {text}"
     return "\n".join(said[at : at + 40] for at in range(0, len(said), 40))
 
@@ -77,7 +77,7 @@ WAYS: dict[str, Callable[[str], str]] = {
 
 @pytest.mark.parametrize("tried", seeds(1, 500))
 def test_codes_survive_chats_and_shells(tried: range) -> None:
-    """Alone and in the text that is shared; a shell gets that text without quotes, and codes cut by blanks."""
+    """Both bare codes and share texts. The shell gets them unquoted, and with spaces inside the codes."""
     for seed in tried:
         dice = random.Random(seed)
         results = [anything(dice) for _ in range(MANY)]
@@ -98,16 +98,14 @@ def test_codes_survive_chats_and_shells(tried: range) -> None:
         assert [decode_run(line) for line in shell.stdout.splitlines()] == replays * 2
 
 
-def test_a_spark_falls_when_a_budget_is_spent() -> None:
-    """To what was left of it, at the time of night at which it went."""
+def test_share_text_sparkline_drops_when_budget_is_spent() -> None:
     row = {"late": 0, "refused": 0, "unanswered": 0, "wrong": 0, "offered": 30}
     timeline = [row | {"second": second, "in_time": 20 if second == 30 else 30} for second in range(60)]
     result = make_result(uptime={"spent": 50, "budget": 100, "points": 500}, timeline=timeline)
     assert format_share_text(result, FIRST).splitlines()[1] == "#uptime █████▅▅▅▅▅ 500 #truth ██████████ 1000"
 
 
-def test_a_text_that_claims_more_than_its_code_is_refused(blink: RunResult) -> None:
-    """What stands above the code is a claim like any other."""
+def test_share_text_that_contradicts_its_code_fails_verification(blink: RunResult) -> None:
     text = format_share_text(blink, FIRST, HOME)
     (true,) = extract_recordings(text, "chat")
     assert verify(true.replay).result == blink
@@ -130,10 +128,12 @@ def test_a_text_that_claims_more_than_its_code_is_refused(blink: RunResult) -> N
     assert verify(extract_recordings(answer, "chat")[0].replay).result == blink
 
 
-def test_all_codes_of_a_text_are_verified(
+def test_replay_verifies_every_code_in_a_text(
     blink: RunResult, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:  # fmt: skip
-    """A chat with two runs, one lie and one typo: each is said with its line, and the exit code is that of the lie."""
+    """The chat has valid codes, a forgery and a typo. Each is reported with its line, and the forgery sets the exit
+    code.
+    """
     code, lie = encode_run(blink, FIRST), encode_run(replace(blink, score=31), FIRST)
     chat = tmp_path / "chat.txt"
     chat.write_text(f"Ann: {code}\nBen: {lie}\n{code} and {code}\nCem: {code[:-3]}\n", encoding="utf-16")
@@ -179,13 +179,12 @@ def test_all_codes_of_a_text_are_verified(
         ("Ben Miller, [20.12.2026 16:05]\nlook: ", "Ben Miller"),
     ],
 )
-def test_a_name_is_the_same_whenever_and_however_it_was_said(before: str, who: str, blink: RunResult) -> None:
-    """Before a code, and before the text that comes with one."""
+def test_sender_name_is_extracted_from_chat_prefixes(before: str, who: str, blink: RunResult) -> None:
     for shared in (encode_run(blink, FIRST), format_share_text(blink, FIRST, HOME)):
         assert [one.said for one in extract_recordings(f"{before}{shared}\n{before}{shared}", "chat.txt")] == [who, who]
 
 
-def test_files_are_called_by_what_tells_them_apart() -> None:
+def test_recordings_get_the_shortest_unique_names() -> None:
     files = {
         "class/anna.capreplay": "anna", "4a/ben.capreplay": "4a/ben", "4b/ben.capreplay": "4b/ben",
         "cem.txt": "cem.txt", "cem.capreplay": "cem.capreplay", "chat.txt:3": "chat:3", "x/dan": "x/dan", "-": "-",
@@ -194,7 +193,9 @@ def test_files_are_called_by_what_tells_them_apart() -> None:
     assert [one.who for one in assign_unique_names(found)] == [*files.values(), "-", "dan"]
 
 
-def test_a_shell_without_quotes_is_understood(blink: RunResult, capsys: pytest.CaptureFixture[str]) -> None:
+def test_code_split_over_unquoted_arguments_is_reassembled(
+    blink: RunResult, capsys: pytest.CaptureFixture[str]
+) -> None:
     code = encode_run(blink, FIRST)
     assert run(["replay", "look:", code[:30], code[30:], "★★★", "861", "night", "KIWI"]) == 0
     assert QuotableText(capsys.readouterr().out).startswith(
@@ -213,9 +214,8 @@ def test_a_shell_without_quotes_is_understood(blink: RunResult, capsys: pytest.C
         lambda text: "\ufeff\r\n" + text.replace("\n", " \r\n"),
     ],
 )
-def test_a_replay_survives_editors(way: Callable[[str], str], blink: RunResult) -> None:
-    """A mark, an empty first line, blanks at the ends of lines; also where its level travels along. What is wrong is
-    still named by its line."""
+def test_replay_survives_a_bom_and_added_whitespace(way: Callable[[str], str], blink: RunResult) -> None:
+    """Also with an embedded level. Errors still give the right line."""
     for level in (FIRST, replace(FIRST, shipped=False)):
         text = format_replay(blink, level)
         (one,) = extract_recordings(way(text), "mine")
@@ -226,8 +226,7 @@ def test_a_replay_survives_editors(way: Callable[[str], str], blink: RunResult) 
 
 
 @pytest.mark.parametrize("stride", [31, pytest.param(1, marks=pytest.mark.soak)])
-def test_every_changed_field_is_refused_or_shown_as_it_truly_is(blink: RunResult, stride: int) -> None:
-    """Each line of a replay with another value in turn: what verifies comes to what it claims."""
+def test_replay_with_any_field_changed_is_rejected_or_matches_its_claims(blink: RunResult, stride: int) -> None:
     lines = format_replay(blink, replace(FIRST, shipped=False)).split("\n")
     tried = 0
     for place, line in enumerate(lines):
@@ -249,7 +248,7 @@ def test_every_changed_field_is_refused_or_shown_as_it_truly_is(blink: RunResult
 
 
 def _others(line: str) -> list[str]:
-    """The line with another value of the same kind, or none."""
+    """Return variants of the line with a changed or missing value."""
     key, _, value = line.partition(": ")
     digits = {line.replace(digit, str((int(digit) + 1) % 10)) for digit in "0123456789" if digit in value}
     words = {

@@ -1,4 +1,4 @@
-"""The save: nothing of a player's progress is ever lost, and nothing about it ends a game."""
+"""The save file: progress is never lost, and no problem with the file ends a game."""
 
 from __future__ import annotations
 
@@ -28,8 +28,7 @@ def ending(
     )  # fmt: skip
 
 
-def test_an_empty_folder_is_a_beginning(tmp_path: Path) -> None:
-    """Nothing played, nothing warned of, nothing written."""
+def test_missing_save_means_no_progress_and_writes_nothing(tmp_path: Path) -> None:
     progress = Progress(tmp_path / "new")
     assert (progress.played, progress.won_any, progress.warning) == (0, False, "")
     assert progress.best("first-cut") == LevelStats()
@@ -37,7 +36,7 @@ def test_an_empty_folder_is_a_beginning(tmp_path: Path) -> None:
 
 
 def test_the_best_of_each_level_and_offer_is_kept(tmp_path: Path) -> None:
-    """A worse run afterwards takes nothing away, and another process reads the same."""
+    """A later, worse run changes nothing, and the result persists."""
     progress = Progress(tmp_path / "saves")
     progress.record(ending("lost", 0, 317))
     progress.record(ending("won", 3, 861))
@@ -52,8 +51,8 @@ def test_the_best_of_each_level_and_offer_is_kept(tmp_path: Path) -> None:
     assert [path.name for path in (tmp_path / "saves").iterdir()] == [SAVE_FILE_NAME]
 
 
-def test_the_best_run_is_remembered_whole(tmp_path: Path) -> None:
-    """With its strategy, its moves that were done and both halves; a worse one does not take its place."""
+def test_best_run_is_stored_with_its_details(tmp_path: Path) -> None:
+    """A worse run doesn't replace it."""
     progress = Progress(tmp_path)
     assert progress.best_run("first-cut") is None
     progress.record(ending("won", 3, 861))
@@ -62,14 +61,13 @@ def test_the_best_run_is_remembered_whole(tmp_path: Path) -> None:
         assert seen.best_run("first-cut") == BestRun(861, 3, "raft", 1, 770, 1000, "KIWI")
 
 
-def test_a_run_that_was_stopped_is_none(tmp_path: Path) -> None:
+def test_stopped_run_is_not_recorded(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     progress.record(ending("pending", 0, 900))
     assert progress.played == 0
 
 
-def test_the_first_win_unlocks(tmp_path: Path) -> None:
-    """`unlock: first-win` waits for a win of the level; a loss is none."""
+def test_first_win_unlocks_an_offer_and_a_loss_does_not(tmp_path: Path) -> None:
     level, progress = find_level("first-cut"), Progress(tmp_path)
     assert progress.unlocked(level, "raft")
     progress.record(ending("lost", 0))
@@ -96,8 +94,7 @@ def test_the_first_win_unlocks(tmp_path: Path) -> None:
     ],
     ids=range(12),
 )
-def test_a_damaged_file_is_kept_aside(tmp_path: Path, damage: bytes) -> None:
-    """It is never overwritten, whatever it holds; the player is told, and goes on."""
+def test_damaged_save_is_backed_up_with_a_warning(tmp_path: Path, damage: bytes) -> None:
     (tmp_path / SAVE_FILE_NAME).write_bytes(damage)
     progress = Progress(tmp_path)
     assert f"{SAVE_FILE_NAME}.damaged" in progress.warning
@@ -107,8 +104,7 @@ def test_a_damaged_file_is_kept_aside(tmp_path: Path, damage: bytes) -> None:
     assert Progress(tmp_path).won_any
 
 
-def test_each_damaged_file_is_kept(tmp_path: Path) -> None:
-    """The second one does not take the place of the first."""
+def test_second_damaged_save_gets_its_own_backup(tmp_path: Path) -> None:
     for content in ("one", "two"):
         (tmp_path / SAVE_FILE_NAME).write_text(content)
         Progress(tmp_path)
@@ -116,8 +112,7 @@ def test_each_damaged_file_is_kept(tmp_path: Path) -> None:
     assert (tmp_path / f"{SAVE_FILE_NAME}.damaged.2").read_text() == "two"
 
 
-def test_what_a_newer_game_wrote_stays(tmp_path: Path) -> None:
-    """Keys that are not known here, at every depth."""
+def test_unknown_keys_are_preserved_at_every_depth(tmp_path: Path) -> None:
     theirs = {
         "options": {"ink": "full"},
         "levels": {"first-cut": {"won": 1, "medal": "gold", "offers": {"x": {"y": 1}}}},
@@ -131,7 +126,7 @@ def test_what_a_newer_game_wrote_stays(tmp_path: Path) -> None:
     assert kept["levels"]["first-cut"]["offers"]["x"] == {"y": 1}
 
 
-def test_a_newer_form_is_read_and_left_alone(tmp_path: Path) -> None:
+def test_save_in_a_newer_format_is_read_but_not_written(tmp_path: Path) -> None:
     newer = json.dumps({"capgame": 2, "levels": {"first-cut": {"won": 1}}})
     (tmp_path / SAVE_FILE_NAME).write_text(newer)
     progress = Progress(tmp_path)
@@ -148,8 +143,7 @@ def test_two_games_at_once_keep_both_runs(tmp_path: Path) -> None:
     assert Progress(tmp_path).played == 2
 
 
-def test_a_folder_that_cannot_be_written_is_a_warning(tmp_path: Path) -> None:
-    """The game goes on, and remembers for as long as it lasts."""
+def test_unwritable_folder_warns_and_keeps_progress_in_memory(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     progress = Progress(tmp_path / "file" / "saves")
     progress.record(ending())
@@ -157,8 +151,8 @@ def test_a_folder_that_cannot_be_written_is_a_warning(tmp_path: Path) -> None:
     assert progress.won_any
 
 
-def test_a_crash_while_writing_leaves_the_old_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The new one is whole on the disk before it takes the old one's place."""
+def test_failed_write_leaves_the_old_save(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The new file is synced before it replaces the old one."""
     progress = Progress(tmp_path)
     progress.record(ending("lost"))
     before = (tmp_path / SAVE_FILE_NAME).read_bytes()
@@ -173,8 +167,8 @@ def test_a_crash_while_writing_leaves_the_old_file(tmp_path: Path, monkeypatch: 
     assert [path.name for path in tmp_path.iterdir()] == [SAVE_FILE_NAME]
 
 
-def test_what_was_won_stays_known_where_it_cannot_be_saved(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The disk is full for a while, or the file is a newer game's: no run of this game is forgotten meanwhile."""
+def test_unsaved_runs_are_kept_in_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Covers a temporarily full disk and a save from a newer version."""
     progress = Progress(tmp_path / "full")
     progress.record(ending())
     with monkeypatch.context() as patched:
@@ -192,8 +186,8 @@ def test_what_was_won_stays_known_where_it_cannot_be_saved(tmp_path: Path, monke
     assert quote("records.saved-by-newer") in QuotableText(newer.warning)
 
 
-def test_what_the_player_has_set_is_kept(tmp_path: Path) -> None:
-    """Beside the progress, which an older game reads as before; and whatever is strange there is no choice."""
+def test_preferences_persist_and_malformed_ones_are_ignored(tmp_path: Path) -> None:
+    """The format version stays, so older releases can read the save."""
     progress = Progress(tmp_path)
     assert progress.chosen("theme") is None
     progress.choose(theme="gruvbox")
@@ -208,18 +202,16 @@ def test_what_the_player_has_set_is_kept(tmp_path: Path) -> None:
     assert Progress(tmp_path).chosen("theme") == "nord"
 
 
-def test_two_games_at_once_count_on(tmp_path: Path) -> None:
-    """No number comes twice, whoever asks for it; what is no number is begun anew."""
+def test_counter_gives_distinct_numbers_to_concurrent_games(tmp_path: Path) -> None:
+    """A malformed counter starts again."""
     one, other = Progress(tmp_path), Progress(tmp_path)
     assert [one.count("nights", 7), other.count("nights", 9), one.count("nights", 7)] == [7, 8, 9]
     one.choose(nights="many")
     assert other.count("nights", 3) == 3
 
 
-def test_a_file_that_somebody_looks_at_is_replaced_a_moment_later(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """Windows refuses while it is open elsewhere; who refuses for good is a warning, and the old file stays."""
+def test_replace_is_retried_while_windows_locks_the_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """If the lock persists, there is a warning and the old file stays."""
     monkeypatch.setattr(files, "WINDOWS", True)
     waits: list[float] = []
     monkeypatch.setattr(files.time, "sleep", waits.append)
@@ -254,9 +246,8 @@ def test_a_file_that_somebody_looks_at_is_replaced_a_moment_later(
         ("85a7d0d", 3, 2),
     ],
 )
-def test_the_save_of_a_released_game_opens_whole(tmp_path: Path, commit: str, played: int, known: int) -> None:
-    """Every number of it is known, and what was open stays so; recording one more run takes nothing away and leaves
-    the form as it was."""
+def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, played: int, known: int) -> None:
+    """Recording another run loses nothing and keeps the format."""
     text = (Path(__file__).parents[1] / "released" / commit / "save" / SAVE_FILE_NAME).read_text()
     (tmp_path / SAVE_FILE_NAME).write_text(text)
     progress, levels = Progress(tmp_path), json.loads(text)["levels"]
@@ -281,7 +272,7 @@ def test_the_save_of_a_released_game_opens_whole(tmp_path: Path, commit: str, pl
 
 
 def test_the_fewest_moves_with_three_stars_are_kept(tmp_path: Path) -> None:
-    """Whatever they scored; fewer stars are no golf; an older save has those of its best run."""
+    """The score doesn't matter. An older save uses the moves of its best run."""
     progress = Progress(tmp_path)
     progress.record(ending(stars=2, moves=0))
     assert progress.fewest("first-cut") is None
@@ -300,7 +291,6 @@ def test_the_fewest_moves_with_three_stars_are_kept(tmp_path: Path) -> None:
 
 
 def test_the_last_tries_are_kept(tmp_path: Path) -> None:
-    """A few of them, with night, strategy and stars."""
     progress = Progress(tmp_path)
     for number in range(12):
         progress.record(ending(stars=number % 4, seed=f"N{number}"))
@@ -308,8 +298,7 @@ def test_the_last_tries_are_kept(tmp_path: Path) -> None:
     assert [(it.night, it.stars) for it in tries] == [(f"N{number}", number % 4) for number in range(3, 12)]
 
 
-def test_strange_feats_are_none(tmp_path: Path) -> None:
-    """Nothing in the optional keys can damage a save."""
+def test_malformed_optional_keys_are_ignored(tmp_path: Path) -> None:
     for strange in ("x", [], {"moves": "x"}, [{"night": 3}], None, -1):
         level = {"won": 1, "fewest": strange, "tries": strange}
         (tmp_path / SAVE_FILE_NAME).write_text(
@@ -323,7 +312,7 @@ def test_strange_feats_are_none(tmp_path: Path) -> None:
         assert isinstance(progress.opened, frozenset)
 
 
-def test_where_saves_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_saves_folder_precedence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`--saves`, else $CAPGAME_SAVES, else the checkout's own folder, else the user's data folder."""
     monkeypatch.setenv("CAPGAME_SAVES", str(tmp_path / "named"))
     assert saves_folder(str(tmp_path / "chosen")) == tmp_path / "chosen"
@@ -336,15 +325,15 @@ def test_where_saves_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Non
     assert not saves_folder().is_relative_to(tmp_path / "site-packages")
 
 
-def test_a_saves_folder_that_is_none_is_refused(tmp_path: Path) -> None:
+def test_file_is_rejected_as_the_saves_folder(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(BadInput, match="--saves"):
         saves_folder(str(tmp_path / "file"))
 
 
 @pytest.mark.parametrize("step", [1, -1])
-def test_more_stars_are_better_than_more_points(tmp_path: Path, step: int) -> None:
-    """In either order, and where two saves are joined."""
+def test_best_run_is_ranked_by_stars_before_score(tmp_path: Path, step: int) -> None:
+    """In either order, and when saves are merged."""
     runs = [ending("won", 2, 974), ending("won", 3, 943, seed="MOSS")][::step]
     both, one, other = (Progress(tmp_path / name) for name in ("both", "one", "other"))
     for run, apart in zip(runs, (one, other), strict=True):
@@ -359,7 +348,7 @@ def test_more_stars_are_better_than_more_points(tmp_path: Path, step: int) -> No
         assert progress.best_in_one_go("first-cut") == 974
 
 
-def test_an_older_save_with_stars_and_points_of_two_runs_comes_to_agree_with_its_best_run(tmp_path: Path) -> None:
+def test_older_save_with_mixed_stars_and_score_is_corrected_by_a_new_best_run(tmp_path: Path) -> None:
     Progress(tmp_path).record(ending("won", 2, 880))
     document = json.loads((tmp_path / SAVE_FILE_NAME).read_text("utf-8"))
     document["levels"]["first-cut"]["stars"] = 3
@@ -369,7 +358,7 @@ def test_an_older_save_with_stars_and_points_of_two_runs_comes_to_agree_with_its
     assert (progress.best("first-cut").score, progress.best_run("first-cut").score) == (820, 820)
 
 
-def test_an_older_save_that_kept_no_run_keeps_its_score(tmp_path: Path) -> None:
+def test_older_save_without_a_best_run_keeps_its_score(tmp_path: Path) -> None:
     Progress(tmp_path).record(ending("won", 3, 900))
     document = json.loads((tmp_path / SAVE_FILE_NAME).read_text("utf-8"))
     del document["levels"]["first-cut"]["best"]

@@ -6,14 +6,14 @@ import trio
 pytestmark = pytest.mark.slow
 
 
-def test_a_script_of_moves():
+def test_old_script_with_moves_still_works():
     from capgame.game.headless import run_level
     from capgame.levels.catalogue import find
 
     assert run_level(find("first-cut"), moves=["16s route eu n1"]).result.stars == 3
 
 
-def test_a_bot_made_of_hooks():
+def test_old_bot_using_hooks_still_works():
     from capgame.game.headless import World, run_level
     from capgame.levels.catalogue import find
 
@@ -27,7 +27,7 @@ def test_a_bot_made_of_hooks():
     assert run_level(find("first-cut"), hooks=hooks).result.outcome == "won"
 
 
-def test_a_session_stepped_under_trio():
+def test_old_session_stepping_under_trio_still_works():
     from capgame.game.setting import choose
 
     from capgame.game.session import Session

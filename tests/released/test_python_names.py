@@ -68,7 +68,7 @@ def test_a_released_module_has_its_names_members_and_keywords(name):
     assert missing == []
 
 
-def test_a_merged_module_has_the_names_of_the_one_it_went_into():
+def test_merged_module_exposes_the_names_of_its_target():
     for old, merged in MERGED_INTO.items():
         names = " ".join(re.sub(r"[:(].*", "", line) for line in SNAPSHOT[merged])
         assert list(problems(import_module(old), names)) == []

@@ -1,4 +1,4 @@
-"""Whatever a released capgame recorded still opens, and verifies or says why not and what it had come to."""
+"""Recordings from released versions still open, and either verify or say why not and what they scored."""
 
 from __future__ import annotations
 
@@ -56,8 +56,8 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
 @pytest.mark.parametrize(
     "name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, *MENDED})
 )
-def test_what_was_played_to_its_end_verifies(name: str) -> None:
-    """On the edition of the level that it was played on, as a file and as a code."""
+def test_released_recording_verifies(name: str) -> None:
+    """On its own edition of the level, as a file and as a code."""
     for samples in (REPLAYS, CODES):
         if text := samples.get(name):
             replay = read_replay_or_code(text, name)
@@ -67,10 +67,9 @@ def test_what_was_played_to_its_end_verifies(name: str) -> None:
 
 
 @pytest.mark.parametrize("text", [REPLAYS[STOPPED], CODES[STOPPED]], ids=["file", "code"])
-def test_what_older_rules_judged_otherwise_is_told(
+def test_result_that_differs_under_older_rules_is_reported_with_both_scores(
     text: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """In one line, with what it had scored, and as a document."""
     path = tmp_path / "old"
     path.write_text(text, encoding="ascii")
     assert run(["replay", str(path), "--json"]) == 3
@@ -103,7 +102,7 @@ def test_what_older_rules_judged_otherwise_is_told(
 
 
 @pytest.mark.slow
-def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_path: Path) -> None:
+def test_replay_with_a_verdict_corrected_since_is_not_called_a_forgery(tmp_path: Path) -> None:
     """Rules 6 charged replicas as diverged whose next round of replication was yet to come."""
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS[SLOW], encoding="ascii")
@@ -113,7 +112,7 @@ def test_a_corrected_verdict_does_not_make_a_forgery_of_an_honest_replay(tmp_pat
 @pytest.mark.slow
 @pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
 @pytest.mark.parametrize("name", MENDED)
-def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
+def test_run_that_differs_today_still_reports_its_recorded_result(
     name: str, samples: dict[str, str], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Under rules 7 a chain's newcomer could starve, and a forced-out node that read its own copy was a split brain.
@@ -129,7 +128,9 @@ def test_a_run_that_comes_out_otherwise_today_still_shows_what_it_was(
     assert document["today"]["outcome"] == "won"
 
 
-def test_a_loss_that_has_another_price_today_is_no_forgery(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_loss_that_is_charged_differently_today_is_not_called_a_forgery(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     """Under rules 9 a deposed primary that booted counted as promoted. The code claims only the score, which stays."""
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS[REBOOTED], encoding="ascii")
@@ -140,7 +141,9 @@ def test_a_loss_that_has_another_price_today_is_no_forgery(tmp_path: Path, capsy
 
 
 @pytest.mark.slow
-def test_hints_that_were_charged_as_lost_are_no_forgery(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_hinted_writes_once_charged_as_lost_are_not_called_a_forgery(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     """Under rules 10 a write that only a hint held counted as lost. The code is of the whole shift, which stays."""
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS[HINTED], encoding="ascii")
@@ -151,8 +154,10 @@ def test_hints_that_were_charged_as_lost_are_no_forgery(tmp_path: Path, capsys: 
     assert run(["replay", CODES[HINTED]]) == 0
 
 
-def test_an_edition_that_is_not_here_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """It is no forgery: the level has changed."""
+def test_unknown_edition_is_reported_with_the_recorded_result(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """The level has changed, so it isn't a forgery."""
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS["two-rooms-won"].replace("97e56a52fa892303", "0123456789abcdef"), encoding="ascii")
     assert run(["replay", str(path)]) == 3
@@ -173,7 +178,6 @@ def test_no_released_level_or_puzzle_has_changed_without_its_edition_being_kept(
 
 
 def test_every_earlier_edition_is_found_by_its_hash() -> None:
-    """A shipped level that was changed left its old self behind."""
     files = [path for path in (shipped_folder() / EARLIER_EDITIONS_FOLDER).iterdir() if path.suffix == ".level"]
     assert len(files) >= 3
     for path in files:
@@ -185,8 +189,7 @@ def test_every_earlier_edition_is_found_by_its_hash() -> None:
 
 
 @pytest.mark.parametrize("sample", RESULTS, ids=lambda path: path.stem)
-def test_a_result_still_has_every_key(sample: Path) -> None:
-    """Programs read them."""
+def test_result_json_keeps_every_released_key(sample: Path) -> None:
     recorded = json.loads(sample.read_text(encoding="utf-8"))
     recorded.pop("wall_s", None)
     edition = find_edition(recorded["level"]["id"], recorded["level"]["hash"])
@@ -198,8 +201,7 @@ def test_a_result_still_has_every_key(sample: Path) -> None:
     assert {key: found[key] for key in judged} == {key: recorded[key] for key in judged}
 
 
-def test_what_was_set_tonight_and_in_the_playground_is_still_known() -> None:
-    """In the save of the first game that kept them."""
+def test_released_preferences_daily_results_and_drafts_still_load() -> None:
     folder = Path(__file__).parent / "1dcd161" / "save"
     progress, options = Progress(folder), PlayerOptions()
     PreferenceStore(progress, options, {})
@@ -213,8 +215,7 @@ def test_what_was_set_tonight_and_in_the_playground_is_still_known() -> None:
     ]
 
 
-def test_a_text_from_a_chat_still_claims_what_it_says() -> None:
-    """Whatever stands below its code."""
+def test_released_share_text_still_has_its_claims_verified() -> None:
     text = (Path(__file__).parent / "ebd895e" / "shared.txt").read_text(encoding="utf-8")
     (shared,) = extract_recordings(text, "chat")
     assert str(verify(shared.replay).result.score) == shared.replay.claims["score"] == "1000"
@@ -225,8 +226,7 @@ def test_a_text_from_a_chat_still_claims_what_it_says() -> None:
         verify(lie.replay)
 
 
-def test_a_draft_still_knows_the_file_that_it_was_saved_as(tmp_path: Path) -> None:
-    """So that it can be saved there again."""
+def test_released_draft_still_knows_its_file(tmp_path: Path) -> None:
     kept = (Path(__file__).parent / "ebd895e" / "save" / "playground.json").read_text(encoding="utf-8")
     (tmp_path / "playground.json").write_text(kept.replace("/games/ann", str(tmp_path)), encoding="utf-8")
     ((number, stage),) = DraftStore(tmp_path).all
@@ -235,15 +235,14 @@ def test_a_draft_still_knows_the_file_that_it_was_saved_as(tmp_path: Path) -> No
     assert DraftStore(tmp_path, number).is_file_unchanged(file)
 
 
-def test_an_export_still_brings_runs_and_playgrounds(tmp_path: Path) -> None:
+def test_released_export_still_imports_runs_and_drafts(tmp_path: Path) -> None:
     archive = Path(__file__).parent / "85a7d0d" / "save" / "archive.json"
     assert run(["save", "import", str(archive), "--saves", str(tmp_path)]) == 0
     assert Progress(tmp_path).played == 3
     assert [stage.level.seed for _, stage in DraftStore(tmp_path).all] == ["MOON"]
 
 
-def test_a_best_run_can_still_be_played_again() -> None:
-    """Its moves stand beside its course."""
+def test_released_best_run_can_still_be_replayed() -> None:
     campaign = Campaign(find_level("two-rooms"), Progress(Path(__file__).parent / "85a7d0d" / "save"))
     best = campaign.best_run
     assert best is not None
@@ -252,7 +251,7 @@ def test_a_best_run_can_still_be_played_again() -> None:
     assert edition.hash != campaign.level.hash  # the level has been shortened since
 
 
-def test_hollow_stars_and_puzzles_are_still_known() -> None:
+def test_released_hollow_stars_and_puzzle_progress_still_load() -> None:
     progress = Progress(Path(__file__).parent / "e10be76" / "save")
     assert [progress.hollow(level) for level in ("first-cut", "odd-one-out")] == [3, 0]
     assert puzzle_progress.puzzle_stars(progress) == {"one-answer": 3}
@@ -264,7 +263,7 @@ def test_hollow_stars_and_puzzles_are_still_known() -> None:
 
 
 def missing(recorded: Any, found: Any, path: str = "result") -> list[str]:
-    """Keys that were there, and are no more."""
+    """Return the keys of `recorded` that `found` lacks."""
     if not isinstance(recorded, dict):
         return []
     gone = [f"{path}.{key}" for key in recorded if key not in found]

@@ -15,7 +15,7 @@ FILES = sorted(Path(__file__).parent.glob("*/*.py"))
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_a_file_for_soak_still_loads_and_holds(path: Path) -> None:
+def test_released_strategy_file_loads_and_passes_a_soak(path: Path) -> None:
     with mock.patch.dict(STRATEGIES):
         said = capgame("soak", "--load", str(path), "--runs", "3", "--json")
     assert said.returncode == 0, said.stderr

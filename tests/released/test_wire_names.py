@@ -58,7 +58,7 @@ def test_a_renamed_message_reads_the_same_in_the_trace():
     assert format_message(AppendEntries(2, (LogEntry(1, "x"),))) == "Append 2 (Entry(term=1, command='x'),)"
 
 
-def test_a_message_of_another_author_goes_by_its_python_name():
+def test_message_without_a_wire_name_uses_its_python_name():
     class Hello(NamedTuple):
         term: int
 

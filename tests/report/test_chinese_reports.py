@@ -1,4 +1,4 @@
-"""Reports of a level whose author writes Chinese: every letter stands in its cells, and none is lost."""
+"""Reports of a level written in Chinese: wide characters are aligned, and none is lost."""
 
 from __future__ import annotations
 
@@ -37,8 +37,7 @@ def shot() -> CapturedRun:
     return taken
 
 
-def test_a_recording_keeps_to_its_columns() -> None:
-    """Where a row is written on from the middle, that is a column of cells and not of characters."""
+def test_asciicast_positions_are_in_cells_not_characters() -> None:
     _, *events = map(json.loads, asciicast(shot(), (80, 24)).splitlines())
     sent = "".join(text for _, _, text in events[:-2])
     parts = PLACED.split(sent)[1:]
@@ -48,7 +47,7 @@ def test_a_recording_keeps_to_its_columns() -> None:
     assert "欧洲" in sent
 
 
-def test_a_picture_sets_letters_where_their_cells_are() -> None:
+def test_svg_places_wide_characters_at_their_cells() -> None:
     canvas = Canvas(12, 1, DARK_PALETTE)
     canvas.put(0, 0, "断n🚨e\u0301x")
     drawn = canvas_to_svg(canvas, DARK_PALETTE.text, DARK_PALETTE.background)
@@ -56,7 +55,7 @@ def test_a_picture_sets_letters_where_their_cells_are() -> None:
     assert places == {"🚨": "30", "e\u0301": "50", "断nx": "0 20 60"}
 
 
-def test_a_page_of_text_is_80_cells_wide() -> None:
+def test_text_report_fits_80_cells() -> None:
     lines = postmortem_text(shot().result, chinese.level(), lines=shot().summary).splitlines()
     assert max(map(cell_len, lines)) <= 80
     assert "".join(line.strip() for line in lines).count("光缆断了。") == 20
@@ -68,7 +67,7 @@ def test_a_card_names_the_level() -> None:
 
 
 @pytest.mark.skipif(shutil.which("node") is None, reason="needs node")
-def test_a_page_in_a_browser_cuts_between_letters() -> None:
+def test_browser_script_clips_text_by_cell_width() -> None:
     script = (Path(capgame.__file__).parent / "report/web/common.js").read_text(encoding="utf-8")
     own = script[script.index("const WIDE") : script.index("const calm")]
     asked = 'console.log(JSON.stringify([cells("断n🚨e\\u0301"), clip("断了🚨", 5), clip("abcdef", 4), clip("ab", 4)]))'

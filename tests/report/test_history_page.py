@@ -1,4 +1,4 @@
-"""A judged history as a page: everything that `check` found is in it."""
+"""The HTML page of a checked history."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ STALE = """{"process": 1, "type": "invoke", "f": "write", "key": "<b>x</b>", "va
 """
 
 
-def test_of_a_long_history_a_page_has_what_is_around_the_first_anomaly(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_long_history_shows_the_operations_around_the_first_anomaly(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(history_page, "MAX_OPERATIONS", 10)
     operations: Any = [SimpleNamespace(id=number) for number in range(100)]
     for proof, first in (((70, 72), 66), ((1, 2), 0), ((98, 99), 90)):
@@ -30,7 +30,7 @@ def test_of_a_long_history_a_page_has_what_is_around_the_first_anomaly(monkeypat
         assert [op.id for op in history_page._operations_to_show(operations, judged)] == [*range(first, first + 10)]
 
 
-def test_every_operation_is_a_bar_and_the_anomaly_names_its_proof(tmp_path: Path) -> None:
+def test_every_operation_has_a_bar_and_the_anomaly_refers_to_them(tmp_path: Path) -> None:
     history, out = tmp_path / "stale.jsonl", tmp_path / "stale.html"
     history.write_text(STALE)
     said = capgame("report", str(history), "--model", "register", "--out", str(out))

@@ -1,6 +1,6 @@
-"""The picture in README is made by the game itself, and is what the game looks like now.
+"""The README's pictures match what the game draws.
 
-`ACCEPT_GOLDENS=1` draws it anew; open it before you commit it.
+`ACCEPT_GOLDENS=1` redraws them; look at them before you commit.
 """
 
 from __future__ import annotations
@@ -43,11 +43,11 @@ def drawn() -> str:
     return canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
 
 
-def test_the_picture_in_readme_is_what_the_game_draws() -> None:
+def test_readme_picture_is_up_to_date() -> None:
     check_golden(PICTURE, drawn())
 
 
-async def test_the_picture_of_the_choice_is_what_the_game_draws(tmp_path) -> None:
+async def test_chooser_picture_is_up_to_date(tmp_path) -> None:
     async with playing(tmp_path, level=find_level("sold-out"), skip_home=True, chosen=False) as player:
         canvas = player.app.screen.paint((100, 24))
     check_golden(
@@ -55,7 +55,7 @@ async def test_the_picture_of_the_choice_is_what_the_game_draws(tmp_path) -> Non
     )
 
 
-def test_a_picture_is_well_formed_and_asks_the_web_for_nothing() -> None:
+def test_svg_is_well_formed_and_self_contained() -> None:
     picture = drawn()
     ElementTree.fromstring(picture)
     assert "http" not in picture.replace("http://www.w3.org/2000/svg", "")
@@ -69,7 +69,7 @@ def test_the_frontier_names_every_offer() -> None:
     assert "raft" in text
 
 
-def test_what_a_level_says_is_escaped() -> None:
+def test_svg_escapes_text() -> None:
     canvas = Canvas(20, 1, DARK_PALETTE)
     canvas.put(0, 0, "<b>&amp;</b>")
     assert "&lt;b&gt;&amp;amp;&lt;/b&gt;" in canvas_to_svg(canvas, "#ffffff", "#000000")

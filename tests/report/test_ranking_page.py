@@ -1,4 +1,4 @@
-"""A ranking as a page: every run has its block, its dot and its row, and what is double is named."""
+"""The HTML page of a ranking."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ def judged(name: str, score: int) -> JudgedRecording:
     return JudgedRecording(Recording("chat.txt", BadInput(), name), result, "first-cut")
 
 
-def test_everybody_is_seen_and_what_is_double_is_named() -> None:
-    """A full score stands in the last column; a name that is markup is a name."""
+def test_page_shows_every_run_and_flags_duplicates() -> None:
+    """A full score goes in the last column, and markup in a name is escaped."""
     lie = JudgedRecording(Recording("Zoe", BadInput()), None, why="Zoe: not verified")
     written = page(rank_recordings([judged("Ann", 1000), judged("<i>Ben</i>", 1000), judged("Cem", 0), lie]))
     assert tr("pages.rank-verified", good=3, count=4) in written

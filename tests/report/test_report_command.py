@@ -1,4 +1,4 @@
-"""`capgame report`: what it writes of which recording, and what it refuses."""
+"""`capgame report`: its inputs, outputs and errors."""
 
 from __future__ import annotations
 
@@ -17,8 +17,9 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 TESTS = Path(__file__).parents[1]
 
 
-def test_what_older_rules_judged_is_written_as_todays_do(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """And it is said that the recording claims something else."""
+def test_replay_from_older_rules_is_reported_under_current_rules_with_a_warning(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     replay = (TESTS.parent / "saves/reference/first-cut.capreplay").read_text("ascii")
     old, out = tmp_path / "old.capreplay", tmp_path / "old.svg"
     old.write_text(re.sub("rules: .*", "rules: 4\nuntil: 1s", replay))
@@ -33,7 +34,7 @@ def test_what_older_rules_judged_is_written_as_todays_do(tmp_path: Path, capsys:
     ("words", "expected"),
     [(["--out", "{}/a.pdf"], quote("cli.a-file-ending", endings=".html…")), (["--format", "pdf"], "html")],
 )
-def test_other_formats_are_refused_at_once(
+def test_unknown_format_is_rejected(
     tmp_path: Path, words: list[str], expected: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     replay = TESTS.parent / "saves/reference/first-cut.capreplay"
@@ -42,10 +43,10 @@ def test_other_formats_are_refused_at_once(
 
 
 @pytest.mark.slow
-def test_a_file_that_is_there_is_written_over_only_if_asked(
+def test_existing_file_is_overwritten_only_with_replace(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:  # fmt: skip
-    """One of several is enough to write none of them."""
+    """If one output exists, none is written."""
     replay, (new, old) = tmp_path / "a.capreplay", (tmp_path / "new.svg", tmp_path / "old.svg")
     text = (TESTS / "released/bfe882b/first-cut-stopped.capreplay").read_text("ascii")
     replay.write_text(text)
@@ -58,16 +59,16 @@ def test_a_file_that_is_there_is_written_over_only_if_asked(
     assert old.read_text("utf-8") == new.read_text("utf-8") != "my drawing"
 
 
-def test_a_code_may_be_longer_than_the_name_of_a_file(capsys: pytest.CaptureFixture[str]) -> None:
-    """One that brings its own level is."""
+def test_code_longer_than_a_file_name_is_accepted(capsys: pytest.CaptureFixture[str]) -> None:
+    """A code with an embedded level is that long."""
     code = (TESTS / "released/1dcd161/codes.txt").read_text("ascii").splitlines()[-1].split()[-1]
     assert len(code) > 255
     assert run(["report", code, "--format", "pdf"]) == 2
     assert QuotableText(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))
 
 
-def test_a_recording_may_come_through_a_pipe(capsys: pytest.CaptureFixture[str]) -> None:
-    """As `capgame report <(curl ...)` has it: there it can be read only once."""
+def test_recording_can_be_read_from_a_pipe(capsys: pytest.CaptureFixture[str]) -> None:
+    """As in `capgame report <(curl ...)`, which can be read only once."""
     reads, writes = os.pipe()
     with os.fdopen(writes, "wb") as pipe:
         pipe.write((TESTS.parent / "saves/reference/first-cut.capreplay").read_bytes())

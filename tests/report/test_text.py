@@ -1,4 +1,4 @@
-"""The postmortem as text: it fits its page, and every number on it is the result's."""
+"""The plain-text postmortem fits its page and agrees with the result."""
 
 from __future__ import annotations
 
@@ -47,8 +47,7 @@ def anomaly(kind: str) -> dict[str, Any]:
     return {"kind": kind, "at_us": 14_250_000, "price": 2, "sentence": "c2 read v3, then v2 from n4. " * 12}
 
 
-def test_says_how_it_ended(level: Level) -> None:
-    """Outcome, score, both budgets and the counts stand on the first lines."""
+def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
     page = QuotableText(postmortem_text(result(), level))
     for shown in (
         quote("pages.outcome", outcome=tr("records.ended-lost"), score=412),
@@ -61,8 +60,7 @@ def test_says_how_it_ended(level: Level) -> None:
         assert shown in page
 
 
-def test_who_could_have_served_the_rest_is_counted(level: Level) -> None:
-    """In words, and only those who could."""
+def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Level) -> None:
     page = QuotableText(postmortem_text(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
     assert (
         quote("pages.who-could", told=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
@@ -70,13 +68,13 @@ def test_who_could_have_served_the_rest_is_counted(level: Level) -> None:
     )
 
 
-def test_shares_are_rounded_down(level: Level) -> None:
-    """100% means all of it."""
+def test_percentages_are_rounded_down(level: Level) -> None:
+    """Only a perfect result shows 100%."""
     assert "99.99%" in postmortem_text(result(truth={"value": 0.99999}), level)
 
 
-def test_longest_page_fits(level: Level) -> None:
-    """40 lines of 80 cells, however much went wrong: the three lines are whole, and causes make room for them."""
+def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
+    """The summary stays whole, and the list of causes is shortened instead."""
     moves = [{"at_us": 16_000_000, "text": "route eu n1", "result": "refused", "why": "no attention left"}] * 30
     kinds = ["stale-read", "lost-write", "diverged-write", "phantom-read", "new-old-inversion"]
     page = postmortem_text(
@@ -100,13 +98,12 @@ def test_longest_page_fits(level: Level) -> None:
     assert quote("pages.more-kinds") in QuotableText(page)
 
 
-def test_nothing_a_terminal_obeys_is_printed(level: Level) -> None:
-    """Sentences come from levels and replays."""
+def test_terminal_escapes_are_removed(level: Level) -> None:
+    """Sentences may come from untrusted levels and replays."""
     assert "\x1b" not in postmortem_text(result(refusals=[cause(1) | {"sentence": "\x1b[2J gone"}]), level)
 
 
-def test_command_states_what_differs_from_the_level(level: Level) -> None:
-    """The level's own offer, seed and fixed knobs are left out."""
+def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> None:
     assert rerun_command(result(), level) == "capgame run small-cut --knob reads=index"
     other = result(offer="pb-async", seed="MANGO", knobs={}, moves=[{"at_us": 16_500_000, "text": "route eu n1"}])
     stopped = result(knobs={}, outcome="pending", virtual_s=12.5)
@@ -123,14 +120,12 @@ def test_every_finished_run_shows_the_lesson(level: Level) -> None:
     assert "Someone waits" not in postmortem_text(result(outcome="pending", virtual_s=12.5), level)
 
 
-def test_the_fewest_wrong_answers_are_told_where_they_are_fewer() -> None:
-    """The same number again would say nothing."""
+def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:
     assert QuotableText(min_wrong_answers_line(169, 120)).endswith(quote("pages.fewest", count=120))
     assert min_wrong_answers_line(169, 169) == min_wrong_answers_line(169, None) == ""
 
 
-def test_causes_that_read_the_same_are_one_row(level: Level) -> None:
-    """Who could have served them is still told apart, below."""
+def test_causes_with_the_same_text_share_a_row(level: Level) -> None:
     refusals = [cause(89) | {"ceiling": "hindsight"}, cause(89) | {"count": 57, "ceiling": "theorem"}]
     page = postmortem_text(result(refusals=refusals), level)
     assert [line.split()[0] for line in page.split("\n") if f" {refusals[0]['group']}: " in line] == ["146"]

@@ -54,7 +54,7 @@ def confirmed(offer, *nights, idle=False, keeps_contracts=True):
 
 
 @pytest.mark.slow
-def test_the_best_moment_is_found_between_too_early_and_too_late():
+def test_search_finds_the_best_time_for_a_move():
     level = load_text(LEVEL, "seats.yaml")
     scores = [run_level(level, strategy="crdt", moves=[f"page 1 + {s}s freeze n3"]).result.score for s in range(10)]
     assert max(scores) > max(scores[0], scores[-1])
@@ -62,7 +62,7 @@ def test_the_best_moment_is_found_between_too_early_and_too_late():
 
 
 @pytest.mark.slow
-def test_no_play_on_the_frontier_beats_another():
+def test_no_play_on_the_frontier_dominates_another():
     points = [(play.result.uptime, play.result.correctness) for play in searched().frontier]
     assert len(points) > 2
     assert not any(first[0] >= second[0] and first[1] >= second[1] for first, second in permutations(points, 2))

@@ -52,7 +52,7 @@ def rendered_glyphs() -> str:
     )
 
 
-def test_a_won_shift_s_link_is_verified_by_the_cli_and_by_the_offline_page(site: Path) -> None:
+def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path) -> None:
     """This is one long scenario, because starting the game in a browser is slow."""
     requested_urls, console_messages = [], []
     with profile() as context:
@@ -98,7 +98,7 @@ def test_a_won_shift_s_link_is_verified_by_the_cli_and_by_the_offline_page(site:
     assert console_messages == []  # no security policy violation, and the memory image had every module
 
 
-def test_the_page_uses_the_browser_s_language(site: Path) -> None:
+def test_page_uses_the_browser_language(site: Path) -> None:
     set_language("zh_CN")
     with profile("zh-CN") as context, served(site) as address:
         page = Visitor(context, address).page

@@ -1,4 +1,4 @@
-"""`capgame site`, as far as it goes without Node.js: what it refuses, what it checks, and what it leaves alone."""
+"""`capgame site`, as far as it can be tested without Node.js."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def test_bad_input_is_refused_before_anything_is_written(words, said, tmp_path: 
     assert said in ended.stderr
 
 
-def test_a_second_site_replaces_the_first_and_nothing_else(tmp_path: Path) -> None:
+def test_rebuilding_replaces_the_site_and_keeps_other_files(tmp_path: Path) -> None:
     (tmp_path / "CNAME").write_text("example.org")
     for edition in (b"old", b"new"):
         build._validate_target_folder(tmp_path)
@@ -86,8 +86,8 @@ def test_the_page_names_no_host() -> None:
     assert [found for text in texts for found in re.findall(r"\w+://\S+", text)] == []
 
 
-def test_a_file_of_the_runtime_is_opened_only_with_its_hash(tmp_path: Path, monkeypatch) -> None:
-    """A folder that is complete needs no npm."""
+def test_runtime_package_must_match_its_pinned_hash(tmp_path: Path, monkeypatch) -> None:
+    """npm is needed only if a package is missing."""
     file = tmp_path / "some-thing-1.0.tgz"
     with tarfile.open(file, "w:gz") as tar:
         tar.addfile(tarfile.TarInfo("package/LICENSE"), io.BytesIO())
@@ -103,8 +103,8 @@ def test_a_file_of_the_runtime_is_opened_only_with_its_hash(tmp_path: Path, monk
         packages.load_packages(tmp_path, print)
 
 
-def test_the_pinned_libraries_are_versions_that_the_game_asks_for() -> None:
-    """Others it does without there."""
+def test_pinned_libraries_satisfy_the_project_requirements() -> None:
+    """The unpinned dependencies aren't used in the browser."""
     pinned = {pin.name: pin.requirement.partition("==")[2] for pin in packages.read_pins() if pin.tool == "pip"}
     asked = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
     wanted = {one.name.replace(".", "-"): one.specifier for one in map(Requirement, asked)}

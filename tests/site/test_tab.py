@@ -1,4 +1,4 @@
-"""The game as a page sees it, without a browser: messages in, messages out."""
+"""The game's side of the static site, tested through its messages without a browser."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ SITE = "https://example.org/capgame/"
 
 
 class Page:
-    """It keeps what is stored, and its workers are this process."""
+    """A fake page that keeps stored files and runs workers in this process."""
 
     def __init__(self, saves: Path) -> None:
         self.tab = BrowserTab(self.post, saves)
@@ -77,7 +77,7 @@ def visit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None
     return lambda play, link="": asyncio.run(main(play, link))
 
 
-def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -> None:
+def test_level_and_puzzle_links_open_and_can_be_copied_back(visit) -> None:
     night, puzzle = "#level=two-rooms&seed=MANGO&strategy=pb-sync", "#puzzle=sold-twice"
 
     async def copies(page: Page, link: str) -> None:
@@ -94,7 +94,7 @@ def test_links_lead_to_nights_and_puzzles_and_the_game_makes_them_again(visit) -
     visit(play, night)
 
 
-def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> None:
+def test_invalid_link_shows_an_error_over_the_usual_first_screen(visit) -> None:
     async def play(page: Page) -> None:
         await page.shows(quote("site.link-refused"))
         page.tab.handle_message("typed", "?")
@@ -103,7 +103,7 @@ def test_a_link_that_leads_nowhere_says_so_over_the_usual_beginning(visit) -> No
     visit(play, "#level=two-room")
 
 
-def test_an_escape_is_a_key_of_its_own_however_soon_the_next_follows() -> None:
+def test_escape_is_a_separate_key_even_if_another_follows_at_once() -> None:
     async def heard() -> list[str]:
         screen, keys = PageTerminal(print), []
         screen.driver(App()).process_message = lambda message: keys.append(message.key)
@@ -114,7 +114,7 @@ def test_an_escape_is_a_key_of_its_own_however_soon_the_next_follows() -> None:
     assert asyncio.run(heard()) == ["escape", "ctrl+o", "escape", "left_square_bracket", "up"]
 
 
-def test_the_link_of_a_run_is_verified_and_plays(visit) -> None:
+def test_run_link_is_verified_and_played_back(visit) -> None:
     async def play(page: Page) -> None:
         await page.shows(quote("shared.tag-verified"))
         await page.until(lambda: getattr(page.tab.app.screen, "view", None) and page.tab.app.screen.view.now > 0)
@@ -123,8 +123,8 @@ def test_the_link_of_a_run_is_verified_and_plays(visit) -> None:
 
 
 @pytest.mark.slow
-def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path) -> None:
-    """And a level joins the player's own; what is neither is refused."""
+def test_save_round_trips_between_terminal_and_page(visit, tmp_path: Path) -> None:
+    """A level file is added to the player's levels, and any other file is rejected."""
     Progress(tmp_path / "there").record(winning_result())
     exported = capgame("save", "export", "-", "--saves", str(tmp_path / "there")).stdout
 
@@ -149,7 +149,7 @@ def test_a_save_goes_from_a_terminal_to_the_page_and_back(visit, tmp_path: Path)
     visit(play)
 
 
-def test_two_tabs_lose_nothing_of_each_other(tmp_path: Path) -> None:
+def test_two_tabs_keep_both_their_changes(tmp_path: Path) -> None:
     disks: list[MirroredFolder] = []
     for name, other in (("one", 1), ("two", 0)):
         disks.append(MirroredFolder(lambda _, *what, other=other: disks[other].receive_file(*what), tmp_path / name))
@@ -162,15 +162,14 @@ def test_two_tabs_lose_nothing_of_each_other(tmp_path: Path) -> None:
         assert (Progress(disk.folder).won_any, Progress(disk.folder).chosen("theme")) == (True, "cap-day")
 
 
-def test_what_is_stored_stays_in_the_folder_of_saves(tmp_path: Path) -> None:
+def test_stored_file_names_cannot_escape_the_saves_folder(tmp_path: Path) -> None:
     disk = MirroredFolder(print, tmp_path / "saves")
     for name in ("../out", str(tmp_path / "out"), "..", "", "a\0b"):
         disk.receive_file(name, "text")
     assert list(tmp_path.rglob("*")) == [disk.folder]
 
 
-def test_a_worker_keeps_the_promises_of_a_pool() -> None:
-    """In order; what is cancelled is not done, what was lost is done again, and closing ends it."""
+def test_web_worker_pool_orders_cancels_retries_and_closes() -> None:
     posted = []
     workers = WebWorkers(lambda *message: posted.append(message))
     pool = workers.new_pool()

@@ -1,4 +1,4 @@
-"""What a served game may do to the machine."""
+"""The file and process restrictions on a served game."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ assert refused(lambda: os.system("true"))
 
 
 @pytest.mark.slow
-def test_a_served_game_writes_only_where_its_save_is(tmp_path: Path) -> None:
-    """It reads what it needs, and starts nothing but itself."""
+def test_served_game_writes_only_to_its_save_folder(tmp_path: Path) -> None:
+    """It can still read, but can't start other programs."""
     home, away = tmp_path / "home", tmp_path / "away.yaml"
     home.mkdir()
     away.write_text("theirs")

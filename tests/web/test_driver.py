@@ -1,4 +1,4 @@
-"""The terminal of a served game."""
+"""The terminal driver of a served game."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ class AsksForAKey(App[str]):
 
 
 @pytest.mark.parametrize(("typed", "key"), [(b"\x1b", "escape"), (b"\x1b[A", "up"), ("é".encode(), "é")])
-def test_a_key_needs_no_other_after_it(typed: bytes, key: str) -> None:
-    """Not even Escape, with which the sequences of other keys begin."""
+def test_key_is_delivered_without_waiting_for_more_input(typed: bytes, key: str) -> None:
+    """Including Escape, which also starts other keys' sequences."""
 
     async def run() -> str | None:
         browser, wire = socketpair()

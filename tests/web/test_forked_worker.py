@@ -1,4 +1,4 @@
-"""Jobs for a process that is there."""
+"""Submitting tasks to a forked worker."""
 
 from __future__ import annotations
 
@@ -15,8 +15,7 @@ from capgame.values.seed import canonical_seed
 from capgame.web.server.game_process import ForkedWorker, serve_tasks
 
 
-def test_a_worker_answers_until_it_is_gone() -> None:
-    """With what the job gives, or with what it raises."""
+def test_worker_returns_results_and_errors_until_its_pipe_closes() -> None:
     ours, theirs = Pipe()
     working = Thread(target=serve_tasks, args=(theirs,))
     working.start()
@@ -30,7 +29,7 @@ def test_a_worker_answers_until_it_is_gone() -> None:
     working.join()
 
 
-def test_a_task_takes_its_language_along() -> None:
+def test_task_runs_in_the_language_of_its_submitter() -> None:
     """The worker was forked before the visitor chose one."""
     ours, theirs = Pipe()
     with using_language("zh_CN"):

@@ -1,4 +1,4 @@
-"""The game in browsers: who is let in, and what is shown. No game is begun here."""
+"""The game server's access control and pages. No real game is started here."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ WON = {"played": 4, "won": 1, "stars": 2, "score": 640, "best": RUN}
 def serve(
     folder: Path, act: Callable[[TestClient, PlayerStore], Awaitable[None]], *, players: int = 5, url: str = ""
 ) -> None:
-    """Let somebody who has no cookie yet do something."""
+    """Run `act` with a client that has no cookie yet."""
 
     async def run() -> None:
         known = PlayerStore(folder)
@@ -50,8 +50,8 @@ async def join(client: TestClient, key: str, name: str = "Ada", origin: str | No
     return await client.post("/join", data={"key": key, "name": name}, headers=headers, allow_redirects=False)
 
 
-def test_only_the_key_opens_the_game(tmp_path: Path) -> None:
-    """Typed with dashes and in small letters, too; the teacher's opens the results, and neither the other's page."""
+def test_play_and_results_keys_open_only_their_own_pages(tmp_path: Path) -> None:
+    """Keys may be typed in lower case and with dashes."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
         assert quote("web.key") in QuotableText(await (await client.get("/")).text())
@@ -75,8 +75,8 @@ def test_only_the_key_opens_the_game(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-def test_a_key_holds_until_the_secret_is_gone(tmp_path: Path) -> None:
-    """Also when the server was started again; and whoever copies a cookie's form gets nowhere."""
+def test_keys_persist_until_the_secret_is_deleted(tmp_path: Path) -> None:
+    """They survive a restart, and a forged cookie is rejected."""
     keys = PlayerStore(tmp_path).keys
     cookie = keys.sign_cookie("ada")
     assert PlayerStore(tmp_path).keys.verify_cookie(cookie) == "ada"
@@ -90,8 +90,8 @@ def test_a_key_holds_until_the_secret_is_gone(tmp_path: Path) -> None:
     assert len((tmp_path / "secret").read_bytes()) == 32
 
 
-def test_another_sites_page_is_refused(tmp_path: Path) -> None:
-    """By its Origin, also at the game's socket, which browsers open for any page; and by a name that is not ours."""
+def test_foreign_origin_or_host_is_rejected(tmp_path: Path) -> None:
+    """Also on the WebSocket, which browsers let any page open."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
         evil = "http://evil.example"
@@ -109,8 +109,8 @@ def test_another_sites_page_is_refused(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-def test_a_proxy_may_stand_before_it(tmp_path: Path) -> None:
-    """Browsers have its address, we have ours; its cookies are for encrypted connections only."""
+def test_server_works_behind_an_https_proxy(tmp_path: Path) -> None:
+    """Only the proxy's origin is accepted, and cookies are `Secure`."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
         came = await join(client, players.keys.play, origin="https://class.example")
@@ -121,8 +121,8 @@ def test_a_proxy_may_stand_before_it(tmp_path: Path) -> None:
     serve(tmp_path, act, url="https://class.example/")
 
 
-def test_the_next_one_at_a_browser_needs_a_name_only(tmp_path: Path) -> None:
-    """The key comes along as in the link, but only for who was in."""
+def test_leaving_passes_the_key_on_only_for_a_signed_in_player(tmp_path: Path) -> None:
+    """The next player at that browser then needs only a name."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
         headers = {"Origin": str(client.make_url("")).rstrip("/")}
@@ -135,8 +135,8 @@ def test_the_next_one_at_a_browser_needs_a_name_only(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-async def test_servers_of_one_machine_know_their_own_players(tmp_path: Path) -> None:
-    """A browser sends each of them the cookies of all, whatever their ports."""
+async def test_two_servers_on_one_host_keep_their_cookies_apart(tmp_path: Path) -> None:
+    """Browsers send cookies to every port of a host."""
     jar, names = CookieJar(unsafe=True), ("Ada", "Bo")
     known = [PlayerStore(tmp_path / name) for name in names]
     apps = [GameServer(players, ServedGames(5, 1_000), ClassAssignment(), []).app() for players in known]
@@ -150,8 +150,8 @@ async def test_servers_of_one_machine_know_their_own_players(tmp_path: Path) -> 
             assert quote("web.save-kept", name=name) in QuotableText(await (await client.get("/")).text())
 
 
-def test_a_damaged_save_names_no_folder_of_the_server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A served game stands in its player's folder."""
+def test_damaged_save_warning_hides_the_server_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A served game's working directory is its player's folder."""
     monkeypatch.chdir(tmp_path)
     Path(SAVE_FILE_NAME).write_text("{")
     warning = Progress(Path()).warning
@@ -159,9 +159,7 @@ def test_a_damaged_save_names_no_folder_of_the_server(tmp_path: Path, monkeypatc
     assert str(tmp_path) not in warning
 
 
-def test_names_are_text(tmp_path: Path) -> None:
-    """In a page, and in a spreadsheet."""
-
+def test_player_names_are_escaped_in_html_and_csv(tmp_path: Path) -> None:
     async def act(client: TestClient, players: PlayerStore) -> None:
         for name in ("<b>Ada</b>", "=1+1", "Ann\x1b[2J\u202e"):
             player = players.add(name)
@@ -182,7 +180,7 @@ def test_names_are_text(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("slots", [5, 0])
-def test_the_player_and_a_way_to_switch_are_above_the_game(tmp_path: Path, slots: int) -> None:
+def test_page_shows_the_player_name_and_a_leave_button(tmp_path: Path, slots: int) -> None:
     """Also while the server is full."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
@@ -194,9 +192,7 @@ def test_the_player_and_a_way_to_switch_are_above_the_game(tmp_path: Path, slots
     serve(tmp_path, act, players=slots)
 
 
-def test_who_comes_too_late_is_told_so(tmp_path: Path) -> None:
-    """And gets in when somebody has left: the page asks again by itself."""
-
+def test_full_server_returns_503_with_a_page_that_retries(tmp_path: Path) -> None:
     async def act(client: TestClient, players: PlayerStore) -> None:
         await join(client, players.keys.play)
         late = await client.get("/")
@@ -207,8 +203,8 @@ def test_who_comes_too_late_is_told_so(tmp_path: Path) -> None:
     serve(tmp_path, act, players=0)
 
 
-def test_a_folder_has_room_for_so_many_saves(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Whoever has the link could make them without end."""
+def test_number_of_players_is_limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Otherwise anybody with the link could create saves without end."""
 
     async def act(client: TestClient, players: PlayerStore) -> None:
         monkeypatch.setattr("capgame.web.server.access.MAX_PLAYERS", 1)
@@ -218,8 +214,8 @@ def test_a_folder_has_room_for_so_many_saves(tmp_path: Path, monkeypatch: pytest
     serve(tmp_path, act)
 
 
-def test_a_port_in_use_is_told_with_the_next(tmp_path: Path) -> None:
-    """Nobody is told that browsers may come."""
+def test_port_in_use_suggests_the_next_port(tmp_path: Path) -> None:
+    """The server must not announce that it is listening."""
     server = GameServer(PlayerStore(tmp_path), ServedGames(1, 1_000), ClassAssignment(), [])
     with socket() as other:
         other.bind(("127.0.0.1", 0))
@@ -229,9 +225,7 @@ def test_a_port_in_use_is_told_with_the_next(tmp_path: Path) -> None:
             asyncio.run(listen(server, "127.0.0.1", port, Mock(side_effect=AssertionError)))
 
 
-def test_what_is_no_form_is_refused(tmp_path: Path) -> None:
-    """Without a traceback where the server was started."""
-
+def test_malformed_form_returns_400(tmp_path: Path) -> None:
     async def act(client: TestClient, _: PlayerStore) -> None:
         origin = str(client.make_url("")).rstrip("/")
         for kind in ("multipart/form-data", "application/x-www-form-urlencoded; charset=klingon"):
@@ -241,9 +235,7 @@ def test_what_is_no_form_is_refused(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-def test_a_full_disk_is_no_crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Who comes is told, and leaves nothing behind."""
-
+def test_full_disk_returns_503_and_leaves_no_player_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def full(*_: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
 
@@ -257,9 +249,7 @@ def test_a_full_disk_is_no_crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     serve(tmp_path, act)
 
 
-def test_nothing_is_asked_of_anybody_else(tmp_path: Path) -> None:
-    """No page has an address outside, and the browser is told to open none."""
-
+def test_pages_load_no_external_resources(tmp_path: Path) -> None:
     async def act(client: TestClient, players: PlayerStore) -> None:
         await join(client, players.keys.play)
         page = await client.get("/")
@@ -272,9 +262,10 @@ def test_nothing_is_asked_of_anybody_else(tmp_path: Path) -> None:
     serve(tmp_path, act)
 
 
-def test_a_browser_and_its_game_hear_each_other(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Nothing but keys, sizes within reason and the focus gets to the game. A browser that comes back finds the same
-    one, which had no room to go on in."""
+def test_websocket_relays_validated_input_and_reconnects_to_the_same_game(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Only keys, clamped sizes and focus events reach the game."""
     wires: list[socket] = []
 
     def begin(_: object, wire: socket, __: object) -> list[Mock]:
@@ -319,22 +310,19 @@ def test_a_browser_and_its_game_hear_each_other(tmp_path: Path, monkeypatch: pyt
     serve(tmp_path, act)
 
 
-def test_the_pages_know_the_terminal() -> None:
-    """textual-serve's script has these names: of what it takes from an element, of states, and of what paints."""
+def test_textual_serve_script_has_the_names_that_our_pages_use() -> None:
     script = (Path(textual_serve.__file__).parent / "static/js/textual.js").read_text("utf-8")
     for name in ("sessionWebsocketUrl", "fontSize", '"-first-byte"', '"-closed"', "loadAddon(this.webglAddon)"):
         assert name in script, name
 
 
-def test_the_night_of_a_class() -> None:
-    """One for all, or each their own."""
+def test_class_seed_is_shared_or_per_player() -> None:
     assert ClassAssignment("first-cut", seed="MANGO").seed_for("Ada") == "MANGO"
     assert ClassAssignment("first-cut", seed_per=True).seed_for("Ada ") == seed_from_name("ada")
     assert ClassAssignment().seed_for("Ada") == ""
 
 
-def test_a_damaged_player_is_passed_over(tmp_path: Path) -> None:
-    """The others have their results all the same."""
+def test_damaged_player_file_is_skipped(tmp_path: Path) -> None:
     players = PlayerStore(tmp_path)
     for content in ("", "[]", json.dumps({"name": 7})):
         broken = players.add("Ada")

@@ -1,4 +1,4 @@
-"""A class plays one week, and the teacher sees how far each has come."""
+"""A class plays one week, and the results show each player's progress."""
 
 from pathlib import Path
 
@@ -13,7 +13,7 @@ from capgame.week import Week, WeekRecord, save_record
 
 
 @pytest.mark.slow
-def test_the_results_have_each_players_week(tmp_path: Path) -> None:
+def test_results_include_the_week_of_each_player(tmp_path: Path) -> None:
     ann, week = PlayerStore(tmp_path).add("Ann"), Week("KIWI")
     week.begin_night()
     week.end_night()
@@ -21,7 +21,7 @@ def test_the_results_have_each_players_week(tmp_path: Path) -> None:
     assert f"Ann,week,,{week.score},1,0,KIWI,,,," in results_csv(collect_results([ann], (), ["first-cut"]))
 
 
-def test_a_week_that_is_none_is_refused_before_anybody_comes(tmp_path: Path, capsys) -> None:
+def test_invalid_week_is_rejected_at_startup(tmp_path: Path, capsys) -> None:
     assert run(["serve", "--week", "2020-01-01", "--saves", str(tmp_path)]) == 2
     assert "--week: " + quote("errors.is-not", value="'2020-01-01'", expected="…2026-11-30…") in QuotableText(
         capsys.readouterr().err

@@ -1,4 +1,4 @@
-"""A run as a card, as an incident report and as a terminal's recording."""
+"""A run as a social card, a Markdown report and an asciicast."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ SIZE = (100, 30)
 SENT = re.compile("\x1b\\[(?:([0-9]+);([0-9]+)H|[?0-9;]*[a-zA-Z])")
 
 
-def test_a_card_is_well_formed_and_asks_for_nothing() -> None:
+def test_card_is_valid_svg_without_external_references() -> None:
     picture = social_card(shot())
     words = "".join(element.text or "" for element in ElementTree.fromstring(picture).iter())
     assert str(shot().result.score) in words
@@ -49,13 +49,13 @@ def test_a_card_is_well_formed_and_asks_for_nothing() -> None:
     assert "<img" not in picture
 
 
-def test_a_second_on_a_card_is_what_was_right_wrong_and_not_served() -> None:
+def test_card_bar_splits_a_second_into_correct_wrong_and_unserved() -> None:
     row = TimelineRow(second=0, offered=30, in_time=20, late=1, refused=4, unanswered=5, wrong=5)
     assert re.findall(r'height="([\d.]+)"', "".join(_served_bars([row]))) == ["48.0", "16.0", "32.0"]
 
 
-def test_an_incident_report_keeps_words_from_outside_words() -> None:
-    """Outside of the commands, which are code, no markup but its own; and every row of a table has its cells."""
+def test_markdown_report_escapes_untrusted_text() -> None:
+    """Code blocks are exempt, and every table row keeps its number of cells."""
     prose = markdown_report(shot()).partition("```")[0]
     assert EVIL not in prose
     assert not re.search(r"(?<!\\)<", prose)
@@ -63,8 +63,7 @@ def test_an_incident_report_keeps_words_from_outside_words() -> None:
     assert {len(re.findall(r"(?<!\\)\|", line)) for line in tables} == {3, 6}
 
 
-def test_a_refused_move_is_in_the_timeline() -> None:
-    """With what was wrong with it."""
+def test_refused_move_is_in_the_timeline_with_its_reason() -> None:
     refused = MoveResult(4_000_000, "promote n2", MoveStatus.REFUSED, "n2 leads already")
     run = shot().run
     told = CapturedRun(replace(run, result=replace(run.result, moves=(refused,))), shot().views)
@@ -74,7 +73,7 @@ def test_a_refused_move_is_in_the_timeline() -> None:
     ) + " |" in markdown_report(told)
 
 
-def test_of_each_kind_the_first_wrong_answer_is_told() -> None:
+def test_report_shows_the_first_anomaly_of_each_kind() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
     told = markdown_report(shot())
@@ -82,14 +81,13 @@ def test_of_each_kind_the_first_wrong_answer_is_told() -> None:
     assert escape_markdown(last.sentence) not in told
 
 
-def test_who_reads_a_report_can_play_the_run_again() -> None:
-    """Its level came with it: there is no file of that name elsewhere."""
+def test_report_command_embeds_a_custom_level() -> None:
     command, *_ = shot().commands
     assert decode_run(command).level_hash == shot().level.hash
 
 
-def test_a_move_that_was_refused_at_once_is_not_asked_for_again() -> None:
-    """Nobody is at the console yet: the run is the same without it."""
+def test_rerun_command_omits_a_move_that_was_refused_at_once() -> None:
+    """The console isn't open yet, so the run is the same without the move."""
     level = find_level("first-cut")
     camera = FrameRecorder(level)
     early = run_level(
@@ -107,7 +105,7 @@ def test_a_move_that_was_refused_at_once_is_not_asked_for_again() -> None:
     assert '--move "3s promote n4"' in told.commands[0]
 
 
-def test_of_several_products_each_is_seen() -> None:
+def test_recorder_captures_every_product() -> None:
     level = load_file(Path(__file__).parents[1] / "levels" / "two-products.yaml")
     camera = FrameRecorder(level)
     result = run_level(level, until_us=20_000, hooks=camera.hooks, begun=camera.on_session_start).result
@@ -115,8 +113,8 @@ def test_of_several_products_each_is_seen() -> None:
 
 
 @pytest.mark.slow
-def test_a_report_is_no_second_run_in_a_folder(tmp_path: Path) -> None:
-    """Beside the replay that it was made of; alone it is all that there is."""
+def test_reports_beside_a_replay_are_not_counted_as_recordings(tmp_path: Path) -> None:
+    """They count only if the folder has no replay."""
     (tmp_path / "best.html").write_text(playback_page(shot()), "utf-8")
     (tmp_path / "best.md").write_text(markdown_report(shot()), "utf-8")
     assert len(load_recordings([str(tmp_path)])) == 2
@@ -125,8 +123,7 @@ def test_a_report_is_no_second_run_in_a_folder(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_terminal_that_plays_the_recording_shows_the_game() -> None:
-    """What is sent are changes only; the screen that they add up to is the last one of the shift."""
+def test_asciicast_deltas_add_up_to_the_last_frame() -> None:
     head, *events = map(json.loads, asciicast(shot(), SIZE).splitlines())
     assert (head["version"], head["width"], head["height"]) == (2, *SIZE)
     assert [at for at, *_ in events] == sorted(at for at, *_ in events)
@@ -149,7 +146,7 @@ def test_a_terminal_that_plays_the_recording_shows_the_game() -> None:
 
 
 @pytest.mark.parametrize("report", [markdown_report, playback_page])
-def test_a_report_explains_the_run_before_it_invites_the_reader(report, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_report_explains_the_run_before_saying_how_to_play_it(report, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(overview, "find_homepage", lambda: "https://example.org/game")
     captured = CapturedRun(shot().run, shot().views)
     debrief = replace(captured.level.debrief, aha="Old leaders lie.", sources=("First 2001", f"Second {EVIL}"))
@@ -171,7 +168,7 @@ def test_a_report_explains_the_run_before_it_invites_the_reader(report, monkeypa
 
 
 @pytest.mark.slow
-def test_a_code_becomes_the_same_replay_file(tmp_path: Path) -> None:
+def test_code_is_saved_as_an_equivalent_replay_file(tmp_path: Path) -> None:
     path = tmp_path / "theirs.capreplay"
     assert capgame("replay", shot().code, shot().code, "--save", str(path)).returncode == 2
     assert not path.exists()

@@ -1,4 +1,4 @@
-"""The shift of a date is the same for everybody, today and in every later release."""
+"""The daily shift of a date is the same for everybody, in every release."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -27,26 +27,26 @@ GOLDEN = Path(__file__).parents[1] / "golden" / "tonight.txt"
 DAY = date(2026, 12, 20)
 
 
-def test_a_date_never_draws_another_shift():
-    """Not to be accepted anew: whoever played these dates has played these shifts. Add a programme instead."""
+def test_shifts_of_past_dates_never_change():
+    """Never regenerate this golden, since people have played these dates. Add a rotation instead."""
     days = (of.FIRST_DATE + timedelta(days=number) for number in range(60))
     check_golden(GOLDEN, "".join(f"{' '.join(map(str, shift_for_date(day)))}\n" for day in days))
 
 
 @pytest.mark.parametrize("programme", of.ROTATIONS, ids=lambda programme: str(programme.since))
-def test_every_level_comes_once_before_one_comes_twice_and_is_there(programme):
+def test_rotation_draws_each_level_once_and_its_editions_exist(programme):
     drawn = {shift_for_date(programme.since + timedelta(days=day))[1:3] for day in range(len(programme.levels))}
     assert drawn == set(programme.levels)
     gone = [one for one in programme.levels if find_edition(*one) is None]
     assert not gone, "keep these editions in levels/earlier/: past dates draw them"
 
 
-def test_the_last_programme_draws_the_levels_as_they_are_today():
+def test_latest_rotation_uses_the_current_editions():
     outdated = [name for name, edition in of.ROTATIONS[-1].levels if find_edition(name, edition) != find_level(name)]
     assert not outdated, "add a programme with their new editions"
 
 
-def test_a_later_programme_leaves_past_dates_alone(monkeypatch):
+def test_new_rotation_does_not_change_past_dates(monkeypatch):
     before = [shift_for_date(DAY + timedelta(days=day)) for day in range(10)]
     later = of.DailyRotation(DAY + timedelta(days=5), (("first-cut", "new"),))
     monkeypatch.setattr(of, "ROTATIONS", (*of.ROTATIONS, later))
@@ -55,7 +55,7 @@ def test_a_later_programme_leaves_past_dates_alone(monkeypatch):
     assert {one.edition for one in after[5:]} == {"new"}
 
 
-def test_the_best_of_a_date_stays_and_tries_are_counted(tmp_path):
+def test_daily_best_is_kept_and_tries_are_counted(tmp_path):
     progress = Progress(tmp_path)
     good = make_result(stars=2, score=750, moves=[{"result": "done"}])
     for result in (good, replace(good, stars=0, score=100)):
@@ -68,12 +68,12 @@ def test_the_best_of_a_date_stays_and_tries_are_counted(tmp_path):
 
 
 @pytest.mark.parametrize("text", ["2026-11-30", "9999-01-01", "20.12.2026", "soon", "2026-02-30", ""])
-def test_a_date_without_a_shift_is_refused_with_those_that_have_one(text):
+def test_invalid_date_is_rejected_with_the_valid_range(text):
     with refusal("records.a-date", first="2026-12-01"):
         parse_shift_date(text)
 
 
-def test_there_is_nothing_before_the_first_date():
+def test_recent_dates_stop_at_the_first_date():
     assert recent_dates(14, of.FIRST_DATE + timedelta(days=2)) == tuple(
         of.FIRST_DATE + timedelta(days=day) for day in (2, 1, 0)
     )

@@ -1,4 +1,4 @@
-"""Codes: one line, small, hard to break by accident, and believed as little as a file."""
+"""Share codes: short, robust against accidental changes, and verified like a replay file."""
 
 from __future__ import annotations
 
@@ -50,12 +50,12 @@ def lost() -> RunResult:
 
 @pytest.fixture(scope="module")
 def blink() -> RunResult:
-    """A run of next to no time, which can be verified again and again."""
+    """A 20 ms run, which is cheap to verify repeatedly."""
     return run_level(FIRST, moves=["10ms route eu n1"], until_us=20_000).result
 
 
 def spelled(content: bytes, rules: int = RULES_VERSION) -> str:
-    """A code around any content, with the checksum that it should have."""
+    """Return a code with this content and a valid checksum."""
     framed = encode_varint(rules) + encode_varint(len(content)) + content
     return RUN_CODE_PREFIX + codes._to_base32(framed + codes._checksum(framed))
 
@@ -75,8 +75,8 @@ def test_a_code_verifies_to_the_whole_result(result: RunResult, code: str) -> No
     assert verified.level.shipped
 
 
-def test_a_level_of_ones_own_travels_along(code: str) -> None:
-    """Whoever pastes it needs no file, and is told that it is no shipped one."""
+def test_code_embeds_a_custom_level(code: str) -> None:
+    """The recipient needs no file, and the level is marked as not shipped."""
     own = replace(FIRST, shipped=False, source=FIRST.source.replace("The First Cut", "La Première Coupure"))
     played = run_level(own, until_us=20_000)
     sent = encode_run(played.result, own)
@@ -86,14 +86,13 @@ def test_a_level_of_ones_own_travels_along(code: str) -> None:
     assert verified.level.title == "La Première Coupure"
 
 
-def test_a_level_too_large_to_travel_is_refused(blink: RunResult) -> None:
-    """Its replay is a file, then."""
+def test_oversized_custom_level_is_rejected_with_advice_to_share_a_file(blink: RunResult) -> None:
     noise = random.Random(1).randbytes(codes.CONTENT_BYTES_MAX).hex()
     with refusal("records.share-file"):
         encode_run(blink, replace(FIRST, shipped=False, source=f"# {noise}"))
 
 
-def test_a_stopped_run_is_verified_up_to_there(blink: RunResult) -> None:
+def test_stopped_run_is_verified_up_to_where_it_stopped(blink: RunResult) -> None:
     replayed = decode_run(encode_run(blink, FIRST))
     assert replayed.until_us == 20_000
     assert verify(replayed).result.outcome == "pending"
@@ -109,11 +108,11 @@ TIMES = st.lists(st.tuples(st.integers(0, 3_600_000_000), st.sampled_from(["n1",
     stars=st.integers(0, 3), outcome=st.sampled_from(["won", "lost", "pending"]), at=st.integers(0, 600_000_000),
     digest=st.binary(min_size=8, max_size=8), knobs=st.dictionaries(NAMES, NAMES, max_size=4), shipped=st.booleans(),
 )  # fmt: skip
-def test_what_is_encoded_decodes(
+def test_code_round_trips(
     times: list[tuple[int, str]], seed: str, offer: str, score: int, stars: int, outcome: str, at: int, digest: bytes,
     knobs: dict[str, str], shipped: bool,
 ) -> None:  # fmt: skip
-    """Every time to the microsecond, moves in their order, knobs of the plan, and a level of one's own."""
+    """Covers microsecond times, the order of moves, plan knobs and custom levels."""
     level = replace(FIRST, plan_knobs=tuple(knobs), shipped=shipped)
     moves = [{"at_us": us, "text": f"route eu {node}"} for us, node in sorted(times)]
     run = make_result(
@@ -150,13 +149,12 @@ def test_what_is_encoded_decodes(
         lambda code: "\\\n".join(code[at : at + 40] for at in range(0, len(code), 40)),
     ],
 )
-def test_a_code_survives_being_passed_on(code: str, way: Callable[[str], str]) -> None:
+def test_code_survives_quoting_and_surrounding_text(code: str, way: Callable[[str], str]) -> None:
     assert decode_run(way(code)) == decode_run(code)
 
 
 @pytest.mark.slow
-def test_every_wrong_letter_and_every_swap_is_noticed(code: str) -> None:
-    """Wherever it is, and whatever it was replaced by."""
+def test_checksum_detects_every_substitution_and_adjacent_swap(code: str) -> None:
     letters = code[len(RUN_CODE_PREFIX) :]
     for at, right in enumerate(letters):
         for wrong in SEED_ALPHABET.replace(right, "") + "U":
@@ -166,19 +164,18 @@ def test_every_wrong_letter_and_every_swap_is_noticed(code: str) -> None:
             assert quote("records.whole") in bad(RUN_CODE_PREFIX + swapped)
 
 
-def test_every_lost_end_is_noticed(code: str) -> None:
+def test_every_truncation_is_detected(code: str) -> None:
     for length in range(len(RUN_CODE_PREFIX), len(code)):
         assert quote("records.checksum-advice") in bad(code[:length])
 
 
 @pytest.mark.parametrize("text", ["", " ", "cap", "first-cut", "recap1:00", "http://example.org/cap1/:"])
-def test_no_code_at_all_is_said(text: str) -> None:
+def test_text_without_a_code_is_rejected_with_advice(text: str) -> None:
     assert not contains_code(text)
     assert quote("records.code-advice", prefix="cap1:") in bad(text)
 
 
-def test_newer_rules_and_forms_cannot_be_judged(code: str) -> None:
-    """Whatever their content looks like."""
+def test_code_from_newer_rules_or_format_is_undecided(code: str) -> None:
     for text in (spelled(b"whatever", rules=RULES_VERSION + 1), spelled(b"", rules=99), code.replace("cap1:", "cap2:")):
         with pytest.raises(Undecided, match=quote("records.newer").pattern):
             decode_run(text)
@@ -204,13 +201,14 @@ def test_newer_rules_and_forms_cannot_be_judged(code: str) -> None:
         ),
     ],
 )
-def test_a_forged_code_is_refused_with_the_truth(lost: RunResult, change: dict[str, Any], says: str) -> None:
-    """Its checksum is right; only playing it again tells."""
+def test_forged_code_with_a_valid_checksum_fails_verification(
+    lost: RunResult, change: dict[str, Any], says: str
+) -> None:
     with pytest.raises(NotVerified, match=says):
         verify(decode_run(encode_run(replace(lost, **change), FIRST)))
 
 
-def test_an_edition_that_is_not_here_cannot_be_judged(result: RunResult) -> None:
+def test_code_for_an_unknown_edition_is_unverified(result: RunResult) -> None:
     with pytest.raises(Unverified, match=quote("records.other-edition", level="first-cut").pattern):
         verify(decode_run(encode_run(result, replace(FIRST, hash="0" * 16))))
 
@@ -228,20 +226,19 @@ def test_an_edition_that_is_not_here_cannot_be_judged(result: RunResult) -> None
         ({"moves": [MoveResult(99_000_000, "route eu n1", "done", "")]}, quote("console.within-shift").pattern),
     ],
 )
-def test_what_cannot_be_played_is_bad_input(blink: RunResult, change: dict[str, Any], says: str) -> None:
+def test_code_with_an_invalid_seed_or_move_is_bad_input(blink: RunResult, change: dict[str, Any], says: str) -> None:
     with pytest.raises(BadInput, match=says):
         verify(decode_run(encode_run(replace(blink, **change), FIRST)))
 
 
-def test_a_path_is_no_level(blink: RunResult) -> None:
-    """A code does not choose which files are opened."""
+def test_level_id_in_a_code_cannot_be_a_path(blink: RunResult) -> None:
+    """A code must not choose which files are opened."""
     assert "level: " + is_not("../first-cut.yaml", "records.a-level-id") in bad(
         encode_run(blink, replace(FIRST, id="../first-cut.yaml"))
     )
 
 
-def test_a_bomb_is_not_opened() -> None:
-    """A few letters that swell to a gigabyte."""
+def test_decompression_bomb_is_rejected() -> None:
     packer = zlib.compressobj(9, zlib.DEFLATED, codes._RAW_DEFLATE)
     bomb = b"".join(packer.compress(bytes(1_000_000)) for _ in range(50)) + packer.flush()
     assert quote("records.of-a-run") in bad(spelled(b"\1" + bomb))
@@ -251,15 +248,14 @@ def test_a_bomb_is_not_opened() -> None:
 
 
 @given(st.text() | st.text(SEED_ALPHABET).map(RUN_CODE_PREFIX.__add__) | st.binary().map(spelled))
-def test_any_text_is_refused_in_words(text: str) -> None:
+def test_arbitrary_text_raises_a_user_error(text: str) -> None:
     with pytest.raises((BadInput, Undecided)):
         decode_run(text)
 
 
 @settings(max_examples=30)
 @given(data=st.data())
-def test_any_content_is_refused_or_verified(blink: RunResult, data: st.DataObject) -> None:
-    """Bytes of a true run knocked out, doubled and changed, behind a right checksum; its level too."""
+def test_mutated_body_with_a_valid_checksum_is_rejected_or_verified(blink: RunResult, data: st.DataObject) -> None:
     level = replace(FIRST, shipped=data.draw(st.booleans()))
     body = bytearray(write_body(blink, level))
     for _ in range(data.draw(st.integers(1, 3))):
@@ -276,14 +272,14 @@ def test_any_content_is_refused_or_verified(blink: RunResult, data: st.DataObjec
 # ── beside files
 
 
-def test_a_file_and_a_code_are_read_alike(result: RunResult, code: str) -> None:
-    """Whichever it is; the file claims more."""
+def test_replay_file_and_code_decode_to_the_same_run(result: RunResult, code: str) -> None:
+    """The file makes more claims than the code."""
     file, line = read_replay_or_code(format_replay(result, FIRST), "mine"), read_replay_or_code(f"`{code}`\n", "mine")
     assert (file.whole, line.whole) == (True, False)
     assert (file.moves, file.seed, file.knobs) == (line.moves, line.seed, line.knobs)
     assert line.claims == {key: value for key, value in claims_of_result(result).items() if key in KEPT}
 
 
-def test_a_level_that_speaks_of_codes_is_still_a_file(blink: RunResult, code: str) -> None:
+def test_replay_whose_level_contains_a_code_is_read_as_a_file(blink: RunResult, code: str) -> None:
     own = replace(FIRST, shipped=False, source=f"# {code}\n{FIRST.source}")
     assert read_replay_or_code(format_replay(blink, own), "mine").whole

@@ -1,4 +1,4 @@
-"""A visitor's game, in its process."""
+"""The processes that run visitors' games."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="processes hav
 
 
 @pytest.mark.slow
-def test_a_game_is_played_in_its_own_process(tmp_path: Path) -> None:
-    """It is painted in all colours, tells nobody where the server keeps things, takes keys, and ends."""
+def test_game_runs_in_its_own_process(tmp_path: Path) -> None:
+    """It paints in true colour, reveals no server paths, takes keys and exits."""
     (tmp_path / "progress.json").write_text('{"capgame": 99}')
 
     async def run() -> None:
@@ -50,7 +50,7 @@ def test_a_game_is_played_in_its_own_process(tmp_path: Path) -> None:
 
 @pytest.fixture
 def asleep(monkeypatch: pytest.MonkeyPatch) -> list[socket]:
-    """Games are processes that do nothing, and do not listen; their ends of the wires."""
+    """Replace games with idle processes, and return their ends of the sockets."""
 
     wires: list[socket] = []
 
@@ -66,9 +66,7 @@ def asleep(monkeypatch: pytest.MonkeyPatch) -> list[socket]:
     return wires
 
 
-async def test_a_game_that_died_while_nobody_looked_makes_room_for_a_new_one(
-    tmp_path: Path, asleep: list[socket]
-) -> None:
+async def test_game_that_died_while_detached_is_replaced(tmp_path: Path, asleep: list[socket]) -> None:
     games, visit = ServedGames(1, 10_000), GameRequest(tmp_path, (100, 30))
     dead = await games.begin("ada", visit)
     asleep[0].shutdown(SHUT_RDWR)
@@ -81,8 +79,8 @@ async def test_a_game_that_died_while_nobody_looked_makes_room_for_a_new_one(
 
 
 @pytest.mark.usefixtures("asleep")
-async def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
-    """The one before is ended, also if it does not listen, or had no time yet to get a group of its own."""
+async def test_starting_again_kills_the_previous_game_of_the_player(tmp_path: Path) -> None:
+    """Even if that game doesn't listen, or has no process group yet."""
     games, visit = ServedGames(1, 10_000), GameRequest(tmp_path, (100, 30))
     first = await games.begin("ada", visit)
     assert not games.refusal_for("ada")
@@ -95,10 +93,12 @@ async def test_who_comes_again_has_one_game(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("asleep")
-async def test_a_game_waits_for_its_browser(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The shift's clock stands meanwhile. A page that is loaded again has the same game, and so has another tab, which
-    takes it from the first. Somebody for whom there is no other place gets that of a game that waits, which it does not
-    do for ever."""
+async def test_detached_game_waits_for_a_reconnect_until_evicted_or_timed_out(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Its clock pauses meanwhile. A reload or another tab resumes it; a new player may take its slot if the server is
+    full.
+    """
     assert is_too_small(**server_games.PAUSING_SIZE)
 
     games, visit = ServedGames(1, 10_000), GameRequest(tmp_path, (100, 30))
@@ -132,8 +132,8 @@ async def test_a_game_waits_for_its_browser(tmp_path: Path, monkeypatch: pytest.
 
 
 @pytest.mark.usefixtures("asleep")
-async def test_who_takes_the_memory_of_the_others_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Where nobody says what a game takes, it counts as a usual one."""
+async def test_game_that_uses_too_much_memory_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A game without a measurement counts as a typical one."""
     games, visit = ServedGames(9, 190), GameRequest(tmp_path, (100, 30))
     await games.begin("ada", visit)
     (large,) = (await games.begin("ben", visit)).process_groups
@@ -147,8 +147,7 @@ async def test_who_takes_the_memory_of_the_others_is_ended(tmp_path: Path, monke
     assert not games.playing
 
 
-def test_a_group_of_processes_takes_memory() -> None:
-    """Of groups that nobody asked for nothing is said."""
+def test_memory_is_measured_for_the_requested_process_groups_only() -> None:
     ours = os.getpgrp()
     taken = memory_by_group_mb({ours})
     assert taken.keys() <= {ours}

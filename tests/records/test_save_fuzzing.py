@@ -1,4 +1,4 @@
-"""Whatever is in a save, nothing ends in a traceback, and nothing of it is lost."""
+"""Fuzzes the save file: no content causes a traceback or is lost."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ STRANGE = (None, True, -1, 2.5, 10**400, "", "\x1b[31m\ud800", [], {}, [{}], {""
 
 
 def damaged(dice: random.Random, thing: Any) -> Any:
-    """The same with something strange somewhere."""
+    """Return a copy with one random part replaced by an odd value."""
     if not isinstance(thing, dict | list) or not thing or dice.random() < 0.1:
         return dice.choice(STRANGE)
     places = list(thing) if isinstance(thing, dict) else list(range(len(thing)))
@@ -34,8 +34,8 @@ def damaged(dice: random.Random, thing: Any) -> Any:
 
 
 @pytest.mark.parametrize("tried", seeds(150, 30_000))
-def test_no_save_ends_a_game(tmp_path: Path, tried: range) -> None:
-    """It is read, added to, joined with others and written, or kept aside."""
+def test_corrupted_save_is_usable_or_backed_up(tmp_path: Path, tried: range) -> None:
+    """A usable save can be read, updated, merged and written."""
     run = make_result(level={"id": "first-cut", "hash": "", "title": ""}, outcome="won", stars=3)
     for seed in tried:
         dice = random.Random(seed)
@@ -63,7 +63,7 @@ def test_no_save_ends_a_game(tmp_path: Path, tried: range) -> None:
 
 
 def _ask(progress: Progress) -> None:
-    """All that screens ask."""
+    """Query everything that the screens read from a save."""
     for level in ("first-cut", "two-rooms", "nowhere"):
         progress.best(level), progress.best(level, "raft"), progress.best_run(level)
         progress.fewest(level), progress.tries(level), progress.chosen("theme")

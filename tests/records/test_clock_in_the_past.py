@@ -1,4 +1,4 @@
-"""A machine whose clock is years behind, as one without a battery has it."""
+"""A machine whose clock is years behind, such as one without a battery."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ from capgame.records.progress import Progress
 from capgame.views.home import daily_shift_views
 
 
-def test_there_is_a_shift_tonight_before_the_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_clock_before_the_first_date_gets_the_first_daily_shift(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     class Behind(datetime):
         @classmethod
         def now(cls, tz: object = None) -> datetime:

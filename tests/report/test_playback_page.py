@@ -1,4 +1,4 @@
-"""A run as a page: whole, alone in its file, and true to the result."""
+"""The playback page of a run is self-contained and agrees with the result."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ def data() -> dict[str, Any]:
     return json.loads(zlib.decompress(base64.b64decode(packed[1])))
 
 
-def test_both_budgets_end_where_the_result_does() -> None:
-    """By hindsight nothing is lost after the shift: what was promised and is gone is charged when it was promised."""
+def test_final_budgets_match_the_result() -> None:
+    """A write found lost after the shift is charged at the time that it was acknowledged."""
     result, (product,) = shot().result, data()["products"]
     assert result.truth.spent > 0 < result.uptime.spent
     uptime, truth, score = product["stands"][-1]
@@ -48,18 +48,18 @@ def test_both_budgets_end_where_the_result_does() -> None:
     assert score == result.score
 
 
-def test_two_minutes_are_less_than_a_megabyte() -> None:
-    """Of a busy cluster of five: the run has ten seconds, and its data are all that grows."""
+def test_two_minute_page_is_under_a_megabyte() -> None:
+    """Extrapolated from ten seconds of a busy cluster; only the data grows."""
     packed = page().partition('id="data">')[2].partition("<")[0]
     assert 12 * len(packed) + len(page()) - len(packed) < 1_000_000
 
 
-def test_looking_on_changes_nothing() -> None:
+def test_recording_frames_does_not_change_the_digest() -> None:
     level = shot().level
     assert run_level(level, moves=["3s promote n4"]).result.digest == shot().result.digest
 
 
-def test_names_stay_text_and_nothing_is_asked_of_a_network() -> None:
+def test_page_escapes_names_and_loads_nothing_from_the_network() -> None:
     head = page().partition('id="data"')[0]
     assert EVIL not in page()
     assert EVIL in unescape(head)
@@ -69,7 +69,7 @@ def test_names_stay_text_and_nothing_is_asked_of_a_network() -> None:
 
 @pytest.mark.soak
 @pytest.mark.skipif(CHROMIUM is None, reason="no Chromium here")
-def test_a_browser_opens_it_without_a_complaint(tmp_path: Path) -> None:
+def test_browser_opens_the_page_without_console_errors(tmp_path: Path) -> None:
     file = tmp_path / "page.html"
     file.write_text(page(), "utf-8")
     root = ["--no-sandbox"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []

@@ -1,4 +1,4 @@
-"""Progress that moves between machines: the best of both, and nothing twice."""
+"""Exporting and importing progress: the best of both saves is kept, without duplicates."""
 
 from __future__ import annotations
 
@@ -31,8 +31,7 @@ def ending(level: str, score: int, offer: str = "raft", moves: int = 1) -> RunRe
     )  # fmt: skip
 
 
-def test_progress_moves_to_another_machine(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """And joins what was played there; a second import changes nothing."""
+def test_import_merges_progress_and_is_idempotent(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     here, there, file = tmp_path / "here", tmp_path / "there", str(tmp_path / "mine.json")
     Progress(here).record(ending("first-cut", 900, moves=2))
     assert run(["save", "export", file, "--saves", str(here)]) == 0
@@ -56,7 +55,7 @@ def test_progress_moves_to_another_machine(tmp_path: Path, capsys: pytest.Captur
     ]
 
 
-def test_an_export_takes_no_other_files_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_export_does_not_overwrite_an_unrelated_file(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     Progress(tmp_path).record(ending("first-cut", 900))
     replay = tmp_path / "mine.capreplay"
     replay.write_text("capgame replay 1")
@@ -65,8 +64,10 @@ def test_an_export_takes_no_other_files_place(tmp_path: Path, capsys: pytest.Cap
     assert replay.read_text() == "capgame replay 1"
 
 
-def test_playgrounds_move_along(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Each once, behind those that are there, and all of them outlive the next one that is built."""
+def test_import_appends_playground_drafts_without_duplicates(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """They survive saving the next draft."""
     here, there, file = tmp_path / "here", tmp_path / "there", str(tmp_path / "mine.json")
     theirs = [
         PlaygroundState(level_text_from_form({}).replace("Playground", f"Number {number}"), (), SECOND_US)
@@ -92,8 +93,8 @@ def test_playgrounds_move_along(tmp_path: Path, capsys: pytest.CaptureFixture[st
     assert "playgrounds" not in (there / SAVE_FILE_NAME).read_text()
 
 
-def test_playgrounds_that_an_older_game_imported_are_found(tmp_path: Path) -> None:
-    """It left them in the save; they stay when the next one is built, and move on with the rest."""
+def test_drafts_imported_by_an_older_version_are_found_in_the_save(tmp_path: Path) -> None:
+    """They survive saving the next draft, and are exported with the rest."""
     here, there, file = tmp_path / "here", tmp_path / "there", tmp_path / "mine.json"
     old, new = PlaygroundState(level_text_from_form({})), PlaygroundState(level_text_from_form({"strategy": "crdt"}))
     DraftStore(here).save(old)
@@ -109,8 +110,7 @@ def test_playgrounds_that_an_older_game_imported_are_found(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("strange", [b"", b'{"drafts": {"of": "a newer one"}}'])
-def test_playgrounds_that_cannot_be_read_are_put_aside(tmp_path: Path, strange: bytes) -> None:
-    """Before others take their place, from another machine or from a game."""
+def test_unreadable_drafts_file_is_backed_up_before_it_is_replaced(tmp_path: Path, strange: bytes) -> None:
     kept = tmp_path / DRAFTS_FILE
     for place, aside in enumerate((".damaged", ".damaged.2")):
         kept.write_bytes(strange)
@@ -121,15 +121,15 @@ def test_playgrounds_that_cannot_be_read_are_put_aside(tmp_path: Path, strange: 
         assert len(DraftStore(tmp_path).exportable_rows) == 1
 
 
-def test_the_last_tries_of_both_are_kept() -> None:
-    """As many as of one save, ours at the end."""
+def test_merge_keeps_the_latest_tries_of_both_saves() -> None:
+    """The usual limit applies, and the local tries come last."""
     ours, theirs = ([{"night": f"{whose}{number}"} for number in range(6)] for whose in "AB")
     joined = merge_saves(*({"levels": {"first-cut": {"tries": tries}}} for tries in (ours, theirs)))
     assert joined["levels"]["first-cut"]["tries"] == [*theirs[3:], *ours]
 
 
-def test_released_saves_join(tmp_path: Path) -> None:
-    """With each other and with themselves, whatever is strange in their optional keys."""
+def test_released_saves_merge_idempotently(tmp_path: Path) -> None:
+    """Also with malformed optional keys."""
     saves = [json.loads((folder / SAVE_FILE_NAME).read_text()) for folder in RELEASED]
     saves += [
         {"levels": {"first-cut": {"won": 1, "fewest": strange, "tries": strange}}, "opened": strange}
@@ -153,7 +153,7 @@ def test_released_saves_join(tmp_path: Path) -> None:
         (None, 2, quote("errors.is-not", expected=quote("errors.a-readable-file"))),
     ],
 )
-def test_what_is_no_save_changes_nothing(
+def test_importing_an_invalid_file_changes_nothing(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], content: str | None, code: int, says: str
 ) -> None:
     file, saves = tmp_path / "theirs", tmp_path / "saves"
@@ -166,8 +166,8 @@ def test_what_is_no_save_changes_nothing(
     assert quote("building.nothing-played") in QuotableText(capsys.readouterr().err)
 
 
-def test_an_import_brings_deeds_and_puzzles_and_takes_no_star(tmp_path):
-    """Keys that the player has moved belong together, and stay as they are."""
+def test_import_merges_achievements_and_puzzle_stars_but_not_the_keymap(tmp_path):
+    """A keymap only makes sense as a whole, so the local one stays."""
     here, there = Progress(tmp_path / "here"), Progress(tmp_path / "there")
     for progress, deed, keys in ((here, "one", {"r": "x"}), (there, "other", {"t": "x"})):
         progress.earn([deed], ending("first-cut", 900))
@@ -182,7 +182,7 @@ def test_an_import_brings_deeds_and_puzzles_and_takes_no_star(tmp_path):
     assert joined.chosen("settings") == {"keys": {"r": "x"}}
 
 
-def test_a_second_game_takes_no_star_of_a_puzzle_away(tmp_path):
+def test_concurrent_game_does_not_overwrite_puzzle_stars(tmp_path):
     one, other = Progress(tmp_path), Progress(tmp_path)
     assert puzzle_progress.puzzle_stars(other) == {}
     puzzle_progress.record_puzzle_stars(one, "a", 3, 2)

@@ -1,4 +1,4 @@
-"""A save loses nothing: not to a kill, a full disk, a second game, a link, or a newer capgame."""
+"""The save survives a kill, a full disk, a concurrent game, a symlink and a newer version."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def played(folder: Path) -> int:
 
 
 def forked(act: Callable[[], None]) -> int:
-    """Another process that does this and ends."""
+    """Run `act` in a child process and return its pid."""
     child = os.fork()
     if not child:
         try:
@@ -45,7 +45,7 @@ def forked(act: Callable[[], None]) -> int:
 
 
 def killed_at(call: int, folder: Path) -> bool:
-    """Record a run in a process that is killed right after its n-th call of the system; whether it came to that."""
+    """Record a run in a child that is killed after its n-th system call. Return whether it was killed."""
     left = call
 
     def count(_: object, event: str, function: Any) -> None:
@@ -70,8 +70,8 @@ def _home(function: Any) -> str:
 
 
 @pytest.mark.slow
-def test_a_game_killed_at_any_call_leaves_a_whole_save(tmp_path: Path) -> None:
-    """The old one or the new one, and the next write clears away what lay beside it."""
+def test_kill_at_any_system_call_leaves_a_valid_save(tmp_path: Path) -> None:
+    """It is the old or the new one, and the next write removes temporary files."""
     Progress(tmp_path).record(ending())
     call, found, seen = 0, 1, set()
     while killed_at(call := call + 1, tmp_path):
@@ -86,7 +86,7 @@ def test_a_game_killed_at_any_call_leaves_a_whole_save(tmp_path: Path) -> None:
 
 @contextmanager
 def room_for(size: int) -> Iterator[None]:
-    """The system takes so many bytes of a file, and refuses the next."""
+    """Limit the size of files that this process writes."""
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (size, hard))
     try:
@@ -96,8 +96,8 @@ def room_for(size: int) -> Iterator[None]:
 
 
 @pytest.mark.parametrize("stride", [37, pytest.param(1, marks=pytest.mark.soak)])
-def test_a_disk_that_is_full_at_any_byte_loses_nothing(tmp_path: Path, stride: int) -> None:
-    """The old file stays until there is room, and then has all that was played meanwhile."""
+def test_disk_full_at_any_byte_loses_nothing(tmp_path: Path, stride: int) -> None:
+    """The old file stays until there is space, and then gets all the pending runs."""
     progress = Progress(tmp_path)
     progress.record(ending())
     before = (tmp_path / SAVE_FILE_NAME).read_bytes()
@@ -112,8 +112,7 @@ def test_a_disk_that_is_full_at_any_byte_loses_nothing(tmp_path: Path, stride: i
     assert progress.warning == ""
 
 
-def test_a_full_disk_does_not_undo_what_another_game_saves(tmp_path: Path) -> None:
-    """What waited is added to the file, and does not take its place."""
+def test_pending_changes_are_merged_with_those_of_another_game(tmp_path: Path) -> None:
     one, other = Progress(tmp_path), Progress(tmp_path)
     with room_for(10):
         one.record(ending())
@@ -126,9 +125,7 @@ def test_a_full_disk_does_not_undo_what_another_game_saves(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("rounds", [25, pytest.param(1_000, marks=pytest.mark.soak)])
-def test_two_games_at_once_lose_no_run(tmp_path: Path, rounds: int) -> None:
-    """Each records as fast as it can."""
-
+def test_concurrent_games_lose_no_run(tmp_path: Path, rounds: int) -> None:
     def play() -> None:
         progress = Progress(tmp_path)
         for number in range(rounds):
@@ -140,8 +137,8 @@ def test_two_games_at_once_lose_no_run(tmp_path: Path, rounds: int) -> None:
     assert [path.name for path in tmp_path.iterdir()] == [SAVE_FILE_NAME]
 
 
-def test_a_link_stays_a_link(tmp_path: Path) -> None:
-    """To a file that is there, or not yet; its mode stays as well."""
+def test_symlinked_save_keeps_its_link_and_file_mode(tmp_path: Path) -> None:
+    """The target need not exist yet."""
     kept, saves = tmp_path / "dotfiles" / "mine.json", tmp_path / "saves"
     kept.parent.mkdir()
     saves.mkdir()
@@ -154,7 +151,7 @@ def test_a_link_stays_a_link(tmp_path: Path) -> None:
     assert kept.stat().st_mode & 0o777 == 0o640
 
 
-def test_a_newer_save_that_is_not_understood_is_no_damage(tmp_path: Path) -> None:
+def test_unreadable_newer_save_is_not_treated_as_damaged(tmp_path: Path) -> None:
     newer = json.dumps({"capgame": 2, "levels": [["first-cut", 3]]})
     (tmp_path / SAVE_FILE_NAME).write_text(newer)
     progress = Progress(tmp_path)

@@ -1,4 +1,4 @@
-"""Each deed is judged by what a run came to: done by one, and not by another that only comes near."""
+"""Each achievement is earned by a qualifying run, and not by a near miss."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ S = 1_000_000
 
 
 def ended(*moves: str, won: bool = True, stars: int = 2, served: int = 950, wrong: int = 3, **more: Any) -> RunResult:
-    """A result of 1,000 requests, with `16s route eu n1` as moves."""
+    """Return a result of 1,000 requests; moves are given like `16s route eu n1`."""
     said = [{"at_us": int(m.split("s ", 1)[0]) * S, "text": m.split("s ", 1)[1]} for m in moves]
     run = {
         "offer": "pb-async", "strategy": "primary-backup", "moves": said, "outcome": "won" if won else "lost",
@@ -79,26 +79,23 @@ CASES = {  # by deed: a run that did it, and one that did not quite
 
 
 @pytest.mark.parametrize("deed", ACHIEVEMENTS, ids=lambda deed: deed.id)
-def test_a_deed_is_what_it_says(deed: Any) -> None:
-    """Every deed has a run that did it, and one that missed it by one thing."""
+def test_achievement_is_earned_once_and_not_by_a_near_miss(deed: Any) -> None:
     did, missed = CASES[deed.id]
     assert deed in new_achievements(did)
     assert deed not in new_achievements(missed)
     assert deed not in new_achievements(did, [deed.id])  # it is told once
 
 
-def test_the_only_strategy_that_wins_a_level_is_no_risk_that_somebody_took() -> None:
+def test_honest_is_not_earned_with_the_only_winning_strategy() -> None:
     assert "honest" not in [deed.id for deed in new_achievements(run(ROOMS, stars=3, wrong=0))]
 
 
-def test_a_lost_run_has_won_nothing() -> None:
-    """Of all that is done by winning; two are done by losing."""
+def test_lost_run_earns_no_achievement_that_needs_a_win() -> None:
     lost = run(BRAVE, "20s fence n1", "40s promote n2", won=False, tries=nights(0, 0), played=9, won_before=0)
     assert [deed.id for deed in new_achievements(lost)] == []
 
 
-def test_a_real_run_is_judged_like_any_other() -> None:
-    """The level's own way is no deed; it would be one in a level that takes more moves."""
+def test_under_par_needs_fewer_moves_than_the_reference() -> None:
     play = next(play for play in ROOMS.plays if play.name == "reference")
     result = run_level(ROOMS, strategy=play.strategy, moves=play.moves).result
     assert new_achievements(RunEvidence(ROOMS, result, won=1)) == ()
@@ -106,8 +103,8 @@ def test_a_real_run_is_judged_like_any_other() -> None:
     assert [deed.id for deed in new_achievements(RunEvidence(harder, result, won=1))] == ["under-par"]
 
 
-def test_what_was_not_done_is_half_told_or_hidden() -> None:
-    """Nobody can read a surprise beforehand; what was done comes first, with its level."""
+def test_unearned_achievements_are_hinted_or_hidden() -> None:
+    """Earned ones come first, with their level."""
     views = achievement_views({"by-a-hair": "Two Rooms"})
     assert (views[0].name, views[0].description, views[0].level_title) == (
         tr("deeds.by-a-hair.name"), tr("home.deed-done", told=tr("deeds.by-a-hair.told")), "Two Rooms",
@@ -118,6 +115,6 @@ def test_what_was_not_done_is_half_told_or_hidden() -> None:
     assert not any(deed.name in told or deed.told in told for deed in hidden)
 
 
-def test_there_is_no_minority_without_a_cut() -> None:
+def test_minority_is_not_earned_without_a_partition() -> None:
     minority = next(deed for deed in ACHIEVEMENTS if deed.id == "minority")
     assert not minority.done(run(CALM, served=980))
