@@ -1,4 +1,4 @@
-"""Under ascii ink every sign that the game may show has a twin, and no two keys look alike."""
+"""In ASCII mode every glyph has a substitute, and no two keys look alike."""
 
 import ast
 from pathlib import Path
@@ -22,7 +22,7 @@ def strings(path):
 
 
 @pytest.mark.slow
-def test_every_sign_in_the_code_of_the_screens_has_a_twin():
+def test_every_glyph_in_screen_code_has_an_ascii_substitute():
     top = Path(capgame.__file__).parent
     paths = [path for folder in ("draw", "tui", "moves", "play/views") for path in (top / folder).rglob("*.py")]
     not_drawn = ("keyboard_layouts.py", "narrow_glyphs.py", "ambiguous_width.py")  # keys, and a terminal's glyphs
@@ -36,15 +36,15 @@ def test_every_sign_in_the_code_of_the_screens_has_a_twin():
     assert unknown == set()
 
 
-def test_enter_and_left_are_two_keys():
+def test_enter_and_left_have_distinct_ascii_labels():
     footer = RenderState(mode=RenderMode.ASCII, key_labels=key_label_overrides(RenderMode.ASCII, {})).canvas(40, 1)
     draw_key_hints(footer, (("↵", "play"), ("←", "back")))
     assert footer.text() == " enter play  < back"
     assert footer.click_target_at(2, 0) == ("key", "enter")
 
 
-def test_there_is_room_for_the_way_home_from_ones_own_levels():
-    """Whoever has a mouse alone needs it; longer names of keys had pushed it out."""
+def test_home_key_hint_fits_in_my_levels_footer_in_ascii_mode():
+    """A player with only a mouse needs it, and ASCII key names are longer."""
     footer = RenderState(mode=RenderMode.ASCII, key_labels=key_label_overrides(RenderMode.ASCII, {})).canvas(80, 1)
     draw_key_hints(footer, (*LEVEL_KEYS, HOME_KEY))
     assert footer.text().endswith("esc " + tr("keys.home"))

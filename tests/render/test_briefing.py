@@ -1,4 +1,4 @@
-"""What holds for the briefing at any size."""
+"""Properties of the briefing at any size."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
 @settings(deadline=None, max_examples=40)
 @given(st.integers(20, 200), st.integers(5, 60), st.sampled_from(SCREENS), st.sampled_from(RenderMode))
-def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode) -> None:
-    """From 20x5 to 200x60 nothing raises, every row is as wide as the screen, and ascii ink is ascii."""
+def test_briefing_fills_any_size(width: int, height: int, name: str, ink: RenderMode) -> None:
+    """From 20x5 to 200x60, every row is as wide as the screen, and ASCII mode draws only ASCII."""
     rows = ["".join(run.text for run in line) for line in picture(name, (width, height), ink).lines()]
     assert [cell_len(row) for row in rows] == [width] * height
     assert ink is not RenderMode.ASCII or all(row.isascii() for row in rows)
@@ -33,8 +33,7 @@ def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode) 
 
 @pytest.mark.parametrize("size", [(120, 40), (100, 32), (200, 60), (80, 24), (80, 60), (160, 24)])
 @pytest.mark.parametrize("level", LEVELS)
-def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> None:
-    """Over both pages: the offer, every knob with its value in brackets, every bar with its time, the contract."""
+def test_briefing_shows_offer_knobs_latencies_and_promises_at_any_size(size: tuple[int, int], level: str) -> None:
     view = brief(LEVELS[level])
     pages = [details(size, view, RenderState(mode=RenderMode.LINE), page=page).text() for page in (0, 1)]
     shown = QuotableText("\n".join(pages))
@@ -57,8 +56,7 @@ def test_what_counts_is_there_at_any_size(size: tuple[int, int], level: str) -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
-def test_every_level_has_room_for_its_stars_and_what_pays(language: str) -> None:
-    """To the last row of the story's page without scrolling, with what is new in it."""
+def test_every_level_shows_its_star_thresholds_and_moves_without_scrolling(language: str) -> None:
     levels = load_all_levels()
     with using_language(language):
         for level in levels:
@@ -70,14 +68,12 @@ def test_every_level_has_room_for_its_stars_and_what_pays(language: str) -> None
                 assert all(words in shown for words in (two, "★★★", last)), (level.id, size)
 
 
-def test_an_answer_that_is_late_on_a_good_day_says_so() -> None:
-    """The bar goes on beyond the deadline, and the time is marked."""
+def test_baseline_latency_over_the_deadline_is_marked() -> None:
     assert any(day.latency.total_us > day.deadline_us for day in brief(WIDE).baseline_latencies)
     assert "~ 93 ms" in details((120, 40), brief(WIDE), RenderState()).text()
 
 
-def test_the_marked_knob_keeps_its_note_where_others_fold() -> None:
-    """At 80x24 with three knobs and four offers."""
+def test_selected_knob_keeps_its_note_on_a_small_screen() -> None:
     view = brief(WIDE)
     for place, knob in enumerate(view.knobs):
         text = details((80, 24), view, RenderState(), page=PLAN_PAGE, knob=place).text()
@@ -86,7 +82,7 @@ def test_the_marked_knob_keeps_its_note_where_others_fold() -> None:
         assert f"▸ {knob.name}" in text
 
 
-def test_who_may_only_watch_is_told_no_price() -> None:
+def test_level_without_moves_shows_no_move_costs() -> None:
     view = brief()
     text = QuotableText(
         details((120, 40), replace(view, attention=replace(view.attention, verbs=())), RenderState()).text()
@@ -95,8 +91,7 @@ def test_who_may_only_watch_is_told_no_price() -> None:
     assert quote("screens.pay-with") not in text
 
 
-def test_hints_come_one_by_one() -> None:
-    """In a box that says which of how many; there may be none."""
+def test_hints_are_shown_one_at_a_time_with_their_count() -> None:
     for asked, words in (
         (1, "Who is cut off?"),
         (2, quote("screens.hint-of", number=2, most=2)),
@@ -107,8 +102,7 @@ def test_hints_come_one_by_one() -> None:
     assert quote("screens.no-hints") in QuotableText(details((80, 24), brief(none), level=none, hints=1).text())
 
 
-def test_clicks_mean_offers_knobs_and_values() -> None:
-    """Cards, rows of knobs and single values carry what a click on them means; so do the pages of a small screen."""
+def test_offers_knobs_values_and_page_tabs_are_clickable() -> None:
     pages = details((120, 40), brief()), details((120, 40), brief(), page=CHOOSER_PAGE)
     meant = {page.click_target_at(x, y) for page in pages for x in range(120) for y in range(40)}
     assert {("offer", "raft"), ("offer", "pb-async"), ("knob", "0"), ("step", "0:local"), ("step", "1:2s")} <= meant
@@ -116,8 +110,7 @@ def test_clicks_mean_offers_knobs_and_values() -> None:
     assert {("page", "0"), ("page", "1")} <= {small.click_target_at(x, 0) for x in range(80)}
 
 
-def test_hostile_strings_show_plain() -> None:
-    """Whatever a level calls things."""
+def test_control_characters_in_level_text_are_not_drawn() -> None:
     level = replace(SMALL, title=HOSTILE, story=HOSTILE * 9, teaches=HOSTILE, hints=(HOSTILE,))
     view = replace(brief(level), night=HOSTILE)
     for size in ((120, 40), (80, 24)):
@@ -128,15 +121,14 @@ def test_hostile_strings_show_plain() -> None:
             assert all(cell_len(row) <= size[0] for row in text.split("\n"))
 
 
-def test_line_ink_has_no_colours() -> None:
-    """Without colour every run is bare."""
+def test_line_mode_has_no_colours() -> None:
     page = details((120, 40), brief(), RenderState(mode=RenderMode.LINE))
     assert all(run.fg is None and run.bg is None for line in page.lines() for run in line)
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 @pytest.mark.parametrize("from_page", [True, False])
-def test_it_says_when_nothing_can_be_done_before_the_first_page(size: tuple[int, int], from_page: bool) -> None:
+def test_briefing_says_when_moves_must_wait_for_the_first_page(size: tuple[int, int], from_page: bool) -> None:
     view = brief()
     view = replace(view, attention=replace(view.attention, from_page=from_page))
     text = QuotableText(details(size, view, RenderState()).text())

@@ -1,4 +1,4 @@
-"""The canvas clips, merges, translates, and lets nothing hostile through."""
+"""The canvas: clipping, style runs, ASCII substitution and unsafe text."""
 
 from __future__ import annotations
 
@@ -18,16 +18,15 @@ def canvas(width: int = 20, height: int = 4, ink: RenderMode = RenderMode.FULL) 
     return Canvas(width, height, DARK_PALETTE, ink)
 
 
-def test_words_keep_the_ground_they_are_put_on() -> None:
-    """A later word without a ground of its own does not punch a hole into an area."""
+def test_text_without_a_background_keeps_the_existing_one() -> None:
     page = canvas()
     page.fill(0, 0, 20, 1, DARK_PALETTE.panel)
     page.put(2, 0, "hello", DARK_PALETTE.ok)
     assert [run.bg for run in page.line_runs(0)] == [DARK_PALETTE.panel] * len(page.line_runs(0))
 
 
-def test_neighbours_in_one_style_are_one_run() -> None:
-    """A line of one style is one run as wide as the canvas, and blanks go with their neighbours."""
+def test_adjacent_cells_of_one_style_form_one_run() -> None:
+    """Blanks join their neighbours' run."""
     page = canvas()
     assert [run.text for run in page.line_runs(0)] == [" " * 20]
     page.put(3, 0, "ab", DARK_PALETTE.ok)
@@ -35,8 +34,7 @@ def test_neighbours_in_one_style_are_one_run() -> None:
     assert [run.text for run in page.line_runs(0)] == ["   abcd" + " " * 13]
 
 
-def test_what_a_click_means_stays_below_words() -> None:
-    """A mark on an area is found through the words that are put on it."""
+def test_click_target_survives_text_drawn_over_it() -> None:
     page = canvas()
     page.set_click_target(Rect(0, 0, 10, 2), ("node", "n1"))
     page.put(2, 1, "v88")
@@ -45,8 +43,7 @@ def test_what_a_click_means_stays_below_words() -> None:
     assert page.click_target_at(-1, 99) is None
 
 
-def test_dots_add_up_and_the_loudest_keeps_the_colour() -> None:
-    """Two lines through a cell show both, in the hue of the higher priority."""
+def test_braille_dots_merge_and_the_highest_priority_sets_the_colour() -> None:
     page = canvas()
     page.dot(0, 0, DARK_PALETTE.ok, 2)
     page.dot(1, 3, DARK_PALETTE.fault, 1)
@@ -54,16 +51,14 @@ def test_dots_add_up_and_the_loudest_keeps_the_colour() -> None:
     assert page.line_runs(0)[0].fg == DARK_PALETTE.ok
 
 
-def test_dots_never_cover_words() -> None:
-    """A link passes below what is written."""
+def test_braille_dots_never_cover_text() -> None:
     page = canvas()
     page.put(0, 0, "word")
     page.line((0, 1), (39, 1), DARK_PALETTE.link)
     assert page.text().splitlines()[0].startswith("word⠒")
 
 
-def test_without_colour_a_bright_ground_is_a_reversed_cell() -> None:
-    """Caps and tags stay cut-outs in line ink, and no run names a colour."""
+def test_line_mode_draws_a_bright_background_as_reverse_video() -> None:
     page = canvas(ink=RenderMode.LINE)
     page.put(0, 0, " r ", page.palette.background, page.palette.you)
     page.put(4, 0, "route", page.palette.you, page.palette.wall_band)
@@ -74,8 +69,7 @@ def test_without_colour_a_bright_ground_is_a_reversed_cell() -> None:
 
 
 @given(st.text(), st.integers(-30, 30), st.integers(-3, 6), st.sampled_from(RenderMode))
-def test_any_text_stays_in_its_cells(text: str, x: int, y: int, ink: RenderMode) -> None:
-    """Whatever is put wherever: rows keep their width, and nothing a terminal would obey comes off."""
+def test_any_text_keeps_row_widths_and_has_no_control_characters(text: str, x: int, y: int, ink: RenderMode) -> None:
     page = canvas(ink=ink)
     page.put_spans(x, y, Span(text), text)
     for line in page.lines():
@@ -86,8 +80,8 @@ def test_any_text_stays_in_its_cells(text: str, x: int, y: int, ink: RenderMode)
 
 
 @given(st.integers(-9, 30), st.integers(-9, 30), st.integers(-3, 40), st.integers(-3, 40))
-def test_areas_are_clipped(x: int, y: int, width: int, height: int) -> None:
-    """No rectangle, in or out or inside out, does more than paint its part."""
+def test_shapes_are_clipped_to_the_canvas(x: int, y: int, width: int, height: int) -> None:
+    """Including rectangles that are outside it or have a negative size."""
     page = canvas()
     page.soft_box(x, y, width, height, DARK_PALETTE.area)
     page.box(x, y, width, height, DARK_PALETTE.dim)
@@ -97,8 +91,7 @@ def test_areas_are_clipped(x: int, y: int, width: int, height: int) -> None:
     assert [sum(len(run.text) for run in line) for line in page.lines()] == [20] * 4
 
 
-def test_half_a_letter_is_never_left() -> None:
-    """Where a wide letter loses one of its cells to words, areas, another canvas or the edge, the other is a blank."""
+def test_partly_covered_wide_character_becomes_a_blank() -> None:
     page = canvas(6, 4)
     for y in range(4):
         page.put(-1, y, "断断断断")
@@ -109,8 +102,8 @@ def test_half_a_letter_is_never_left() -> None:
     assert rows == ["  x断 ", "   断 ", "      ", " 断断 "]
 
 
-def test_a_wide_letter_has_one_style() -> None:
-    """Also where the ground changes below its second cell."""
+def test_wide_character_has_one_style() -> None:
+    """Even if the background changes under its second cell."""
     page = canvas(4, 1)
     page.put(0, 0, "断了")
     page.fill(1, 0, 2, 1, DARK_PALETTE.panel, None)
@@ -118,27 +111,24 @@ def test_a_wide_letter_has_one_style() -> None:
 
 
 def test_an_empty_canvas_has_no_lines() -> None:
-    """Nothing is drawn on nothing."""
     assert canvas(0, 0).lines() == []
     assert canvas(0, 2).lines() == [[], []]
 
 
-def test_every_glyph_has_a_twin_of_one_ascii_cell() -> None:
-    """The table leaves nothing out and changes no width."""
+def test_every_ascii_substitute_is_one_cell_wide() -> None:
     assert all(len(glyph) == len(twin) == 1 and twin.isascii() for glyph, twin in ASCII_SUBSTITUTES.items())
     assert to_ascii("♛ n1 ⠒⠒ ╱╳ é 漢") == "* n1 .. /X e ?"
 
 
-def test_text_is_wrapped_and_says_when_it_was_cut() -> None:
-    """Lines are as long as they may be; the last one admits that there was more."""
+def test_wrap_marks_truncation_with_an_ellipsis() -> None:
     assert wrap("one two three four", 9) == ["one two", "three", "four"]
     assert wrap("one two three four", 9, 2) == ["one two", "three …"]
     assert wrap("incomprehensibilities", 8) == ["incompr…"]
     assert clip("four", 0) == ""
 
 
-def test_a_theme_that_cannot_be_mixed_gives_our_hues_on_black_or_white() -> None:
-    """Ansi themes name colours instead of saying them."""
+def test_ansi_theme_falls_back_to_default_hues_on_black_or_white() -> None:
+    """ANSI themes have colour names, which can't be blended."""
     assert Palette.from_theme(DARK_THEME) == DARK_PALETTE
     assert Palette.from_theme(LIGHT_THEME) == LIGHT_PALETTE != DARK_PALETTE
     dark = Palette.from_theme({**DARK_THEME, "background": "ansi_default"})

@@ -1,4 +1,4 @@
-"""Text of any script is measured, cut, padded and wrapped by the cells that it fills."""
+"""Text in any script is measured, clipped, padded and wrapped by cell width."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ ENGLISH = st.lists(st.sampled_from(["a", "the", "fibre", "cut,", "don’t", "—
 
 @given(TEXTS)
 @example("🇨🇳🇨")
-def test_a_text_is_as_wide_as_textual_takes_it(text: str) -> None:
-    """And what is drawn of it is drawn the same again."""
+def test_text_width_agrees_with_textual(text: str) -> None:
+    """Making text printable twice changes nothing."""
     assert text_width(text) == len(split_cells(text)) == cell_len(to_printable(text))
     assert split_cells(to_printable(text)) == split_cells(text)
 
 
 @given(TEXTS, st.integers(-2, 30))
-def test_whatever_is_cut_fits_and_holds_whole_letters(text: str, width: int) -> None:
+def test_clipped_text_fits_and_has_only_whole_characters(text: str, width: int) -> None:
     letters = {cell for cell in split_cells(text) if cell} | {"…", " "}
     for part in (clip(text, width), clip_middle(text, width), first_cells(text, width), last_cells(text, width)):
         assert text_width(part) <= max(0, width)
@@ -49,7 +49,7 @@ def test_whatever_is_cut_fits_and_holds_whole_letters(text: str, width: int) -> 
 
 
 @given(TEXTS, st.integers(4, 30))
-def test_lines_fit_and_lose_no_letter(text: str, width: int) -> None:
+def test_wrapped_lines_fit_and_lose_no_character(text: str, width: int) -> None:
     assume(
         not any(cell[:1].isspace() and cell[1:] for cell in split_cells(text))
     )  # a mark on a blank loses what bore it
@@ -60,7 +60,7 @@ def test_lines_fit_and_lose_no_letter(text: str, width: int) -> None:
 
 
 @given(ENGLISH, st.integers(8, 60), st.integers(1, 4))
-def test_english_is_folded_as_by_the_standard_library(text: str, width: int, most: int) -> None:
+def test_english_wraps_like_textwrap(text: str, width: int, most: int) -> None:
     assert wrap_document(text, width) == textwrap.wrap(text, width, break_on_hyphens=False)
     ended = textwrap.wrap(text, width, max_lines=most, placeholder=" …", break_on_hyphens=False)
     assert wrap_document(text, width, most) == ended
@@ -77,49 +77,49 @@ def test_english_is_folded_as_by_the_standard_library(text: str, width: int, mos
         ("n1断了，对", ["n1断了，", "对"]),
     ],
 )
-def test_lines_break_where_a_reader_expects_it(text: str, lines: list[str]) -> None:
+def test_cjk_text_follows_line_breaking_rules(text: str, lines: list[str]) -> None:
     assert wrap(text, 8) == lines
 
 
-def test_what_was_broken_is_one_text_again() -> None:
-    """With no blank where there was none, and one between words."""
+def test_unwrap_reverses_wrap() -> None:
+    """It adds spaces between words, but not between Chinese characters."""
     assert unwrap(wrap("光缆断了今晚你值班", 8)) == "光缆断了今晚你值班"
     assert unwrap(wrap("one two three", 5)) == "one two three"
 
 
-def test_the_author_s_own_end_of_a_line_is_no_blank_behind_a_full_mark() -> None:
+def test_space_after_full_width_punctuation_is_dropped() -> None:
     assert wrap("光缆断了， 今晚你值班", 40) == ["光缆断了，今晚你值班"]
     assert wrap("主库一 主库二", 40) == ["主库一 主库二"]
 
 
-def test_emoji_are_drawn_as_all_terminals_agree() -> None:
-    """Only the first of what is joined, without tone or variant; a flag is whole or not there."""
+def test_emoji_sequences_are_reduced_to_a_portable_form() -> None:
+    """Joined emoji keep their first part, without tone or variant; a flag is never split."""
     assert to_printable("👩🏽\u200d💻⚠\ufe0f❤\ufe0f\u200d🔥") == "👩⚠❤"
     assert [first_cells("🇨🇳", width) for width in (1, 2)] == ["", "🇨🇳"]
 
 
-def test_an_accent_on_a_blank_stays_there() -> None:
+def test_combining_accent_on_a_space_is_kept() -> None:
     assert wrap_document("an \u0301 accent", 20) == ["an \u0301 accent"]
     assert wrap_document("word \u0301word", 5) == ["word", " \u0301word"]
 
 
-def test_accents_do_not_climb_over_other_lines() -> None:
+def test_stacked_combining_accents_are_limited() -> None:
     assert len(to_printable("e" + "\u0301" * 500)) < 10
     assert to_printable("\u0301e") == "?e"
 
 
-def test_a_head_stands_beside_its_lines() -> None:
+def test_hanging_indent_uses_cell_width() -> None:
     assert hanging_indent("断： ", "光缆断了", 9) == ["断： 光缆", "     断了"]
 
 
-def test_letters_that_need_no_library_have_the_width_that_it_says() -> None:
-    """A page of text is written without rich, which takes long to load."""
+def test_fast_path_characters_are_one_cell_wide() -> None:
+    """The text report assumes this, so that it need not import rich."""
     plain = [chr(code) for code in range(0x20, 0x30000) if unicodedata.category(chr(code))[0] in "LNPS"]
     sure = [letter for letter in plain if unicodedata.east_asian_width(letter) in ("Na", "A")]
     assert len(sure) > 500
     assert {cell_len(letter) for letter in sure} == {1}
 
 
-def test_a_number_is_not_parted_from_its_unit() -> None:
+def test_wrap_keeps_a_number_with_its_unit() -> None:
     assert wrap("写入早已在 19.1 s 时确认", 15) == ["写入早已在", "19.1 s 时确认"]
     assert wrap("it took 112 ms, 3 seats", 12) == ["it took", "112 ms, 3", "seats"]

@@ -1,4 +1,4 @@
-"""A node's chip tells two things at once: one by its glyph, the other by its word."""
+"""A node's chip shows one fact by its glyph and another by its word."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from capgame.views.shift.builder import build_shift_view
         ("n2", "slow", ("drained",), STATE_GLYPHS["slow"], "drained"),
     ],
 )
-def test_a_leader_that_runs_keeps_its_crown_and_a_slow_follower_shows_its_order(name, state, flags, glyph, word):
+def test_chip_combines_role_state_and_flags_in_glyph_and_word(name, state, flags, glyph, word):
     nodes = build_shift_view(run_level(find_level("first-cut"), until_us=1_000_000).session).nodes
     node = replace(next(one for one in nodes if one.name == name), state=state, flags=flags)
     assert (node_glyph(node), _status_word(node, small=False)) == (glyph, word)

@@ -1,4 +1,4 @@
-"""The page of a code: everything on it can be reached at any size, in any ink."""
+"""The share code page can be read completely at any size and in any mode."""
 
 from __future__ import annotations
 
@@ -25,30 +25,28 @@ def screen(size: tuple[int, int], view: CodeView, look: RenderState) -> Canvas:
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40), (200, 60)])
-def test_a_long_line_is_shown_whole(size: tuple[int, int]) -> None:
-    """Put together, the rows are the line."""
+def test_long_code_is_shown_in_full(size: tuple[int, int]) -> None:
     rows = screen(size, page(), RenderState()).text().splitlines()
     heading = next(index for index, row in enumerate(rows) if quote("screens.the-line") in QuotableText(row))
     rest = rows[heading + 1 :]
     assert "".join(rest).replace("\\", "").replace(" ", "") == LINE.replace(" ", "")
 
 
-def test_a_short_one_needs_no_scrolling() -> None:
+def test_short_code_needs_no_scrolling() -> None:
     assert draw_code_page(80, page(line="cap1:00"), RenderState()).height <= 22
 
 
 @pytest.mark.parametrize("ink", list(RenderMode))
 @pytest.mark.parametrize("standing", list(CodeState))
-def test_every_standing_is_said_in_every_ink(ink: RenderMode, standing: CodeState) -> None:
-    """In words, not in colour alone; ascii ink is ascii."""
+def test_every_code_state_is_shown_as_text_in_every_mode(ink: RenderMode, standing: CodeState) -> None:
     text = screen((80, 24), page(standing), RenderState(mode=ink)).text()
     assert f" {tr(f'shared.tag-{standing.value}')} " in text
     assert "Sent to the clipboard." in text
     assert ink is not RenderMode.ASCII or text.isascii()
 
 
-def test_what_a_stranger_made_reaches_no_terminal() -> None:
-    """A level that came with a code may be called anything."""
+def test_escapes_in_a_verdict_are_not_drawn() -> None:
+    """A level that comes with a code is untrusted."""
     view = code_verdict_view(1, None, "  level: the replay claims \x1b[31mred, the run has it not")
     text = screen((80, 24), view, RenderState()).text()
     assert "\x1b" not in text

@@ -1,4 +1,4 @@
-"""Whatever a level may pair, SHIFT draws: each strategy with each workload it keeps, at both sizes, in trouble."""
+"""The shift screen can be drawn for every strategy with every workload that it supports, during a fault."""
 
 from __future__ import annotations
 
@@ -74,8 +74,8 @@ def seen(text: str, until_us: int) -> ShiftView:
 
 
 @pytest.mark.parametrize("pair", sample_cases(map("-".join, pairs()), 18))
-def test_every_pair_is_drawn(pair: str) -> None:
-    """Every node is on the map by its name, at both sizes and in every ink."""
+def test_every_strategy_and_workload_pair_shows_all_nodes(pair: str) -> None:
+    """At both sizes and in every mode."""
     strategy, workload = pair.rsplit("-", 1)
     shown = seen(level_of(strategy, workload), 7 * SECOND_US)
     assert shown.headline.sentence

@@ -1,4 +1,4 @@
-"""Each kind of fault has its mark at its beginning on the timeline, and a slow machine its glyph and word."""
+"""How faults are marked and labelled on the timeline and on chips."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.render.shift_views import S, first_cut, look
 
 
 @pytest.mark.parametrize("word", FAULTS)
-def test_a_fault_begins_with_its_mark_and_has_its_word(word: str) -> None:
+def test_each_fault_kind_has_its_glyph_and_label_on_the_timeline(word: str) -> None:
     kind = FAULTS[word].drawn_as
     for ends in (20 * S, None):
         span = FaultSpan(f"{word} n1", kind, 4 * S, ends)
@@ -32,7 +32,7 @@ def test_a_fault_begins_with_its_mark_and_has_its_word(word: str) -> None:
         assert f"{word} n1" in lane
 
 
-def test_a_slow_machine_says_so_on_its_chip() -> None:
+def test_slow_node_shows_its_glyph_and_word() -> None:
     view = first_cut()
     slow = replace(view, nodes=tuple(replace(node, state="slow") for node in view.nodes))
     for ink, glyph in ((RenderMode.LINE, "≈"), (RenderMode.ASCII, "=")):
@@ -42,7 +42,7 @@ def test_a_slow_machine_says_so_on_its_chip() -> None:
 
 
 @pytest.mark.parametrize(("slow_ends", "busy_ends"), [(None, None), (20 * S, None), (20 * S, 21 * S)])
-def test_a_fault_keeps_its_name_under_one_that_began_with_it(slow_ends: int | None, busy_ends: int | None) -> None:
+def test_simultaneous_faults_both_keep_their_labels(slow_ends: int | None, busy_ends: int | None) -> None:
     faults = (FaultSpan("n3 slow", "slow", 4 * S, slow_ends), FaultSpan("n1 busy", "slow", 4 * S, busy_ends))
     view = first_cut()
     canvas = Canvas(120, 5, DARK_PALETTE, RenderMode.LINE)
@@ -52,7 +52,7 @@ def test_a_fault_keeps_its_name_under_one_that_began_with_it(slow_ends: int | No
     assert "n1 busy" in lane
 
 
-def test_what_lasts_is_not_written_over_the_name_of_what_is_over() -> None:
+def test_ongoing_fault_does_not_overwrite_the_label_of_an_ended_one() -> None:
     view = first_cut()
     end = view.duration
     faults = (
@@ -65,7 +65,7 @@ def test_what_lasts_is_not_written_over_the_name_of_what_is_over() -> None:
 
 
 @pytest.mark.parametrize(("now", "cut_ends"), [(8 * S, None), (50 * S, 20 * S)])
-def test_a_cut_keeps_its_name_when_a_link_slows_down_right_after(now: int, cut_ends: int | None) -> None:
+def test_cut_keeps_its_label_when_a_slow_link_follows_at_once(now: int, cut_ends: int | None) -> None:
     far = "customers in eu cut off from eu-door, eu-lists and eu-posts"
     slow = "slow link between eu-door and eu-lists"
     faults = (FaultSpan(far, "cut", 4 * S, cut_ends, "cut"), FaultSpan(slow, "link", 5 * S, None, "slow link"))

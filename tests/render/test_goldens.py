@@ -1,6 +1,6 @@
-"""What each screen looks like: one picture each, at 120x40 in full ink, plain text that reads well as a difference.
+"""One plain-text golden for each screen, at 120x40 in full colour mode.
 
-What holds at any size and in any ink is said beside the parts (`test_any_size_is_drawn`, and others).
+Properties for other sizes and modes are in each screen's own test file.
 """
 
 from __future__ import annotations
@@ -42,5 +42,5 @@ SCREENS: dict[str, Callable[[], Canvas]] = {
 
 
 @pytest.mark.parametrize("name", SCREENS)
-def test_a_screen_looks_as_it_did(name: str) -> None:
+def test_screen_matches_its_golden(name: str) -> None:
     check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: SCREENS[name]().text() + "\n")

@@ -1,4 +1,4 @@
-"""What home says to somebody who has won every level, or done something worth telling."""
+"""The home screen: the completed campaign, achievements and the week."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from tests.render.report_views import home
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_after_the_last_level_there_is_more_to_do(size: tuple[int, int]) -> None:
-    """Stars and strategies that are left, and the commands that make, hunt and judge, each to its end."""
+def test_completed_campaign_suggests_what_to_do_next(size: tuple[int, int]) -> None:
+    """Missing stars and strategies, and the commands `new`, `soak` and `check`."""
     stations = tuple(replace(station, stars=3 - place % 2, open=True) for place, station in enumerate(home().stations))
     view = replace(home(), stations=stations, unwon=(("A Small Cut", ("pb-async",)),))
     text = QuotableText(draw_home(size, view, RenderState(mode=RenderMode.LINE)).text())
@@ -35,8 +35,7 @@ def test_after_the_last_level_there_is_more_to_do(size: tuple[int, int]) -> None
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_every_deed_has_room(size: tuple[int, int]) -> None:
-    """Done all, each is told to its end; done none, half of some can be read."""
+def test_every_achievement_fits_and_unearned_ones_hide_their_text(size: tuple[int, int]) -> None:
     deeds = achievement_views({deed.id: "Two Rooms" for deed in ACHIEVEMENTS})
     text = draw_achievements_page(size, deeds, RenderState(mode=RenderMode.LINE)).text()
     for deed in ACHIEVEMENTS:
@@ -46,7 +45,7 @@ def test_every_deed_has_room(size: tuple[int, int]) -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int, int]) -> None:
+def test_week_progress_is_shown_once_a_night_is_played(size: tuple[int, int]) -> None:
     idle, played = (
         draw_home(size, replace(home(), week=marks), RenderState(mode=RenderMode.LINE)).text() for marks in ("", "✓✗")
     )
@@ -56,7 +55,7 @@ def test_the_week_of_the_date_shows_its_nights_once_there_is_one(size: tuple[int
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_stars_won_with_going_back_are_counted_apart(size: tuple[int, int]) -> None:
+def test_stars_won_with_rewind_are_counted_separately(size: tuple[int, int]) -> None:
     first, *others = (replace(station, stars=0, hollow_stars=0) for station in home().stations)
     view = replace(home(), stations=(replace(first, stars=3, hollow_stars=2), *others), week="")
     text = draw_home(size, view, RenderState()).text()

@@ -1,4 +1,4 @@
-"""The inspector: one node, held against those whom it should agree with."""
+"""The node inspector compares a node with its leader."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from capgame.render.shift.inspector import draw_inspector
 from tests.render.shift_views import fork, look
 
 
-def test_a_log_stands_above_that_of_the_leader_whose_history_counts() -> None:
-    """Of two, that is the one whose entries stay; the other is shown its rival's."""
+def test_log_is_compared_with_the_log_of_the_winning_leader() -> None:
+    """That leader itself is compared with its rival."""
     beside = {}
     for name in ("n1", "n3", "n5"):
         canvas = look().canvas(40, 18)

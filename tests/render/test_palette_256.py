@@ -24,16 +24,16 @@ def shown(colour):
     return Color.parse(colour).downgrade(ColorSystem.EIGHT_BIT).get_truecolor()
 
 
-def test_plain_rounding_loses_the_regions():
+def test_naive_rounding_merges_regions_with_the_background():
     assert shown(DARK_PALETTE.area) == shown(DARK_PALETTE.background)
 
 
-def test_every_grey_reaches_the_terminal_as_a_colour_of_its_own():
+def test_greys_stay_distinct_in_256_colours():
     assert len({shown(grey) for grey in GREYS}) == len(GREYS)
 
 
 @pytest.mark.parametrize("theme", PALETTES)
-def test_areas_stay_apart(theme):
+def test_area_colours_stay_distinct_in_256_colours(theme):
     palette = to_256_colours(PALETTES[theme])
     for roles in APART:
         assert len({shown(getattr(palette, role)) for role in roles}) == len(roles), roles

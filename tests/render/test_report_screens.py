@@ -1,4 +1,4 @@
-"""What holds for every picture of postmortem, home and help, whatever was played, the size and the ink."""
+"""Properties of the postmortem, home and help screens, for any result, size and mode."""
 
 from __future__ import annotations
 
@@ -55,8 +55,8 @@ HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
 @settings(deadline=None, max_examples=40)
 @given(st.integers(20, 200), st.integers(5, 60), st.sampled_from(SCREENS), st.sampled_from(RenderMode))
-def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode) -> None:
-    """From 20x5 to 200x60 nothing raises, every row is as wide as the screen, and ascii ink is ascii."""
+def test_screen_fills_any_size(width: int, height: int, name: str, ink: RenderMode) -> None:
+    """From 20x5 to 200x60, every row is as wide as the screen, and ASCII mode draws only ASCII."""
     rows = ["".join(run.text for run in line) for line in picture(name, (width, height), ink).lines()]
     assert [cell_len(row) for row in rows] == [width] * height
     assert ink is not RenderMode.ASCII or all(row.isascii() for row in rows)
@@ -64,8 +64,7 @@ def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode) 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24), (100, 32), (200, 60), (80, 60), (160, 24)])
 @pytest.mark.parametrize("name", REPORTS)
-def test_a_loss_says_why_at_any_size(name: str, size: tuple[int, int]) -> None:
-    """The lead and the first sentence stand on the screen, uncut."""
+def test_outcome_and_first_sentence_are_shown_at_any_size(name: str, size: tuple[int, int]) -> None:
     view = REPORTS[name]()
     shown = " ".join(draw_postmortem_details(size, view, RenderState()).text().split())
     assert view.lead in shown
@@ -73,8 +72,7 @@ def test_a_loss_says_why_at_any_size(name: str, size: tuple[int, int]) -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])
-def test_every_cause_can_be_opened(size: tuple[int, int]) -> None:
-    """With far more causes than rows, the selected one is marked and says all it has to say."""
+def test_every_cause_can_be_selected_in_a_long_list(size: tuple[int, int]) -> None:
     refusals = tuple(
         refusal(f"refused: {'x' * n}", 40 - n, n, n + 1, "yours", f"sentence number {n}.") for n in range(30)
     )
@@ -85,14 +83,14 @@ def test_every_cause_can_be_opened(size: tuple[int, int]) -> None:
         assert f"▸{40 - place:>5}" in text
 
 
-def test_the_worst_cause_is_open_at_once() -> None:
-    """Without a selection the dearest cause is, and at 80 columns it alone has a sentence."""
+def test_costliest_cause_is_selected_by_default() -> None:
+    """At 80 columns only its sentence is shown."""
     text = QuotableText(draw_postmortem_details((80, 24), report(lost_by_uptime()), RenderState()).text())
     assert "▸  268 – " + tr_term("refused") + ", EU" in text
     assert quote("refusals.unanswered", subject="writes") not in text
 
 
-def test_a_selection_out_of_range_is_the_nearest() -> None:
+def test_selection_out_of_range_is_clamped() -> None:
     """A screen may keep its selection when another run has fewer causes."""
     view = report(lost_by_uptime())
     assert (
@@ -101,16 +99,14 @@ def test_a_selection_out_of_range_is_the_nearest() -> None:
     )
 
 
-def test_clicks_mean_causes_and_offers() -> None:
-    """The rows of a cause and the cap of an offer carry what a click on them means."""
+def test_causes_and_offers_are_clickable() -> None:
     page = draw_postmortem_details((120, 40), report(won()), RenderState())
     meant = {page.click_target_at(x, y) for x in range(120) for y in range(40)}
     assert {("cause", "0"), ("cause", "2"), ("offer", "raft"), ("offer", "pb-async")} <= meant
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_offers_of_two_products_all_fit_on_their_row(size: tuple[int, int]) -> None:
-    """What tells them apart stays."""
+def test_two_product_offers_fit_one_row_and_stay_distinct(size: tuple[int, int]) -> None:
     names = [f"prices={one},bank={other}" for one in ("pb-async", "raft") for other in ("raft", "majority")]
     offers = tuple(OfferView(str(key), name, key == 1, newly_unlocked=key == 4) for key, name in enumerate(names, 1))
     row = (
@@ -123,8 +119,7 @@ def test_offers_of_two_products_all_fit_on_their_row(size: tuple[int, int]) -> N
     assert row.rstrip().endswith(tr("screens.new"))
 
 
-def test_one_offer_is_no_choice() -> None:
-    """What is not unlocked is neither offered nor drawn on the frontier."""
+def test_locked_offer_is_not_shown() -> None:
     text = QuotableText(
         draw_postmortem_details((120, 40), report(lost_by_uptime(), unlocked=("raft",)), RenderState()).text()
     )
@@ -132,8 +127,7 @@ def test_one_offer_is_no_choice() -> None:
     assert "pb-async" not in text
 
 
-def test_hostile_strings_show_plain() -> None:
-    """Titles, sentences, groups, seeds and sources reach the terminal without anything it would obey."""
+def test_control_characters_in_level_and_result_text_are_not_drawn() -> None:
     level = replace(LEVEL, title=HOSTILE, story=HOSTILE, teaches=HOSTILE, debrief=replace(LEVEL.debrief, aha=HOSTILE,
                     ask=HOSTILE, sources=(HOSTILE,)),
                     faults=(replace(LEVEL.faults[0], word="stale-plan", target=HOSTILE),))  # fmt: skip
@@ -150,8 +144,7 @@ def test_hostile_strings_show_plain() -> None:
             assert [len(row) for row in text.split("\n") if len(row) > size[0]] == []
 
 
-def test_line_ink_has_no_colours() -> None:
-    """Without colour every run is bare, and what is chosen is marked."""
+def test_line_mode_has_no_colours_and_marks_the_selection() -> None:
     page = draw_home((120, 40), home(), RenderState(mode=RenderMode.LINE))
     assert all(run.fg is None and run.bg is None for line in page.lines() for run in line)
     assert " ◉ " in page.text()
@@ -166,7 +159,7 @@ def test_help_lists_keys_under_their_screens_and_ends_with_the_glossary(width: i
 
 
 def test_help_says_that_uptime_is_goodput() -> None:
-    """Uptime is what was answered in time, and a wrong answer counts: truth pays for it."""
+    """Uptime counts answers in time, even wrong ones; those are charged to correctness."""
     text = QuotableText(draw_help_page(120, GAME_HELP, RenderState()).text())
     assert quote("help.uptime") in text
 
@@ -185,8 +178,7 @@ def parts(*shares: tuple[str, int]) -> tuple[AvailabilitySegment, ...]:
     return tuple(found)
 
 
-def test_the_bar_of_what_was_served_has_one_scale() -> None:
-    """A hundredth of all that was asked is a hundredth of the bar, whatever was served."""
+def test_availability_bar_is_to_scale() -> None:
     split = parts(("served", 880_000), ("majority", 70_000), ("one-side", 30_000), ("any-copy", 20_000))
     canvas = Canvas(100, 2, DARK_PALETTE, RenderMode.LINE)
     draw_availability_bar(canvas, 0, 0, 100, split)
@@ -207,8 +199,7 @@ def test_the_bar_of_what_was_served_has_one_scale() -> None:
 
 
 @given(st.lists(st.integers(0, 1_000_000), min_size=3, max_size=3), st.integers(10, 120))
-def test_nothing_that_is_there_gets_less_than_a_cell(cuts: list[int], width: int) -> None:
-    """The bar is full at any split, and the legend's numbers add up to 100."""
+def test_availability_bar_gives_every_nonzero_part_a_cell(cuts: list[int], width: int) -> None:
     a, b, c = sorted(cuts)
     split = parts(("served", a), ("majority", b - a), ("one-side", c - b), ("nobody", 1_000_000 - c))
     canvas = Canvas(width, 2, DARK_PALETTE, RenderMode.LINE)
@@ -219,16 +210,15 @@ def test_nothing_that_is_there_gets_less_than_a_cell(cuts: list[int], width: int
         assert not part.share_ppm or glyph in bar
 
 
-def test_what_a_way_to_serve_reaches_is_told_only_above_what_was_served() -> None:
-    """The best of one side at a time is no bound on others: 91.1% beside 95.4% served only puzzles."""
+def test_bound_is_shown_only_if_it_exceeds_what_was_served() -> None:
+    """A one-side bound of 91.1% beside 95.4% served would only confuse."""
     lost = lost_by_uptime()
     ceilings = BoundShares(majority=None, one_history=lost.uptime.value - 0.01, any_replica=1.0)
     seen = report(replace(lost, uptime=replace(lost.uptime, ceilings=ceilings)))
     assert format_availability_bounds(seen.ceilings) == tr("report.reach", shares=tr("causes.could-any-copy") + " 100%")
 
 
-def test_every_digit_is_three_by_three() -> None:
-    """Big digits keep their columns, and four of them fit where three do."""
+def test_large_digits_are_three_cells_wide() -> None:
     assert all(len(row) == 3 for rows in _LARGE_DIGITS.values() for row in rows)
     canvas = Canvas(20, 3, DARK_PALETTE, RenderMode.LINE)
     assert draw_large_number(canvas, 2, 0, 1000, "") == 17
@@ -249,7 +239,7 @@ def plotted(width: int, height: int, points: tuple[FrontierPoint, ...]) -> str:
 
 @given(st.lists(st.tuples(HALF, HALF), max_size=5), st.integers(16, 80), st.integers(4, 24))
 def test_names_on_the_frontier_never_overlap(places: list[tuple[int, int]], width: int, height: int) -> None:
-    """Whatever stands where, a name is whole or absent, and every mark is there."""
+    """A name is drawn in full or not at all."""
     text = plotted(width, height, crowd(*places))
     assert all(len(row) <= width for row in text.split("\n"))
     assert text.count("◉") == 1
@@ -257,8 +247,7 @@ def test_names_on_the_frontier_never_overlap(places: list[tuple[int, int]], widt
         assert text.count(f"strategy-{number}") <= 1
 
 
-def test_a_roomy_frontier_names_every_run() -> None:
-    """Four strategies at a distance are all named, and so are the win and both curves."""
+def test_large_frontier_names_every_run() -> None:
     text = plotted(60, 20, crowd((100, 1000), (900, 20), (300, 400), (800, 900)))
     for word in (
         "strategy-0",
@@ -274,8 +263,7 @@ def test_a_roomy_frontier_names_every_run() -> None:
         assert word in text
 
 
-def test_runs_in_one_cell_share_a_name() -> None:
-    """Doing nothing is the strategy left alone: one mark, both names."""
+def test_runs_in_one_cell_share_a_mark_and_show_both_names() -> None:
     same = (
         FrontierPoint("raft", 188, 1000, FrontierPointKind.ALONE),
         FrontierPoint("you", 188, 1000, FrontierPointKind.YOU),
@@ -285,8 +273,7 @@ def test_runs_in_one_cell_share_a_name() -> None:
     assert "●" not in text
 
 
-def test_the_corners_of_the_frontier_are_inside() -> None:
-    """No points at all, all points, and either half alone."""
+def test_frontier_plots_its_four_corners_inside_the_area() -> None:
     canvas = Canvas(50, 16, DARK_PALETTE, RenderMode.ASCII)
     draw_frontier(canvas, Rect(0, 0, 50, 16), crowd((0, 0), (1000, 1000), (0, 1000), (1000, 0)), (700, 850))
     rows = canvas.text().split("\n")
@@ -296,22 +283,20 @@ def test_the_corners_of_the_frontier_are_inside() -> None:
     assert rows[14][49] == "o"
 
 
-def test_an_unknown_frontier_shows_the_player_alone() -> None:
-    """Until the others are known there is one point, and the note says so."""
+def test_pending_frontier_shows_only_the_player() -> None:
     view = postmortem_view(lost_by_truth(), LEVEL, None, None)
     text = QuotableText(draw_postmortem_details((120, 40), view, RenderState()).text())
     assert quote("postmortem.only-you") in text
     assert "◉ " + tr("postmortem.you") in text
 
 
-def test_another_seed_is_said() -> None:
-    """A frontier of another seed is not passed off as the same."""
+def test_frontier_from_another_seed_is_labelled() -> None:
     view = postmortem_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
     assert view.frontier_note == tr("postmortem.alone-on", night="MOSS7")
 
 
-def test_a_move_that_came_to_nothing_is_not_counted() -> None:
-    """Home and postmortem speak of one run, and count its moves alike: those that happened."""
+def test_refused_move_is_not_counted() -> None:
+    """The home screen and the postmortem both count only moves that were done."""
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
     run = replace(won(), moves=(*won().moves, refused))
     text = draw_postmortem_details((120, 40), postmortem_view(run, LEVEL, None, None), RenderState()).text()
@@ -320,8 +305,7 @@ def test_a_move_that_came_to_nothing_is_not_counted() -> None:
     assert "route eu n3" not in text
 
 
-def test_a_run_that_was_watched_is_nobody_s_best() -> None:
-    """Neither a new one nor an old one: what is shown as best is what home has."""
+def test_watched_run_is_not_shown_as_a_best_score() -> None:
     for run in (won(), lost_by_uptime()):
         seen = postmortem_view(run, LEVEL, frontier(), None, watched=True)
         text = draw_postmortem_details((120, 40), seen, RenderState()).text()

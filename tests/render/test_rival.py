@@ -1,4 +1,4 @@
-"""Another run beside the one that is played: a line over both budgets, and points."""
+"""The comparison with another run in the top bar: a marker on each budget, and the difference in points."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from tests.render.shift_views import first_cut, look, two_products
 
 
 def top(view: ShiftView, ahead: int, size: tuple[int, int] = (120, 40)) -> list[str]:
-    """Beside a run that had a tenth of both budgets left, and so many points fewer."""
+    """Return the top rows beside a rival with a tenth of each budget left and `ahead` fewer points."""
     other = RivalSample(OLD_RUN_NAME, ScoreSample(view.now, 100_000, 100_000, view.score - ahead))
     return draw_shift(size, view, replace(look(), rival=other)).text().splitlines()[:4]
 
 
-def test_it_stands_over_both_budgets_and_says_who_is_ahead() -> None:
+def test_rival_is_marked_on_both_budgets_with_the_point_difference() -> None:
     title, _, bars, _ = top(first_cut(), 40)
     assert tr("screens.ahead-of", points=tr("screens.count-points", count=40), name=tr("console.old-run")) in title
     assert bars.count("│") == 2
@@ -33,15 +33,15 @@ def test_it_stands_over_both_budgets_and_says_who_is_ahead() -> None:
 
 @pytest.mark.parametrize("view", [first_cut(), two_products()], ids=["one", "two"])
 @pytest.mark.parametrize("width", [80, 120])
-def test_why_the_clock_stands_is_said_whole_before_who_is_ahead(view: ShiftView, width: int) -> None:
+def test_pause_reason_has_priority_over_the_point_difference(view: ShiftView, width: int) -> None:
     other = RivalSample(OLD_RUN_NAME, ScoreSample(view.now, 100_000, 100_000, view.score - 140))
     for why in ("truth gone", "north under half"):
         page = draw_shift((width, 40), view, replace(look(), rival=other, paused=True, pause_reason=why))
         assert why in page.text().splitlines()[0]
 
 
-def test_of_several_products_only_points_are_compared() -> None:
-    """The other run may have shown another one."""
+def test_only_points_are_compared_with_several_products() -> None:
+    """The other run may have shown a different product."""
     title, *rows = top(two_products(), 40)
     assert quote(
         "screens.ahead-of", points=quote("screens.count-points", count=40), name=quote("console.old-run")

@@ -1,4 +1,4 @@
-"""SHOW ME as a still picture, and what holds for any story."""
+"""The sequence diagram that explains a cause: a golden, and properties for any diagram."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def report() -> PostmortemView:
     return postmortem_view(lost_by_truth(), LEVEL, None, None)
 
 
-def test_the_page_looks_as_it_did() -> None:
+def test_sequence_page_matches_its_golden() -> None:
     check_golden_with_messages(
         GOLDEN / "sequence.txt",
         lambda: draw_cause_explanation((120, 40), report(), 0, VIEW, RenderState(keys=KEYS)).text() + "\n",
@@ -63,7 +63,7 @@ def test_no_sentence_is_cut(size: tuple[int, int]) -> None:
     assert all(step.sentence in shown for step in VIEW.steps)
 
 
-def test_while_the_run_is_played_again_the_sentence_is_there_already() -> None:
+def test_cause_sentence_is_shown_while_the_replay_is_pending() -> None:
     text = QuotableText(draw_cause_explanation((120, 40), report(), 0, None, RenderState(), ready=False).text())
     assert quote("report.sequence-waiting") in text
     assert report().causes[0].sentence.split()[-1] in text
@@ -74,7 +74,7 @@ NAMES = st.sampled_from(["n1", "n2", "n3", "us1", "eu2", "\x1b[31m漢"])
 
 @st.composite
 def stories(draw: st.DrawFn) -> SequenceView:
-    """Up to eight steps among up to six, some of whom nobody drew a line for."""
+    """Up to eight steps among up to six participants, some without a lifeline."""
     kinds, touched = st.sampled_from(list(_STEP_GLYPHS)), st.lists(NAMES, max_size=2)
     steps = tuple(
         SequenceStep(at * S, draw(kinds), "It was so.", tuple(draw(touched)), draw(st.text(max_size=30)))
@@ -90,7 +90,9 @@ def stories(draw: st.DrawFn) -> SequenceView:
 @pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(stories(), st.integers(8, 140), st.integers(1, 20), st.integers(1, 2), st.sampled_from(RenderMode))
-def test_nothing_is_drawn_outside(view: SequenceView, width: int, height: int, spacing: int, ink: RenderMode) -> None:
+def test_any_sequence_draws_safely_at_any_size(
+    view: SequenceView, width: int, height: int, spacing: int, ink: RenderMode
+) -> None:
     canvas = Canvas(width, height, DARK_PALETTE, ink)
     draw_sequence(canvas, Rect(0, 0, width, height), view, spacing)
     assert sequence_height(view, spacing) >= 3

@@ -1,4 +1,4 @@
-"""What holds for every picture of a shift, whatever the view, the size and the ink."""
+"""Properties of the shift screen, for any view, size and mode."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
 
 def many(regions: int, nodes: int) -> ShiftView:
-    """A view of so many regions with so many nodes each."""
+    """Return a view with this many regions and nodes per region."""
     names = [f"r{number}" for number in range(regions)]
     view = first_cut()
     cluster = [
@@ -50,15 +50,15 @@ def many(regions: int, nodes: int) -> ShiftView:
 
 
 @pytest.mark.parametrize("width", range(100, 141, 4))
-def test_how_many_customers_and_whom_they_ask_never_touch(width: int) -> None:
-    """A region on the right gives two columns to the road, and had two fewer for the words."""
+def test_customer_count_and_target_never_touch(width: int) -> None:
+    """A region on the right loses two columns to the route."""
     view = many(3, 2)
     groups = tuple(replace(group, per_second=14, asks="n4 n5") for group in view.groups)
     assert "customersasks" not in draw_shift((width, 36), replace(view, groups=groups), look()).text()
 
 
 @pytest.mark.parametrize("nodes", [1, 2])
-def test_what_the_player_has_set_is_on_a_narrow_chip_too(nodes: int) -> None:
+def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
     view = many(3, nodes)
     told = replace(view, nodes=tuple(replace(node, flags=("stale",), load=(2, 3)) for node in view.nodes))
     assert draw_shift((120, 40), told, look()).text().count(tr_term("stale")) == len(view.nodes)
@@ -69,13 +69,13 @@ def test_what_the_player_has_set_is_on_a_narrow_chip_too(nodes: int) -> None:
     [((120, 40), "57% " + quote("screens.of-budget-left")), ((80, 24), "57% " + quote("screens.left"))],
     ids=["120", "80"],
 )
-def test_the_share_of_a_budget_says_that_it_is_what_is_left(size: tuple[int, int], words: str) -> None:
-    """Beside it stands another share, the uptime itself."""
+def test_budget_percentage_is_labelled_as_what_is_left(size: tuple[int, int], words: str) -> None:
+    """The uptime percentage stands beside it."""
     assert words in QuotableText(draw_shift(size, first_cut(), look()).text())
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_customers_who_hear_nothing_are_told_from_those_who_hear_no(size: tuple[int, int]) -> None:
+def test_refused_and_unanswered_requests_are_counted_separately(size: tuple[int, int]) -> None:
     view = first_cut()
     us, eu = view.groups
     hurt = replace(eu, refused=5, unanswered=15)
@@ -87,8 +87,8 @@ def test_customers_who_hear_nothing_are_told_from_those_who_hear_no(size: tuple[
 @given(
     st.integers(20, 200), st.integers(5, 60), st.sampled_from(sorted(VIEWS)), st.sampled_from(RenderMode), st.booleans()
 )
-def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode, busy: bool) -> None:
-    """From 20x5 to 200x60 nothing raises, every row is as wide as the screen, and ascii ink is ascii."""
+def test_shift_screen_fills_any_size(width: int, height: int, name: str, ink: RenderMode, busy: bool) -> None:
+    """From 20x5 to 200x60, every row is as wide as the screen, and ASCII mode draws only ASCII."""
     seen = picking(look(ink)) if busy else look(ink)
     seen = replace(seen, focus="n3", drawer="inspect" if busy else "pager", wrong_mark_progress={"west": 0.5})
     page = draw_shift((width, height), VIEWS[name](), seen)
@@ -99,8 +99,7 @@ def test_any_size_is_drawn(width: int, height: int, name: str, ink: RenderMode, 
 
 @settings(deadline=None, max_examples=30)
 @given(st.integers(0, 6), st.integers(0, 9), st.integers(0, 160), st.integers(0, 50))
-def test_any_topology_is_drawn(regions: int, nodes: int, width: int, height: int) -> None:
-    """More regions, nodes and walls than were ever designed for, on a map of any size."""
+def test_map_draws_any_topology_at_any_size(regions: int, nodes: int, width: int, height: int) -> None:
     seen = replace(look(), focus="n0", route_preview=RoutePreview("r0", "n1", "9 ms"), wall_progress={"all": 0.3})
     page = seen.canvas(width, height)
     draw_map(page, many(regions, nodes), seen)
@@ -108,8 +107,7 @@ def test_any_topology_is_drawn(regions: int, nodes: int, width: int, height: int
 
 
 @pytest.mark.parametrize("ink", [RenderMode.FULL, RenderMode.ASCII], ids=["full", "ascii"])
-def test_hostile_names_do_nothing(ink: RenderMode) -> None:
-    """Escapes, marks of direction, markup and line breaks in names are drawn as text, or as `?`."""
+def test_control_characters_in_names_are_not_drawn(ink: RenderMode) -> None:
     view = first_cut()
     evil = replace(
         view,
@@ -129,8 +127,7 @@ def test_hostile_names_do_nothing(ink: RenderMode) -> None:
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 @pytest.mark.parametrize("share", [0.0, 0.4, 0.9])
-def test_a_mark_that_rises_covers_no_words(size: tuple[int, int], share: float) -> None:
-    """The `≠` of a new wrong answer flies above what is said of the customers."""
+def test_rising_wrong_answer_mark_does_not_cover_customer_text(size: tuple[int, int], share: float) -> None:
     view = fork()
     still = draw_shift(size, view, look(RenderMode.LINE)).text().splitlines()
     risen = {group.name: share for group in view.groups}
@@ -140,8 +137,8 @@ def test_a_mark_that_rises_covers_no_words(size: tuple[int, int], share: float) 
     assert not any("⌂" in before for before, _ in changed)
 
 
-def test_the_headline_is_read_to_its_end_before_the_keys_that_have_room() -> None:
-    """At 80 columns its last words are the way out; `space` stands in the row at the foot as well."""
+def test_headline_text_has_priority_over_key_suggestions() -> None:
+    """Its last words give the remedy, and `space` is in the footer anyway."""
     says = "3 of 9 a second are wrong: n3 cannot hear n1, the primary. Its customers can still reach us."
     keys = (KeySuggestion("r", "route eu"), KeySuggestion("space", "go on"))
     canvas = look().canvas(80, 2)
@@ -150,8 +147,7 @@ def test_the_headline_is_read_to_its_end_before_the_keys_that_have_room() -> Non
     assert row == "primary. Its customers can still reach us. r route eu"
 
 
-def test_trouble_is_told_without_colour() -> None:
-    """In line ink a refused group, a routed one and a wall are different text, not different hues."""
+def test_cuts_and_forks_are_visible_without_colour() -> None:
     page = QuotableText(draw_shift((120, 40), first_cut(), look(RenderMode.LINE)).text())
     calm = draw_shift((120, 40), routed(), look(RenderMode.LINE)).text()
     assert "╱" * 20 in page
@@ -160,8 +156,7 @@ def test_trouble_is_told_without_colour() -> None:
     assert "╳" * 10 in draw_shift((120, 40), fork(), look(RenderMode.LINE)).text()
 
 
-def test_the_words_are_those_of_the_screens_page() -> None:
-    """Budgets, ages and prices are said in people's words."""
+def test_budgets_ages_and_prices_have_their_labels() -> None:
     page = QuotableText(draw_shift((120, 40), fork(), look()).text())
     for words in (
         "UPTIME 98.1% " + quote("screens.promised", share="95%"),
@@ -180,8 +175,7 @@ def test_the_words_are_those_of_the_screens_page() -> None:
     )
 
 
-def test_a_node_alone_in_its_region_has_its_wall_in_the_gutter() -> None:
-    """`n3 | n1 n2`, with n3 alone in eu, is a wall between us and eu."""
+def test_cut_of_a_single_node_region_is_drawn_in_the_gutter() -> None:
     view = first_cut()
     where = map_layout(81, 25, view)
     (wall,) = wall_segments(where, view.cuts[0])
@@ -191,8 +185,7 @@ def test_a_node_alone_in_its_region_has_its_wall_in_the_gutter() -> None:
     assert len(wall) == 25
 
 
-def test_customers_cross_the_ocean_through_the_wall() -> None:
-    """eu's road to n1 makes a hole of one row in the wall."""
+def test_route_across_a_cut_makes_a_one_row_gap_in_the_wall() -> None:
     view = routed()
     page = look().canvas(81, 25)
     draw_map(page, view, look())
@@ -212,8 +205,9 @@ def test_customers_cross_the_ocean_through_the_wall() -> None:
     ],
     ids=["us apart", "ap apart", "three islands"],
 )
-def test_pairs_of_regions_own_the_gutter(sides: tuple[tuple[str, ...], ...], lying: int, upright: int) -> None:
-    """Every cut of three regions comes out of one rule."""
+def test_cuts_of_three_regions_get_the_right_wall_segments(
+    sides: tuple[tuple[str, ...], ...], lying: int, upright: int
+) -> None:
     view = three_regions()
     where = map_layout(81, 25, view)
     found = wall_segments(where, view.cuts[0]._replace(sides=sides))
@@ -221,17 +215,15 @@ def test_pairs_of_regions_own_the_gutter(sides: tuple[tuple[str, ...], ...], lyi
     assert sum(piece[0][0] == piece[-1][0] for piece in found) == upright
 
 
-def test_a_cut_of_single_links_is_marked_on_them() -> None:
-    """A ring round n5, crosses on n2-n3, and arrows that stop on the way from n1 to n4."""
+def test_link_cuts_are_marked_on_their_links() -> None:
+    """A ring round n5, crosses on n2-n3, and arrows that stop between n1 and n4."""
     page = QuotableText(draw_shift((120, 40), one_region(), look()).text())
     assert page.count("╳╳╳") == 1
     assert page.count("▸▸╳") == 1
     assert page.count(quote("screens.wall-cut")) == 1
 
 
-def test_a_wall_grows_from_its_middle() -> None:
-    """Half grown, it is half as long."""
-
+def test_wall_height_follows_its_animation_progress() -> None:
     def height(share: float) -> int:
         seen = replace(look(), wall_progress={"n3 | n1 n2": share})
         page = seen.canvas(81, 25)
@@ -243,8 +235,8 @@ def test_a_wall_grows_from_its_middle() -> None:
 
 
 @pytest.mark.parametrize("name", VIEWS)
-def test_messages_fly_over_a_map_that_stands(name: str) -> None:
-    """A frame in which only they have moved is that of a map drawn anew, and leaves the one before as it was."""
+def test_cached_map_with_messages_equals_a_fresh_drawing(name: str) -> None:
+    """The previous frame stays unchanged."""
     view, seen = VIEWS[name](), look()
     still = CachedMap(seen.canvas(81, 25), view, seen)
     first = still.with_messages(view, seen)
@@ -256,15 +248,15 @@ def test_messages_fly_over_a_map_that_stands(name: str) -> None:
     assert first.lines() == before
 
 
-def test_nothing_that_happened_gets_less_than_a_cell() -> None:
+def test_allocate_cells_gives_every_nonzero_count_a_cell() -> None:
     """One wrong answer among a thousand is seen."""
     assert allocate_cells((999, 1, 0, 1), 20) == [18, 1, 0, 1]
     assert allocate_cells((0, 0, 0, 0), 20) == [0, 0, 0, 0]
     assert sum(allocate_cells((1, 1, 1, 1), 2)) == 2
 
 
-def test_near_moves_share_a_label() -> None:
-    """Whole, in their order, within the screen; where there are too many for that the latest are named."""
+def test_nearby_moves_share_a_timeline_label() -> None:
+    """They stay whole and in order; if there are too many, the latest are named."""
     view = first_cut()
     names = ("tune fencing on", "promote n2", "freeze n1")
 
@@ -281,8 +273,7 @@ def test_near_moves_share_a_label() -> None:
     assert below(*range(40, 55), count=5).endswith("freeze n1")
 
 
-def test_a_click_on_the_timeline_means_its_second() -> None:
-    """The column of an instant is at most a column away from its second, and says so when clicked."""
+def test_timeline_click_maps_to_its_second() -> None:
     view = fork()
     assert all(
         abs(second_at(view.duration, 120, _view_column(view, 120, second * 1_000_000 + 500_000)) - second) <= 1
@@ -295,8 +286,7 @@ def test_a_click_on_the_timeline_means_its_second() -> None:
     assert page.click_target_at(_view_column(view, 120, 60_000_000) + 1, axis) == ("second", "60")
 
 
-def test_what_is_drawn_can_be_clicked() -> None:
-    """Chips, customers, walls, verbs and keys say what they are."""
+def test_nodes_groups_cuts_verbs_and_keys_are_clickable() -> None:
     page = draw_shift((120, 40), first_cut(), look())
     found = {page.click_target_at(x, y) for x in range(120) for y in range(40)}
     assert {("node", "n1"), ("node", "n3"), ("group", "eu"), ("region", "us"), ("verb", "route"), ("key", "space"),
@@ -304,8 +294,7 @@ def test_what_is_drawn_can_be_clicked() -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (100, 24), (80, 40), (80, 24), (200, 60)], ids=str)
-def test_the_parts_fill_the_screen_once(size: tuple[int, int]) -> None:
-    """Every row belongs to one part, and the map is what is left."""
+def test_layout_assigns_every_row_to_one_part(size: tuple[int, int]) -> None:
     view = three_regions()
     parts = shift_layout(*size, view, look())
     stack = [parts.top, parts.headline, parts.map, parts.timeline, parts.moves, parts.command, parts.keys]
@@ -316,8 +305,7 @@ def test_the_parts_fill_the_screen_once(size: tuple[int, int]) -> None:
     assert parts.side is None or parts.side.x == parts.map.right
 
 
-def test_the_drawer_leaves_the_focused_node_in_sight() -> None:
-    """It covers the half away from the node."""
+def test_drawer_does_not_cover_the_focused_node() -> None:
     view = fork()
     for node in view.nodes:
         parts = shift_layout(80, 24, view, replace(look(), focus=node.name, drawer="inspect"))
@@ -326,13 +314,12 @@ def test_the_drawer_leaves_the_focused_node_in_sight() -> None:
         assert chip.right <= parts.drawer.x or chip.x >= parts.drawer.right
 
 
-def test_a_terminal_that_is_too_small_is_told_so() -> None:
-    """79 columns are one too few."""
+def test_too_small_terminal_shows_the_required_size() -> None:
     assert "80x24" in draw_shift((79, 24), first_cut(), look()).text()
     assert isinstance(draw_shift((0, 0), first_cut(), look()), Canvas)
 
 
-def test_a_long_page_hides_nothing_of_the_map():
+def test_long_headline_does_not_cover_the_map():
     page = Headline("PAGE", "trouble", "Somebody has a great deal to say tonight. " * 6)
     parts = shift_layout(80, 24, first_cut(), replace(look(), headline=page))
     assert parts.headline.height == 4

@@ -1,4 +1,4 @@
-"""What a small terminal leaves out is what can be spared."""
+"""What a small terminal shortens or leaves out."""
 
 import re
 from dataclasses import replace
@@ -15,12 +15,12 @@ from capgame.render.text import clip_middle
 from tests.render.shift_views import first_cut
 
 
-def test_a_long_name_keeps_the_end_by_which_it_differs():
+def test_clip_middle_keeps_the_distinguishing_suffix():
     assert [clip_middle(f"production-database-0{n}", 10) for n in (1, 2)] == ["produc…-01", "produc…-02"]
     assert [clip_middle("database-01", width) for width in (0, 1, 3, 11)] == ["", "…", "…01", "database-01"]
 
 
-def test_keys_that_all_fit_closer_together_all_stay():
+def test_key_hints_are_packed_tighter_before_one_is_dropped():
     keys = (("a", "one"), ("b", "two"), ("q", "quit"))
     for width, expected in ((24, " a one  b two  q quit"), (21, " a one b two q quit"), (18, " a one  b two")):
         footer = Canvas(width, 1, DARK_PALETTE)
@@ -29,7 +29,7 @@ def test_keys_that_all_fit_closer_together_all_stay():
 
 
 @pytest.mark.parametrize("width", range(110, 180, 7))
-def test_what_is_left_of_a_budget_stands_beside_what_was_promised(width):
+def test_remaining_budget_is_shown_beside_the_promise(width):
     view = first_cut()
     budget = replace(
         view.truth, left_count="56 correctness left = 568 stale reads", value_ppm=999_000, left_ppm=980_000
@@ -41,7 +41,7 @@ def test_what_is_left_of_a_budget_stands_beside_what_was_promised(width):
     assert re.search(rf"CORRECTNESS  99\.9%  {promised} +98% {left}", canvas.text())
 
 
-def test_the_longer_name_and_its_figures_do_not_overlap_in_one_row():
+def test_correctness_label_and_figures_fit_the_compact_top_bar():
     view = first_cut()
     budget = replace(view.truth, left_ppm=-400_000, at_risk_ppm=900_000, as_of=19_000_000)
     canvas = Canvas(80, 2, DARK_PALETTE)

@@ -1,4 +1,4 @@
-"""The space-time diagram: who told whom what, and when."""
+"""The space-time diagram of messages between nodes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ S = 1_000_000
 
 
 def seen(at: int, key: str = "") -> SpaceTimeView:
-    """Of two rooms with a primary in each."""
+    """Return the diagram of Two Rooms with a primary in each room."""
     with closing(ReplayKeeper(configure_run(find_level("two-rooms"), offer="pb-async"))) as keeper:
         moves = ((19 * S, parse_move("promote n2")),)
         return keeper.query_past(moves, at - S, space_time_job(0, moves, at, key))
@@ -32,8 +32,7 @@ def drawn(view: SpaceTimeView, ink: RenderMode) -> str:
     return canvas.text()
 
 
-def test_a_wrong_answer_stands_with_what_proves_it() -> None:
-    """And with the messages that were lost between the two who are in charge."""
+def test_anomaly_is_shown_with_its_proof_and_the_lost_messages() -> None:
     view = seen(24 * S)
     text, in_ascii = (drawn(view, ink) for ink in (RenderMode.FULL, RenderMode.ASCII))
     assert in_ascii.isascii()
@@ -48,7 +47,7 @@ def test_a_wrong_answer_stands_with_what_proves_it() -> None:
     assert [column for column in view.columns if column in text.splitlines()[2]] == list(view.columns)
 
 
-def test_of_one_key_there_is_only_what_names_it() -> None:
+def test_key_filter_keeps_only_the_messages_and_calls_of_that_key() -> None:
     whole = seen(24 * S)
     key = whole.keys[1]  # the latest; the wrong answer's is first
     of_it = seen(24 * S, key)

@@ -1,4 +1,4 @@
-"""The postmortem's first page: whatever it has to say is there whole, at the sizes that people have."""
+"""The postmortem's first page shows each of its lines in full at common sizes."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ CHOICES = (("↵", "again"), ("s", "the same night"))
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 @pytest.mark.parametrize("result", [won, lost_by_uptime, lost_by_truth])
-def test_long_lines_are_whole(result, size: tuple[int, int]) -> None:
-    """Or, on a small page that has a thought to keep, not there at all; but for what happened."""
+def test_long_lines_are_shown_in_full_or_omitted(result, size: tuple[int, int]) -> None:
+    """Only a small page with a takeaway omits any, and never the line on what happened."""
     view = postmortem_view(result(), HINTED, None, None, lines=LONG)
     shown = QuotableText(" ".join(draw_summary(size, view, RenderState(), choices=CHOICES).text().split()))
     assert " ".join(LONG.happened.split()) in shown
@@ -42,15 +42,14 @@ def test_long_lines_are_whole(result, size: tuple[int, int]) -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_the_newest_hint_is_whole_whatever_makes_way_for_it(size: tuple[int, int]) -> None:
+def test_latest_hint_is_always_shown_in_full(size: tuple[int, int]) -> None:
     view = postmortem_view(lost_by_uptime(), HINTED, None, None, lines=LONG)
     shown = QuotableText(" ".join(draw_summary(size, view, RenderState(), choices=CHOICES, hints=2).text().split()))
     assert quote("screens.hint-of", number=2, most=2) + f" {HINTED.hints[1].strip()}" in shown
     assert " ".join(LONG.happened.split()) in shown
 
 
-def test_where_nothing_was_found_to_try_there_is_the_next_hint() -> None:
-    """As long as there is one."""
+def test_next_hint_is_offered_when_there_is_no_advice() -> None:
     view = postmortem_view(lost_by_uptime(), HINTED, None, None, lines=replace(LONG, advice=""))
     pages = [draw_summary((120, 40), view, RenderState(), choices=CHOICES, hints=hints).text() for hints in range(3)]
     assert quote("report.a-hint") in QuotableText(pages[0])
@@ -74,7 +73,7 @@ def read(view: PostmortemView, size: tuple[int, int], **more) -> str:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_what_the_next_star_takes_is_read_first_and_whole(size: tuple[int, int]) -> None:
+def test_next_star_advice_comes_first_and_in_full(size: tuple[int, int]) -> None:
     shown = read(two_stars(replace(LONG, advice=STAR)), size)
     first = f"{tr('report.missing')} {STAR.strip()}"
     assert first in shown
@@ -82,7 +81,7 @@ def test_what_the_next_star_takes_is_read_first_and_whole(size: tuple[int, int])
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_it_is_told_as_far_as_it_is_known_before_the_night_was_played_again(size: tuple[int, int]) -> None:
+def test_partial_next_star_advice_is_shown_before_the_replays_finish(size: tuple[int, int]) -> None:
     points = tr("summary.star-points", stars="★★★", wanted=800, more=26)
     assert f"{tr('report.missing')} {points} {tr('report.waiting')}" in read(two_stars(None), size)
     assert f"{tr('report.missing')} {STAR.strip()}" in read(
@@ -90,13 +89,13 @@ def test_it_is_told_as_far_as_it_is_known_before_the_night_was_played_again(size
     )
 
 
-def test_after_three_stars_nothing_is_said_to_be_missing_while_one_waits() -> None:
+def test_three_stars_show_no_missing_line_while_waiting() -> None:
     shown = read(postmortem_view(won(), HINTED, None, None), (80, 24))
     assert tr("report.waiting") in shown
     assert tr("report.missing") not in shown
 
 
-def test_after_three_stars_nothing_is_said_to_be_missing() -> None:
+def test_three_stars_show_a_comparison_instead_of_a_missing_line() -> None:
     shown = read(
         postmortem_view(won(), HINTED, None, None, lines=PostmortemSummary("Won.", "", "You beat it.")), (120, 40)
     )
@@ -104,7 +103,7 @@ def test_after_three_stars_nothing_is_said_to_be_missing() -> None:
     assert tr("report.missing") not in shown
 
 
-def test_after_a_loss_what_to_try_has_its_place_from_the_start_and_keeps_it() -> None:
+def test_advice_row_is_reserved_after_a_loss_while_waiting() -> None:
     waiting, told = (
         replace(postmortem_view(lost_by_uptime(), HINTED, None, None, lines=lines, deeds=DEEDS), cause=STAR)
         for lines in (None, LONG)
@@ -117,7 +116,7 @@ def test_after_a_loss_what_to_try_has_its_place_from_the_start_and_keeps_it() ->
 
 
 def far_behind() -> str:
-    """All that a comparison can say at once."""
+    """Return the longest possible comparison with the best run."""
     shed, route = (tr("common.quoted", move=move) for move in ("shed dc", "route hall n3"))
     has = [tr("verdict.other-values", moves=shed), tr("verdict.more-served", count=118)]
     has.append(tr("verdict.fewer-wrong", count=12, kind=tr("harm.resurrected-item.name", count=12)))
@@ -132,7 +131,7 @@ def far_behind() -> str:
 
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 @pytest.mark.parametrize("name", shipped_ids())
-def test_how_far_the_best_run_is_ahead_is_on_both_pages_of_every_level(name: str, language: str) -> None:
+def test_gap_to_the_best_run_fits_both_pages_of_every_level(name: str, language: str) -> None:
     level = find_level(name)
     with using_language(language):
         behind = far_behind()

@@ -12,7 +12,7 @@ from capgame.tui.widgets.clipboard import CopyResult
 
 
 class Terminal:
-    """As much of an app as the clipboard asks for."""
+    """A fake app with only what the clipboard uses."""
 
     def __init__(self) -> None:
         self.copied: list[str] = []
@@ -23,8 +23,8 @@ class Terminal:
 
 
 @pytest.mark.parametrize(("size", "sent"), [(56_300, True), (74_994, True), (74_995, False)])
-def test_terminals_take_a_hundred_thousand_characters(size: int, sent: bool) -> None:
-    """Of the sequence, which is a third longer than the text."""
+def test_terminal_copy_is_limited_to_100000_encoded_characters(size: int, sent: bool) -> None:
+    """Base64 makes the sequence a third longer than the text."""
     app: Any = Terminal()
     assert clipboard._copy_via_terminal(app, "x" * size, {}) is sent
     assert len(app.copied) == sent
@@ -46,7 +46,7 @@ MISSING = "def copy(text): raise RuntimeError"
     ],
     ids=["desktop", "ssh", "stale display", "no desktop", "too long"],
 )
-async def test_copied_is_said_only_of_what_was_read_back(tmp_path, monkeypatch, pyperclip, over_ssh, size, result):
+async def test_copy_is_confirmed_only_if_it_was_read_back(tmp_path, monkeypatch, pyperclip, over_ssh, size, result):
     (tmp_path / "pyperclip.py").write_text(pyperclip)
     monkeypatch.setenv("PYTHONPATH", str(tmp_path))
     monkeypatch.delenv("SSH_CONNECTION", raising=False)

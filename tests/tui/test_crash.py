@@ -1,4 +1,4 @@
-"""A crash is told in one line, wherever its report can be kept."""
+"""A crash is reported in one line, with its details saved wherever possible."""
 
 from __future__ import annotations
 
@@ -14,15 +14,17 @@ from capgame.tui.terminal import crashes
 
 
 def broken() -> ValueError:
-    """An error with a place, and a text of two lines."""
+    """Return an error with a traceback and a two-line message."""
     try:
         raise ValueError("one\ntwo " + "and more " * 99)
     except ValueError as error:
         return error
 
 
-def test_the_report_goes_where_there_is_room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Beside the saves, or among temporary files, or it is said on the spot; the exit code is the same."""
+def test_crash_report_falls_back_to_the_temp_folder_and_then_the_message(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The exit code is the same."""
     (tmp_path / "file").write_text("")
     (tmp_path / "temporary").mkdir()
     monkeypatch.setattr(crashes.tempfile, "gettempdir", lambda: str(tmp_path / "temporary"))
@@ -38,9 +40,7 @@ def test_the_report_goes_where_there_is_room(tmp_path: Path, monkeypatch: pytest
     assert "in broken" in str(crashes.save_crash_report(broken(), tmp_path / "file", ""))
 
 
-def test_a_crash_ends_the_simulation_too(tmp_path: Path) -> None:
-    """An error of a screen is kept, and trio's guest is not left in the loop."""
-
+def test_screen_crash_also_stops_the_trio_guest(tmp_path: Path) -> None:
     def breaks() -> None:
         raise broken()
 

@@ -30,7 +30,7 @@ class SuspendingApp:
         ('"{python}" -c "raise SystemExit(3)"', "editor.editor-ended"),
     ],
 )
-def test_the_screen_comes_back_with_the_reason(tmp_path, editor, message):
+def test_failed_editor_resumes_the_app_and_reports_why(tmp_path, editor, message):
     broken = tmp_path / "no program.exe"
     broken.write_bytes(b"\0")
     broken.chmod(0o755)

@@ -11,8 +11,8 @@ from capgame.tui.engine import frame_clock
 from capgame.tui.engine.frame_clock import FrameClock
 
 
-def test_a_late_frame_does_not_put_off_the_next(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Every third takes longer than there is time for, and there are as many frames in a second all the same."""
+def test_slow_frames_do_not_lower_the_frame_rate(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every third frame overruns its time."""
     now, seen = 0.0, []
     screen = SimpleNamespace(is_running=True)
 

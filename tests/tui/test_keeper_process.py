@@ -1,4 +1,4 @@
-"""The process that keeps a run's moments, as the game sees it."""
+"""The keeper process, which holds a run's snapshots."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from capgame.rewind.keeper import KeeperRequest
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
 
-def test_an_interrupt_is_the_games_to_answer() -> None:
-    """Every process of a terminal may get it. Once the game is over nobody is asked."""
+def test_keeper_ignores_sigint_and_is_unavailable_after_stop() -> None:
+    """Every process on a terminal may get the signal."""
     keeper, setting = KeeperProcess(), configure_run(find_level("first-cut"))
 
     def ask() -> Any:

@@ -50,21 +50,21 @@ def test_a_modifier_that_an_older_version_saved_is_ignored():
     assert Keymap({"r": "left_shift", "t": "add", "z": "Z"}).rebound == {"z": "Z"}
 
 
-async def test_a_move_is_made_on_a_russian_layout(tmp_path):
+async def test_move_keys_work_on_a_russian_layout(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await send(player, "ку1")  # r e 1
         await player.frames(2)
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["route eu n1"]
 
 
-async def test_a_full_width_colon_opens_the_line_and_text_is_typed_as_it_is(tmp_path):
+async def test_full_width_colon_opens_the_command_line_and_typed_text_is_kept(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await send(player, "：к人")
         assert player.shift.move_input.line.value == "к人"
         assert not list(player.app._notifications)
 
 
-async def test_an_unknown_script_is_explained_once(tmp_path):
+async def test_unmapped_characters_get_one_notification(tmp_path):
     async with playing(tmp_path) as player:
         await send(player, "你好")
         assert [note.message for note in player.app._notifications] == [tr("terminal.unmapped-key", character="你")]

@@ -1,4 +1,4 @@
-"""What the screen knows of a run, however late the process beside the game answers."""
+"""The live view of a run, however late the keeper's projections arrive."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ from capgame.views.shift.view import ProductView
 S = 1_000_000
 
 
-def test_a_budget_that_was_charged_away_is_gone_without_an_answer() -> None:
-    """On a busy machine the clock went on for a quarter of the shift."""
+def test_spent_budget_is_reported_without_a_projection() -> None:
+    """On a busy machine a projection may be a quarter of the shift late."""
     session = Session(configure_run(find_level("first-cut")))
     seen, found = LiveView(Projector(KeeperProcess()), session, watched=False), []
     for at in (20 * S, 30 * S):
@@ -45,8 +45,7 @@ def test_a_budget_that_was_charged_away_is_gone_without_an_answer() -> None:
     ("level", "at", "moves"),
     [("first-cut", 16, ("route eu n1", "route eu n1")), ("two-rooms", 24, ("promote n2",))],
 )
-def test_a_run_that_stands_is_seen_as_if_anew(level, at, moves):
-    """After a move, another language, or a microsecond."""
+def test_cached_view_is_refreshed_after_a_move_language_change_or_advance(level, at, moves):
     session, viewer = Session(configure_run(find_level(level))), ShiftViewCache()
     run_stepped(session.advance(at * S))
     first = viewer.view(session, no_projection)
@@ -96,7 +95,7 @@ score: {uptime: 50%%, truth: 90%%}
 
 
 def seen_with(found, fog="off"):
-    """The view at 0:08, where `found` has what the projections of some seconds would charge, and break."""
+    """Return the view at 0:08. `found` maps seconds to the projected charge and broken contracts."""
     session = Session(configure_run(load_text(FULL % fog)))
     for second in range(1, 9):
         run_stepped(session.advance(second * S))
@@ -109,18 +108,18 @@ def seen_with(found, fog="off"):
     return build_shift_view(session, projected)
 
 
-def test_a_contract_that_would_be_broken_if_it_ended_now_is_only_at_risk():
+def test_projected_contract_breach_is_shown_as_at_risk():
     said = loss_headline(seen_with({8: (1, ("no-lost-writes",))}))
     assert (said.tag, said.sentence) == (tr("game.contract-at-risk").upper(), tr("game.would-lose-missing"))
 
 
-def test_a_budget_that_may_be_saved_is_not_called_spent():
+def test_recoverable_budget_is_not_called_spent():
     seen = seen_with({8: (500, ())})
     assert describe_loss(seen) == tr("game.budget-at-risk", name=tr("screens.truth"))
     assert remaining_budget_text(seen.truth) == quote("screens.budget-at-risk")
 
 
-def test_writes_that_would_lose_the_shift_are_said_to_stop_counting_only_where_they_can_be_overwritten():
+def test_overwrite_advice_is_given_only_if_keys_can_be_overwritten():
     def seen(keys):
         session = Session(configure_run(load_text(LOSSY % keys)))
         losses = (ProjectedLoss(AnomalyKind.LOST_WRITE, "write", ("n1",), 500, Decimal(500)),)
@@ -132,7 +131,7 @@ def test_writes_that_would_lose_the_shift_are_said_to_stop_counting_only_where_t
     assert loss_headline(seen("fresh")).sentence == tr("game.would-lose")
 
 
-def test_replicas_that_differ_are_told_with_what_that_would_cost():
+def test_diverged_replicas_are_shown_with_their_projected_cost():
     session = Session(configure_run(load_text(LOSSY % 4)))
     price = session.judge.meters.tally.truth.size / 50
     losses = (ProjectedLoss(AnomalyKind.DIVERGED_WRITE, "write", ("n1", "n2"), 3, price),)
@@ -140,14 +139,14 @@ def test_replicas_that_differ_are_told_with_what_that_would_cost():
     assert seen.at_risk == tr("harm.apart.costs", count=3, percent=2)
 
 
-def test_what_has_been_charged_is_lost_for_good_whatever_else_is_at_risk():
+def test_spent_budget_is_final_whatever_else_is_at_risk():
     seen = seen_with({8: (500, ())})
     said = loss_headline(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
     assert said.tag == tr("game.budget-gone", name=tr("screens.uptime")).upper()
     assert said.sentence == tr("game.cannot-win")
 
 
-def test_in_fog_a_loss_that_has_not_come_true_is_never_told():
+def test_transient_projected_loss_is_not_shown_in_fog():
     """A projection empties a full disk, and a primary that is about to be fenced takes one more write."""
     loss = (1, ("no-lost-writes",))
     passing, lasting = (seen_with(found, fog="on") for found in ({3: loss}, {3: loss, 8: loss}))
@@ -155,13 +154,13 @@ def test_in_fog_a_loss_that_has_not_come_true_is_never_told():
     assert describe_loss(lasting) == tr("game.contract-at-risk")
 
 
-def test_what_a_probe_has_seen_is_not_put_down_to_the_monitor():
+def test_probe_result_is_not_attributed_to_the_monitor():
     text = FULL % "on" + "faults: [{at: 1s, crash: n1}]\nmoves: {budget: 3, allow: [probe, restart]}\n"
     session = run_level(load_text(text), moves=["3s probe n1"], until_us=5 * S).session
     assert instant_preview(session, "restart n1").sentence.startswith(tr("evidence.probed-down", node="n1"))
 
 
-def test_a_loss_that_has_come_true_since_it_was_foreseen_is_not_counted_twice():
+def test_projected_loss_is_not_counted_again_once_charged():
     tally = Session(configure_run(load_text(FULL % "off"))).judge.meters.tally
     most = tally.truth.size
     ahead = ProductProjection(Decimal(0), most, (), (), spent=(Decimal(0), Decimal(0)))
@@ -170,7 +169,7 @@ def test_a_loss_that_has_come_true_since_it_was_foreseen_is_not_counted_twice():
     assert ahead.on(charged).holds
 
 
-def test_who_may_still_win_is_told_what_is_left_and_to_go_on():
+def test_winnable_shift_shows_what_is_left_and_suggests_resuming():
     seen = seen_with({8: (500, ())})
     assert seen.truth.left_count == quote("scene.truth-at-risk")
     assert loss_headline(seen).suggestions[0] == ("space", tr("keys.resume"))

@@ -60,7 +60,7 @@ def test_home_does_not_share_a_key_with_a_group():
     assert state.draft.candidate_for_key("h") is None
 
 
-def test_a_knob_s_range_covers_every_suggested_value():
+def test_knob_range_covers_every_suggested_value():
     session = run_until(find_level("stampede"), S)
     values = [int(value) for value in suggest_arguments(VERBS["tune"], ("resync-slots",), session.board)]
     expected = tr("strategies.takes-count", low=min(values), high=max(values))

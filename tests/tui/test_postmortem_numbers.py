@@ -1,7 +1,6 @@
-"""What the postmortem shows is what the JSON of the same replay says: read off the screen, number by number.
+"""Every number on the postmortem screen agrees with the JSON of the same replay.
 
-The screen is text here. What it should say is worked out anew from the document that `capgame replay F --json` prints,
-and nothing is asked of the view or of the painter about it.
+Expected values are computed from the output of `capgame replay F --json`, not from the view or the renderer.
 """
 
 from __future__ import annotations
@@ -40,7 +39,7 @@ MARKS = {"–": "refused", "~": "late", "?": "unanswered"}
 
 @dataclass(frozen=True)
 class Case:
-    """One run: the screen of its own result, and the document of its replay."""
+    """One run: its postmortem screen and its replay's JSON."""
 
     level: Level
     result: RunResult
@@ -52,7 +51,7 @@ class Case:
 
 
 def plays() -> list[tuple[str, str, tuple[str, ...]]]:
-    """Every offer of the first level left alone, and the reference of a few."""
+    """Return every offer of the first level without moves, and a few reference plays."""
     alone = [("first-cut", offer.name, ()) for offer in find_level("first-cut").offers]
     references = [(level.id, play) for level in few_levels() for play in level.plays if play.name == "reference"]
     return [*alone, *((name, play.strategy, play.moves) for name, play in references)]
@@ -71,7 +70,7 @@ def number(text: str) -> int:
 
 
 def amount(value: float) -> str:
-    """As a budget is counted: 116.7, or 18."""
+    """Format like a budget: 116.7, or 18."""
     return f"{value:,.1f}".removesuffix(".0")
 
 
@@ -82,7 +81,7 @@ def found(pattern: str, text: str) -> re.Match[str]:
 
 
 def figures(id_: str, *names: str) -> str:
-    """The pattern of a sentence, with a group for each of these numbers."""
+    """Return the message's pattern, with a group for each named number."""
     return quote(id_, **dict.fromkeys(names, Quote(r"([\d.,]+)", "N"))).pattern
 
 
@@ -90,7 +89,7 @@ def figures(id_: str, *names: str) -> str:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])
-def test_the_title_names_the_run_its_stars_and_its_score(case: Case, size: tuple[int, int]) -> None:
+def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int, int]) -> None:
     document = case.document
     count = len([move for move in document["moves"] if move["result"] == "done"])
     moves = tr("screens.moves", count=count) if count else tr("screens.no-moves")
@@ -108,8 +107,8 @@ def test_the_large_digits_are_the_score(case: Case) -> None:
 
 
 @pytest.mark.parametrize("half", ["uptime", "truth"])
-def test_a_half_shows_its_share_its_promise_its_budget_and_its_points(case: Case, half: str) -> None:
-    """A share is cut off, never rounded up; a budget is left or overspent, in whole percent of itself."""
+def test_each_budget_shows_its_percentage_promise_remainder_and_points(case: Case, half: str) -> None:
+    """Percentages are rounded down."""
     of = case.document[half]
     promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
     budget = f"(?:{figures('screens.budget-spent', 'percent')}|{figures('screens.budget-left', 'percent')})"
@@ -128,7 +127,7 @@ def test_a_half_shows_its_share_its_promise_its_budget_and_its_points(case: Case
     assert int(shown[5]) == of["points"]
 
 
-def test_a_small_screen_has_the_same_shares_and_points(case: Case) -> None:
+def test_small_screen_shows_the_same_percentages_and_points(case: Case) -> None:
     row = case.screen(80, 24).splitlines()[1]
     for half, shown in zip(("uptime", "truth"), (row[:40], row[40:]), strict=True):
         of = case.document[half]
@@ -137,8 +136,7 @@ def test_a_small_screen_has_the_same_shares_and_points(case: Case) -> None:
         assert int(points) == of["points"]
 
 
-def test_the_sentence_counts_what_decided(case: Case) -> None:
-    """Every number in it is of the document."""
+def test_summary_sentence_has_the_numbers_of_the_overspent_budget(case: Case) -> None:
     document = case.document
     text = QuotableText(case.screen(120, 40))
     uptime, truth = document["uptime"], document["truth"]
@@ -166,8 +164,7 @@ COULD = {
 REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
 
 
-def test_the_bar_says_of_what_was_not_served_what_the_causes_say(case: Case) -> None:
-    """Whoever adds up the causes of one word gets the bar's number of that word; all of them are 100%."""
+def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
     uptime = case.document["uptime"]
     legend = next(line for line in case.screen(120, 40).splitlines() if f"█ {SERVED}" in line)
     total = 0.0
@@ -182,15 +179,14 @@ def test_the_bar_says_of_what_was_not_served_what_the_causes_say(case: Case) -> 
     assert total == pytest.approx(100, abs=0.01)
 
 
-def test_the_bar_is_true_to_scale(case: Case) -> None:
-    """From nothing to all that was asked, in every run: a cell is a cell."""
+def test_availability_bar_is_to_scale(case: Case) -> None:
     uptime = case.document["uptime"]
     bar = next(line for line in case.screen(120, 40).splitlines() if line.startswith(" ███"))
     assert abs(bar.count("█") - 118 * uptime["in_time"] / uptime["offered"]) <= len(COULD)
 
 
-def test_what_was_within_reach_is_the_document_s(case: Case) -> None:
-    """As far as it is more than what was served: the rest would only puzzle."""
+def test_availability_bounds_match_the_json(case: Case) -> None:
+    """Only bounds above what was served are shown."""
     head = next(line for line in case.screen(120, 40).splitlines() if quote("report.served") in QuotableText(line))
     served = case.document["uptime"]["in_time"] / case.document["uptime"]["offered"]
     for word, key in REACH.items():
@@ -202,7 +198,7 @@ def test_what_was_within_reach_is_the_document_s(case: Case) -> None:
 # ── the causes
 
 
-def test_the_heads_of_both_lists_count_all_and_what_it_cost(case: Case) -> None:
+def test_list_headings_show_total_counts_and_points_lost(case: Case) -> None:
     text, uptime = case.screen(120, 40), case.document["uptime"]
     none, charged = tr("report.none"), figures("report.charged-note", "count", "points")
     wrong = found(f"{tr('report.wrong-answers')} ─+ (?:{none}|{charged})", text)
@@ -216,7 +212,7 @@ def test_the_heads_of_both_lists_count_all_and_what_it_cost(case: Case) -> None:
 
 
 def merged(refusals: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Those that differ in the names of machines alone are one line; the largest line comes first."""
+    """Merge causes that differ only in node names, largest first."""
     found: dict[tuple[str, ...], dict[str, Any]] = {}
     for cause in refusals:
         key = re.sub(r"\b[a-z][a-z0-9-]*\d\b", "", cause["cause"]), cause["group"], cause["ceiling"]
@@ -227,8 +223,8 @@ def merged(refusals: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return sorted(found.values(), key=lambda cause: -cause["count"])
 
 
-def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None:
-    """Its count, its span, and whose it was; and its points are its part of the loss."""
+def test_every_listed_cause_matches_the_json(case: Case) -> None:
+    """Its count, time span, ceiling and share of the lost points."""
     lines = re.findall(
         r"^ [▸ ] +([\d,]+) ([–~?≠]) (.+?) +([\d:]+)(?:–([\d:]+))? +([−\d]+)(?: +\S.*)?$",
         "\n".join(line[:69].rstrip() for line in case.screen(120, 40).splitlines()), re.MULTILINE,
@@ -260,8 +256,7 @@ def test_every_cause_that_is_listed_is_one_of_the_document_s(case: Case) -> None
     assert lines or not (document["counts"] or document["refusals"])
 
 
-def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
-    """Where there is room for it; it adds up to what was offered."""
+def test_request_counts_match_the_json(case: Case) -> None:
     text, uptime, truth = case.screen(120, 90), case.document["uptime"], case.document["truth"]
     counted = found(
         " +".join(rf"{tr_term(fate)} ([\d,]+)" for fate in ("in time", "late", "refused", "unanswered")), text
@@ -280,8 +275,7 @@ def test_what_was_counted_is_the_document_s_count(case: Case) -> None:
 # ── the same in the game
 
 
-def test_the_game_shows_the_same_screen(tmp_path: Path) -> None:
-    """What was read above is what a player sees."""
+def test_game_shows_the_same_postmortem_as_these_tests_draw(tmp_path: Path) -> None:
     level = find_level("first-cut")
     result = run_level(level, strategy="pb-async").result
 

@@ -1,4 +1,4 @@
-"""The quiet stretches of a night go by quickly."""
+"""Quiet stretches, which the clock may fast-forward."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from capgame.views.shift.quiet import is_quiet
 S = 1_000_000
 
 
-def test_a_night_is_quiet_while_nothing_has_happened_lately_and_nobody_is_in_trouble() -> None:
+def test_shift_is_quiet_without_recent_events_or_failing_requests() -> None:
     """The cable is cut from 12 s to 42 s, eu is sent to n1 in between, and more customers come at 45 s."""
     level = find_edition("first-cut", "f25640f5f9c6d2d7")
     assert level is not None

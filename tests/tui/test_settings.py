@@ -1,4 +1,4 @@
-"""What a player has set: kept with the save, and beaten by what is said for one run."""
+"""Settings are kept in the save, and flags and variables override them for one run."""
 
 import hypothesis
 import pytest
@@ -21,7 +21,7 @@ def settings(folder, environment=None, ink=None):
     return PreferenceStore(Progress(folder), default_options(environment, ink), external_overrides(environment, ink))
 
 
-def test_what_was_set_is_there_in_the_next_game(tmp_path):
+def test_settings_persist_to_the_next_game(tmp_path):
     first = settings(tmp_path)
     for name, by in (("ink", 2), ("map_fps", 1), ("stop_at_falls", 1)):
         first.cycle(BY_NAME[name], by)
@@ -31,7 +31,7 @@ def test_what_was_set_is_there_in_the_next_game(tmp_path):
     assert found.keymap.to_game_key("j") == "r"
 
 
-def test_a_flag_or_a_variable_wins_for_one_run_and_says_so(tmp_path):
+def test_flag_or_variable_overrides_a_setting_for_one_run(tmp_path):
     settings(tmp_path).cycle(BY_NAME["ink"], 2)
     once = settings(tmp_path, {"TEXTUAL_ANIMATIONS": "none"}, RenderMode.ASCII)
     assert (once.options.ink, once.options.reduced_motion) == (RenderMode.ASCII, True)
@@ -41,7 +41,7 @@ def test_a_flag_or_a_variable_wins_for_one_run_and_says_so(tmp_path):
 
 
 @pytest.mark.parametrize("kept", [7, {"ink": "gold", "map_fps": True, "keys": {"r": 3, "escape": "x"}}, {"keys": "r"}])
-def test_a_setting_that_is_not_understood_is_as_good_as_none_and_stays_in_the_save(tmp_path, kept):
+def test_invalid_setting_is_ignored_but_stays_in_the_save(tmp_path, kept):
     Progress(tmp_path).choose(settings=kept)
     found = settings(tmp_path).options
     assert found == PlayerOptions(keymap=found.keymap, language="en")
@@ -49,7 +49,7 @@ def test_a_setting_that_is_not_understood_is_as_good_as_none_and_stays_in_the_sa
     assert Progress(tmp_path).chosen("settings") == kept
 
 
-def test_a_key_that_is_taken_is_refused_with_what_is_there(tmp_path):
+def test_rebinding_to_a_taken_key_is_refused_with_its_current_action(tmp_path):
     player = settings(tmp_path)
     assert QuotableText(player.rebind("r", "z", key_actions())).startswith(
         quote("settings.key-taken", own="z", does="freeze", free=quote("settings.keys-free", keys="j …"))
@@ -68,12 +68,12 @@ KEYS = st.sampled_from("abcdef")
 
 @hypothesis.settings(max_examples=25)
 @given(st.dictionaries(KEYS, KEYS))
-def test_every_key_keeps_a_place_whatever_was_moved(moved):
+def test_keymap_is_always_a_permutation(moved):
     keyboard = Keymap(moved)
     assert sorted(map(keyboard.to_player_key, "abcdef")) == list("abcdef")
     assert all(keyboard.to_game_key(keyboard.to_player_key(key)) == key for key in "abcdef")
 
 
-def test_all_that_a_shift_needs_may_be_moved():
+def test_all_shift_keys_can_be_rebound():
     assert {"r", "space", "full_stop", "question_mark", "colon"} <= key_actions().keys()
     assert all(map(is_rebindable, key_actions()))

@@ -1,4 +1,4 @@
-"""A chat that is pasted whole, with the runs of several people in it."""
+"""Pasting a chat that contains several codes."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ from capgame.records.share_code import encode_run
 from capgame.views.share_code import CodeState, verify_pasted_code
 
 
-def test_the_first_code_is_judged_alone() -> None:
-    """The page is of one run."""
+def test_only_the_first_pasted_code_is_verified() -> None:
     code = encode_run(idle_result(), FIRST_CUT)
     assert verify_pasted_code(f"Ann: {code}\nBen: cap1:BBBB").state is CodeState.VERIFIED
     assert verify_pasted_code(f"Ann: cap1:AAAA\nBen: {code}").state is CodeState.NONE

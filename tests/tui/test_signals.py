@@ -1,4 +1,4 @@
-"""Signals end the game wherever it runs: also where asyncio hears of none, and some are not there."""
+"""Signals end the game on every platform, including those where asyncio has no signal support."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from capgame.tui.terminal import signals as terminal_signals
 
 
 class WindowsLoop:
-    """What of a loop is asked; signals are not its business."""
+    """A fake event loop without signal handling."""
 
     def __init__(self) -> None:
         self.soon: list[tuple[Any, ...]] = []
@@ -26,7 +26,7 @@ class WindowsLoop:
 
 
 def windows(handlers: dict[int, Callable[..., object]]) -> SimpleNamespace:
-    """The `signal` module as it is there."""
+    """Return a fake `signal` module like that of Windows."""
 
     def listen(number: int, handler: Callable[..., object]) -> Callable[..., object]:
         before, handlers[number] = handlers[number], handler
@@ -35,8 +35,8 @@ def windows(handlers: dict[int, Callable[..., object]]) -> SimpleNamespace:
     return SimpleNamespace(SIGINT=2, SIGTERM=15, SIGBREAK=21, signal=listen)
 
 
-def test_on_windows_pythons_own_handlers_end_the_game(monkeypatch: pytest.MonkeyPatch) -> None:
-    """No SIGHUP, and a loop that hears of none; the handler only wakes the loop, and the old ones are put back."""
+def test_windows_uses_plain_signal_handlers_to_exit(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The handler only wakes the loop, and the old handlers are restored."""
     before = {2: signal.default_int_handler, 15: print, 21: print}
     handlers = dict(before)
     monkeypatch.setattr(terminal_signals, "signal", windows(handlers))
@@ -51,8 +51,8 @@ def test_on_windows_pythons_own_handlers_end_the_game(monkeypatch: pytest.Monkey
     assert handlers == before
 
 
-def test_a_signal_ends_the_game_with_its_code() -> None:
-    """SIGINT is 130 and no KeyboardInterrupt; afterwards it is one again."""
+def test_signal_exits_with_128_plus_its_number() -> None:
+    """SIGINT raises no KeyboardInterrupt until the game is over."""
 
     async def main() -> list[int]:
         codes: list[int] = []
@@ -69,8 +69,8 @@ def test_a_signal_ends_the_game_with_its_code() -> None:
         signal.raise_signal(signal.SIGINT)
 
 
-async def test_a_loop_that_never_comes_to_it_is_ended_without_it(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Keys in a row keep a loop busy, also when the terminal is gone."""
+async def test_busy_loop_is_exited_by_force_after_a_grace_period(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Queued keys can keep the loop busy even when the terminal is gone."""
     ended = Event()
     monkeypatch.setattr(terminal_signals, "EXIT_GRACE_S", 0.0)
     monkeypatch.setattr(signals.os, "_exit", lambda code: ended.set() if code == 129 else None)

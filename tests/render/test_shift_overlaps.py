@@ -1,4 +1,4 @@
-"""What the shift's screen has to say is neither cut off nor painted over."""
+"""Labels on the shift screen are neither clipped nor painted over."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ def calm(level):
     return build_shift_view(run_until(find_level(level), 1_000_000))
 
 
-def test_customers_of_nodes_with_long_names_count_them():
+def test_customer_box_shows_a_node_count_if_names_are_too_long():
     screen = draw_shift((120, 40), calm("unfriend-then-post"), RenderState()).text()
     assert f"{tr('screens.asks')} {tr('common.nodes', count=4)}" in screen
     assert not [row for row in screen.splitlines() if tr("screens.asks") in row and "…" in row]
 
 
 @SIZES
-def test_the_mark_of_a_bad_link_keeps_off_the_label_of_a_cut(size):
+def test_bad_link_mark_does_not_cover_the_cut_label(size):
     seen = calm("unfriend-then-post")
     one, other = (region.nodes for region in seen.regions)
     links = tuple(link for a in one for b in other for link in ((a, b), (b, a)))
@@ -43,7 +43,7 @@ def test_the_mark_of_a_bad_link_keeps_off_the_label_of_a_cut(size):
 
 
 @SIZES
-def test_a_leader_that_is_slow_and_drained_shows_both(size):
+def test_slow_and_drained_leader_shows_both_states(size):
     seen = calm("stampede")
     nodes = (replace(seen.nodes[0], state="slow", flags=("drained",)), *seen.nodes[1:])
     screen = draw_shift(size, replace(seen, nodes=nodes), RenderState()).text()
@@ -53,7 +53,7 @@ def test_a_leader_that_is_slow_and_drained_shows_both(size):
 
 @pytest.mark.parametrize("level", ["the-king-who-did-not-know", "the-cart-that-came-back", "the-long-night"])
 @pytest.mark.parametrize("width", [100, 120])
-def test_a_long_title_leaves_the_night_its_place(level, width):
+def test_long_title_leaves_room_for_the_seed(level, width):
     seen = replace(calm(level), seed="MOSA7")
     top = draw_shift((width, 40), seen, RenderState()).text().splitlines()[0]
     assert seen.title in top

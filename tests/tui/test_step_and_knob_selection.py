@@ -1,4 +1,4 @@
-"""What keys of a plan and of a clock that stands lead to, without a screen."""
+"""Single-stepping a paused clock and selecting a plan's knobs, without a screen."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from capgame.tui.engine.stepping import STEP_US, step_to_next_event
 from capgame.tui.progress.campaign import Campaign
 
 
-def test_a_step_ends_where_a_message_is_half_way() -> None:
-    """There it can be seen between its two nodes."""
+def test_step_stops_with_a_message_half_way() -> None:
+    """There it is visible between its two nodes."""
     session = Session(configure_run(find_level("first-cut")), watched=True)
     for _ in range(3):
         run_stepped(step_to_next_event(session))
@@ -28,7 +28,7 @@ def planning(folder) -> PlanEditor:
     return PlanEditor(Campaign(level, Progress(folder), offer="one"))
 
 
-def test_the_mark_goes_down_the_knobs_of_a_plan_and_round(tmp_path) -> None:
+def test_knob_selection_wraps_around(tmp_path) -> None:
     plan, marked = planning(tmp_path), []
     for by in (1, 1, 1, -1):
         plan.select_knob(by)
@@ -36,7 +36,7 @@ def test_the_mark_goes_down_the_knobs_of_a_plan_and_round(tmp_path) -> None:
     assert marked == [1, 2, 0, 2]
 
 
-def test_a_strategy_with_fewer_knobs_has_the_last_of_them_marked(tmp_path) -> None:
+def test_knob_selection_is_clamped_when_the_strategy_changes(tmp_path) -> None:
     plan = planning(tmp_path)
     plan.select_knob(2)
     plan.choose("", "majority")

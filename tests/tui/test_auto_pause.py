@@ -1,4 +1,4 @@
-"""When the clock stops by itself: a group's window and the pages as a script has them, and no cluster at all."""
+"""When the clock pauses by itself, on scripted outages and pages without a cluster."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ S = 1_000_000
 
 
 class Shift:
-    """As much of a session as is asked: who is served less than half, and when."""
+    """A fake session that says which groups are served less than half, and when."""
 
     def __init__(self, fallen: dict[str, list[tuple[float, float]]], pages: tuple[float, ...] = ()) -> None:
         self.now, self.level = 0, find_level("first-cut")
@@ -45,7 +45,7 @@ class Shift:
 
 
 def stops(shift: Any, until: int = 60, **deeds: Any) -> list[tuple[str, float]]:
-    """What stops it when somebody always goes on; a deed is done to the shift in its second: `s20=...`."""
+    """Return the pauses of a player who always resumes. `s20=f` calls `f(shift)` at second 20."""
     found, clock = [], AutoPause(PlayerOptions())
     for tenth in range(1, until * 10):
         if tenth % 10 == 0 and f"s{tenth // 10}" in deeds:
@@ -58,18 +58,16 @@ def stops(shift: Any, until: int = 60, **deeds: Any) -> list[tuple[str, float]]:
     return found
 
 
-def test_a_page_stops_it_however_lately_it_stood() -> None:
-    """Two pages a second apart, soon after a fall: three stops."""
+def test_page_always_pauses_even_right_after_another_pause() -> None:
     assert stops(Shift({"eu": [(7, 30)]}, pages=(10, 11))) == [("EU", 7), ("page", 10), ("page", 11)]
 
 
-def test_a_fall_right_before_a_page_leaves_the_word_to_it() -> None:
-    """It is told by the page, and lasts: that is no news afterwards."""
+def test_outage_just_before_a_page_does_not_pause_separately() -> None:
     assert stops(Shift({"eu": [(9, 30)]}, pages=(10,))) == [("page", 10)]
 
 
-def test_the_end_of_a_fault_is_no_moment_to_decide() -> None:
-    """Who is still not served 5 s later is worth another stop."""
+def test_outage_right_after_a_fault_ends_pauses_only_if_it_lasts() -> None:
+    """It must last until 5 s after the fault."""
 
     def ends(shift: Shift) -> None:
         shift.nemesis.begun.append(SimpleNamespace(ended=20 * S))
@@ -78,20 +76,17 @@ def test_the_end_of_a_fault_is_no_moment_to_decide() -> None:
     assert stops(Shift({"eu": [(10, 18), (20.5, 40)]}), s20=ends) == [("EU", 10), ("EU", 25)]
 
 
-def test_a_fall_right_after_a_stop_waits_and_stops_it_if_it_holds() -> None:
-    """Not before 5 s are over; one that has ended by then never does."""
+def test_outage_soon_after_a_pause_waits_5_seconds_and_pauses_if_it_lasts() -> None:
     assert stops(Shift({"eu": [(13.5, 30)]}, pages=(10,))) == [("page", 10), ("EU", 15)]
     assert stops(Shift({"eu": [(12, 14)]}, pages=(10,))) == [("page", 10)]
 
 
-def test_who_falls_with_another_is_the_same_news() -> None:
-    """Within 3 s; later it is another matter."""
+def test_outages_within_3_seconds_share_one_pause() -> None:
     assert stops(Shift({"a": [(10, 30)], "b": [(12, 30)]})) == [("A", 10)]
     assert stops(Shift({"a": [(10, 30)], "b": [(14, 30)]})) == [("A", 10), ("B", 15)]
 
 
-def test_the_same_few_customers_do_not_stop_it_again_and_again() -> None:
-    """A group that falls every few seconds is one fall, until something has changed."""
+def test_flapping_group_pauses_once_until_something_changes() -> None:
     flapping = {"eu": [(at, at + 2) for at in range(10, 60, 8)]}
     assert stops(Shift(flapping)) == [("EU", 10)]
     assert stops(Shift(flapping, pages=(30,))) == [("EU", 10), ("page", 30), ("EU", 35)]
@@ -112,27 +107,26 @@ def pays_for_all(shift: Shift) -> None:
     shift.operator.attention = shift.operator.attention.spend(3, shift.now)
 
 
-def test_a_fall_stops_it_again_when_something_has_changed() -> None:
-    """Another fault, and the next fall is another one; and a verb that can be paid again is worth a stop."""
+def test_outage_pauses_again_after_a_new_fault_or_refilled_attention() -> None:
     assert stops(Shift({"eu": [(10, 12), (20, 22), (30, 32)]}), s25=breaks) == [("EU", 10), ("EU", 30)]
     lasting = Shift({"eu": [(10, 60)]})
     assert stops(lasting, s9=pays_for_all) == [("EU", 10), ("EU", 28.9)]
 
 
-def test_who_is_still_down_after_a_move_is_news() -> None:
-    """Eight seconds after the last stop, once for each thing that was tried."""
+def test_outage_that_outlasts_a_move_pauses_again() -> None:
+    """Eight seconds after the last pause, once per move."""
 
     assert stops(Shift({"eu": [(9, 50)]}, pages=(10,)), s12=moves) == [("page", 10), ("EU", 18)]
 
 
-def test_a_fall_that_a_move_has_just_cured_does_not_stop_it() -> None:
-    """One that outlasts the move does, and a probe cures nothing."""
+def test_outage_that_a_move_has_just_fixed_does_not_pause() -> None:
+    """One that outlasts the move does, and a probe fixes nothing."""
     assert stops(Shift({"eu": [(20.4, 22)]}), s20=moves) == []
     assert stops(Shift({"eu": [(20.4, 30)]}), s20=moves) == [("EU", 23)]
     assert stops(Shift({"eu": [(20.4, 22)]}), s20=lambda shift: moves(shift, "probe n1")) == [("EU", 20.4)]
 
 
-def test_an_outage_is_not_told_under_the_name_of_another_group() -> None:
+def test_outage_headline_is_not_attributed_to_another_group() -> None:
     session = run_level(find_level("first-cut"), until_us=20 * S).session
     seen, tags = build_shift_view(session), []
     for fallen in ("EU", "US"):
@@ -143,7 +137,7 @@ def test_an_outage_is_not_told_under_the_name_of_another_group() -> None:
     assert _paused_headline(seen, run, brief=False).sentence == tr("game.under-half-told", who="US") + "\n" + also
 
 
-def test_two_in_charge_right_before_a_page_leave_the_word_to_it() -> None:
+def test_split_brain_just_before_a_page_does_not_pause_separately() -> None:
     for page, kind in ((12, None), (20, "split")):
         shift = Shift({"eu": []}, pages=(page,))
         shift.now = 10 * S
@@ -151,8 +145,8 @@ def test_two_in_charge_right_before_a_page_leave_the_word_to_it() -> None:
         assert (stop and stop.kind) == kind
 
 
-def test_what_two_in_charge_have_cost_is_no_stop_of_its_own() -> None:
-    """It is known a moment later: while the clock stands for them it is told there, else when they are old news."""
+def test_loss_just_after_a_split_brain_gets_no_separate_pause() -> None:
+    """It is shown during the split brain's pause, or gets its own pause when that is old."""
     for later, kinds in ((0.0, ["split", "loss"]), (0.4, ["split", None]), (5.0, ["split", "loss"])):
         shift, clock = Shift({"eu": []}), AutoPause(PlayerOptions())
         found = []

@@ -1,4 +1,4 @@
-"""What is taken back has not happened."""
+"""Undoing moves leaves no trace in the run."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ MOVES = {
 
 
 def given(attempt: ShiftAttempt) -> list[str]:
-    """The moves of the run that is on, with their times."""
+    """Return the current run's moves with their times."""
     return [replace(record.move, at=record.at).line for record in attempt.live.session.operator.records]
 
 
 async def play_to(attempt: ShiftAttempt, at: int) -> None:
-    """Go on until then, whatever stops the clock."""
+    """Play until that time, resuming after every pause."""
     attempt.live.speed = 4.0
     while attempt.live.session.now < at:
         attempt.set_running(True)
@@ -41,8 +41,7 @@ async def play_to(attempt: ShiftAttempt, at: int) -> None:
 
 
 @pytest.mark.parametrize("number", range(2))
-def test_a_detour_leaves_no_trace(number: int) -> None:
-    """Random frames, pauses, moves and ways back; then headless with the moves that were kept."""
+def test_run_with_undos_equals_the_headless_run_of_the_kept_moves(number: int) -> None:
     dice = random.Random(number)
     level = replace(find_level(("first-cut", "two-rooms")[number % 2]), duration_us=30 * S)
     found: dict[str, Any] = {}
@@ -76,8 +75,8 @@ def test_a_detour_leaves_no_trace(number: int) -> None:
     assert found["result"] == run_level(level, moves=found["moves"]).result
 
 
-def test_each_press_goes_back_one_stop() -> None:
-    """Moves of this stop one by one, then the stop before with what was given there undone, and at last 0:00."""
+def test_each_undo_goes_back_one_move_or_one_pause() -> None:
+    """First this pause's moves one by one, then the previous pause with its moves undone, and finally 0:00."""
     said, stood = [], []
 
     async def main(bridge: RunHost) -> None:
@@ -106,8 +105,7 @@ def test_each_press_goes_back_one_stop() -> None:
     ]
 
 
-def test_what_was_made_ready_before_a_way_back_is_not_taken_for_what_came_after() -> None:
-    """Another move is given in place of one that was taken back, and then the player leaves."""
+def test_rewind_prepared_before_an_undo_is_not_reused_after_it() -> None:
     found: dict[str, Any] = {}
 
     async def main(bridge: RunHost) -> None:
@@ -127,8 +125,7 @@ def test_what_was_made_ready_before_a_way_back_is_not_taken_for_what_came_after(
     assert found["result"] == run_level(find_level("two-rooms"), moves=found["moves"], until_us=25 * S).result
 
 
-def test_a_refused_move_is_followed_too() -> None:
-    """It is refused, time goes by, and another one is accepted: what the shift would come to has both."""
+def test_final_result_includes_refused_and_later_accepted_moves() -> None:
     found: dict[str, Any] = {}
 
     async def main(bridge: RunHost) -> None:

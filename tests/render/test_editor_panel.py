@@ -1,4 +1,4 @@
-"""What a level means, beside its text: one picture, and no size or ink in which it cannot be drawn."""
+"""The editor's preview panel: a golden, and drawing at any size in any mode."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ VIEW = EditorPanelView(
 )
 
 
-def test_the_panel_reads_as_it_did() -> None:
+def test_editor_panel_matches_its_golden() -> None:
     check_golden_with_messages(GOLDEN, lambda: draw_editor_panel((53, 44), VIEW, look()).text() + "\n")
 
 
 @pytest.mark.parametrize("ink", RenderMode)
-def test_any_size_is_drawn(ink: RenderMode) -> None:
+def test_editor_panel_draws_at_any_size(ink: RenderMode) -> None:
     for size in ((1, 1), (20, 5), (53, 12), (80, 19), (200, 60)):
         for view in (
             VIEW,
@@ -47,7 +47,7 @@ def test_any_size_is_drawn(ink: RenderMode) -> None:
             assert (canvas.width, canvas.height) == size
 
 
-def test_a_mistake_and_a_fault_lead_to_their_lines() -> None:
+def test_errors_and_faults_are_clickable() -> None:
     canvas = draw_editor_panel((53, 44), VIEW, look())
     found = {canvas.click_target_at(x, y) for x in range(53) for y in range(44)}
     assert {("line", "23:14"), ("line", "7:3"), ("fault", "0"), ("second", "0")} <= found

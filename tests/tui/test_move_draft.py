@@ -1,4 +1,4 @@
-"""A move that is put together by keys."""
+"""Building a move key by key."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from capgame.tui.shift.picture import draft_command_row
 BOARD = LegalMoves(("route",), groups=("north", "south"), nodes=("n1", "n2"))
 
 
-def test_one_step_back_takes_one_word() -> None:
-    """`route south n1` becomes `route south`, whatever stands first in the list; the next step leaves the move."""
+def test_back_removes_one_argument() -> None:
+    """`route south n1` becomes `route south`, with that choice selected; going back again cancels the move."""
     chosen = begin_draft("route", BOARD, {}).choose("south")
     assert (chosen.args, chosen.marked_candidate) == (("south",), "n1")
     before = chosen.back()
@@ -21,7 +21,7 @@ def test_one_step_back_takes_one_word() -> None:
     assert before.back() is None
 
 
-def test_half_a_move_is_not_shown_as_a_whole_one():
+def test_incomplete_move_is_shown_with_an_ellipsis():
     half = begin_draft("route", BOARD, {})
     assert [draft_command_row(each).completion for each in (half, half.choose("south"))] == ["north …", "n1"]
     assert picking_keys(half)[0] == ("↵", tr("keys.choose"))

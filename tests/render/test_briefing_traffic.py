@@ -1,4 +1,4 @@
-"""A briefing shows the traffic and the moves that a night may really have, and not which night it is."""
+"""The briefing shows the possible traffic and moves without revealing the hidden cause."""
 
 from __future__ import annotations
 
@@ -39,21 +39,21 @@ score: {uptime: 50%}
 RUSH = load_text(TEXT, "rush.yaml")
 
 
-def test_each_group_has_the_least_and_the_most_of_all_causes_and_no_rate_that_none_has():
+def test_load_range_spans_all_causes():
     us, eu, ap = (region.load for region in briefing_view(RUSH).regions)
     assert us == (LoadStep(0, 4_000, 4_000),)
     assert eu == (LoadStep(0, 2_000, 2_000), LoadStep(10 * S, 2_000, 16_000))
     assert ap == (LoadStep(0, 2_000, 2_000), LoadStep(10 * S, 2_000, 12_000))
 
 
-def test_traffic_and_counts_are_the_same_whatever_tonight_s_cause():
+def test_traffic_and_request_counts_do_not_depend_on_the_cause():
     seeds = [next(seeds_with_cause(RUSH, cause)) for cause in ("europe", "asia")]
     one, other = (briefing_view(draw_night(RUSH, seed), night=seed) for seed in seeds)
     assert (one.regions, one.contract) == (other.regions, other.contract)
     assert (one.contract.requests, one.contract.max_requests) == (260, 300)
 
 
-def test_without_colours_what_depends_on_the_night_is_marked_too():
+def test_variable_load_is_marked_without_colour():
     text = details((120, 40), briefing_view(RUSH), RenderState(mode=RenderMode.LINE)).text()
     assert quote("screens.the-shift-asked") in QuotableText(text)
     rows = {row.split()[0]: row[:58] for row in text.splitlines() if "▁" in row or "▂" in row}

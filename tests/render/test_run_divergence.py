@@ -1,4 +1,4 @@
-"""Two runs of one night: up to when they are the same."""
+"""Where two runs of one seed diverge."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def moved(*moves: tuple[int, str]) -> RunResult:
     return replace(result(), moves=tuple(MoveResult(at * S, text, MoveStatus.DONE, "") for at, text in moves))
 
 
-def test_runs_part_at_the_first_move_that_one_of_them_has_alone() -> None:
+def test_runs_diverge_at_the_first_move_that_only_one_has() -> None:
     old = moved((16, "route eu n1"), (20, "shed eu 50"), (40, "shed eu 0"))
     new = moved((16, "route eu n1"), (30, "route us n2"))
     view = comparison_view(old, new, LEVEL, "the run before")

@@ -1,4 +1,4 @@
-"""Whoever leaves the game waits for nothing that is still being worked out."""
+"""Quitting doesn't wait for background work."""
 
 from __future__ import annotations
 
@@ -14,16 +14,15 @@ from capgame.records.progress import Progress
 from capgame.tui.app.application import CapgameApp
 
 
-def test_no_more_levels_are_read_for_somebody_who_has_left(tmp_path: Path) -> None:
-    """The thread that reads them would keep the process: the first time it takes seconds."""
+def test_level_loading_stops_after_quitting(tmp_path: Path) -> None:
+    """The loading thread would otherwise keep the process alive for seconds."""
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path))
     app.exit()
     assert [level.id for level in app.campaign.levels] == ["first-cut"]
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there a terminal is another thing")
-def test_a_terminal_that_is_gone_is_a_hang_up(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Also where no signal tells of it."""
+def test_eof_on_the_terminal_raises_sighup(monkeypatch: pytest.MonkeyPatch) -> None:
     from capgame.tui.compat import posix_driver
 
     monkeypatch.setattr(posix_driver, "EOF_SLEEP_S", 0)
@@ -37,8 +36,8 @@ def test_a_terminal_that_is_gone_is_a_hang_up(monkeypatch: pytest.MonkeyPatch) -
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there a terminal is another thing")
-def test_keys_that_nobody_listens_to_are_not_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Textual's thread looks once more after its last key, and the terminal is back only then."""
+def test_input_thread_does_not_wait_for_keys_on_exit(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Textual's thread polls once more after the last key, which would delay restoring the terminal."""
     from capgame.tui.compat import posix_driver
 
     monkeypatch.setattr(selectors.SelectSelector, "select", lambda *_: ["waited"])

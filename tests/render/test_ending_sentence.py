@@ -17,8 +17,8 @@ from capgame.views.wording.anomalies import anomaly_name
 from tests.render.report_views import lost_by_uptime, won
 
 
-def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
-    """Else nobody could tell why so few were too many."""
+def test_weighted_requests_are_reported_with_their_weighted_total() -> None:
+    """Otherwise so few failures wouldn't explain the loss."""
     lost = lost_by_uptime()
     missing = lost.uptime.offered - lost.uptime.in_time
     heavy = replace(lost, uptime=replace(lost.uptime, spent=2 * missing + 0.5))
@@ -28,14 +28,14 @@ def test_requests_that_weigh_more_are_told_by_what_they_count() -> None:
     )
 
 
-def test_a_budget_of_requests_is_a_whole_number() -> None:
+def test_request_budget_is_shown_as_a_whole_number() -> None:
     lost = lost_by_uptime()
     said = describe_ending(replace(lost, uptime=replace(lost.uptime, budget=125.9))).sentence
     assert quote("causes.missed", budget=125) in QuotableText(said)
     assert "125.9" not in said
 
 
-def test_no_two_numbers_meet_at_a_full_stop() -> None:
+def test_no_sentence_boundary_is_between_two_numbers() -> None:
     lost = lost_by_uptime()
     truth = replace(lost.truth, spent=63, budget=20.7)
     both = replace(lost, truth=truth, uptime=replace(lost.uptime, spent=1_000))
@@ -43,13 +43,13 @@ def test_no_two_numbers_meet_at_a_full_stop() -> None:
     assert not any(re.search(r"\d\. \d", describe_ending(result).sentence) for result in (both, wrong))
 
 
-def test_three_stars_are_not_told_their_weaker_half() -> None:
+def test_three_star_win_does_not_mention_its_weaker_budget() -> None:
     assert describe_ending(replace(won(), stars=2)).sentence
     assert not describe_ending(replace(won(), stars=3)).sentence
     assert summary_without_reruns(replace(won(), stars=3)).happened
 
 
-def test_a_lesser_win_names_the_stretch_in_which_most_went_unserved_and_why() -> None:
+def test_two_star_win_names_the_interval_with_most_unserved_requests() -> None:
     cuts = "at: 2s, for: 1s, cut: us | eu", "at: 10s, for: 4s, cut: us | eu"
     result = run_level(level("majority", faults=cuts, duration="20s")).result
     said = describe_ending(replace(result, outcome=won().outcome, stars=2)).sentence
@@ -58,7 +58,7 @@ def test_a_lesser_win_names_the_stretch_in_which_most_went_unserved_and_why() ->
     assert result.refusals[0].sentence[1:] in said
 
 
-def test_a_lesser_win_names_the_stretch_whose_wrong_answers_cost_most() -> None:
+def test_two_star_win_names_the_interval_with_the_costliest_anomalies() -> None:
     cheap = [{"at_us": second * 1_000_000} for second in (3, 4, 5)]
     dear = [{"at_us": 20_500_000, "kind": "lost-write", "price": 10}]
     said = describe_ending(make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence

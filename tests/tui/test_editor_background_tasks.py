@@ -1,4 +1,4 @@
-"""What goes on beside the text that an author writes: drafts, reading, and the level played meanwhile."""
+"""The editor's background work: drafts, parsing, linting and the preview run."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ from capgame.tui.terminal.helper_process import ProcessOutput
 
 
 class Over(Exception):
-    """Enough was seen."""
+    """Raised to end the loop under test."""
 
 
-def test_whoever_types_on_and_on_has_a_draft(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A moment after the first key, not after the last. A full disk is said once, and tried again."""
+def test_draft_is_saved_during_continuous_typing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A full disk is reported once, and the save is retried."""
     file, text = OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS_FOLDER), SimpleNamespace(text="")
     said: list[str] = []
     kept: list[int] = []
@@ -60,8 +60,8 @@ def test_whoever_types_on_and_on_has_a_draft(tmp_path: Path, monkeypatch: pytest
     assert said == [tr("editor.no-draft", why="no space left on device")]
 
 
-def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None:
-    """The next one is."""
+def test_text_that_kills_the_parser_is_not_retried(tmp_path: Path) -> None:
+    """The next text is parsed again."""
     read: list[str] = []
 
     def submit(task: partial[Any]) -> Future[Any]:
@@ -87,8 +87,8 @@ def test_a_text_at_which_its_reader_ends_is_read_no_more(tmp_path: Path) -> None
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there no app gives its terminal away")
-def test_an_interrupt_is_the_editors_while_it_has_the_terminal(tmp_path: Path) -> None:
-    """Ctrl+c is an ordinary key of vim's, and every process of the terminal hears it."""
+def test_sigint_is_ignored_while_an_external_editor_runs(tmp_path: Path) -> None:
+    """Ctrl+C is an ordinary key in vim, and every process on the terminal gets the signal."""
     app, before = SimpleNamespace(suspend=nullcontext), signal.getsignal(signal.SIGINT)
     assert open_external_editor(app, tmp_path, {"EDITOR": "sh -c 'kill -INT $PPID'"}) == ""
     assert signal.getsignal(signal.SIGINT) is before
@@ -98,9 +98,7 @@ def test_an_interrupt_is_the_editors_while_it_has_the_terminal(tmp_path: Path) -
     ("ended", "why"),
     [(None, quote("editor.too-long", minutes=30)), (ProcessOutput(1, b"", b"Traceback\nMemoryError\n"), "MemoryError")],
 )
-def test_a_lint_that_comes_to_nothing_says_why(
-    ended: ProcessOutput | None, why: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_failed_lint_reports_the_reason(ended: ProcessOutput | None, why: str, monkeypatch: pytest.MonkeyPatch) -> None:
     async def run(*_: Any) -> ProcessOutput | None:
         return ended
 
@@ -114,8 +112,7 @@ def test_a_lint_that_comes_to_nothing_says_why(
     assert why in QuotableText(asyncio.run(main()))
 
 
-def test_looking_at_another_instant_does_not_begin_the_run_anew(monkeypatch: pytest.MonkeyPatch) -> None:
-    """It is played in pieces, and goes on where it was left."""
+def test_seeking_in_the_preview_does_not_restart_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(preview, "TYPING_PAUSE_S", 0)
     level, followed = find_level("first-cut"), []
 

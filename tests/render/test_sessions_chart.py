@@ -1,4 +1,4 @@
-"""A judged history, its sessions as columns."""
+"""The chart that draws a checked history's sessions as columns."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ HISTORY = """
 """
 
 
-def test_an_answer_that_was_charged_is_marked_as_wrong_though_it_came() -> None:
+def test_anomalous_ok_response_is_marked_as_wrong() -> None:
     reel = HistoryCursor(read_history(io.BytesIO(HISTORY.strip().encode()), "it.jsonl"))
     marks = []
     for wrong in ((), (2,)):

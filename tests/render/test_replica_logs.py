@@ -1,4 +1,4 @@
-"""COPIES shows where histories part, and threatens no entry that is safe."""
+"""The replica logs panel shows where logs diverge, and never marks a committed entry as at risk."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ def drawn(*nodes: NodeView) -> list[str]:
     return [line.rstrip() for line in canvas.text().splitlines() if line.strip()]
 
 
-def test_a_term_is_marked_as_one() -> None:
-    """As on the chips: beside "-1", a bare 1 could be a count of anything."""
+def test_term_is_labelled_with_its_letter() -> None:
+    """Beside "-1", a bare 1 could mean anything."""
     assert [row[:8] for row in drawn(OLD, replace(NEW, epoch_letter="e"))[1:3]] == ["n1   t1 ", "n2 ♛ e2 "]
 
 
-def test_either_side_of_a_fork_may_die_until_one_is_committed() -> None:
+def test_both_sides_of_a_fork_are_at_risk_until_one_is_committed() -> None:
     assert drawn(OLD, NEW)[-1].strip() == "▓ 3 " + tr("screens.or") + " ╳ 5 " + tr("screens.dropped")
     assert drawn(OLD, replace(NEW, committed=16))[-1].strip() == "╳ 5 " + tr("screens.dropped")
 
 
-def test_committed_entries_stay_although_their_leader_is_gone() -> None:
-    """The old leader still believes to lead, and whoever holds the newer history follows nobody."""
+def test_committed_entries_are_safe_without_their_leader() -> None:
+    """The old leader still thinks that it leads, and the node with the newer log follows nobody."""
     deluded = replace(OLD, leads=True, forked=False)
     orphan = replace(NEW, role="follower", leads=False, forked=True, committed=18)
     rows = drawn(deluded, orphan)
@@ -38,10 +38,10 @@ def test_committed_entries_stay_although_their_leader_is_gone() -> None:
     assert rows[-1].strip() == "╳ 5 " + tr("screens.dropped")
 
 
-def test_long_names_can_be_told_apart() -> None:
+def test_long_node_names_stay_distinguishable() -> None:
     rows = drawn(replace(OLD, name="us-lists"), replace(NEW, name="us-posts"))
     assert [row[:8] for row in rows[1:3]] == ["us-lists", "us-posts"]
 
 
-def test_a_long_term_is_whole_and_keeps_clear_of_its_log() -> None:
+def test_long_term_is_not_clipped_and_does_not_touch_the_log() -> None:
     assert [row[:11] for row in drawn(OLD, replace(NEW, epoch=100))[1:3]] == ["n1   t1   █", "n2 ♛ t100 █"]

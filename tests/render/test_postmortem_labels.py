@@ -1,4 +1,4 @@
-"""What is written on a postmortem is whole, or it is not there: half a name is nobody's, half a thought no thought."""
+"""Names and sentences on a postmortem are shown in full or not at all."""
 
 from __future__ import annotations
 
@@ -33,15 +33,15 @@ def words(canvas: Canvas) -> str:
     return "\n".join("".join(run.text for run in line) for line in canvas.lines())
 
 
-def test_the_thought_to_keep_is_never_cut_short() -> None:
-    """That of Stampede is the longest: six rows of a small terminal."""
+def test_takeaway_is_never_truncated() -> None:
+    """Stampede has the longest: six rows on a small terminal."""
     aha = find_level("stampede").debrief.aha
     report = view_of(won())
     shown = words(draw_postmortem_details((80, 24), replace(report, lesson=report.lesson._replace(aha=aha)), LOOK))
     assert " ".join(aha.split()) in " ".join(shown.replace("▌", " ").split())
 
 
-def test_faults_and_moves_are_named_whole_or_counted() -> None:
+def test_fault_and_move_labels_are_shown_in_full_or_counted() -> None:
     faults = (
         FaultSpan("pause holder", "pause", 12 * S, 22 * S, "pause"),
         FaultSpan("crash holder", "crash", 30 * S, None),
@@ -63,7 +63,7 @@ def test_moves_of_one_instant_are_all_named() -> None:
     assert words(canvas).splitlines()[-1].strip() == "promote n2 · route eu n2"
 
 
-def test_long_names_of_many_nodes_are_told_apart_in_space_time() -> None:
+def test_space_time_keeps_many_long_node_names_distinct() -> None:
     nodes = tuple(f"amsterdam-west-{number}" for number in range(1, 13))
     view = SpaceTimeView(S, ("us",), ("us", *nodes), (), (), (), "", 0, ())
     canvas = LOOK.canvas(118, 12)
@@ -73,13 +73,13 @@ def test_long_names_of_many_nodes_are_told_apart_in_space_time() -> None:
     assert [name.rpartition("-")[2] for name in names[2:]] == [str(number) for number in range(1, 13)]
 
 
-def test_the_title_names_a_night_whole_or_leaves_out_what_matters_less() -> None:
+def test_long_title_leaves_room_for_the_seed() -> None:
     shown = replace(view_of(won()), title="The King Who Did Not Know", level_number="2·3", seed="SATIN")
     title = QuotableText(words(draw_postmortem_details((80, 24), shown, LOOK)).splitlines()[0])
     assert " raft · " + quote("screens.night", night="SATIN") + " " in title
 
 
-def test_of_a_cause_that_is_not_selected_whole_sentences_are_told() -> None:
+def test_unselected_causes_show_only_whole_sentences() -> None:
     causes = tuple(
         replace(cause, sentence=f"Reads were refused by n{n}. A majority of the copies was within reach, as it was.")
         for n, cause in enumerate(won_causes() * 3, 1)
@@ -89,7 +89,7 @@ def test_of_a_cause_that_is_not_selected_whole_sentences_are_told() -> None:
     assert "…" not in shown
 
 
-def test_faults_that_began_together_are_named_together_but_for_a_blip() -> None:
+def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:
     lengths = {"n2 down": S // 5, "n3 slow": 29 * S, "n1 busy": 31 * S}
     faults = tuple(FaultSpan(label, "slow", 8 * S, 8 * S + length) for label, length in lengths.items())
     canvas = LOOK.canvas(80, 8)

@@ -9,7 +9,7 @@ from capgame.views.home import AchievementView
 SIZE = (100, 24)
 
 
-def test_a_deed_is_told_with_where_it_was_done() -> None:
+def test_earned_achievement_shows_its_level() -> None:
     deeds = (
         AchievementView("By a Hair", "You won with nothing to spare.", True, "Two Rooms"),
         AchievementView("", "", False),

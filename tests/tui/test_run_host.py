@@ -1,4 +1,4 @@
-"""trio as a guest: the same run however real time cuts it, and clean ends wherever they come."""
+"""Runs hosted in Textual's loop: independent of frame timing, and cleanly ended at any point."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ async def submit(live: LiveRun, text: str) -> MoveResponse:
 
 
 async def play_at_random(live: LiveRun, dice: random.Random) -> None:
-    """Frames of any length, pauses, speeds, single steps, moves: what a restless player does."""
+    """Play with random frame lengths, pauses, speeds, single steps and moves."""
     while live.session.now < live.session.duration:
         live.speed = dice.choice((0.25, 0.5, 1.0, 2.0, 4.0, 16.0))
         live.set_running(dice.random() < 0.85)
@@ -65,8 +65,7 @@ async def play_at_random(live: LiveRun, dice: random.Random) -> None:
 
 
 @pytest.mark.parametrize("number", range(2))
-def test_a_run_is_the_same_however_it_is_cut_into_frames(number: int) -> None:
-    """Random frame lengths, pauses, speeds and moves inside Textual's loop; then headless with the moves it made."""
+def test_live_run_equals_the_headless_run_whatever_the_frame_timing(number: int) -> None:
     dice, offer, kernel = random.Random(number), ("raft", "pb-async")[number], ("live", "stepped")[number]
     found: dict[str, Any] = {}
 
@@ -84,8 +83,7 @@ def test_a_run_is_the_same_however_it_is_cut_into_frames(number: int) -> None:
     assert found["result"] == again
 
 
-def test_two_sessions_in_one_guest_do_not_touch_each_other() -> None:
-    """Frame by frame in turn, and each is what it is alone."""
+def test_two_sessions_in_one_trio_guest_are_independent() -> None:
     found = []
 
     async def main(bridge: RunHost) -> None:
@@ -105,7 +103,7 @@ def test_two_sessions_in_one_guest_do_not_touch_each_other() -> None:
 
 
 async def stops_of(live: LiveRun, until: int, speed: float = 4.0) -> list[tuple[str, int]]:
-    """Whatever stops the clock of somebody who always goes on."""
+    """Return the automatic pauses of a player who always resumes."""
     stops = []
     live.speed = speed
     while live.session.now < until:
@@ -121,8 +119,8 @@ async def stops_of(live: LiveRun, until: int, speed: float = 4.0) -> list[tuple[
     return stops
 
 
-def test_groups_that_fall_together_stop_the_clock_once() -> None:
-    """Zone a falls first, and b and c half a second later: that is the same news."""
+def test_groups_that_fail_together_pause_the_clock_once() -> None:
+    """Zone a fails first, and b and c half a second later."""
     found = []
 
     async def main(bridge: RunHost) -> None:
@@ -134,8 +132,8 @@ def test_groups_that_fall_together_stop_the_clock_once() -> None:
     assert [who for who, _ in found] == ["B"]
 
 
-def test_every_page_stops_the_clock() -> None:
-    """At its own instant, also right after customers have fallen below half."""
+def test_every_page_pauses_the_clock() -> None:
+    """Even right after a pause for an outage."""
     found = []
 
     async def main(bridge: RunHost) -> None:
@@ -146,8 +144,7 @@ def test_every_page_stops_the_clock() -> None:
     assert found == [22 * S, 42 * S]
 
 
-def test_the_clock_stops_at_the_page_and_at_the_fall() -> None:
-    """Each may be switched off."""
+def test_page_and_outage_pauses_can_each_be_switched_off() -> None:
     stops = []
 
     async def main(bridge: RunHost) -> None:
@@ -164,8 +161,7 @@ def test_the_clock_stops_at_the_page_and_at_the_fall() -> None:
     assert stops == [["page"], ["EU"], []]
 
 
-def test_a_move_waits_until_the_advance_is_over() -> None:
-    """Nobody touches a session that advances: the answer comes when it stands."""
+def test_move_waits_for_the_current_advance_to_finish() -> None:
     order = []
 
     async def main(bridge: RunHost) -> None:
@@ -191,8 +187,7 @@ def test_a_move_waits_until_the_advance_is_over() -> None:
     assert sorted(order) == ["frame", "move"]
 
 
-def test_leaving_in_the_middle_of_an_advance_ends_cleanly() -> None:
-    """The app goes while trio's tasks are awake: nothing hangs and nothing is raised."""
+def test_quitting_during_an_advance_ends_cleanly() -> None:
     started = []
 
     async def main(bridge: RunHost) -> None:
@@ -207,9 +202,7 @@ def test_leaving_in_the_middle_of_an_advance_ends_cleanly() -> None:
     assert host.deaths == []
 
 
-def test_a_strategy_that_breaks_ends_its_session_and_nothing_else() -> None:
-    """A handler's own bug is kept for the screen; another session in the same guest plays on."""
-
+def test_strategy_exception_ends_only_its_own_session() -> None:
     async def main(bridge: RunHost) -> None:
         broken, sound = await open_run(bridge), await open_run(bridge)
 
@@ -231,8 +224,7 @@ def test_a_strategy_that_breaks_ends_its_session_and_nothing_else() -> None:
     assert in_textual(main).deaths == []
 
 
-def test_a_dead_guest_is_noticed_and_nobody_waits_for_it() -> None:
-    """What kills trio's main is told, and frames return at once."""
+def test_dead_trio_guest_is_reported_and_frames_return_at_once() -> None:
     deaths = []
 
     async def main(bridge: RunHost) -> None:

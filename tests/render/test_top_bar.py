@@ -1,4 +1,4 @@
-"""The rows that are never folded, at every width there is: no words over others, and none that lose their end."""
+"""The top bar at every width: no text overlaps or is clipped."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.render.shift_views import first_cut, look, two_products
 
 
 class Careful(Canvas):
-    """Refuses words where there are some, and over its edges."""
+    """A canvas that rejects text over other text or past its edges."""
 
     def put(self, x: int, y: int, text: str, *args: Any, **more: Any) -> int:
         words = [place for place, char in enumerate(text, x) if char.isalnum()]
@@ -28,7 +28,7 @@ class Careful(Canvas):
 
 
 def worst(view: ShiftView) -> ShiftView:
-    """Every figure as long as it gets."""
+    """Return the view with every figure at its longest."""
     left = "56 truth left = 568 stale reads"
     soon = BudgetView("UPTIME", 998_000, 999_900, 987_000, 100, "1256 unserved", 14_000_000)
     return replace(
@@ -38,7 +38,7 @@ def worst(view: ShiftView) -> ShiftView:
 
 @pytest.mark.parametrize("height", [2, 4])
 @pytest.mark.parametrize("view", [first_cut, two_products])
-def test_no_words_lie_over_others_at_any_width(view: Callable[[], ShiftView], height: int) -> None:
+def test_no_text_overlaps_at_any_width(view: Callable[[], ShiftView], height: int) -> None:
     shown = worst(view())
     beside = RivalSample(OLD_RUN_NAME, ScoreSample(shown.now, 100_000, 100_000, 0))
     for width in range(80, 221, 7):
@@ -53,7 +53,7 @@ def title_row(view: ShiftView, width: int, **how: Any) -> str:
     return canvas.text().splitlines()[0]
 
 
-def test_a_score_that_counts_what_is_at_risk_says_what_it_is_if_that_is_saved() -> None:
+def test_score_with_writes_at_risk_also_shows_the_score_if_they_are_saved() -> None:
     view = replace(first_cut(), score=836, if_saved=921)
     for width in (80, 120):
         assert f"836 {tr('screens.if-saved', score=921)}" in title_row(view, width)
@@ -61,24 +61,24 @@ def test_a_score_that_counts_what_is_at_risk_says_what_it_is_if_that_is_saved() 
 
 
 @pytest.mark.parametrize("waiting", [False, True])
-def test_the_score_is_called_that_so_far_also_while_it_is_worked_out(waiting: bool) -> None:
+def test_score_is_labelled_so_far_while_a_projection_is_pending(waiting: bool) -> None:
     assert f"{tr('screens.so-far')} {first_cut().score}" in title_row(first_cut(), 80, projection_pending=waiting)
 
 
-def test_an_undecided_star_is_a_question_mark_with_the_score_that_is_enough() -> None:
+def test_undecided_star_shows_a_question_mark_and_the_required_score() -> None:
     view = replace(first_cut(), stars=2, score=900, third_star=(850, 970))
     assert "★★? " + tr("screens.third-at", score=970) in title_row(view, 80)
     assert "★★? " + tr("screens.third-star", score=970) in title_row(view, 120)
 
 
 @pytest.mark.parametrize(("score", "stars", "shown"), [(800, 2, "★★☆"), (980, 3, "★★★")])
-def test_the_score_that_is_enough_stays_while_the_star_is_no_question(score: int, stars: int, shown: str) -> None:
+def test_required_score_is_still_shown_when_the_star_is_decided(score: int, stars: int, shown: str) -> None:
     view = replace(first_cut(), stars=stars, score=score, third_star=(850, 970))
     assert f"{shown} {tr('screens.third-star', score=970)}" in title_row(view, 120)
 
 
 @pytest.mark.parametrize("at_risk", ["", "At risk: 3 writes could be lost"])
-def test_what_was_at_risk_stays_with_its_time_until_there_is_a_newer_answer(at_risk: str) -> None:
+def test_stale_risk_line_shows_its_time_until_it_is_updated(at_risk: str) -> None:
     def last_row(at: int | None) -> str:
         canvas = Canvas(120, 4, look().palette)
         draw_top_bar(
@@ -92,6 +92,6 @@ def test_what_was_at_risk_stays_with_its_time_until_there_is_a_newer_answer(at_r
 
 
 @pytest.mark.parametrize(("stars", "shown"), [(2, "★★☆"), (3, "★★★")])
-def test_a_third_star_of_one_score_is_no_question(stars: int, shown: str) -> None:
+def test_fixed_third_star_threshold_shows_no_question_mark(stars: int, shown: str) -> None:
     view = replace(first_cut(), stars=stars, third_star=(970, 970))
     assert f"{shown} {tr('screens.third-at', score=970)}" in title_row(view, 120)

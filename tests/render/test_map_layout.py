@@ -1,4 +1,4 @@
-"""A map that has its least rows has room for all: names, chips and customers lie apart."""
+"""At the map's minimum height, region names, chips and customers don't overlap."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from capgame.render.map.layout import compute_layout, min_map_height
 
 
 @pytest.mark.parametrize("counts", [(3,), (1, 1), (2, 2, 1), (3, 2, 2), (1, 1, 1, 1)])
-def test_nothing_lies_over_anything_else_at_80_columns(counts: tuple[int, ...]) -> None:
+def test_nothing_overlaps_at_80_columns_and_minimum_height(counts: tuple[int, ...]) -> None:
     nodes = iter(f"n{number}" for number in range(1, 10))
     topology = tuple((f"r{place}", tuple(next(nodes) for _ in range(count))) for place, count in enumerate(counts))
     where = compute_layout(80, min_map_height(topology), topology)

@@ -1,4 +1,4 @@
-"""Textual's own widgets where the game sends no colours."""
+"""Textual's own widgets in a mode without colours."""
 
 from rich.segment import Segment
 from rich.style import Style
@@ -9,8 +9,8 @@ from capgame.tui.widgets.appearance import MONOCHROME_FILTER
 PAPER, INK, BLUE = "#f6f4ef", "#171c23", "#a5b1c8"
 
 
-def test_a_widget_without_colour_keeps_what_is_chosen_and_what_is_only_offered() -> None:
-    """A light theme's widget would else be a light patch on a dark terminal."""
+def test_monochrome_filter_turns_colours_into_reverse_and_dim() -> None:
+    """A light theme's widget would otherwise be a light patch on a dark terminal."""
     styles = [
         Style(color=INK, bgcolor=PAPER, bold=True),
         Style(color=INK, bgcolor=BLUE),  # the row of a list that would be taken

@@ -11,7 +11,7 @@ from capgame.views.shift.view import AttentionView
 from tests.render.shift_views import first_cut, look
 
 
-def test_who_only_watches_is_shown_no_purse() -> None:
+def test_attention_counter_is_hidden_without_a_budget() -> None:
     shown = []
     for most in (4, 0):
         canvas = look().canvas(80, 2)

@@ -1,4 +1,4 @@
-"""Served, late or refused, wrong, trouble and you are told apart by everybody, in every theme."""
+"""The status colours are distinguishable in every theme, also with colour blindness."""
 
 from itertools import combinations
 
@@ -37,20 +37,20 @@ def seen(colour, sight):
 
 
 def least_apart(colours, sight):
-    """Black and white are 100 apart."""
+    """Return the smallest distance between two of the colours; black and white are 100 apart."""
     labs = [seen(colour, sight) for colour in colours]
     return 100 * min(sum((a - b) ** 2 for a, b in zip(x, y, strict=True)) ** 0.5 for x, y in combinations(labs, 2))
 
 
 @pytest.mark.parametrize("sight", SIGHT)
-def test_the_five_hues_stay_apart_in_every_theme(sight):
+def test_five_status_hues_are_distinguishable_in_every_theme(sight):
     for name, of in THEMES.items():
         assert least_apart((of.ok, of.unanswered, of.wrong, of.fault, of.you), sight) > 11, name
 
 
 @pytest.mark.parametrize("sight", SIGHT)
 @pytest.mark.parametrize("name", ["cap-night", "cap-day"])
-def test_areas_of_these_hues_stay_apart_too(name, sight):
+def test_fill_colours_are_distinguishable(name, sight):
     of = THEMES[name]
     assert least_apart((of.ok_fill, of.unanswered, of.wrong, of.fault_band), sight) > 5.5
     assert least_apart((of.chip, of.chip_leads, of.chip_loses), sight) > 4  # who leads, and whose history is lost

@@ -1,4 +1,4 @@
-"""Wherever a knob is turned or looked up, its range and the meaning of its values are there."""
+"""A knob's range and the meaning of its values are shown wherever it is set or looked up."""
 
 from __future__ import annotations
 
@@ -52,11 +52,11 @@ def test_help_gives_the_range_of_a_knob_and_what_each_value_means():
 
 
 @pytest.mark.parametrize("rest", ["", " ", " 3", " 300ms", " 99s"])
-def test_the_range_is_told_while_a_knob_is_typed(rest):
+def test_range_is_shown_while_a_knob_is_typed(rest):
     assert RANGE in typed(raft(), f"tune election-timeout{rest}")
 
 
-def test_the_range_is_told_while_a_value_is_picked():
+def test_range_is_shown_while_a_value_is_picked():
     console, seen = console_of(raft())
     console.begin_move("tune", seen)
     console.choose("election-timeout", seen)
@@ -64,11 +64,11 @@ def test_the_range_is_told_while_a_value_is_picked():
 
 
 @pytest.mark.parametrize(("words", "asked"), [("", "who-gives"), ("n1 ", "who-gets"), ("n1 n2 ", "how-many")])
-def test_the_words_of_rebalance_are_asked_for_while_it_is_typed(words, asked):
+def test_rebalance_prompts_for_each_argument_while_typed(words, asked):
     assert tr(f"moves.{asked}") in typed(level("escrow", "tickets"), f"rebalance {words}")
 
 
-def test_help_names_the_words_of_rebalance():
+def test_help_explains_the_arguments_of_rebalance():
     told = {verb.name: does for verb, does in describe_verbs(configure_run(level("escrow", "tickets")))}
     assert quote("help.more-rebalance") in QuotableText(told["rebalance"])
 
@@ -78,7 +78,7 @@ def test_other_half_typed_moves_leave_the_headline_alone(text):
     assert not typed(raft(), text)
 
 
-def test_no_empty_range_is_told_before_the_first_page():
+def test_no_empty_range_is_shown_before_the_first_page():
     told = typed(find_level("stand-in"), "tune stand-in-limit 4000")
     assert told
     assert tr("help.takes", values="") not in told

@@ -1,4 +1,4 @@
-"""What is left of a frame goes to work that nobody waits for, and a key goes before it."""
+"""Background work uses the rest of a frame, and yields to input."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from capgame.tui.engine.frame_clock import use_idle_time
 FOREVER = float("inf")
 
 
-def test_a_key_ends_it_and_so_does_the_end_of_the_work() -> None:
+def test_idle_work_stops_when_it_is_done_or_a_message_is_queued() -> None:
     for app_has, screen_has in ((1, 0), (0, 1)):
         screen = SimpleNamespace(message_queue_size=0, app=SimpleNamespace(message_queue_size=0))
         left, bits = [3], []

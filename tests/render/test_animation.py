@@ -1,4 +1,4 @@
-"""Movements: what was too fast is stretched, what was too much is thinned, and a pause stops everything."""
+"""Animation: fast messages are slowed, crowded links are thinned, and a pause freezes them."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from capgame.render.state import RenderState
 from tests.render.shift_views import first_cut, flight, fork, look
 
 
-def test_a_fast_flight_is_shown_long_enough_to_be_seen() -> None:
-    """80 ms are stretched to 350, also when the message has long arrived."""
+def test_fast_message_is_animated_long_enough_to_be_seen() -> None:
+    """80 ms are stretched to 350, even after the message has arrived."""
     motion, view = Animator(), first_cut()
     one = replace(view, flights=(flight(view.now, "n1", "n2", 0.0),))
     gone = replace(view, now=view.now + 200_000, flights=())
@@ -21,8 +21,7 @@ def test_a_fast_flight_is_shown_long_enough_to_be_seen() -> None:
     assert motion.frame(gone, look(), 10.4, 1.0).dots == ()
 
 
-def test_links_are_thinned_but_votes_and_the_lost_are_kept() -> None:
-    """Five messages at once are one dot; five votes are five."""
+def test_messages_on_a_link_are_thinned_except_votes_and_lost_ones() -> None:
     motion, view = Animator(), first_cut()
     crowd = tuple(flight(view.now, "n1", "n2", share / 10) for share in range(5))
     votes = tuple(flight(view.now, "n3", "n2", share / 10, "vote") for share in range(5))
@@ -32,8 +31,7 @@ def test_links_are_thinned_but_votes_and_the_lost_are_kept() -> None:
     assert [sum(dot.source == name for dot in dots) for name in ("n1", "n3", "n2")] == [1, 5, 5]
 
 
-def test_a_message_that_came_and_went_between_two_views_is_seen_once() -> None:
-    """A view may list what has arrived; it is shown, and not again by the next view."""
+def test_message_delivered_between_two_views_is_animated_once() -> None:
     motion, view = Animator(), first_cut()
     motion.frame(replace(view, flights=()), look(), 1.0, 1.0)
     later = replace(view, now=view.now + 60_000, flights=(flight(view.now + 10_000, "n1", "n2", 0.0),))
@@ -42,20 +40,17 @@ def test_a_message_that_came_and_went_between_two_views_is_seen_once() -> None:
     assert motion.frame(replace(later, now=later.now + 500_000), look(), 1.56, 1.0).dots == ()
 
 
-def test_while_paused_nothing_moves() -> None:
-    """Real time goes on, the dots do not."""
+def test_messages_do_not_move_while_paused() -> None:
     motion, view = Animator(), first_cut()
     before = motion.frame(view, look(), 1.0, 1.0).dots
     assert motion.frame(view, look(), 9.0, 0.0).dots == before
 
 
-def test_slow_shifts_show_every_message_where_it_is() -> None:
-    """At a quarter speed nothing is stretched."""
+def test_messages_are_not_stretched_at_quarter_speed() -> None:
     assert Animator().frame(first_cut(), look(), 1.0, 0.25).dots is None
 
 
-def test_a_wall_grows_and_a_tag_slides_in() -> None:
-    """Both begin at nothing and are done within a third of a second, also when the cut has stopped the clock."""
+def test_wall_and_tag_animate_in_even_while_paused() -> None:
     for speed in (1.0, 0.0):
         motion, view = Animator(), first_cut()
         calm = view.headline._replace(tag="ALL GOOD")
@@ -66,15 +61,13 @@ def test_a_wall_grows_and_a_tag_slides_in() -> None:
         assert (shares[0], shares[-1]) == ((0.0, 0.0), (1.0, 1.0))
 
 
-def test_what_was_there_before_stands_at_once() -> None:
-    """A shift that begins in the middle, or goes back, does not build its walls again."""
+def test_existing_wall_is_not_animated_after_a_rewind_or_late_start() -> None:
     motion, view = Animator(), first_cut()
     assert motion.frame(view, look(), 1.0, 0.0).wall_progress == {"n3 | n1 n2": 1.0}
     assert motion.frame(replace(view, now=view.now - 1), look(), 1.1, 0.0).wall_progress == {"n3 | n1 n2": 1.0}
 
 
-def test_a_charged_answer_rises_for_a_moment() -> None:
-    """Only the group whose wrong answers grew."""
+def test_wrong_answer_mark_rises_briefly_over_its_group() -> None:
     motion, view = Animator(), fork()
     calm = replace(view, groups=tuple(replace(group, wrong=0) for group in view.groups))
     motion.frame(calm, look(), 1.0, 1.0)
@@ -82,7 +75,6 @@ def test_a_charged_answer_rises_for_a_moment() -> None:
     assert motion.frame(view, look(), 2.0, 1.0).wrong_mark_progress == {}
 
 
-def test_reduced_motion_leaves_the_look_alone() -> None:
-    """No dots, walls at once."""
+def test_reduced_motion_disables_animation() -> None:
     still = RenderState(reduced_motion=True)
     assert Animator().frame(first_cut(), still, 1.0, 1.0) == still

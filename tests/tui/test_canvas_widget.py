@@ -1,4 +1,4 @@
-"""What a widget does with a picture when it is not on a screen."""
+"""`CanvasWidget` when it isn't on a screen."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 
 
-def test_a_map_that_was_taken_away_bears_another_frame() -> None:
-    """The last frame of a shift may come after its screen has closed; nobody knows any more what lay over the map."""
+def test_detached_widget_accepts_another_frame() -> None:
+    """A shift's last frame may arrive after its screen has closed."""
     painting = CanvasWidget("map")
     painting._laid_out(None)
     for word in ("n1", "n2"):
@@ -21,7 +21,7 @@ def test_a_map_that_was_taken_away_bears_another_frame() -> None:
     assert painting.render_line(0).text.startswith("n2")
 
 
-def test_nothing_goes_past_a_textual_that_calls_its_parts_otherwise() -> None:
+def test_direct_update_is_skipped_if_textual_internals_are_missing() -> None:
     app = SimpleNamespace(_batch_count=0, _display=print)
     screen = SimpleNamespace(is_active=True, _compositor=SimpleNamespace(visible_widgets={}))
     widget = SimpleNamespace(is_attached=True, app=app, screen=screen)

@@ -1,4 +1,4 @@
-"""The Other Chair as it is drawn: a claim, faults on a timeline, and the night machine by machine."""
+"""The puzzle screen: a claim, faults on a timeline, and each machine's state."""
 
 from __future__ import annotations
 
@@ -49,14 +49,15 @@ VIEW = AttackView(
 
 
 @pytest.mark.parametrize(("name", "size"), [("chair_small", SIZES[0]), ("chair_wide", SIZES[1])])
-def test_it_looks_as_it_did(name: str, size: tuple[int, int]) -> None:
+def test_attack_screen_matches_its_golden(name: str, size: tuple[int, int]) -> None:
     check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: draw_attack(size, VIEW, RenderState()).text() + "\n")
 
 
 @pytest.mark.parametrize("ink", RenderMode)
 @pytest.mark.parametrize("size", SIZES)
-def test_all_that_matters_is_there_in_every_ink(size: tuple[int, int], ink: RenderMode) -> None:
-    """The claim, the chosen fault, the wrong answer and what it is worth, however many faults there are."""
+def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
+    size: tuple[int, int], ink: RenderMode
+) -> None:
     tracks = (*[VIEW.tracks[0]] * 12, VIEW.tracks[1])
     text = draw_attack(size, VIEW._replace(tracks=tracks), RenderState(mode=ink)).text()
     assert all(said in text for said in ("No confirmed write", "pause n1", tr("chair.tag-broken"), "is par", "0:04.9"))
@@ -64,8 +65,8 @@ def test_all_that_matters_is_there_in_every_ink(size: tuple[int, int], ink: Rend
 
 
 @pytest.mark.parametrize("size", SIZES)
-def test_the_mouse_takes_a_fault_where_it_is_drawn(size: tuple[int, int]) -> None:
-    """Its last cell is its end; everywhere else it is the fault."""
+def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> None:
+    """The last cell is the handle for its end."""
     canvas = draw_attack(size, VIEW, RenderState())
     y = next(y for y, line in enumerate(canvas.text().splitlines()) if "pause n1" in line and "▸" in line)
     first, after = (attack_column(size[0], VIEW.duration, at * S) for at in (4, 5))
@@ -73,14 +74,13 @@ def test_the_mouse_takes_a_fault_where_it_is_drawn(size: tuple[int, int]) -> Non
 
 
 @pytest.mark.parametrize("width", [80, 120, 200])
-def test_a_column_means_the_time_that_is_drawn_there(width: int) -> None:
-    """To a column, wherever one clicks."""
+def test_column_and_time_conversions_agree_within_one_column(width: int) -> None:
     column = 14 * S // (width - 17)
     for at in range(0, 14 * S, 100_000):
         assert at - column <= attack_time_at(width, 14 * S, attack_column(width, 14 * S, at)) <= at
 
 
-def test_a_table_tells_survivors_from_the_others() -> None:
+def test_survivors_page_separates_surviving_and_broken_strategies() -> None:
     rows = [
         StrategyTrial("Raft", "reads=log"),
         StrategyTrial("CRDT", "", "a1 read v1, although " + "v2 was acknowledged " * 9),

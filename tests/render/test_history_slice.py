@@ -1,4 +1,4 @@
-"""A slice of a history in space-time: what holds for any of them."""
+"""Properties of the chart of a history slice."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ HAPPENINGS = (
 
 
 def op(number: int, process: int, f: str, value: int, at: float, ended: float | None, node: str = "n1") -> Operation:
-    """An operation on k7; its places in the order are its instants."""
+    """Return an operation on k7 whose positions in the history equal its times."""
     begin, end = round(at * 1_000_000), None if ended is None else round(ended * 1_000_000)
     ok = None if ended is None else Completion.OK
     return Operation(number, process, "eu", f, "k7", value, begin, begin, 0, ok, end, end, node if ok else None)
@@ -45,8 +45,8 @@ OPERATIONS = [
     [(Completion.FAIL, "n1 is fenced", "–"), (Completion.FAIL, "", "?"), (Completion.OK, "", "~")],
     ids=["refused", "unanswered", "late"],
 )
-def test_what_was_not_served_has_the_mark_of_its_cause(completion: Completion, why: str, mark: str) -> None:
-    """That of the postmortem's list, from which the player comes. A read that nobody answered has failed, too."""
+def test_unserved_request_has_the_mark_of_its_cause(completion: Completion, why: str, mark: str) -> None:
+    """It is the mark that the postmortem's list uses."""
     read = replace(op(1, 1, "read", 0, 12.0, 13.0), completion=completion, asked="n1", why=why, deadline_us=400_000)
     canvas = RenderState().canvas(60, 4)
     draw_slice(canvas, Rect(0, 0, 60, 4), build_slice([read], ()))
@@ -55,7 +55,7 @@ def test_what_was_not_served_has_the_mark_of_its_cause(completion: Completion, w
 
 @st.composite
 def slices(draw: st.DrawFn) -> HistorySlice:
-    """Up to 14 operations of up to five processes, each with one at a time."""
+    """Up to 14 operations of up to five sequential processes."""
     operations, free, now = [], dict.fromkeys(range(5), 0), 0
     for number in range(draw(st.integers(1, 14))):
         process = draw(st.sampled_from(sorted(free)))
@@ -74,8 +74,8 @@ def slices(draw: st.DrawFn) -> HistorySlice:
 @pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(slices(), st.integers(24, 140))
-def test_what_returned_before_another_was_called_is_left_of_it(view: HistorySlice, width: int) -> None:
-    """The order of events is never lost, nobody's words cover another's, and what is in question is always there."""
+def test_layout_preserves_real_time_order(view: HistorySlice, width: int) -> None:
+    """Labels fit, and the anomalous operation is always included."""
     layout = layout_slice(view, width)
     columns = layout.columns
     assert len(columns) + layout.omitted == len(view.bars)
@@ -92,15 +92,14 @@ def test_what_returned_before_another_was_called_is_left_of_it(view: HistorySlic
 @pytest.mark.slow
 @settings(deadline=None, max_examples=30)
 @given(slices(), st.integers(8, 140), st.integers(1, 12), st.sampled_from(RenderMode))
-def test_nothing_is_drawn_outside(view: HistorySlice, width: int, height: int, ink: RenderMode) -> None:
+def test_any_slice_draws_at_any_size(view: HistorySlice, width: int, height: int, ink: RenderMode) -> None:
     canvas = Canvas(width, height, DARK_PALETTE, ink)
     draw_slice(canvas, Rect(0, 0, width, height), view)
     assert slice_height(view) >= 3
     assert ink is not RenderMode.ASCII or canvas.text().isascii()
 
 
-def test_only_a_move_has_the_mark_of_one() -> None:
-    """The answer in question has its own mark on the axis."""
+def test_anomaly_and_move_have_different_axis_marks() -> None:
     view = build_slice(OPERATIONS, (5,))
     canvas = Canvas(80, slice_height(view), DARK_PALETTE, RenderMode.LINE)
     draw_slice(canvas, Rect(0, 0, 80, canvas.height), view)
@@ -111,15 +110,14 @@ def test_only_a_move_has_the_mark_of_one() -> None:
 
 
 @pytest.mark.parametrize("width", [60, 80, 120])
-def test_a_move_at_the_right_edge_is_named_on_its_left(width: int) -> None:
-    """It stands at the edge where it came after all that the slice shows."""
+def test_move_at_the_right_edge_is_labelled_on_its_left(width: int) -> None:
     view = build_slice(OPERATIONS, (5,), [HistoryAnnotation("route eu n1", 13_100_000, None, "move")])
     canvas = Canvas(width, slice_height(view), DARK_PALETTE, RenderMode.LINE)
     draw_slice(canvas, Rect(0, 0, width, canvas.height), view)
     assert "route eu n1 ▲" in canvas.text()
 
 
-def test_hostile_words_are_only_words() -> None:
+def test_control_characters_in_operations_are_not_drawn() -> None:
     evil = Operation(1, 1, "\x1b[31m", "read\n", "\u202e漢", "\x07" * 50, 0, 0, 0, Completion.OK, 10, 10, "\x1b]0;n")
     view = build_slice([evil], (1,), [HistoryAnnotation("\x1b[2J\n", 0, 5)])
     canvas = Canvas(80, slice_height(view), DARK_PALETTE, RenderMode.LINE)
