@@ -1,4 +1,4 @@
-"""Transactions of which there are answers alone, as Elle takes them: only the order of each process is known."""
+"""Transactional histories with completions but no invocations. As in Elle, only process order is known."""
 
 from __future__ import annotations
 
@@ -21,26 +21,26 @@ def judged(text: str, model: str = "list-append") -> CheckResult:
     return MODELS[model].check(read_history(io.BytesIO(text.encode()), "h"), CheckBudget())
 
 
-def test_an_answer_further_down_may_have_been_asked_first() -> None:
-    """Under real time the second would be a stale read."""
+def test_line_order_is_not_real_time_order_without_invocations() -> None:
+    """With invocations, the second transaction is a stale read."""
     answers = (0, "[:append :a 5]"), (1, "[:r :a []]"), (2, "[:r :a [5]]")
     assert judged(told(*answers)).verdict.value == "valid"
     asked = "".join(told(it, type_="invoke").replace("[5]", "nil").replace("[]", "nil") + told(it) for it in answers)
     assert judged(asked).verdict.value == "invalid"
 
 
-def test_a_process_does_one_thing_after_the_other_all_the_same() -> None:
+def test_process_order_still_applies() -> None:
     found = judged(told((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (1, "[:r :a []]")))
     assert [str(anomaly.kind) for anomaly in found.anomalies] == ["G-single-item-process"]
     assert judged(told((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (2, "[:r :a []]"))).verdict.value == "valid"
 
 
-def test_a_cycle_needs_no_time() -> None:
+def test_a_dependency_cycle_is_found_without_real_time_order() -> None:
     found = judged(told((0, "[:append :a 5] [:r :b [7]]"), (1, "[:append :b 7] [:append :a 6]"), (2, "[:r :a [5 6]]")))
     assert [str(anomaly.kind) for anomaly in found.anomalies] == ["G1c"]
 
 
-def test_what_timed_out_may_have_been_read() -> None:
+def test_an_indeterminate_write_may_be_read() -> None:
     text = told((0, "[:w :a 5]")) + told((1, "[:w :a 6]"), type_="info") + told((2, "[:r :a 6]"))
     assert judged(text, "rw-register").verdict.value == "valid"
 
@@ -53,6 +53,6 @@ def test_what_timed_out_may_have_been_read() -> None:
     ],
     ids=["others were invoked", "no transaction"],
 )
-def test_an_answer_that_should_have_a_question_is_refused(text: str) -> None:
+def test_a_missing_invocation_is_rejected_in_other_histories(text: str) -> None:
     with refusal("h:1:1: process: " + is_not("0", "formats.waiting")):
         read_history(io.BytesIO(text.encode()), "h")

@@ -1,4 +1,4 @@
-"""The shortcut for large files reads what reading form by form reads, and refuses what that refuses."""
+"""The fast path for large EDN files accepts and rejects the same input as the full parser."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ORDERS = (
 
 
 def form(dice, depth=0):
-    """A value, now and then a wrong one."""
+    """Return a random EDN form, which is sometimes malformed."""
     if dice.random() < 0.5 or depth > 5:
         return dice.choice(ODD_ATOMS if dice.random() < 0.05 else ATOMS)
     begin = dice.choice(list(BRACKETS))
@@ -56,7 +56,7 @@ def told(text):
         return str(error)
 
 
-def test_the_shortcut_reads_what_reading_form_by_form_reads(monkeypatch):
+def test_fast_path_matches_the_full_parser(monkeypatch):
     dice = random.Random(6)
     texts = ["\n".join(line(dice, number) for number in range(12)) for _ in range(400)]
     taken = []

@@ -1,4 +1,4 @@
-"""What no client did, faults and moves, is kept beside the operations, and explains a slice."""
+"""Faults and moves are stored beside the operations, and become annotations."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def recorded(lines):
 
 
 def ours():
-    """One operation, a cut around it, a crash that does not end, and a move."""
+    """Return a history with one operation, a partition around it, a crash without an end, and a move."""
     history = History()
     history.note("nemesis", 1 * S, "begins cut n3 | n1 n2")
     op = Operation(1, 1, "eu", "read", "k1", None, 2 * S, -1)
@@ -33,7 +33,7 @@ def ours():
 
 
 @pytest.mark.parametrize("lines", [edn_lines, json_lines])
-def test_what_a_run_writes_reads_back_as_faults_and_moves(lines):
+def test_faults_and_moves_round_trip_as_annotations(lines):
     found = collect_annotations(recorded(lines(ours())))
     assert [(it.text, it.at, it.kind) for it in found] == [
         ("cut n3 | n1 n2", 1 * S, "fault"),
@@ -46,8 +46,7 @@ def test_what_a_run_writes_reads_back_as_faults_and_moves(lines):
     assert crash.until > 10**15  # nobody says when it ended
 
 
-def test_a_nemesis_of_jepsens_begins_and_ends():
-    """A start is over at the next stop, whatever it was."""
+def test_a_jepsen_nemesis_start_lasts_until_the_next_stop():
     found = collect_annotations(
         recorded(
             [
@@ -61,6 +60,6 @@ def test_a_nemesis_of_jepsens_begins_and_ends():
     assert [(it.text, it.at, it.until) for it in found] == [("start", 1, 4)]
 
 
-def test_of_very_many_remarks_the_first_are_kept():
+def test_at_most_a_thousand_nemesis_entries_are_kept():
     line = "{:process :nemesis, :type :info, :f :tick, :value 1, :time 1}"
     assert len(recorded([line] * 5_000).remarks) == 1_000

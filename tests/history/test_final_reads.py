@@ -1,4 +1,4 @@
-"""Reads that a test marks with `:final?`, as Maelstrom's do, are those by which a counter is judged."""
+"""Which reads the counter checker treats as final: those marked `:final?`, as in Maelstrom, or a guess."""
 
 from __future__ import annotations
 
@@ -51,19 +51,18 @@ def test_without_a_mark_only_the_last_read_of_a_process_is_taken_as_final(form) 
 
 
 @pytest.mark.parametrize("form", [edn, json])
-def test_a_mark_on_one_of_the_two_lines_is_enough(form) -> None:
+def test_a_mark_on_either_the_invocation_or_the_completion_is_enough(form) -> None:
     for place in (4, 5):
         assert judged([form(*it[:4], number == place) for number, it in enumerate(LINES)]) == ({3}, "valid")
 
 
 @pytest.mark.parametrize("form", [edn, json])
-def test_a_marked_read_that_failed_decides_nothing(form) -> None:
+def test_a_failed_final_read_gives_unknown(form) -> None:
     failed = [*LINES[:5], (1, "fail", "read", None, True)]
     assert judged([form(*it) for it in failed]) == ({3}, "unknown")
 
 
-def test_marks_follow_their_operations_into_another_order() -> None:
-    """The lines stand in the wrong order, and their indices say the right one."""
+def test_final_marks_survive_sorting_by_index() -> None:
     lines = [edn(*it).replace("}", f", :index {place}}}") for place, it in enumerate(LINES)]
     assert judged([*lines[2:], *lines[:2]]) == ({3}, "valid")
 

@@ -1,4 +1,4 @@
-"""What other systems write: it is read as they meant it, or refused with the reason."""
+"""Histories in other systems' dialects are read as intended, or rejected with a reason."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def judged(text: str, model: str) -> str:
 
 
 def calls(*asked: tuple[str, str, str]) -> str:
-    """One after the other, (name, what is asked, what is answered)."""
+    """Return the EDN of sequential operations, each given as (f, invoked value, completed value)."""
     lines = []
     for number, (f, value, answer) in enumerate(asked):
         lines.append(f"{{:process {number}, :type :invoke, :f {f}, :value {value}}}")
@@ -131,7 +131,7 @@ VALID = {
 
 
 @pytest.mark.parametrize("what", VALID)
-def test_what_others_write_is_read(what: str) -> None:
+def test_valid_histories_in_other_dialects_are_valid(what: str) -> None:
     model, text = VALID[what]
     assert judged(text, model) == "valid"
     assert read_history(io.BytesIO(text.encode()), "h").operations
@@ -165,7 +165,7 @@ INVALID = {
 
 
 @pytest.mark.parametrize("what", INVALID)
-def test_what_is_wrong_in_what_others_write_is_found(what: str) -> None:
+def test_invalid_histories_in_other_dialects_are_invalid(what: str) -> None:
     model, text = INVALID[what]
     assert judged(text, model) == "invalid"
 
@@ -204,7 +204,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("what", REFUSED)
-def test_what_cannot_be_judged_is_refused_with_the_reason(what: str) -> None:
+def test_unsupported_input_is_rejected_with_a_reason(what: str) -> None:
     text, message = REFUSED[what]
     with pytest.raises(BadInput) as caught:
         judged(text, "register")
@@ -227,7 +227,7 @@ STEPS = (("append", 4, 1), ("r", 5, None)), (("append", 4, 1), ("r", 5, (1, 2)))
     ],
     ids=["named", "without a name", "named after its steps", "json"],
 )
-def test_an_operation_of_many_steps_is_a_transaction_with_what_it_read(text: str) -> None:
+def test_a_list_of_micro_operations_is_read_as_a_transaction(text: str) -> None:
     answered = read_history(io.BytesIO(text.encode()), "h").operations[0]
     asked = read_history(io.BytesIO(re.sub(r"\bok\b", "info", text).encode()), "h").operations[0]
     assert (answered.f, answered.key) == ("txn", "")
@@ -236,7 +236,7 @@ def test_an_operation_of_many_steps_is_a_transaction_with_what_it_read(text: str
 
 
 def of_two(first: str, second: str) -> str:
-    """Two clients in turns: one writes, and the other reads what is older."""
+    """Return JSON lines of two alternating clients: one writes, and the other reads older values."""
     asked = [(first, "write", 1), (second, "read", 0), (first, "write", 2), (second, "read", 1), (first, "read", 2)]
     return "".join(
         f'{{"process":{who},"type":"{type_}","f":"{f}","value":{value}}}\n'
@@ -255,10 +255,10 @@ def of_two(first: str, second: str) -> str:
         ("7", "1", ("7", "1")),
     ],
 )
-def test_a_number_and_a_name_that_ends_in_it_are_two_clients(
+def test_process_ids_with_the_same_numeric_suffix_stay_distinct(
     first: str, second: str, told: tuple[str, str], json: bool
 ) -> None:
-    """As one they would be a session that goes back: it wrote 1, and then reads 0."""
+    """Merged into one session, they would write 1 and then read 0."""
     text = of_two(first, second)
     if not json:
         text = text.replace('":', " ").replace('{"', "{:").replace(',"', " :")

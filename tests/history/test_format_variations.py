@@ -1,4 +1,4 @@
-"""Slips in how a history was written down change no verdict: keys left out, versions here and there, line ends."""
+"""Missing keys, occasional versions and other line endings don't change a verdict."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ KEYS = (6, 7, 8)
 
 
 class Client:
-    """Registers as clients see them, one operation after the other or overlapping; now and then an answer is stale."""
+    """Generates a register history with overlapping operations and occasional stale reads."""
 
     def __init__(self, seed: int) -> None:
         self.dice = random.Random(seed)
@@ -42,7 +42,7 @@ class Client:
         return self.rows
 
     def _asked(self) -> tuple[str, int, str, str]:
-        """The operation takes effect at once, so what is told of it is right unless it is stale."""
+        """Return (f, key, invoked value, completed value). The operation takes effect at its invocation."""
         key = self.dice.choice(KEYS)
         past, f = self.past[key], self.dice.choice(["read", "read", "write", "cas"])
         if f == "read":
@@ -67,14 +67,14 @@ def keyed(row: Row) -> str:
 
 
 def judged(text: str) -> tuple[str, tuple[tuple[int, ...], ...]]:
-    """The verdict, and which operations are charged."""
+    """Return the verdict and the charged operations."""
     recorded = read_history(io.BytesIO(text.encode()), "h")
     found = MODELS["cas-register"].check(recorded, CheckBudget())
     return found.verdict.value, tuple(anomaly.operations for anomaly in found.anomalies)
 
 
 def without_keys(rows: list[Row], dice: random.Random) -> str:
-    """Some lines lack their key, but never question and answer of the same operation."""
+    """Drop the key from some lines, but never from both lines of one operation."""
     bare: set[int] = set()
 
     def told(row: Row) -> str:
@@ -90,7 +90,7 @@ def without_keys(rows: list[Row], dice: random.Random) -> str:
 
 
 def with_versions(rows: list[Row], dice: random.Random) -> str:
-    """Some answers have a version beside the value."""
+    """Add a version to the value of some completions."""
 
     def told(row: Row) -> str:
         dated = row[1] == "ok" and row[2] != "cas" and row[4] != "nil" and dice.random() < 0.5
@@ -108,7 +108,7 @@ SLIPS: dict[str, Callable[[list[Row], random.Random], str]] = {
 
 @pytest.mark.parametrize("slip", SLIPS)
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
-def test_a_slip_changes_no_verdict_and_no_charge(slip: str, numbers: range) -> None:
+def test_a_format_variation_changes_neither_verdict_nor_charges(slip: str, numbers: range) -> None:
     verdicts: Counter[str] = Counter()
     for seed in numbers:
         rows = Client(seed).run()
@@ -119,8 +119,7 @@ def test_a_slip_changes_no_verdict_and_no_charge(slip: str, numbers: range) -> N
 
 
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
-def test_operations_without_any_key_make_nothing_invalid(numbers: range) -> None:
-    """What nobody knows the key of can hide an anomaly, and never makes one."""
+def test_dropping_the_keys_of_one_process_never_makes_a_history_invalid(numbers: range) -> None:
     for seed in numbers:
         rows, lost = Client(seed).run(), random.Random(seed).randrange(4)
         verdict, _ = judged(edn(rows, lambda row, lost=lost: row[4] if row[0] == lost else keyed(row)))

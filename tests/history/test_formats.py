@@ -1,4 +1,4 @@
-"""What the readers make of each format."""
+"""Parsing of each history format."""
 
 from __future__ import annotations
 
@@ -60,12 +60,12 @@ def form(text):
         ('#object[clojure.lang.Atom 0x1a "x"]', (EdnLiteral("clojure.lang.Atom"), 26, "x")),
     ],
 )
-def test_edn_forms(text, value):
+def test_edn_forms_parse_to_python_values(text, value):
     assert form(text) == value
     assert type(form(text)) is type(value)
 
 
-def test_true_is_not_one_and_a_keyword_is_no_text():
+def test_edn_true_differs_from_one_and_a_keyword_from_a_string():
     assert form("true") != 1
     assert form(":a") != ":a"
 
@@ -86,7 +86,7 @@ KNOSSOS = """
 
 
 def test_a_vector_of_maps_in_any_key_order():
-    """A failed cas asserts nothing, a read of nil says nothing, what is open stays open; line order is the clock."""
+    """Line order decides concurrency. A nil read is dropped, and an unfinished operation stays open."""
     found = history(KNOSSOS)
     assert seen(found) == [
         (0, "read", "", 0, OK, ""),
@@ -103,7 +103,7 @@ def test_a_vector_of_maps_in_any_key_order():
     assert found.where(2) == "h.edn:5"
 
 
-def test_a_read_of_nil_is_a_fact_where_nil_is_the_beginning():
+def test_a_nil_read_is_kept_if_the_initial_value_is_nil():
     assert seen(history(KNOSSOS, initial=None))[3] == (5, "read", "", None, OK, "")
 
 
@@ -115,7 +115,7 @@ def test_keys_of_independent_tests_are_recognized():
     assert seen(found) == [(0, "read", "7", (3, 4), OK, ""), (1, "cas", "a", (1, 2), OK, "")]
 
 
-def test_a_pair_is_a_value_where_not_all_are_pairs_of_a_key():
+def test_pairs_are_keys_only_if_every_value_is_a_pair():
     cas = "{:process 1 :type :invoke :f :cas :value [1 2]}"
     assert seen(history(cas)) == [(1, "cas", "", (1, 2), None, "")]
     write = "{:process 0 :type :invoke :f :write :value [1 2]}"
@@ -132,14 +132,14 @@ def test_a_pair_is_a_value_where_not_all_are_pairs_of_a_key():
         history(read_, keyed=True)
 
 
-def test_a_source_without_times_has_places_for_them():
+def test_missing_timestamps_fall_back_to_line_order():
     found = history("{:process 4 :type :invoke :f :write :value 1} {:process 4 :type :ok :f :write :value 1 :time 5}")
     assert not found.timed
     assert (found.operations[0].at, found.operations[0].ended) == (0, 1)
 
 
-def test_a_file_is_read_piece_by_piece():
-    """Forms, comments, letters of several bytes and strings that a piece ends in, over many pieces."""
+def test_tokens_may_span_read_chunks():
+    """Chunks end inside forms, comments, strings and multi-byte characters."""
     lines = [
         f'{{:process {n}, :type :invoke, :f :write, :value "ä{"€" * (n % 700)}"}} ; {"c" * (n % 300)}\n'
         for n in range(3_000)
@@ -158,7 +158,7 @@ def log(*lines):
     return "".join(f"INFO  jepsen.util - {line}\n".replace(" :", "\t:").replace("|", "\t") for line in lines)
 
 
-def test_a_jepsen_log_says_what_failed_and_what_is_not_known():
+def test_a_jepsen_log_yields_ok_fail_info_and_open_operations():
     found = history(
         "INFO  jepsen.core - Everything set up\n"
         + log("0 :invoke :read|nil", "1 :invoke :cas|[1 2]", "2 :invoke :write|3", ":nemesis :info :start|nil")
@@ -181,7 +181,7 @@ def test_a_jepsen_log_says_what_failed_and_what_is_not_known():
 # ── key-values, JSON lines
 
 
-def test_a_key_value_history_has_its_key_apart():
+def test_a_key_value_history_reads_the_key_field():
     found = history(
         '{:process 0, :type :invoke, :f :append, :key "k", :value "x 0"}\n'
         '{:process 1, :type :invoke, :f :get, :key "k", :value nil}\n'
@@ -191,7 +191,7 @@ def test_a_key_value_history_has_its_key_apart():
     assert found.initial == ""
 
 
-def test_json_values_cannot_change():
+def test_json_values_become_immutable_tuples():
     found = history(
         '{"process":1,"type":"invoke","f":"write","key":"k","value":[1,[true,null]]}\n\n'
         '{"process":"nemesis","type":"info","f":"cut"}\n'

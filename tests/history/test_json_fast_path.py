@@ -1,4 +1,4 @@
-"""The shortcut for large files of JSON lines reads what decoding them whole reads, and refuses what that refuses."""
+"""The fast path for large JSON-lines files accepts and rejects the same input as the full decoder."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def told(text):
         return str(error)
 
 
-def test_the_shortcut_reads_what_decoding_reads(monkeypatch):
+def test_fast_path_matches_the_full_decoder(monkeypatch):
     dice = random.Random(6)
     texts = ["\n".join(line(dice, number) for number in range(dice.randint(1, 12))) for _ in range(1_000)]
     short = [told(text) for text in texts]

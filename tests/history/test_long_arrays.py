@@ -1,4 +1,4 @@
-"""An array of operations may be cut anywhere between two pieces of its file."""
+"""Reading a JSON array that spans several chunks."""
 
 import io
 
@@ -8,7 +8,7 @@ from capgame.history.source import CHUNK_BYTES
 PAIR = '{"process":0,"type":"invoke","f":"write","value":1},{"process":0,"type":"ok","f":"write","value":1}'
 
 
-def test_a_piece_may_end_between_two_objects() -> None:
+def test_a_chunk_may_end_between_two_objects() -> None:
     first, second = PAIR.split(",{")
     for more in range(-2, 3):  # blanks, so that the piece ends there
         blanks = " " * (CHUNK_BYTES - len(f"[{first},") + more)

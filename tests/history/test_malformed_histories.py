@@ -1,4 +1,4 @@
-"""Whatever a file holds, it is read, or refused with file, line, column and a reason."""
+"""Any file is either read, or rejected with its name, line, column and a reason."""
 
 from __future__ import annotations
 
@@ -172,7 +172,7 @@ READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
         ),
     ],
 )
-def test_what_is_wrong_is_said_where_it_stands(content: bytes, message: str) -> None:
+def test_malformed_input_is_rejected_with_position_and_reason(content: bytes, message: str) -> None:
     format_ = "porcupine-kv" if b":key" in content else None
     assert message in refused(content, format_)
 
@@ -181,19 +181,18 @@ def test_a_key_value_history_needs_its_keys() -> None:
     assert "bad:1:1: :key: " + quote("formats.there") in refused(READ, "porcupine-kv")
 
 
-def test_a_remark_without_an_invocation_is_passed_over() -> None:
-    """Jepsen writes `:info` lines for what nobody had asked."""
+def test_an_info_line_without_an_invocation_is_ignored() -> None:
+    """Jepsen logs such lines."""
     assert not read_history(io.BytesIO(b"{:process 3, :type :info, :f :log, :value 1}"), "h").operations
 
 
-def test_times_that_go_back_explain_badly_and_decide_nothing() -> None:
-    """The order of the lines is the only clock."""
+def test_decreasing_timestamps_do_not_reorder_operations() -> None:
     content = b"".join(b"{:process %d :type :invoke :f :write :value 1 :time %d}" % (n, 90_000 - n) for n in range(9))
     found = read_history(io.BytesIO(content), "h")
     assert [op.called for op in found.operations] == list(range(9))
 
 
-def test_a_process_that_goes_on_after_info_is_taken_as_it_is() -> None:
+def test_a_process_id_may_be_reused_after_info() -> None:
     info = b"{:process 3, :type :info, :f :write, :value 1}\n"
     assert [op.process for op in read_history(io.BytesIO(INVOKE + info + INVOKE), "h").operations] == [3, 3]
 
@@ -220,7 +219,7 @@ def test_a_line_of_a_megabyte_is_read_in_time(content: bytes) -> None:
 @pytest.mark.parametrize(
     "twice", [b'"f":"w","f":"w"', b'"f" :"w","f":"w"', b'"f"\t:"w","f":"w"', b'"value":{"a":1,"a":2}']
 )
-def test_a_key_that_stands_twice_is_seen_however_it_is_written(twice: bytes) -> None:
+def test_a_duplicate_json_key_is_rejected_with_any_spacing(twice: bytes) -> None:
     content = b'{"process":1,"type":"invoke",' + twice + b"}"
     assert quote("errors.is-not", expected=quote("formats.once-in-object")) in refused(content)
     assert quote("errors.is-not", expected=quote("formats.once-in-object")) in refused(

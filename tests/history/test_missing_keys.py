@@ -1,4 +1,4 @@
-"""A keyed history in which some lines lack their key is judged by its keys, and says which lines."""
+"""Keyed histories in which some lines lack their key."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def judged(recorded: RecordedHistory) -> str:
 
 
 def without(**values: str) -> list[Line]:
-    """The keyed history, where some lines have another value: `_5="2"` is the sixth."""
+    """Return the keyed history with some values replaced: `_5="2"` replaces the sixth."""
     lines = list(KEYED)
     for place, value in values.items():
         lines[int(place[1:])] = (*lines[int(place[1:])][:3], value)
@@ -68,7 +68,7 @@ def without(**values: str) -> list[Line]:
     ],
     ids=["write asked", "write answered", "read asked", "read answered", "cas asked", "cas answered"],
 )  # fmt: skip
-def test_a_line_without_its_key_has_that_of_its_question_or_answer(
+def test_a_missing_key_is_taken_from_the_other_line_of_the_operation(
     written: Callable[[list[Line]], str], values: dict[str, str], line: int
 ) -> None:
     clean, found = history(written(KEYED)), history(written(without(**values)))
@@ -77,8 +77,8 @@ def test_a_line_without_its_key_has_that_of_its_question_or_answer(
     assert quote("formats.key-missing", lines=line) in QuotableText(found.notes[0])
 
 
-def test_an_answer_of_nil_without_a_key_says_nothing() -> None:
-    """The key may have been unwritten, or the answer is lost: no anomaly rests on it, whatever keys begin as."""
+def test_a_nil_result_without_a_key_is_ignored() -> None:
+    """It could mean an unwritten key or a lost result, so no anomaly may rest on it."""
     text = edn(without(_5="nil"))
     assert judged(history(text)) == "valid"
     assert judged(read_history(io.BytesIO(text.encode()), "h", initial=None)) == "valid"
@@ -86,25 +86,25 @@ def test_an_answer_of_nil_without_a_key_says_nothing() -> None:
 
 
 @pytest.mark.parametrize("values", [{"_0": "2", "_1": "2"}, {"_6": "[3 4]", "_7": "[3 4]"}], ids=["write", "cas"])
-def test_an_update_that_nobody_names_the_key_of_may_have_been_of_any(values: dict[str, str]) -> None:
+def test_an_update_without_a_key_may_apply_to_any_key(values: dict[str, str]) -> None:
     found = history(edn(without(**values)))
     assert judged(found) == "valid"
     assert quote("formats.nameless") in QuotableText(found.notes[0])
     assert [found.lines[op.id - 1] for op in found.operations] == list(found.lines)
 
 
-def test_a_read_that_nobody_names_the_key_of_is_skipped_and_may_have_been_wrong() -> None:
+def test_a_read_without_a_key_is_skipped_and_gives_unknown() -> None:
     found = history(edn(without(_4="nil", _5="9")))
     assert (judged(found), [it.count for it in found.skipped]) == ("unknown", [1])
     assert len(found.operations) == 4
 
 
-def test_an_answer_about_another_key_is_refused() -> None:
+def test_a_completion_for_another_key_is_rejected() -> None:
     with refusal("h:6:1: answer: " + is_not("[7 2]", "formats.about-key", key=6, process=1, line=5)):
         history(edn(without(_5="[7 2]")))
 
 
-def test_a_file_with_keys_in_a_few_lines_is_refused_unless_somebody_says_what_they_are() -> None:
+def test_a_mostly_unkeyed_file_is_rejected_unless_keyed_is_given() -> None:
     plain = [(0, "invoke", "write", "9"), (0, "ok", "write", "9"), (0, "invoke", "read", "nil"), (0, "ok", "read", "9")]
     text = edn([*plain, *plain, *KEYED[:2], *KEYED[4:6]])
     with refusal("h:11:1: value: '[6 2]' …" + quote("formats.values-advice")):
@@ -119,8 +119,8 @@ MAP, PAIR = "{{:value {0} :version {1}}}", "[{1} {0}]"
 @pytest.mark.parametrize(
     ("version", "key"), [(MAP, "{}"), (MAP, "[7 {}]"), (PAIR, "{}")], ids=["maps", "maps of a key", "pairs"]
 )
-def test_a_version_that_only_answers_have_is_left_out(version: str, key: str) -> None:
-    """A write that timed out has none, and is what was read all the same."""
+def test_versions_that_appear_only_in_completions_are_stripped(version: str, key: str) -> None:
+    """A timed-out write has no version, but must still match the read of its value."""
     lines = [
         (0, "invoke", "write", key.format(5)), (0, "ok", "write", key.format(version.format(5, 4))),
         (1, "invoke", "read", key.format("nil")), (1, "ok", "read", key.format(version.format(5, 4))),
@@ -133,8 +133,8 @@ def test_a_version_that_only_answers_have_is_left_out(version: str, key: str) ->
     assert judged(history(edn(lines))) == "invalid"
 
 
-def test_a_register_of_pairs_may_be_many_registers() -> None:
-    """Where no question names a key the pairs are values, and the answer says how it would be otherwise."""
+def test_pairs_are_values_unless_an_invocation_names_a_key() -> None:
+    """A note then suggests `--values`."""
     lines = [
         (who, type_, f, "nil" if (type_, f) == ("invoke", "read") else value) for who, type_, f, value in KEYED[:6]
     ]

@@ -1,4 +1,4 @@
-"""Porcupine's operations as Go writes them: a call, a return, and an input of the author's own."""
+"""Porcupine's operations as Go serialises them: call and return times, and a user-defined input."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ def judged(recorded: RecordedHistory, model: str = "register") -> str:
 
 
 @pytest.mark.parametrize("lines", [True, False], ids=["a line each", "an array"])
-def test_calls_and_returns_are_the_only_clock(lines: bool) -> None:
-    """The operations may stand in any order; a key begins as Go's empty text."""
+def test_operations_are_ordered_by_call_and_return_times_only(lines: bool) -> None:
+    """A key starts as Go's empty string."""
     overlapping = [
         operation(1, 25, 75, 0, answer="100"), operation(0, 0, 100, 1, "100"), operation(2, 30, 60, 0, answer="")
     ]  # fmt: skip
@@ -44,13 +44,13 @@ def test_calls_and_returns_are_the_only_clock(lines: bool) -> None:
     assert judged(history([operation(0, 0, 30, 1, "100"), late[1]], GET_PUT)) == "valid"  # at one instant: together
 
 
-def test_what_a_number_means_is_asked_and_never_guessed() -> None:
+def test_an_unmapped_numeric_operation_is_rejected() -> None:
     with refusal("h:1:1: Op: " + is_not("1", "formats.an-operation-name") + " — " + quote("formats.operation-advice")):
         history([operation(0, 0, 1, 1, "a")], {"0": "read"})
     assert history([operation(0, 0, 1, "write", "a")]).operations[0].f == "write"
 
 
-def test_a_client_that_does_two_things_at_once_is_two() -> None:
+def test_overlapping_operations_of_one_client_get_separate_processes() -> None:
     found = history([operation(0, 0, 50, 1, "a"), operation(0, 10, 60, 1, "b"), operation(0, 70, 80, 1, "c")], GET_PUT)
     assert [op.process for op in found.operations] == [0, 1, 0]
 
@@ -67,8 +67,8 @@ def etcd(call: int, asked: dict[str, Any], answer: dict[str, Any]) -> Any:
     return {"ClientId": 1, "Input": asked, "Call": call, "Output": answer, "Return": call + 5}
 
 
-def test_requests_of_etcds_robustness_tests_are_reads_and_writes() -> None:
-    """A transaction with an error may have happened; what it put may be read."""
+def test_etcd_robustness_requests_are_read_as_reads_and_writes() -> None:
+    """A transaction that returned an error may have happened."""
     put = [{"Type": "put-operation", "Put": {"Key": key, "Value": {"Value": "7"}}} for key in ("a", "b")]
     txn = {"Type": "txn", "Txn": {"Conditions": None, "OperationsOnSuccess": put, "OperationsOnFailure": None}}
     ask = {"Type": "range", "Range": {"Start": "b", "End": "", "Limit": 0, "Revision": 0}}
@@ -104,6 +104,6 @@ def test_requests_of_etcds_robustness_tests_are_reads_and_writes() -> None:
         ({"Input": 5}, ("Input: " + is_not("5", "formats.an-input")).pattern),
     ],
 )
-def test_what_is_no_operation_is_refused(change: dict[str, Any], said: str) -> None:
+def test_a_malformed_operation_is_rejected(change: dict[str, Any], said: str) -> None:
     with pytest.raises(BadInput, match=said):
         history([operation(0, 0, 1, 0) | change], GET_PUT)

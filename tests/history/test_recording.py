@@ -1,4 +1,4 @@
-"""The record of a run: one order, nothing rewritten."""
+"""The append-only history of a run."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ def operation(number, f="read", value=None):
     return Operation(id=number, process=number, group="eu", f=f, key="k3", value=value, at=number * 10, called=-1)
 
 
-def test_events_are_counted_in_the_order_in_which_they_happened():
+def test_events_are_indexed_in_order_of_occurrence():
     history, one, two = History(), operation(0), operation(1, "write", 7)
     history.invoke(one)
     history.invoke(two)
@@ -30,28 +30,28 @@ def test_events_are_counted_in_the_order_in_which_they_happened():
     assert history.operations == [one, two]
 
 
-def test_a_completion_carries_what_the_client_learned():
+def test_a_completion_records_outcome_time_value_and_node():
     history, read = History(), operation(0)
     history.invoke(read)
     history.complete(read, Completion.OK, 20, value=7, node="n2")
     assert (read.completion, read.ended, read.value, read.node) == (Completion.OK, 20, 7, "n2")
 
 
-def test_a_refused_write_keeps_its_value_and_says_why():
+def test_a_failed_write_keeps_its_value_and_reason():
     history, write = History(), operation(0, "write", 7)
     history.invoke(write)
     history.complete(write, Completion.FAIL, 20, node="n2", why="not the leader")
     assert (write.value, write.why) == (7, "not the leader")
 
 
-def test_a_read_has_no_value_before_its_answer():
+def test_a_read_invocation_has_no_value():
     history, read = History(), operation(0)
     history.invoke(read)
     history.complete(read, Completion.OK, 20, value=0)
     assert [event_value(event) for event in history] == [None, 0]
 
 
-def test_an_operation_completes_once():
+def test_completing_an_operation_twice_raises():
     history, read = History(), operation(0)
     history.invoke(read)
     history.complete(read, Completion.INFO, 20)
@@ -66,7 +66,7 @@ def test_an_open_operation_stays_open():
     assert read.returned is None
 
 
-def test_events_can_be_followed_from_an_index_on():
+def test_events_can_be_iterated_from_an_index():
     history = History()
     for at in range(3):
         history.note("move", at, "route eu n1")

@@ -1,4 +1,4 @@
-"""Everything that is written reads back: same operations, same order, what they asserted included."""
+"""A written history reads back with the same operations in the same order."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ ANSWERS = {
 
 
 def story(seed: int) -> History:
-    """A few dozen operations of all workloads, any of them ended in any way, or not at all."""
+    """Return a few dozen operations of all workloads, with every kind of completion or none."""
     draw, history, idle, waiting, processes = random.Random(seed), History(), [], [], 0
     for at in range(0, 80_000, 1_000):
         if draw.random() < 0.1:
@@ -79,8 +79,7 @@ def complete(history: History, op: Operation, at: int, draw: random.Random) -> N
 
 
 @pytest.mark.parametrize("form", WRITERS)
-def test_what_is_written_reads_back(form: str) -> None:
-    """Sixty stories of all workloads, in both forms; the form is recognized too."""
+def test_random_histories_round_trip_and_their_format_is_detected(form: str) -> None:
     for seed in range(60):
         history = story(seed)
         text = "".join(f"{line}\n" for line in WRITERS[form](history)).encode()
@@ -92,8 +91,7 @@ def test_what_is_written_reads_back(form: str) -> None:
 
 
 @pytest.mark.parametrize("form", WRITERS)
-def test_what_was_asked_is_told_and_is_no_event(form: str) -> None:
-    """The first line has workload and parameters; the places of the events stay what they were."""
+def test_metadata_round_trips_without_shifting_event_indexes(form: str) -> None:
     history, about = story(3), HistoryMetadata("bank", {"opening": 100, "accounts": 5, "name": 'a "b"'})
     text = "".join(f"{line}\n" for line in WRITERS[form](history, about)).encode()
     found = read_history(io.BytesIO(text), "story")
@@ -103,7 +101,7 @@ def test_what_was_asked_is_told_and_is_no_event(form: str) -> None:
 
 
 @pytest.mark.parametrize("form", WRITERS)
-def test_where_it_stands_is_remembered(form: str) -> None:
+def test_each_operation_keeps_its_source_line(form: str) -> None:
     history = story(7)
     text = "".join(f"{line}\n" for line in WRITERS[form](history)).encode()
     found = read_history(io.BytesIO(text), "story")
@@ -111,8 +109,8 @@ def test_where_it_stands_is_remembered(form: str) -> None:
     assert found.where(0) == found.where(len(history.operations) + 1) == ""
 
 
-def test_jepsen_takes_a_cas_that_differed_for_failed() -> None:
-    """As Knossos must: an `ok` would have changed the register."""
+def test_a_cas_mismatch_is_written_as_fail_in_edn() -> None:
+    """To Knossos, an `ok` would mean that the register changed."""
     history = History()
     op = Operation(1, 1, "eu", "cas", "k3", (4, 5), 0, called=-1)
     history.invoke(op)

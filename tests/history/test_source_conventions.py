@@ -1,4 +1,4 @@
-"""What a source leaves unsaid is taken as those who wrote it mean it, however the file was saved."""
+"""Each tool's implicit conventions are applied, whatever the file's encoding and line endings."""
 
 from __future__ import annotations
 
@@ -68,14 +68,14 @@ SAME: dict[str, Callable[[list[Line]], str]] = {
 
 
 @pytest.mark.parametrize("how", SAME)
-def test_one_run_has_one_verdict_however_jepsen_wrote_it(how: str) -> None:
-    """A cas that failed did not happen, and says nothing."""
+def test_every_jepsen_output_format_gives_the_same_verdict(how: str) -> None:
+    """By default a failed cas asserts nothing."""
     assert judged(SAME[how](RUN)) == "valid"
     assert judged(SAME[how](STALE)) == "invalid"
     assert judged(SAME[how](RUN), differs=True) == "invalid"
 
 
-def test_the_old_log_of_etcd_says_that_a_failed_cas_found_another_value() -> None:
+def test_in_old_etcd_logs_a_failed_cas_means_a_mismatch() -> None:
     assert judged(columns(RUN, "INFO  jepsen.util - ")) == "invalid"
     assert judged(columns(RUN, "INFO  jepsen.util - "), differs=False) == "valid"
 
@@ -94,14 +94,16 @@ SAVED: dict[str, Callable[[str], bytes]] = {
 
 @pytest.mark.parametrize("how", SAVED)
 @pytest.mark.parametrize("written", [edn, columns, as_json], ids=["edn", "txt", "json"])
-def test_a_file_saved_another_way_is_the_same_history(how: str, written: Callable[[list[Line]], str]) -> None:
+def test_encoding_compression_and_line_endings_do_not_change_the_history(
+    how: str, written: Callable[[list[Line]], str]
+) -> None:
     plain, saved = history(written(STALE)), history(SAVED[how](written(STALE)))
     assert saved.operations == plain.operations
 
 
 @pytest.mark.parametrize("end", ["\n", "\r", "\r\n"], ids=["LF", "CR", "CRLF"])
 @pytest.mark.parametrize("written", [edn, columns], ids=["edn", "txt"])
-def test_every_end_of_a_line_counts(end: str, written: Callable[[list[Line]], str]) -> None:
+def test_line_numbers_are_right_for_every_line_ending(end: str, written: Callable[[list[Line]], str]) -> None:
     text = "; a comment\n" + written(STALE) + "\n" if written is edn else written(STALE)
     plain = history(text)
     assert list(history(text.replace("\n", end)).lines) == list(plain.lines)
@@ -120,14 +122,13 @@ def test_every_end_of_a_line_counts(end: str, written: Callable[[list[Line]], st
     ],
     ids=["Jepsen", "independent keys", "Knossos' samples", "ours"],
 )
-def test_what_keys_begin_as_depends_on_who_wrote_the_file(text: str, initial: int | None) -> None:
+def test_the_default_initial_value_depends_on_the_source(text: str, initial: int | None) -> None:
     assert history(text).initial == initial
     assert judged(text) == ("invalid" if initial is None else "valid")
     assert judged(text, initial=0) == "valid"
 
 
-def test_a_run_begins_with_the_same_values_in_all_its_files() -> None:
-    """Jepsen's registers begin as nil: in its history.txt, and in its history.edn with an index or without."""
+def test_all_jepsen_output_files_default_to_a_nil_initial_value() -> None:
     lines = [(2, "invoke", "read", "nil"), (2, "ok", "read", "0"), (0, "invoke", "cas", "[0 1]")]
     numbered = edn(lines)
     timed = "".join(
@@ -140,19 +141,19 @@ def test_a_run_begins_with_the_same_values_in_all_its_files() -> None:
     assert judged(bare) == "valid"  # a sample of Knossos'
 
 
-def test_a_read_of_nil_says_nothing_unless_somebody_says_that_it_does() -> None:
+def test_a_nil_read_is_ignored_unless_the_initial_value_is_given_as_nil() -> None:
     text = edn([*RUN[:2], (0, "invoke", "read", "nil"), (0, "ok", "read", "nil"), (1, "invoke", "cas", "[nil 2]")])
     assert judged(text) == "valid"
     assert judged(text, initial=None) == "invalid"
 
 
-def test_what_is_acknowledged_replaces_what_was_asked() -> None:
-    """As Knossos completes a history."""
+def test_the_completion_value_overrides_the_invocation_value() -> None:
+    """Knossos completes histories the same way."""
     text = edn([RUN[0], (0, "ok", "write", "3"), (0, "invoke", "read", "nil"), (0, "ok", "read", "3")])
     assert judged(text, "register") == "valid"
 
 
-def test_an_answer_without_its_key_says_nothing_new() -> None:
+def test_a_completion_without_its_key_keeps_the_invoked_value() -> None:
     lines = [
         (0, "invoke", "write", "[7 1]"), (0, "ok", "write", "true"), (0, "invoke", "read", "[7 nil]"),
         (0, "ok", "read", "[7 1]"),
@@ -160,7 +161,7 @@ def test_an_answer_without_its_key_says_nothing_new() -> None:
     assert judged(edn(lines), "register") == "valid"
 
 
-def test_versions_of_values_are_left_out() -> None:
+def test_versions_are_stripped_from_values() -> None:
     lines = [
         (0, "invoke", "write", "[nil 3]"), (0, "ok", "write", "[1 3]"),
         (1, "invoke", "cas", "[nil [3 4]]"), (1, "ok", "cas", "[2 [3 4]]"),
@@ -188,8 +189,8 @@ NUMBERED = PIECES.format(*(f", :index {place}" for place in range(6)))
 @pytest.mark.parametrize(
     "text", [NUMBERED, PIECES.format(*[""] * 6), *(NUMBERED.replace(":index 4", f":index {slip}") for slip in (1, 9))]
 )
-def test_clients_one_after_the_other_are_put_in_order(text: str) -> None:
-    """By their indices; where one comes twice, or has a client answered before it asked, by their times."""
+def test_concatenated_client_logs_are_sorted(text: str) -> None:
+    """By index, or by time if an index is duplicated or puts a completion before its invocation."""
     found = history(text)
     assert [(op.id, op.value, op.called, op.returned) for op in found.operations] == [
         (1, 1, 0, 1), (2, 1, 2, 3), (3, 2, 4, 5)
@@ -200,7 +201,7 @@ def test_clients_one_after_the_other_are_put_in_order(text: str) -> None:
     assert judged(text, by_lines=True) == "invalid"
 
 
-def test_a_clock_that_goes_back_is_only_a_bad_clock() -> None:
+def test_times_that_go_back_within_a_process_do_not_trigger_sorting() -> None:
     text = PIECES.format(*[""] * 6).replace("process 1", "process 0")
     assert judged(text) == "invalid"
     assert not history(text, initial=DEFAULT_INITIAL).notes
@@ -210,8 +211,7 @@ def lines_of(*operations: str) -> str:
     return "".join(f'{{"process":{one}}}\n' for one in operations)
 
 
-def test_a_key_that_stands_in_the_answer_alone_is_that_of_the_question() -> None:
-    """Also where keys stand beside the value, and not in it."""
+def test_a_key_field_only_in_the_completion_applies_to_the_invocation() -> None:
     written = ('0,"type":"invoke","f":"write","value":2', '0,"type":"ok","f":"write","key":"x","value":2')
     first = ('0,"type":"invoke","f":"write","key":"x","value":1', '0,"type":"ok","f":"write","key":"x","value":1')
     read = ('1,"type":"invoke","f":"read"', '1,"type":"ok","f":"read","key":"x","value":1')
@@ -223,13 +223,13 @@ def test_a_key_that_stands_in_the_answer_alone_is_that_of_the_question() -> None
     )
 
 
-def test_an_answer_about_another_key_is_refused() -> None:
+def test_a_completion_for_another_key_is_rejected() -> None:
     text = lines_of('0,"type":"invoke","f":"read","key":"y"', '0,"type":"ok","f":"read","key":"x","value":1')
     with refusal("h:2:…" + quote("errors.is-not", expected=quote("formats.asked-about", key="y", line=1))):
         history(text)
 
 
-def test_an_update_of_a_key_that_nothing_names_may_have_been_of_any() -> None:
+def test_an_update_without_a_key_may_apply_to_any_key() -> None:
     asked = [f'0,"type":"{type_}","f":"write","key":"x","value":1' for type_ in ("invoke", "ok")]
     lost = [f'0,"type":"{type_}","f":"write","value":2' for type_ in ("invoke", "ok")]
     read = ['1,"type":"invoke","f":"read","key":"x"', '1,"type":"ok","f":"read","key":"x","value":2']
@@ -237,8 +237,8 @@ def test_an_update_of_a_key_that_nothing_names_may_have_been_of_any() -> None:
     assert judged(lines_of(*asked, *read), "register") == "invalid"
 
 
-def test_a_question_about_all_keys_lacks_none() -> None:
-    """Where no other of its kind has one: a snapshot of a bank."""
+def test_a_read_needs_no_key_if_no_other_read_has_one() -> None:
+    """A bank's snapshot is such a read."""
     moved = [f'0,"type":"{type_}","f":"deposit","key":"a","value":1' for type_ in ("invoke", "ok")]
     read = ['1,"type":"invoke","f":"read"', '1,"type":"ok","f":"read","value":1']
     assert [op.f for op in history(lines_of(*moved, *read)).operations] == ["deposit", "read"]

@@ -1,4 +1,4 @@
-"""A transaction is answered with the steps that it was asked; another answer is refused, not judged."""
+"""A transaction's completion must have the steps of its invocation."""
 
 import io
 
@@ -28,7 +28,7 @@ OTHERWISE = {
 
 
 def as_json(value: str) -> str:
-    """The same steps, one object a line."""
+    """Convert EDN steps to JSON."""
     for edn, json in ((":done", '"done"'), ("nil", "null"), (" ", ","), (":append", '"append"'), (":r", '"r"')):
         value = value.replace(edn, json)
     return value.replace(":w", '"w"')
@@ -46,7 +46,7 @@ def written(form: str, end: str, value: str) -> bytes:
 
 @pytest.mark.parametrize("form", ["edn", "log", "json"])
 @pytest.mark.parametrize("what", OTHERWISE)
-def test_an_answer_to_something_else_is_refused_with_both_lines(what: str, form: str) -> None:
+def test_a_mismatched_completion_is_rejected_with_both_line_numbers(what: str, form: str) -> None:
     with pytest.raises(BadInput) as caught:
         read_history(io.BytesIO(written(form, "ok", OTHERWISE[what])), "h")
     assert "h:2:" in str(caught.value)
@@ -56,18 +56,18 @@ def test_an_answer_to_something_else_is_refused_with_both_lines(what: str, form:
 @pytest.mark.parametrize("form", ["edn", "log", "json"])
 @pytest.mark.parametrize("end", ["fail", "info"])
 @pytest.mark.parametrize("value", ["nil", "[[:append 7 1]]", "[]", ":done", ASKED])
-def test_what_did_not_succeed_may_say_less(value: str, end: str, form: str) -> None:
+def test_a_fail_or_info_completion_may_omit_steps(value: str, end: str, form: str) -> None:
     (op,) = read_history(io.BytesIO(written(form, end, value)), "h").operations
     assert [step[1:] for step in op.value] == [(7, 1), (8, None), (9, 2)]
 
 
-def test_a_step_may_be_spelt_in_full_in_the_answer() -> None:
+def test_a_completion_may_use_long_step_names() -> None:
     told = "[[:append 7 1] [:read 8 5] [:write 9 2]]"
     (op,) = read_history(io.BytesIO(written("edn", "ok", told)), "h").operations
     assert [step[2] for step in op.value] == [1, 5, 2]
 
 
-def test_an_ok_without_a_value_says_nothing_of_reads() -> None:
+def test_an_ok_without_a_value_drops_the_read_steps() -> None:
     recorded = read_history(io.BytesIO(written("edn", "ok", "nil")), "h")
     assert [step[1:] for step in recorded.operations[0].value] == [(7, 1), (9, 2)]
     assert recorded.notes == (tr("formats.silent", count=1),)

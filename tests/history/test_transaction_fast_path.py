@@ -1,4 +1,4 @@
-"""Transactions read by the shortcut are what they are when read form by form."""
+"""The fast path for transactions reads the same steps as the full EDN parser."""
 
 import io
 
@@ -19,7 +19,7 @@ LINE = "{:process 0, :type :%s, :f :txn, :value %s}\n"
         '[[:r "a b" [1 [2]]] [:mine 1 2]]',
     ],
 )
-def test_the_shortcut_reads_what_a_reader_of_forms_reads(value: str) -> None:
+def test_fast_path_matches_the_full_parser(value: str) -> None:
     alone, *others = read_history(
         io.BytesIO((LINE % ("invoke", value) + (LINE % ("ok", value) + LINE % ("invoke", value)) * 2).encode()), "h"
     ).operations

@@ -1,4 +1,4 @@
-"""A history as text, whole."""
+"""Writing a history as EDN or JSON lines."""
 
 from __future__ import annotations
 
@@ -59,19 +59,19 @@ JSON = r"""
 """  # noqa: E501 - one event is one line
 
 
-def test_a_history_is_jepsens_edn_one_map_a_line():
+def test_edn_output_has_one_jepsen_map_per_line():
     assert list(edn_lines(shift())) == EDN.strip().splitlines()
 
 
-def test_a_history_is_json_one_object_a_line():
+def test_json_output_has_one_object_per_line():
     lines = list(json_lines(shift()))
     assert lines == JSON.strip().splitlines()
     assert [json.loads(line)["index"] for line in lines] == list(range(9))
 
 
 @pytest.mark.parametrize("lines", [edn_lines, json_lines], ids=["edn", "json"])
-def test_lines_are_numbered_from_the_first_on_without_a_gap(lines):
-    """What was asked, in the first line, has a number as well; a job under a lock has no line, and leaves none out."""
+def test_line_indexes_are_consecutive_from_zero(lines):
+    """The metadata line has an index too. A job under a lock has no line, and leaves no gap."""
     history = shift()
     errand = Operation(
         id=4, process=3, group="eu", f=next(iter(COMPOSITE_OPERATIONS)), key="k0", value=None, at=95_000, called=-1
@@ -84,8 +84,8 @@ def test_lines_are_numbered_from_the_first_on_without_a_gap(lines):
     assert (found.workload, found.notes, len(found.operations)) == ("register", (), 4)
 
 
-def test_a_first_line_without_a_number_is_read():
-    """As an older capgame wrote it."""
+def test_a_metadata_line_without_an_index_is_accepted():
+    """Older releases wrote it that way."""
     lines = [
         "{:process :about, :type :info, :f :register, :value {}}",
         '{:process 0, :type :invoke, :f :read, :value ["k3" nil], :time 1000, :index 0}',
@@ -93,7 +93,7 @@ def test_a_first_line_without_a_number_is_read():
     assert read_history(io.BytesIO("\n".join(lines).encode()), "h").workload == "register"
 
 
-def test_what_a_level_says_cannot_break_a_line():
+def test_control_characters_in_a_note_are_escaped():
     history = History()
     history.note("nemesis", 0, 'say "one"\n:two \x1b[31m')
     assert list(edn_lines(history)) == [

@@ -56,20 +56,20 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
         ("return Ok(newest.value, self.name)", "return newest", "not-a-reply"),
     ],
 )
-def test_a_misuse_of_the_node_says_what_to_write(tmp_path: Path, old: str, new: str, message: str) -> None:
+def test_misusing_the_node_api_says_what_to_write_instead(tmp_path: Path, old: str, new: str, message: str) -> None:
     result = run_changed(tmp_path, old, new)
     assert result.returncode == 70
     assert quote(f"authoring.{message}") in result.stderr
 
 
 @pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
-def test_a_computed_float_is_still_a_duration(tmp_path: Path, within: str) -> None:
+def test_a_computed_float_is_accepted_as_a_duration(tmp_path: Path, within: str) -> None:
     assert run_changed(tmp_path, QUORUM, f"within={within}").returncode == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("view", "code"), [(VIEW, 0), ("    def other(self):\n", 70)])
-def test_a_report_needs_only_a_view_and_says_so(tmp_path: Path, view: str, code: int) -> None:
+def test_a_report_needs_a_view_method_and_says_so_if_it_is_missing(tmp_path: Path, view: str, code: int) -> None:
     replay = str(tmp_path / "night.capreplay")
     assert run_changed(tmp_path, VIEW, VIEW, "run", NIGHT, "--until", "5s", "--save", replay).returncode == 0
     result = run_changed(tmp_path, VIEW, view, "report", replay, "--out", str(tmp_path / "night.html"))

@@ -1,4 +1,4 @@
-"""CP, AP and neither, checked against runs in which every node in turn is cut off with its customers."""
+"""The labels CP, AP and neither, checked against runs that partition each node in turn with its clients."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def level_with(offer, workload):
 
 
 @pytest.mark.parametrize(("offer", "workload", "expected"), CASES)
-def test_the_label_is_what_a_run_shows(offer, workload, expected):
+def test_the_label_matches_linearizability_and_availability_under_partitions(offer, workload, expected):
     level = level_with(offer, workload)
     assert strategy_card(configure_run(level)).label is expected
     run = run_level(level, moves=FAILOVER if PB in offer and "auto" not in offer else (), traced=False)
@@ -189,7 +189,7 @@ def test_a_run_keeps_its_label_only_if_its_history_agrees(name, play, offered, e
 
 
 @pytest.mark.parametrize(("drift", "expected"), [("", CP), ("  - {at: 1s, clock: n1, drift: -80%}\n", NEITHER)])
-def test_a_level_that_allows_stale_reads_cannot_vouch_for_a_lease_on_a_bad_clock(drift, expected):
+def test_lease_reads_under_drift_lose_the_cp_label_even_if_stale_reads_are_allowed(drift, expected):
     text = LEVEL.format(offer="is: raft, leader: n1, reads: lease", workload=REGISTER, promote="")
     run = run_level(load_text(text.replace("faults:\n", "faults:\n" + drift).replace("50%}", "50%, model: eventual}")))
     assert not run.result.anomalies

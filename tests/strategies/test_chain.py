@@ -19,14 +19,14 @@ FIVE = {f"n{number}": "dc" for number in range(1, 6)}
 
 
 def line(nodes: dict[str, str] = FOUR, **knobs: str) -> Lab:
-    """Everybody a millisecond apart, without jitter."""
+    """Return a chain with 1 ms between nodes and no jitter."""
     lab = Lab("chain", nodes=nodes, jitter_ppm=0, **knobs)
     lab.advance(500 * MS)
     return lab
 
 
 def chain(lab: Lab, asks: str = "n2") -> tuple[str, ...]:
-    """Who is in it, as far as this node knows."""
+    """Return the chain's members, as known to one node."""
     members: tuple[str, ...] = lab.node(asks).register.configuration.chain
     return members
 
@@ -34,8 +34,8 @@ def chain(lab: Lab, asks: str = "n2") -> tuple[str, ...]:
 # ── CR 3.1: without failures
 
 
-def test_an_update_is_answered_once_it_has_been_down_and_up_the_chain() -> None:
-    """Three hops each way, a sync on each of four disks, and the customer's road."""
+def test_a_write_is_acknowledged_after_a_round_trip_along_the_chain() -> None:
+    """Three hops each way, four disk syncs, and the client's round trip."""
     lab = line()
     asked = lab.write("n1", 7)
     lab.advance(S)
@@ -45,7 +45,7 @@ def test_an_update_is_answered_once_it_has_been_down_and_up_the_chain() -> None:
     assert lab.settled() == {"n1": 7, "n2": 7, "n3": 7, "n4": 7}
 
 
-def test_any_node_hands_updates_to_the_head_and_questions_to_the_tail() -> None:
+def test_any_node_forwards_writes_to_the_head_and_reads_to_the_tail() -> None:
     lab = line()
     lab.write("n3", 7)
     lab.advance(S)
@@ -62,8 +62,8 @@ def test_the_tail_answers_from_its_own_copy_at_once() -> None:
     assert asked.replied - asked.at == 2 * MS
 
 
-def test_whoever_is_nearer_to_the_head_has_all_that_others_have() -> None:
-    """Update Propagation: at every instant of a busy second."""
+def test_each_log_contains_the_logs_of_its_successors() -> None:
+    """The Update Propagation invariant, checked after each of many writes."""
     lab = line()
     for value in range(1, 50):
         lab.write("n1", value)
@@ -80,7 +80,7 @@ def test_whoever_is_nearer_to_the_head_has_all_that_others_have() -> None:
 
 
 def test_when_the_tail_fails_its_predecessor_is_the_tail() -> None:
-    """What was on its way to the old tail is committed by the new one, and its customer is answered."""
+    """The new tail commits the write in flight, and its client gets a reply."""
     lab = line(detect="600ms")
     lab.crash("n4")
     asked = lab.write("n1", 7)
@@ -94,7 +94,7 @@ def test_when_the_tail_fails_its_predecessor_is_the_tail() -> None:
 
 
 def test_when_the_head_fails_its_successor_is_the_head() -> None:
-    """What only the head had is gone, and nobody was told otherwise; a retry is done once."""
+    """A write that only the head had is lost unacknowledged, and its retry succeeds."""
     lab = line(detect="600ms")
     lab.cut("n1", "n2")
     asked = lab.write("n1", 7)
@@ -109,8 +109,8 @@ def test_when_the_head_fails_its_successor_is_the_head() -> None:
     assert lab.cluster.reached["head-failed-over"] == 1
 
 
-def test_a_retry_of_what_had_arrived_is_done_once() -> None:
-    """The head dies after it has passed the add on; its customer asks again."""
+def test_a_retry_across_a_head_failover_is_applied_once() -> None:
+    """The head crashes after passing the add on."""
     lab = Lab("chain", nodes=FOUR, jitter_ppm=0, sequential=Counter(), detect="600ms")
     lab.update("n1", "add", 5, identity=1)
     lab.advance(6 * MS)
@@ -122,8 +122,7 @@ def test_a_retry_of_what_had_arrived_is_done_once() -> None:
     assert lab.settled() == {"n2": 5, "n3": 5, "n4": 5}
 
 
-def test_when_a_middle_fails_its_predecessor_sends_again() -> None:
-    """Sent: what the one that failed may not have passed on."""
+def test_when_a_middle_node_fails_its_predecessor_resends() -> None:
     lab = line(detect="600ms")
     lab.cut("n2", "n3")
     asked = lab.write("n1", 7)
@@ -134,8 +133,8 @@ def test_when_a_middle_fails_its_predecessor_sends_again() -> None:
     assert lab.cluster.reached["middle-removed"] == 1
 
 
-def test_a_broken_link_costs_one_of_the_two_and_it_comes_back_at_the_tail() -> None:
-    """Neither is silent to all; without a change nobody could write."""
+def test_a_broken_link_moves_one_of_its_nodes_to_the_tail() -> None:
+    """Neither node is unreachable for all others, but no write could pass without a change."""
     lab = line(detect="600ms")
     lab.cut("n1", "n2")
     lab.advance(4 * S)
@@ -145,8 +144,8 @@ def test_a_broken_link_costs_one_of_the_two_and_it_comes_back_at_the_tail() -> N
     assert isinstance(asked.reply, Ok)
 
 
-def test_the_first_word_of_an_epoch_that_comes_again_takes_nothing_back() -> None:
-    """Its answers never reached n2, so n2 tells the next incarnation of n3 all of it again, from the beginning."""
+def test_resending_an_epoch_from_its_start_does_not_truncate_the_log() -> None:
+    """n3's acknowledgements never reached n2, so n2 resends everything after n3 restarts."""
     lab = Lab("chain", nodes={"n1": "dc", "n2": "dc", "n3": "dc"}, jitter_ppm=0)
     lab.cluster.network.cut([("n3", "n2")])
     lab.advance(1500 * MS)
@@ -164,8 +163,7 @@ def test_the_first_word_of_an_epoch_that_comes_again_takes_nothing_back() -> Non
     assert lab.settled() == {"n1": 3, "n2": 3, "n3": 3}
 
 
-def test_a_head_whose_disk_lied_stops_nobody() -> None:
-    """What it lost is lost in a chain that counts on it; what is written after that is kept."""
+def test_the_chain_accepts_writes_after_the_head_loses_synced_data() -> None:
     lab = line()
     lab.cluster.machines["n1"].forget_syncs(True)
     for value in (1, 2, 3):
@@ -182,8 +180,7 @@ def test_a_head_whose_disk_lied_stops_nobody() -> None:
     assert [lab.settled()[name] for name in ("n1", "n2", "n3")] == [4, 4, 4]
 
 
-def test_all_lose_power_and_nothing_acknowledged_is_lost() -> None:
-    """Unsynced content is gone; who boots goes on where its disk is."""
+def test_acknowledged_writes_survive_a_power_loss_on_all_nodes() -> None:
     lab = line(detect="off")
     for value in range(1, 20):
         lab.write("n1", value)
@@ -204,7 +201,7 @@ def test_all_lose_power_and_nothing_acknowledged_is_lost() -> None:
 # ── CR 3.3: coming back
 
 
-def test_who_comes_back_is_brought_up_to_date_and_is_the_tail() -> None:
+def test_a_restarted_node_catches_up_and_joins_as_the_tail() -> None:
     lab = line(detect="600ms")
     lab.crash("n1")
     lab.advance(2 * S)
@@ -219,8 +216,7 @@ def test_who_comes_back_is_brought_up_to_date_and_is_the_tail() -> None:
     assert lab.cluster.reached["rejoined-at-tail"] == 1
 
 
-def test_nobody_waits_for_who_comes_back() -> None:
-    """Updates are answered as quickly as ever while it is told what it missed."""
+def test_a_rejoining_node_does_not_delay_writes() -> None:
     lab = line(detect="600ms")
     lab.crash("n4")
     lab.advance(3 * S)
@@ -234,8 +230,8 @@ def test_nobody_waits_for_who_comes_back() -> None:
     assert max(one.replied - one.at for one in asked) < 30 * MS
 
 
-def test_a_wiped_head_comes_back_with_everything_and_with_a_vote() -> None:
-    """An empty head would have everybody throw away what they have."""
+def test_a_wiped_head_rejoins_with_all_data_and_regains_its_vote() -> None:
+    """An empty head would make the others discard their data."""
     lab = line(detect="600ms")
     lab.write("n1", 7)
     lab.advance(S)
@@ -249,8 +245,7 @@ def test_a_wiped_head_comes_back_with_everything_and_with_a_vote() -> None:
     assert lab.settled() == dict.fromkeys(FOUR, 7)
 
 
-def test_who_has_just_come_is_never_the_head() -> None:
-    """It may lack what was committed while it came: until it says that it has it, others must be in front."""
+def test_a_newly_joined_node_cannot_become_head_until_it_has_caught_up() -> None:
     now = ChainConfiguration(3, ("n1", "n2"), ("n1", "n2", "n3")).with_chain(("n1", "n2", "n3"))
     assert (now.epoch, now.fresh) == (4, ("n3",))
     assert now.with_chain(("n3",)) == now
@@ -258,8 +253,8 @@ def test_who_has_just_come_is_never_the_head() -> None:
 
 
 @pytest.mark.parametrize("trouble", ["restart", "full disk"])
-def test_who_is_slow_to_take_the_state_is_not_buried_under_copies_of_it(trouble: str) -> None:
-    """The first state is meant for a former incarnation, or is dropped; each takes longer than the wait for it."""
+def test_a_slow_joiner_is_not_flooded_with_state_transfers(trouble: str) -> None:
+    """The first transfer is lost to a restart or a full disk, and each takes longer than the retry interval."""
     lab = Lab("chain", nodes=FOUR)
     for key in range(40):
         lab.write("n1", key + 1, f"k{key}")
@@ -285,8 +280,8 @@ def test_who_is_slow_to_take_the_state_is_not_buried_under_copies_of_it(trouble:
 # ── the configuration manager
 
 
-def test_a_tail_that_was_left_out_answers_nothing_and_the_new_one_waits_for_it() -> None:
-    """It may answer while it holds a lease; the new chain commits after that. Never do both speak."""
+def test_a_removed_tail_stops_reading_before_the_new_chain_commits() -> None:
+    """It may answer while its lease lasts, so the new chain waits for that lease."""
     lab = line(detect="600ms")
     lab.cut("n4", "n1 n2 n3")
     written, old, asked = None, [], []
@@ -305,8 +300,8 @@ def test_a_tail_that_was_left_out_answers_nothing_and_the_new_one_waits_for_it()
     assert max(one.replied for one in old) < written.replied
 
 
-def test_a_head_that_was_left_out_commits_nothing() -> None:
-    """It reaches its old successor, which knows of another epoch."""
+def test_a_removed_head_commits_nothing() -> None:
+    """It reaches its old successor, which is in a newer epoch."""
     lab = line(FIVE, detect="off")
     lab.cut("n1", "n2 n3 n4 n5")
     late = lab.write("n1", 7)
@@ -321,8 +316,7 @@ def test_a_head_that_was_left_out_commits_nothing() -> None:
     assert lab.settled() == dict.fromkeys(FIVE, 0)
 
 
-def test_a_chain_needs_a_majority_of_all_nodes() -> None:
-    """Two of five are left: nothing changes, nothing is answered; a third one comes back, and it goes on."""
+def test_reconfiguration_needs_a_majority_of_all_nodes() -> None:
     lab = line(FIVE, detect="600ms")
     for name in ("n3", "n4", "n5"):
         lab.crash(name)
@@ -340,8 +334,8 @@ def test_a_chain_needs_a_majority_of_all_nodes() -> None:
     assert asked.reply == Ok(8, "n1")
 
 
-def test_who_is_left_goes_on_by_force_with_all_that_was_committed() -> None:
-    """And the others come in behind it again, though they have no vote any more."""
+def test_force_keeps_committed_writes_on_the_surviving_node() -> None:
+    """The other nodes can then rejoin behind it."""
     lab = line()
     lab.write("n1", 7)
     lab.advance(S)
@@ -362,8 +356,8 @@ def test_who_is_left_goes_on_by_force_with_all_that_was_committed() -> None:
     assert lab.settled() == {"n1": 8, "n2": 8}
 
 
-def test_a_chain_made_by_force_beside_a_living_one_splits_it() -> None:
-    """Both answer. When they meet, the one that was forced stays, and what the other had done is gone."""
+def test_forcing_a_chain_beside_a_live_one_causes_split_brain() -> None:
+    """Both accept writes. After the heal the forced chain wins, and the other's writes are lost."""
     lab = line(detect="600ms")
     lab.cut("n1", "n2 n3 n4")
     lab.advance(3 * S)
@@ -383,7 +377,7 @@ def test_a_chain_made_by_force_beside_a_living_one_splits_it() -> None:
     assert lab.settled("k1") == dict.fromkeys(FOUR, 0)
 
 
-def test_nothing_is_detected_where_it_is_off() -> None:
+def test_with_detection_off_a_crash_blocks_writes_until_reconfigured() -> None:
     lab = line(detect="off")
     lab.crash("n3")
     asked = lab.write("n1", 7)
@@ -394,7 +388,7 @@ def test_nothing_is_detected_where_it_is_off() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_whoever_the_operator_left_out_stays_out() -> None:
+def test_a_node_removed_by_the_operator_does_not_rejoin_by_itself() -> None:
     lab = line(detect="600ms")
     assert lab.operate("reconfigure", "n4", "n2", "n1") is None
     lab.advance(4 * S)
@@ -413,7 +407,7 @@ def test_whoever_the_operator_left_out_stays_out() -> None:
         ("n1 n5", tr("strategies.no-answer", name="n5")),
     ],
 )
-def test_refusals_say_why(names: str, why: str) -> None:
+def test_an_invalid_reconfigure_is_refused_with_a_reason(names: str, why: str) -> None:
     lab = line(FIVE, detect="off")
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(2 * S)
@@ -421,8 +415,8 @@ def test_refusals_say_why(names: str, why: str) -> None:
     assert lab.operate("reconfigure", *names.split()) == why
 
 
-def test_who_misses_whom_decides_who_goes() -> None:
-    """Whom more miss; of equals the one nearer to the tail; never the last one."""
+def test_the_node_that_most_peers_cannot_reach_is_removed() -> None:
+    """Ties remove the node nearer the tail. The last node is never removed."""
     line = ("n1", "n2", "n3", "n4")
     assert remove_unreachable(line, {}) == line
     assert remove_unreachable(line, {"n1": ("n3",)}) == line  # they are no neighbours
@@ -435,7 +429,7 @@ def test_who_misses_whom_decides_who_goes() -> None:
 # ── CRAQ 2.3
 
 
-def test_any_member_answers_what_is_clean() -> None:
+def test_any_member_serves_reads_of_clean_keys() -> None:
     lab = line(reads="clean")
     lab.write("n1", 7)
     lab.advance(S)
@@ -445,8 +439,7 @@ def test_any_member_answers_what_is_clean() -> None:
     assert all(one.replied - one.at == 2 * MS for one in asked)
 
 
-def test_who_has_a_dirty_version_asks_the_tail_and_answers_the_clean_one() -> None:
-    """n2 has 8, n4 has not: the answer is 7; another key is clean all the time."""
+def test_a_read_of_a_dirty_key_asks_the_tail_for_the_committed_version() -> None:
     lab = line(reads="clean", detect="off")
     lab.write("n1", 7)
     lab.advance(S)
@@ -465,8 +458,7 @@ def test_who_has_a_dirty_version_asks_the_tail_and_answers_the_clean_one() -> No
     assert again.reply == Ok(8, "n2")
 
 
-def test_the_operator_may_have_a_node_answer_from_its_copy() -> None:
-    """Cut off and without a lease: old, and said to be wanted so."""
+def test_stale_reads_can_be_enabled_on_an_isolated_node() -> None:
     lab = line()
     lab.cut("n4", "n1 n2 n3")
     lab.advance(2 * S)
@@ -482,7 +474,7 @@ def test_the_operator_may_have_a_node_answer_from_its_copy() -> None:
 # ── before any run, and for humans
 
 
-def test_what_a_cut_does_to_a_side() -> None:
+def test_partition_outcome_for_each_side() -> None:
     geography = line().cluster.geography
     geography = replace(geography, chain=("n4", "n3", "n2", "n1"))
     cases = {
@@ -498,7 +490,7 @@ def test_what_a_cut_does_to_a_side() -> None:
     assert chain_forecast.baseline_latency(geography, {"reads": "tail"}, "n1", "read").total_us == 0
 
 
-def test_a_view_says_its_place_and_whom_it_waits_for() -> None:
+def test_node_view_shows_the_role_and_the_awaited_successor() -> None:
     lab = line(detect="off")
     lab.crash("n3")
     for value in range(5):

@@ -1,4 +1,4 @@
-"""The parts of a chain's replica, each by itself."""
+"""Unit tests of a chain replica's components."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from capgame.values.log import LogEntry
 
 
 class Voter(Strategy):
-    """Agrees on a configuration, tells others that it is there, and does nothing else."""
+    """A node with only the configuration register and the failure detector."""
 
     knobs = KNOBS
 
@@ -44,8 +44,8 @@ def without_last(now: ChainConfiguration) -> ChainConfiguration:
     return now.with_chain(now.chain[:-1])
 
 
-def test_of_two_changes_at_once_one_follows_the_other_or_is_none() -> None:
-    """Compare-and-set: no two proposers make their changes from the same value."""
+def test_concurrent_configuration_changes_are_serialized() -> None:
+    """The register is a compare-and-set: two proposers never both change the same value."""
     voters = lab()
     for name in ("n1", "n2"):
         voters.node(name).spawn(voters.node(name).register.change, without_last)
@@ -55,7 +55,7 @@ def test_of_two_changes_at_once_one_follows_the_other_or_is_none() -> None:
     assert registers[0].epoch == 4 - len(registers[0].configuration.chain)
 
 
-def test_without_a_majority_nothing_is_changed() -> None:
+def test_a_minority_cannot_change_the_configuration() -> None:
     voters = lab()
     voters.cut("n1", "n2 n3")
     voters.node("n1").spawn(voters.node("n1").register.change, without_last)
@@ -63,7 +63,7 @@ def test_without_a_majority_nothing_is_changed() -> None:
     assert epochs(voters) == [1, 1, 1]
 
 
-def test_who_hears_no_majority_has_no_lease_soon_after() -> None:
+def test_a_node_cut_off_from_the_majority_loses_its_lease() -> None:
     voters = lab()
     voters.advance(500 * MS)
     voters.cut("n1", "n2 n3")

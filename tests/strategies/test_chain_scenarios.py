@@ -1,7 +1,4 @@
-"""A chain fails as its papers and the gray-failure people say: it is as slow as its slowest member.
-
-See `golden.py`.
-"""
+"""A gray failure of chain replication: the chain is as slow as its slowest member."""
 
 from __future__ import annotations
 
@@ -22,10 +19,9 @@ SLOW = 150  # times its millisecond an operation
 
 
 def slowest_member(kernel: Kernel) -> Lab:
-    """One of four gets tired. Its beats are on time, so nobody takes it out, until the operator does.
+    """Slow down one of four nodes. Its heartbeats stay on time, so only the operator removes it.
 
-    Writes wait for it one behind the other; questions are the tail's, and are answered as ever. In the end it is well
-    again, and comes in at the tail.
+    Writes queue behind it, while the tail serves reads as usual. Once it has recovered, it rejoins as the tail.
     """
     lab = Lab("chain", nodes=FOUR, kernel=kernel, jitter_ppm=0)
     lab.later(1 * S, lab.write, "n1", 1)
@@ -45,20 +41,18 @@ def slowest_member(kernel: Kernel) -> Lab:
 
 
 def slow(lab: Lab, node: str, factor: int) -> None:
-    """A fault of the machine, and not of any wire."""
+    """Slow down a machine, leaving its links alone."""
     lab.timeline.record(f"slow {node} x{factor}")
     lab.cluster.machines[node].slow(factor)
 
 
-def test_the_story_is_as_recorded() -> None:
-    """Customers, faults, moves, and what nodes noted."""
+def test_transcript_matches_the_golden_file() -> None:
     told = slowest_member(SteppedTimeline).transcript()
     golden = GOLDEN / "chain-slowest-member.txt"
     check_golden(golden, told)
 
 
-def test_stepped_and_live_tell_the_same_story() -> None:
-    """The digest covers every message."""
+def test_stepped_and_live_kernels_give_equal_digests() -> None:
     runs = [slowest_member(kernel) for kernel in (SteppedTimeline, LiveTimeline)]
     assert runs[0].timeline.trace.digest == runs[1].timeline.trace.digest
 
@@ -68,8 +62,7 @@ def took(asked: PendingRequest) -> int:
     return asked.replied - asked.at
 
 
-def test_nobody_is_answered_quicker_than_the_slowest_can() -> None:
-    """And each later one waits for those before it; without the slow one they take what they took."""
+def test_writes_are_as_slow_as_the_slowest_member_until_it_is_removed() -> None:
     lab = slowest_member(SteppedTimeline)
     writes = {one.request.value: took(one) for one in lab.asked.values() if hasattr(one.request, "value")}
     reads = [took(one) for one in lab.asked.values() if not hasattr(one.request, "value")]

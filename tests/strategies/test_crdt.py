@@ -1,4 +1,4 @@
-"""CRDTs answer by themselves, and come together: what each type does, and what gossip may meet on its way."""
+"""The CRDT strategy: each data type, gossip, crashes and full disks."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def value(asked: PendingRequest) -> Any:
 
 
 def shown(lab: Lab, f: str = "read", key: str = "k0", nodes: tuple[str, ...] = NODES) -> list[Any]:
-    """What replicas answer, asked now."""
+    """Return what each replica answers now."""
     asked = [lab.query(node, f, key) for node in nodes]
     lab.advance(10 * MS)
     return [value(each) for each in asked]
@@ -34,8 +34,7 @@ def shown(lab: Lab, f: str = "read", key: str = "k0", nodes: tuple[str, ...] = N
 # ── alone
 
 
-def test_an_update_is_answered_once_it_is_on_the_own_disk() -> None:
-    """A sync takes a millisecond; nobody else is asked, even when everybody is out of reach."""
+def test_an_update_is_acknowledged_after_the_local_sync() -> None:
     lab = Lab("crdt", sequential=Counter(), jitter_ppm=0)
     lab.cut("n3", "n1 n2")
     asked = lab.update("n3", "add", 2)
@@ -44,8 +43,7 @@ def test_an_update_is_answered_once_it_is_on_the_own_disk() -> None:
     assert shown(lab) == [0, 0, 2]
 
 
-def test_a_limit_holds_in_one_replica_only() -> None:
-    """The truthful no of one, and what two pay out together."""
+def test_partitioned_replicas_can_overdraw_an_account_together() -> None:
     lab = Lab("crdt", sequential=Bank(100))
     lab.cut("n3", "n1 n2")
     here, there = lab.update("n1", "withdraw", 80), lab.update("n3", "withdraw", 80)
@@ -58,7 +56,7 @@ def test_a_limit_holds_in_one_replica_only() -> None:
     assert shown(lab, "balance") == [-60] * 3
 
 
-def test_a_transfer_reaches_two_accounts() -> None:
+def test_a_transfer_updates_both_accounts() -> None:
     lab = Lab("crdt", sequential=Bank(100))
     lab.update("n1", "transfer", ("k1", 30))
     lab.update("n2", "transfer", ("k0", 5))
@@ -67,7 +65,7 @@ def test_a_transfer_reaches_two_accounts() -> None:
     assert shown(lab, "balance", "k1") == [130] * 3
 
 
-def test_compare_and_set_is_refused_and_a_lock_is_no_object_for_it() -> None:
+def test_cas_and_locks_are_refused() -> None:
     lab = Lab("crdt")
     asked = lab.update("n1", "cas", (0, 1))
     lab.advance(100 * MS)
@@ -80,7 +78,7 @@ def test_compare_and_set_is_refused_and_a_lock_is_no_object_for_it() -> None:
 
 
 @pytest.mark.parametrize("type_", ["delta", "op"])
-def test_both_sides_of_a_cut_are_in_the_sum(type_: str) -> None:
+def test_a_counter_includes_both_sides_after_a_partition_heals(type_: str) -> None:
     lab = Lab("crdt", sequential=Counter(), type=type_)
     lab.cut("n3", "n1 n2")
     for n in range(20):
@@ -92,7 +90,7 @@ def test_both_sides_of_a_cut_are_in_the_sum(type_: str) -> None:
     assert shown(lab) == [20] * 3
 
 
-def test_deltas_reach_those_who_cannot_talk_through_a_third() -> None:
+def test_deltas_are_relayed_through_a_third_node() -> None:
     lab = Lab("crdt", sequential=Counter(), nodes=ISLANDS)
     lab.cut("n1", "n3")
     lab.update("n1", "add", 1)
@@ -100,7 +98,7 @@ def test_deltas_reach_those_who_cannot_talk_through_a_third() -> None:
     assert shown(lab) == [1, 1, 1]
 
 
-def test_operations_only_come_from_who_took_them() -> None:
+def test_operations_are_not_relayed() -> None:
     lab = Lab("crdt", sequential=Counter(), nodes=ISLANDS, type="op")
     lab.cut("n1", "n3")
     lab.update("n1", "add", 1)
@@ -112,7 +110,7 @@ def test_operations_only_come_from_who_took_them() -> None:
 
 
 @pytest.mark.parametrize(("type_", "exact"), [("delta", True), ("op", True), ("op-unchecked", False)])
-def test_what_the_network_brings_twice_counts_once_if_somebody_looks(type_: str, exact: bool) -> None:
+def test_duplicated_messages_count_once_unless_deduplication_is_off(type_: str, exact: bool) -> None:
     lab = Lab("crdt", sequential=Counter(), type=type_)
     lab.disturb(duplicate_ppm=500_000, loss_ppm=200_000)
     for _ in range(30):
@@ -126,8 +124,8 @@ def test_what_the_network_brings_twice_counts_once_if_somebody_looks(type_: str,
     assert lab.cluster.reached["heard-twice"] > 0
 
 
-def test_more_than_a_message_holds_follows_as_soon_as_it_is_heard() -> None:
-    """With ten seconds between rounds, a thousand updates do not take five of them."""
+def test_a_backlog_is_sent_without_waiting_for_the_next_round() -> None:
+    """With ten seconds between rounds, a thousand updates must not take five rounds."""
     lab = Lab("crdt", sequential=Counter(), gossip="10s")
     for _ in range(1_000):
         lab.update("n1", "add", 1)
@@ -135,7 +133,7 @@ def test_more_than_a_message_holds_follows_as_soon_as_it_is_heard() -> None:
     assert shown(lab) == [1_000] * 3
 
 
-def test_who_was_gone_too_long_gets_the_whole_state() -> None:
+def test_a_replica_too_far_behind_gets_the_full_state() -> None:
     lab = Lab("crdt", sequential=Counter())
     lab.cut("n3", "n1 n2")
     for _ in range(50):
@@ -150,8 +148,8 @@ def test_who_was_gone_too_long_gets_the_whole_state() -> None:
     assert lab.cluster.reached["whole-state-sent"] > 0
 
 
-def test_operations_that_waited_long_still_arrive_one_by_one() -> None:
-    """There is no whole state of a sum that could be taken in beside another."""
+def test_op_based_replicas_catch_up_without_a_full_state() -> None:
+    """The full state of an op-based counter cannot be merged."""
     lab = Lab("crdt", sequential=Counter(), type="op")
     lab.cut("n3", "n1 n2")
     lab.update("n3", "add", 1)
@@ -164,7 +162,7 @@ def test_operations_that_waited_long_still_arrive_one_by_one() -> None:
     assert shown(lab) == [5_001] * 3
 
 
-def test_a_shorter_interval_counts_at_once() -> None:
+def test_a_shorter_gossip_interval_takes_effect_at_once() -> None:
     lab = Lab("crdt", sequential=Counter(), gossip="20s")
     lab.advance(25 * S)  # all have told what they had
     lab.update("n1", "add", 3)
@@ -173,8 +171,7 @@ def test_a_shorter_interval_counts_at_once() -> None:
     assert shown(lab) == [3, 3, 3]
 
 
-def test_quiet_replicas_are_quiet() -> None:
-    """Once everybody has heard everything, nobody says anything any more."""
+def test_converged_replicas_stop_gossiping() -> None:
     lab = Lab("crdt", sequential=Counter())
     lab.update("n1", "add", 1)
     lab.advance(5 * S)
@@ -187,7 +184,7 @@ def test_quiet_replicas_are_quiet() -> None:
 # ── sets and registers
 
 
-def test_an_add_wins_over_a_removal_that_had_not_seen_it_and_what_is_removed_stays_away() -> None:
+def test_an_add_wins_over_a_concurrent_remove_and_observed_removes_stay() -> None:
     lab = Lab("crdt", sequential=Cart())
     lab.update("n1", "add", 7)
     lab.update("n1", "add", 8)
@@ -203,8 +200,8 @@ def test_an_add_wins_over_a_removal_that_had_not_seen_it_and_what_is_removed_sta
     assert shown(lab, "view") == [(8, 9)] * 3
 
 
-def test_who_has_seen_no_add_takes_nothing_back_and_says_so() -> None:
-    """Acknowledged, the removal would be undone as soon as the add arrives."""
+def test_removing_an_unseen_element_returns_absent() -> None:
+    """If it were acknowledged, the add would undo it on arrival."""
     lab = Lab("crdt", sequential=Cart())
     lab.cut("n3", "n1 n2")
     lab.update("n1", "add", 7)
@@ -216,7 +213,7 @@ def test_who_has_seen_no_add_takes_nothing_back_and_says_so() -> None:
     assert shown(lab, "view") == [(7,)] * 3
 
 
-def test_seats_are_sold_by_everybody_who_believes_to_have_one() -> None:
+def test_partitioned_replicas_oversell_seats() -> None:
     lab = Lab("crdt", sequential=Tickets(1))
     lab.cut("n3", "n1 n2")
     sold = [lab.update("n1", "reserve", 1), lab.update("n3", "reserve", 2)]
@@ -229,7 +226,7 @@ def test_seats_are_sold_by_everybody_who_believes_to_have_one() -> None:
     assert shown(lab, "list") == [(1, 2)] * 3
 
 
-def test_the_latest_by_the_clock_stays_and_a_wrong_clock_is_the_latest() -> None:
+def test_last_writer_wins_favours_a_clock_that_is_ahead() -> None:
     lab = Lab("crdt")
     lab.cluster.machines["n3"].clock.jump(45 * S)
     lab.write("n3", 1)
@@ -248,7 +245,7 @@ def test_two_writes_within_a_microsecond_are_in_order() -> None:
     assert shown(lab) == [3] * 3
 
 
-def test_a_multi_value_register_keeps_both_until_somebody_chooses() -> None:
+def test_a_multi_value_register_keeps_concurrent_values_until_reconciled() -> None:
     lab = Lab("crdt", register="mv")
     lab.cut("n3", "n1 n2")
     lab.write("n1", 2)
@@ -267,8 +264,8 @@ def test_a_multi_value_register_keeps_both_until_somebody_chooses() -> None:
     assert lab.operate("reconcile", "all", "lww") == tr("strategies.crdt-no-concurrent")
 
 
-def test_reconcile_finds_what_only_one_replica_holds() -> None:
-    """The first replica is not the one that has heard of both."""
+def test_reconcile_finds_a_conflict_that_only_some_replicas_hold() -> None:
+    """The first replica has seen neither write."""
     lab = Lab("crdt", register="mv", nodes=ISLANDS, gossip="200ms")
     lab.cut("n1", "n2 n3")
     lab.cut("n2", "n3")
@@ -297,8 +294,8 @@ def test_a_feed_is_two_registers() -> None:
 
 @pytest.mark.parametrize("fate", ["keep", "lose"])
 @pytest.mark.parametrize("type_", ["delta", "op"])
-def test_a_crash_forgets_nothing_that_was_answered(fate: str, type_: str) -> None:
-    """It goes on under its name, asks how far the others have heard it, and says nothing twice."""
+def test_acknowledged_updates_survive_a_crash(fate: str, type_: str) -> None:
+    """The node keeps its actor id, and resends nothing that its peers already have."""
     lab = Lab("crdt", sequential=Counter(), type=type_, gossip="5s")
     asked = lab.update("n3", "add", 4)
     lab.advance(100 * MS)
@@ -316,8 +313,7 @@ def test_a_crash_forgets_nothing_that_was_answered(fate: str, type_: str) -> Non
     assert lab.cluster.reached["heard-twice"] == 0
 
 
-def test_what_was_not_answered_yet_may_be_gone() -> None:
-    """It crashes before its disk has it: nobody was told, nobody will hear of it."""
+def test_an_unsynced_update_is_lost_unacknowledged() -> None:
     lab = Lab("crdt", sequential=Counter(), jitter_ppm=0)
     asked = lab.update("n3", "add", 4)
     lab.advance(1_500)  # it has arrived, and its sync is under way
@@ -328,7 +324,7 @@ def test_what_was_not_answered_yet_may_be_gone() -> None:
     assert shown(lab) == [0] * 3
 
 
-def test_a_retry_after_a_crash_is_answered_as_before_and_counts_once() -> None:
+def test_a_retry_after_a_crash_is_deduplicated_only_by_the_same_replica() -> None:
     lab = Lab("crdt", sequential=Counter())
     lab.update("n3", "add", 4, identity=77)
     lab.advance(100 * MS)
@@ -343,7 +339,7 @@ def test_a_retry_after_a_crash_is_answered_as_before_and_counts_once() -> None:
 
 
 @pytest.mark.parametrize("type_", ["delta", "op"])
-def test_who_was_wiped_goes_on_under_a_new_name_and_is_told_everything(type_: str) -> None:
+def test_a_wiped_replica_gets_a_new_actor_id_and_the_full_state(type_: str) -> None:
     lab = Lab("crdt", sequential=Counter(), type=type_)
     for node in NODES:
         lab.update(node, "add", 10)
@@ -359,8 +355,8 @@ def test_who_was_wiped_goes_on_under_a_new_name_and_is_told_everything(type_: st
 
 
 @pytest.mark.parametrize("type_", ["delta", "op"])
-def test_who_was_told_everything_counts_as_many_updates_as_those_who_told_it(type_: str) -> None:
-    """Or it would seem to lag behind for ever."""
+def test_a_recovered_replica_reports_the_same_update_count_as_its_peers(type_: str) -> None:
+    """Otherwise it would appear to lag for ever."""
     lab = Lab("crdt", sequential=Counter(), type=type_)
     for _ in range(20):
         lab.update("n1", "add", 1)
@@ -374,8 +370,8 @@ def test_who_was_told_everything_counts_as_many_updates_as_those_who_told_it(typ
     assert [lab.node(name).view().newest for name in NODES] == [41] * 3
 
 
-def test_who_was_told_everything_by_one_still_hears_what_only_another_knew() -> None:
-    """n2 believes that n3 has heard it, takes nothing new, and is out of reach while n1 tells n3 what it has."""
+def test_a_wiped_replica_also_recovers_updates_that_its_state_donor_lacked() -> None:
+    """n2 believes that n3 has its update, and is unreachable while n3 recovers from n1."""
     lab = Lab("crdt", sequential=Counter(), nodes=ISLANDS, type="op")
     lab.cut("n1", "n2")
     lab.update("n2", "add", 30)
@@ -390,7 +386,7 @@ def test_who_was_told_everything_by_one_still_hears_what_only_another_knew() -> 
     assert shown(lab) == [30, 30, 30]
 
 
-def test_who_is_wiped_while_nobody_is_in_reach_asks_until_somebody_is() -> None:
+def test_a_wiped_isolated_replica_retries_recovery_until_a_peer_is_reachable() -> None:
     lab = Lab("crdt", sequential=Cart())
     lab.update("n3", "add", 1)
     lab.advance(2 * S)
@@ -404,8 +400,7 @@ def test_who_is_wiped_while_nobody_is_in_reach_asks_until_somebody_is() -> None:
     assert shown(lab, "view") == [(1,)] * 3
 
 
-def test_what_one_had_heard_of_the_dead_reaches_all() -> None:
-    """n1 tells only n2, and is wiped: n2 tells it back, and everybody else."""
+def test_an_update_of_a_wiped_replica_spreads_from_the_only_peer_that_has_it() -> None:
     lab = Lab("crdt", sequential=Cart(), nodes=ISLANDS)
     lab.cut("n1", "n3")
     lab.cut("n2", "n3")
@@ -419,7 +414,7 @@ def test_what_one_had_heard_of_the_dead_reaches_all() -> None:
     assert shown(lab, "view") == [(1,)] * 3
 
 
-def test_what_a_replica_told_nobody_dies_with_its_disk() -> None:
+def test_an_ungossiped_update_is_lost_in_a_wipe() -> None:
     lab = Lab("crdt", sequential=Cart(), gossip="10s")
     lab.update("n3", "add", 1)
     lab.advance(100 * MS)
@@ -429,7 +424,7 @@ def test_what_a_replica_told_nobody_dies_with_its_disk() -> None:
     assert shown(lab, "view") == [()] * 3
 
 
-def test_repair_saves_it() -> None:
+def test_repair_before_a_wipe_saves_ungossiped_updates() -> None:
     lab = Lab("crdt", sequential=Cart(), gossip="10s")
     lab.update("n3", "add", 1)
     lab.advance(100 * MS)
@@ -455,8 +450,8 @@ def test_repair_saves_more_than_fits_into_one_message() -> None:
     assert [len(cart) for cart in shown(lab, "view")] == [MAX_BATCH_DELTAS + 10] * 3
 
 
-def test_repair_brings_back_what_a_disk_had_acknowledged_and_lost() -> None:
-    """The others believe that n3 has heard it, and never tell it again by themselves."""
+def test_repair_restores_updates_lost_by_a_lying_disk() -> None:
+    """The others believe that n3 has them, so they would never resend them."""
     lab = Lab("crdt", sequential=Counter(), type="op")
     lab.cluster.machines["n3"].forget_syncs(True)
     lab.update("n1", "add", 7)
@@ -482,8 +477,8 @@ def test_repair_changes_nothing_where_nothing_was_lost(type_: str) -> None:
     assert shown(lab) == [4, 4, 4]
 
 
-def test_who_forgot_what_it_had_passed_on_needs_no_repair() -> None:
-    """Deltas are told further, so the others know more of n3 than it does, and it learns that from them."""
+def test_delta_gossip_restores_updates_lost_by_a_lying_disk_without_repair() -> None:
+    """Deltas are relayed, so n3 learns from its peers' positions that it has lost some."""
     lab = Lab("crdt", sequential=Counter())
     lab.cluster.machines["n3"].forget_syncs(True)
     lab.update("n1", "add", 7)
@@ -495,8 +490,8 @@ def test_who_forgot_what_it_had_passed_on_needs_no_repair() -> None:
 
 
 @pytest.mark.parametrize(("type_", "after"), [("delta", 1 * S), ("op", 0)])
-def test_who_forgot_what_it_had_told_gets_it_back_and_goes_on_under_a_new_name(type_: str, after: int) -> None:
-    """Its disk lied. Under the old name, what it takes now would pass for what the others have heard already."""
+def test_a_replica_that_lost_its_own_updates_recovers_them_under_a_new_actor_id(type_: str, after: int) -> None:
+    """Under the old id, its new updates would look like ones that the others already have."""
     lab = Lab("crdt", sequential=Counter(), type=type_)
     lab.update("n3", "add", 20)
     lab.advance(2 * S)
@@ -515,8 +510,8 @@ def test_who_forgot_what_it_had_told_gets_it_back_and_goes_on_under_a_new_name(t
     assert lab.node("n3").log.actor == "n3.2"
 
 
-def test_what_is_added_before_anybody_said_what_was_forgotten_replaces_nothing() -> None:
-    """Every boot counts under a name of its own: a dot with two payloads would be told to and fro for ever."""
+def test_an_add_before_recovery_does_not_reuse_a_lost_dot() -> None:
+    """A dot with two payloads would be gossiped back and forth for ever."""
     lab = Lab("crdt", sequential=Cart())
     lab.cluster.machines["n3"].forget_syncs(True)
     lab.update("n3", "add", 1)
@@ -533,8 +528,8 @@ def test_what_is_added_before_anybody_said_what_was_forgotten_replaces_nothing()
     assert not [line for line in lab.timeline.trace.kept[before:] if "Gossip" in line]
 
 
-def test_what_is_told_to_one_before_another_said_what_was_forgotten_counts_beside_it() -> None:
-    """n1 has heard five adds that n3 has forgotten; n3 takes seven more, and tells n2, before it hears so."""
+def test_adds_before_and_after_losing_data_both_count() -> None:
+    """n1 has five adds that n3 has lost. n3 takes seven more and sends them to n2 before it finds out."""
     lab = Lab("crdt", sequential=Counter(), nodes=ISLANDS)
     lab.cut("n2", "n1 n3")
     lab.cluster.machines["n3"].forget_syncs(True)
@@ -555,7 +550,7 @@ def test_what_is_told_to_one_before_another_said_what_was_forgotten_counts_besid
     assert shown(lab) == [75, 75, 75]
 
 
-def test_a_paused_replica_hears_everything_when_it_wakes() -> None:
+def test_a_paused_replica_catches_up_when_resumed() -> None:
     lab = Lab("crdt", sequential=Counter())
     lab.pause("n3")
     lab.update("n1", "add", 3)
@@ -569,8 +564,8 @@ def test_a_paused_replica_hears_everything_when_it_wakes() -> None:
 
 
 @pytest.mark.parametrize("type_", ["delta", "op"])
-def test_a_full_disk_takes_nothing_that_others_tell_and_hears_it_all_once_there_is_room(type_: str) -> None:
-    """It goes on answering with what it has."""
+def test_a_replica_with_a_full_disk_catches_up_once_there_is_room(type_: str) -> None:
+    """It keeps serving reads meanwhile."""
     lab = Lab("crdt", sequential=Counter(), type=type_)
     lab.cluster.machines["n3"].fill(True)
     for _ in range(5):
@@ -582,8 +577,7 @@ def test_a_full_disk_takes_nothing_that_others_tell_and_hears_it_all_once_there_
     assert shown(lab) == [5, 5, 5]
 
 
-def test_what_repair_has_others_tell_comes_again_until_there_is_room() -> None:
-    """n2 lost what it had acknowledged and told nobody yet: nobody would say it a second time."""
+def test_repair_is_retried_until_a_full_disk_has_room() -> None:
     lab = Lab("crdt", nodes={"n1": "us", "n2": "us"}, sequential=Counter())
     disk = lab.cluster.machines["n2"]
     disk.forget_syncs(True)
@@ -604,8 +598,8 @@ def test_what_repair_has_others_tell_comes_again_until_there_is_room() -> None:
     assert shown(lab, nodes=("n1", "n2")) == [1, 1]
 
 
-def test_gossip_costs_its_receiver_an_operation_for_every_update_that_is_news() -> None:
-    """Copies come from everybody who has heard of an update, and would be paid for by each."""
+def test_gossip_costs_the_receiver_one_operation_per_new_update() -> None:
+    """Duplicates arrive from every peer, and must be free."""
     lab = Lab("crdt", sequential=Counter())
     node = lab.node("n1")
     deltas = tuple(Delta(key, PNCounter(plus=(("n2.1", 1),))) for key in ("k0", "k1"))
@@ -620,8 +614,8 @@ def test_gossip_costs_its_receiver_an_operation_for_every_update_that_is_news() 
     assert [node.weighs(body) for body in bodies] == [1, 0, 1, 0]
 
 
-def test_what_is_on_its_way_is_not_said_again() -> None:
-    """The answer of n3 takes 80 ms; n1 has a round every 20 ms, and repeats what is lost ever more rarely."""
+def test_gossip_in_flight_is_not_resent_and_lost_gossip_backs_off() -> None:
+    """n3's reply takes 80 ms, and n1 has a round every 20 ms."""
     lab = Lab("crdt", sequential=Counter(), gossip="20ms")
     lab.advance(1 * S)
     for told, cut in ((1, False), (4, True)):

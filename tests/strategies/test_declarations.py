@@ -1,4 +1,4 @@
-"""What screens ask a strategy about itself follows from what it declares anyway."""
+"""What screens need to know about a strategy is derived from its declarations."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from capgame.strategies.strategy import FuzzScenario, Haunt, Strategy
         ({"leaderless": True}, ""),
     ],
 )
-def test_whoever_is_in_charge_has_a_name(declared: dict[str, object], word: str) -> None:
+def test_the_leader_word_follows_from_the_declarations(declared: dict[str, object], word: str) -> None:
     strategy = type("Loaded", (Strategy,), declared)
     assert strategy.leader_word() == word
     assert strategy.has_primary() is (word == "primary")
 
 
-def test_a_monitor_promotes_only_where_it_may() -> None:
+def test_failover_scope_is_empty_unless_automatic_failover_is_on() -> None:
     strategy = STRATEGIES["primary-backup"]
     assert strategy.has_use_for("monitor")
     assert strategy.failover_scope({"failover": "auto", "failover-scope": "region"}) == "region"
@@ -34,21 +34,21 @@ def test_a_monitor_promotes_only_where_it_may() -> None:
     assert strategy.failover_scope({"failover": "manual", "failover-scope": "anywhere"}) == ""
 
 
-def test_a_loaded_strategy_may_call_its_scenarios_as_it_always_did() -> None:
+def test_the_old_name_haunts_still_declares_fuzz_scenarios() -> None:
     known = (Haunt({"reads": "lease"}, ("pause",)),)
     assert type("Loaded", (Strategy,), {"haunts": known}).scenarios == known
     assert STRATEGIES["raft"].scenarios[0] == FuzzScenario({"reads": "lease"}, ("pause",))
 
 
 class Watched(STRATEGIES["raft"], Seat):  # type: ignore[misc]
-    """Nodes that watch each other by themselves, as a strategy that was written before there were parts."""
+    """A strategy written against the old API, which inherits its monitor from `Seat`."""
 
     def watch(self) -> None:
         if self.missing("n3") and self.acts:
             self.note("misses n3")
 
 
-def test_a_loaded_strategy_may_inherit_a_seat() -> None:
+def test_a_user_strategy_may_still_inherit_from_seat() -> None:
     lab = Lab(Watched, monitor=MonitorConfig(detect_us=S))
     for node in lab.cluster.nodes:
         node.begin(node.patrol)

@@ -1,4 +1,4 @@
-"""Escrow: shares that are used, asked for, moved and given back; and what a limit is worth when they run out."""
+"""The escrow strategy: using, borrowing, moving and returning shares of a limit."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def box_office(seats: int, **more: Any) -> Lab:
 
 
 def reserve(lab: Lab, node: str, *tickets: int) -> list[PendingRequest]:
-    """Ask for some seats, one after the other."""
+    """Reserve the tickets one after another."""
     asked = []
     for ticket in tickets:
         asked.append(lab.update(node, "reserve", ticket))
@@ -51,7 +51,7 @@ def test_shares_are_divided_evenly_or_as_planned() -> None:
     assert held(box_office(12, shares="n3:1")) == [0, 0, 12]
 
 
-def test_the_own_share_is_used_without_asking() -> None:
+def test_a_node_uses_its_own_share_without_coordination() -> None:
     lab = box_office(9, jitter_ppm=0)
     lab.cut("n1", "n2 n3")
     asked = reserve(lab, "n1", 1, 2, 3)
@@ -60,7 +60,7 @@ def test_the_own_share_is_used_without_asking() -> None:
     assert held(lab) == [0, 3, 3]
 
 
-def test_who_runs_out_is_given_some_by_the_others() -> None:
+def test_a_node_that_runs_out_borrows_from_the_others() -> None:
     lab = box_office(9)
     assert sold(reserve(lab, "n1", *range(1, 10))) == 9
     (no,) = reserve(lab, "n1", 10)
@@ -70,7 +70,7 @@ def test_who_runs_out_is_given_some_by_the_others() -> None:
     assert sum(held(lab)) == 0
 
 
-def test_who_runs_out_alone_refuses_although_there_are_seats() -> None:
+def test_an_isolated_node_refuses_once_its_share_is_used_up() -> None:
     lab = box_office(9)
     lab.cut("n1", "n2 n3")
     asked = reserve(lab, "n1", 1, 2, 3, 4)
@@ -79,8 +79,7 @@ def test_who_runs_out_alone_refuses_although_there_are_seats() -> None:
     assert held(lab) == [0, 3, 3]
 
 
-def test_a_no_needs_everybody() -> None:
-    """Two of three are sold out, and the third cannot be asked: that is no sold-out."""
+def test_sold_out_is_not_answered_while_a_node_is_unreachable() -> None:
     lab = box_office(3)
     asked = reserve(lab, "n1", 1)
     lab.cut("n3", "n1 n2")
@@ -89,7 +88,7 @@ def test_a_no_needs_everybody() -> None:
     assert isinstance(asked[2].reply, Refused)
 
 
-def test_who_is_silent_is_not_waited_for_again_until_it_is_heard() -> None:
+def test_an_unresponsive_peer_is_skipped_until_it_is_heard_again() -> None:
     lab = box_office(3, jitter_ppm=0)
     reserve(lab, "n1", 1)
     lab.cut("n3", "n1 n2")
@@ -104,8 +103,7 @@ def test_who_is_silent_is_not_waited_for_again_until_it_is_heard() -> None:
     assert sold(reserve(lab, "n1", 5)) == 1
 
 
-def test_two_customers_do_not_share_a_right() -> None:
-    """Both waited for it; the one who is second gets a truthful no."""
+def test_one_borrowed_seat_is_sold_to_only_one_of_two_waiting_clients() -> None:
     lab = box_office(1, shares="n3:1")
     asked = [lab.update("n1", "reserve", ticket) for ticket in (1, 2)]
     lab.advance(1 * S)
@@ -113,8 +111,7 @@ def test_two_customers_do_not_share_a_right() -> None:
     assert sorted(each.reply.no for each in asked if isinstance(each.reply, Ok)) == ["", "sold-out"]
 
 
-def test_a_transfer_that_is_told_twice_is_one() -> None:
-    """Every message comes twice: what was given away is used once."""
+def test_duplicated_share_transfers_never_oversell() -> None:
     lab = box_office(12, nodes=ISLANDS)
     lab.disturb(duplicate_ppm=1_000_000)
     asked = [lab.update(NODES[n % 3], "reserve", n) for n in range(1, 31)]
@@ -127,7 +124,7 @@ def test_a_transfer_that_is_told_twice_is_one() -> None:
 # ── moving shares
 
 
-def test_shares_are_moved_by_hand() -> None:
+def test_rebalance_moves_shares() -> None:
     lab = box_office(12)
     reserve(lab, "n1", 1)
     assert lab.operate("rebalance", "n3", "n1", "3") is None
@@ -139,7 +136,7 @@ def test_shares_are_moved_by_hand() -> None:
     assert held(lab) == [7, 4, 0]
 
 
-def test_shares_do_not_move_over_a_cut_nor_from_the_dead() -> None:
+def test_rebalance_is_refused_across_a_partition_or_from_a_crashed_node() -> None:
     lab = box_office(12)
     reserve(lab, "n1", 1)
     lab.cut("n3", "n1 n2")
@@ -149,8 +146,7 @@ def test_shares_do_not_move_over_a_cut_nor_from_the_dead() -> None:
     assert lab.operate("repair", "n3") == tr("strategies.no-answer", name="n3")
 
 
-def test_what_is_on_its_way_belongs_to_nobody() -> None:
-    """A share that was given, and has not arrived, is used by neither."""
+def test_a_share_in_transit_is_held_by_neither_node() -> None:
     lab = box_office(12, nodes=ISLANDS)
     reserve(lab, "n1", 1)
     lab.advance(1 * S)
@@ -165,7 +161,7 @@ def test_what_is_on_its_way_belongs_to_nobody() -> None:
 # ── cancellations
 
 
-def test_a_seat_is_given_back_where_it_was_sold() -> None:
+def test_a_cancelled_seat_returns_to_the_node_that_sold_it() -> None:
     lab = box_office(6)
     reserve(lab, "n1", 1)
     lab.advance(1 * S)
@@ -179,7 +175,7 @@ def test_a_seat_is_given_back_where_it_was_sold() -> None:
     assert again.reply == Ok(1, "n2", "absent")
 
 
-def test_a_seller_out_of_reach_leaves_it_open() -> None:
+def test_a_cancel_is_indeterminate_if_the_seller_is_unreachable() -> None:
     lab = box_office(6)
     reserve(lab, "n1", 1)
     lab.advance(1 * S)
@@ -189,8 +185,8 @@ def test_a_seller_out_of_reach_leaves_it_open() -> None:
     assert isinstance(back.reply, Unsure)
 
 
-def test_a_cancellation_that_is_sent_again_gives_one_seat_back() -> None:
-    """Even by two ways at once."""
+def test_a_retried_cancel_returns_one_seat() -> None:
+    """Even when it is sent to two nodes at once."""
     lab = box_office(6)
     reserve(lab, "n1", 1)
     lab.advance(1 * S)
@@ -200,7 +196,7 @@ def test_a_cancellation_that_is_sent_again_gives_one_seat_back() -> None:
     assert held(lab) == [2, 2, 2]
 
 
-def test_a_reservation_that_is_sent_again_is_one_seat() -> None:
+def test_a_retried_reservation_takes_one_seat() -> None:
     lab = box_office(6)
     first = lab.update("n1", "reserve", 1, identity=9)
     lab.advance(1 * S)
@@ -218,7 +214,7 @@ def test_a_reservation_that_is_sent_again_is_one_seat() -> None:
 # ── money
 
 
-def test_money_moves_with_the_rights_to_it() -> None:
+def test_a_transfer_moves_the_shares_with_the_money() -> None:
     lab = Lab("escrow", sequential=Bank(90))
     moved = lab.update("n1", "transfer", ("k1", 70))
     lab.advance(1 * S)
@@ -239,7 +235,7 @@ def test_a_transfer_to_itself_changes_nothing() -> None:
     assert held(lab) == [30, 30, 30]
 
 
-def test_a_stand_in_pays_beyond_its_share_up_to_the_limit() -> None:
+def test_an_isolated_node_overdraws_up_to_the_stand_in_limit() -> None:
     lab = Lab("escrow", sequential=Bank(90), stand_in_limit="40")
     lab.cut("n3", "n1 n2")
     within = lab.update("n3", "withdraw", 70)
@@ -258,8 +254,7 @@ def test_a_stand_in_pays_beyond_its_share_up_to_the_limit() -> None:
     assert balance.reply == Ok(-40, "n2")
 
 
-def test_a_stand_in_is_no_answer_to_an_empty_account() -> None:
-    """Everybody was asked, and nobody has any: that is a truthful no, limit or not."""
+def test_the_stand_in_limit_does_not_apply_when_all_nodes_are_reachable() -> None:
     lab = Lab("escrow", sequential=Bank(9), stand_in_limit="40")
     asked = lab.update("n3", "withdraw", 10)
     lab.advance(1 * S)
@@ -270,7 +265,7 @@ def test_a_stand_in_is_no_answer_to_an_empty_account() -> None:
 
 
 @pytest.mark.parametrize("fate", ["keep", "lose"])
-def test_a_crash_forgets_no_sale_and_no_transfer(fate: str) -> None:
+def test_sales_and_share_transfers_survive_a_crash(fate: str) -> None:
     lab = box_office(9)
     assert sold(reserve(lab, "n1", 1, 2, 3, 4)) == 4
     for node in NODES:
@@ -283,8 +278,7 @@ def test_a_crash_forgets_no_sale_and_no_transfer(fate: str) -> None:
     assert listed(lab) == [tuple(range(1, 10))] * 3
 
 
-def test_the_share_of_a_wiped_disk_is_nobodys() -> None:
-    """It goes on under a new name, with nothing; and nobody says that all is sold."""
+def test_the_share_of_a_wiped_node_is_lost_but_not_reported_as_sold_out() -> None:
     lab = box_office(9)
     lab.crash("n3", "wipe")
     lab.boot("n3")
@@ -295,13 +289,13 @@ def test_the_share_of_a_wiped_disk_is_nobodys() -> None:
     assert held(lab) == [0, 0, 0]
 
 
-def test_what_has_no_limit_has_no_shares() -> None:
+def test_escrow_refuses_carts_and_registers() -> None:
     things = (Tickets(1), Bank(1), Counter(), Cart(), Register())
     refused = [type(thing).__name__ for thing in things if Lab("escrow", sequential=Counter()).strategy.refuses(thing)]
     assert refused == ["Cart", "Register"]
 
 
-def test_a_counter_is_a_stock_that_only_grows() -> None:
+def test_counter_adds_converge() -> None:
     lab = Lab("escrow", sequential=Counter())
     for node in NODES:
         lab.update(node, "add", 2)
@@ -311,8 +305,7 @@ def test_a_counter_is_a_stock_that_only_grows() -> None:
     assert [each.reply.value for each in asked if isinstance(each.reply, Ok)] == [6] * 3
 
 
-def test_who_loses_power_at_the_first_instant_keeps_its_share() -> None:
-    """What it begins with belongs to its first name, and so does that name to what was there before the run."""
+def test_the_initial_share_survives_a_power_loss_at_time_zero() -> None:
     lab = Lab("escrow", sequential=Tickets(30))
     lab.crash("n1", "lose")
     lab.boot("n1")
@@ -323,8 +316,8 @@ def test_who_loses_power_at_the_first_instant_keeps_its_share() -> None:
 # ── a full disk
 
 
-def test_who_has_no_room_to_write_it_down_gives_nothing_and_gets_it_later() -> None:
-    """Rights are neither used twice nor lost, whoever's disk is full: of nine seats nine are sold."""
+def test_a_node_with_a_full_disk_lends_its_share_only_once_there_is_room() -> None:
+    """All nine seats are sold in the end, none twice."""
     lab = box_office(9)
     lab.cluster.machines["n3"].fill(True)
     assert sold(reserve(lab, "n1", *range(1, 8))) == 6  # its own and those of n2
@@ -336,8 +329,8 @@ def test_who_has_no_room_to_write_it_down_gives_nothing_and_gets_it_later() -> N
     assert [len(seats) for seats in listed(lab)] == [9] * 3
 
 
-def test_what_was_given_to_a_disk_that_filled_up_meanwhile_comes_by_gossip() -> None:
-    """The seat is refused, and the right to it is not lost."""
+def test_a_share_sent_to_a_full_disk_arrives_later_by_gossip() -> None:
+    """The reservation is refused, but the share is not lost."""
     lab = box_office(3)
     reserve(lab, "n1", 1)
     asked = lab.update("n1", "reserve", 2)
@@ -352,8 +345,7 @@ def test_what_was_given_to_a_disk_that_filled_up_meanwhile_comes_by_gossip() -> 
     assert held(lab)[0]
 
 
-def test_a_seat_is_not_taken_back_by_a_seller_without_room() -> None:
-    """Whether it will be is not known: the question may only have been late."""
+def test_a_cancel_is_indeterminate_if_the_seller_has_a_full_disk() -> None:
     lab = box_office(9)
     reserve(lab, "n3", 1)
     lab.advance(1 * S)

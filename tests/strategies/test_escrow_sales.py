@@ -1,4 +1,4 @@
-"""Who sold which ticket is looked up beside the replicated set, and says what the set says."""
+"""The index of ticket sales stays consistent with the replicated set."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from capgame.values.sequential import Tickets
 NODES = ("n1", "n2", "n3")
 
 
-def test_sales_follow_the_set_through_cancellations_and_whole_states() -> None:
+def test_the_index_matches_the_set_after_cancellations_and_a_wipe() -> None:
     lab = Lab("escrow", sequential=Tickets(30))
     lab.cut("n3", "n1 n2")
     for ticket in range(1, 13):
@@ -33,7 +33,7 @@ def test_sales_follow_the_set_through_cancellations_and_whole_states() -> None:
         assert len(store.entries) > 6
 
 
-def test_what_one_message_tells_comes_to_the_same_as_delta_by_delta() -> None:
+def test_merging_a_batch_equals_merging_its_deltas_one_by_one() -> None:
     lab = Lab("escrow", sequential=Tickets(60))
     lab.cut("n1", "n2 n3")
     lab.cut("n2", "n3")

@@ -1,4 +1,4 @@
-"""Majority: what a majority can do, what a minority cannot, and the story of one write in full."""
+"""The majority strategy: quorum reads and writes, minorities, and wiped disks."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ def lab(**knobs: str) -> Lab:
     return Lab("majority", **knobs)
 
 
-def told(cluster: Lab, node: str, key: str = "k0") -> tuple[Version, int]:
-    """What a replica has of a key."""
+def stored(cluster: Lab, node: str, key: str = "k0") -> tuple[Version, int]:
+    """Return a replica's version and value of a key."""
     version, value = cluster.node(node).registers.stored(key)
     return version, value
 
@@ -35,8 +35,7 @@ def told(cluster: Lab, node: str, key: str = "k0") -> tuple[Version, int]:
 # ── what it does
 
 
-def test_whoever_is_asked_answers_and_nobody_leads() -> None:
-    """Each node coordinates for its own customers, and finds what another one wrote."""
+def test_any_node_coordinates_requests_without_a_leader() -> None:
     cluster = lab()
     for value, node in enumerate(("n1", "n2", "n3"), 1):
         asked = cluster.write(node, value)
@@ -49,8 +48,8 @@ def test_whoever_is_asked_answers_and_nobody_leads() -> None:
     assert cluster.roles() == {"n1": "replica 3", "n2": "replica 3", "n3": "replica 3"}
 
 
-def test_it_goes_as_far_as_the_nearest_majority_and_twice() -> None:
-    """In us two round trips of 2 ms and two disks; in eu two of 80 ms."""
+def test_a_write_takes_two_round_trips_to_the_nearest_majority() -> None:
+    """Two of 2 ms plus two syncs in us, and two of 80 ms in eu."""
     cluster = lab()
     near, far = cluster.write("n1", 1, key="k1"), cluster.write("n3", 2, key="k2")
     cluster.advance(1 * S)
@@ -58,16 +57,14 @@ def test_it_goes_as_far_as_the_nearest_majority_and_twice() -> None:
     assert 150 * MS < far.replied - far.at < 200 * MS
 
 
-def test_a_read_without_write_back_goes_once() -> None:
-    """Half the way, and half the promise."""
+def test_a_read_without_write_back_takes_one_round_trip() -> None:
     cluster = lab(write_back="off")
     seen = cluster.read("n3")
     cluster.advance(1 * S)
     assert 70 * MS < seen.replied - seen.at < 100 * MS
 
 
-def test_a_reader_repairs_what_it_read() -> None:
-    """One node alone has the write; once a reader has answered with it, a majority has."""
+def test_write_back_copies_the_read_value_to_a_majority() -> None:
     for way, after in (("on", {"n1": None, "n2": 7, "n3": 7}), ("off", {"n1": None, "n2": 7, "n3": None})):
         cluster = lab(write_back=way)
         cluster.advance(10 * MS)
@@ -76,51 +73,49 @@ def test_a_reader_repairs_what_it_read() -> None:
         seen = cluster.read("n3")
         cluster.advance(1 * S)
         assert seen.reply == Ok(7, "n3")
-        assert {name: told(cluster, name)[1] for name in after} == after
+        assert {name: stored(cluster, name)[1] for name in after} == after
 
 
-def test_versions_decide_and_names_break_ties() -> None:
-    """Two wrote at once with the same number: the greater name wins at every replica, in whatever order they come."""
+def test_equal_version_numbers_are_ordered_by_node_name() -> None:
     cluster = lab()
     one, other = cluster.write("n1", 1), cluster.write("n2", 2)
     cluster.advance(1 * S)
     assert (one.reply, other.reply) == (Ok(1, "n1"), Ok(2, "n2"))
-    newest = {told(cluster, name) for name in ("n1", "n2", "n3")}
+    newest = {stored(cluster, name) for name in ("n1", "n2", "n3")}
     assert newest == {(Version(1, "n2"), 2)}
 
 
-def test_two_writes_through_one_node_take_two_versions() -> None:
-    """Both asked before either had stored: the second one looks again."""
+def test_concurrent_writes_through_one_node_get_distinct_versions() -> None:
+    """Both query before either stores, so the second must check the local version again."""
     cluster = lab()
     for value in (1, 2):
         cluster.write("n1", value)
     cluster.advance(1 * S)
-    assert told(cluster, "n3")[0] == Version(2, "n1")
+    assert stored(cluster, "n3")[0] == Version(2, "n1")
 
 
-def test_two_writes_take_no_one_version_because_the_disk_has_filled_up() -> None:
-    """Both have asked; the node would not see its own first one when it looks again."""
+def test_concurrent_writes_on_a_full_disk_do_not_share_a_version() -> None:
+    """The coordinator cannot store the first write, so it would pick the same version for the second."""
     cluster = lab()
     writes = [cluster.write("n1", value) for value in (1, 2)]
     cluster.advance(2 * MS)
     cluster.cluster.machines["n1"].fill(True)
     cluster.advance(1 * S)
     assert {type(asked.reply) for asked in writes} == {Unsure}
-    assert told(cluster, "n2")[0] == ZERO_VERSION
+    assert stored(cluster, "n2")[0] == ZERO_VERSION
 
 
 def test_a_duplicated_write_is_stored_once() -> None:
-    """The network brings it twice; the node that began it does not begin again."""
     cluster = lab()
     cluster.cluster.network.disturb([("c:us", "n1")], {"duplicate_ppm": 1_000_000})
     asked = cluster.write("n1", 7)
     cluster.advance(1 * S)
     assert asked.reply == Ok(7, "n1")
-    assert told(cluster, "n1") == (Version(1, "n1"), 7)
+    assert stored(cluster, "n1") == (Version(1, "n1"), 7)
 
 
-def test_a_write_that_was_refused_may_be_tried_again() -> None:
-    """Nobody was told of the first attempt, so the second begins like any other, and is not left without an answer."""
+def test_a_refused_write_can_be_retried() -> None:
+    """The retry must not be dropped as a duplicate."""
     cluster = lab(timeout="300ms")
     cluster.cut("n1", "n2 n3")
     first = cluster.write("n1", 7)
@@ -135,19 +130,17 @@ def test_a_write_that_was_refused_may_be_tried_again() -> None:
 # ── what it cannot do
 
 
-def test_the_side_without_a_majority_refuses_and_the_other_does_not_notice() -> None:
-    """No election, no timeout of anybody else: the majority goes on within the second."""
+def test_the_minority_refuses_while_the_majority_continues_at_once() -> None:
     cluster = lab(timeout="300ms")
     cluster.cut("n1", "n2 n3")
     alone, seen, write = cluster.write("n1", 7), cluster.read("n1"), cluster.write("n2", 8)
     cluster.advance(1 * S)
     assert alone.reply == seen.reply == Refused("n1 cannot reach a majority")
     assert write.reply == Ok(8, "n2")
-    assert told(cluster, "n1") == (ZERO_VERSION, None)
+    assert stored(cluster, "n1") == (ZERO_VERSION, None)
 
 
-def test_the_operator_may_have_a_node_answer_from_its_copy() -> None:
-    """Cut off, it says what it last heard, until it is told to be strong again."""
+def test_stale_reads_can_be_enabled_on_an_isolated_node() -> None:
     cluster = lab()
     cluster.write("n3", 7)
     cluster.advance(1 * S)
@@ -162,23 +155,21 @@ def test_the_operator_may_have_a_node_answer_from_its_copy() -> None:
     assert asked.reply == Refused("n3 cannot reach a majority")
 
 
-def test_a_write_that_lost_its_majority_half_way_is_unsure() -> None:
-    """It was told the newest version, and then nobody could hear of its own: that may yet come to light."""
+def test_a_write_that_loses_its_majority_between_phases_is_indeterminate() -> None:
     cluster = lab(timeout="300ms")
     asked = cluster.write("n3", 7)
     cluster.advance(100 * MS)  # one round trip done, the second under way
     cluster.cut("n3", "n1 n2")
     cluster.advance(1 * S)
     assert asked.reply == Unsure("n3 lost its majority")
-    assert told(cluster, "n3") == (Version(1, "n3"), 7)
+    assert stored(cluster, "n3") == (Version(1, "n3"), 7)
     cluster.heal("n3", "n1 n2")
     seen = cluster.read("n3")
     cluster.advance(1 * S)
     assert isinstance(seen.reply, Ok)
 
 
-def test_a_restarted_node_remembers_what_it_acknowledged() -> None:
-    """What was on disk when it said so is there after a power cut."""
+def test_acknowledged_writes_survive_a_power_loss() -> None:
     cluster = lab()
     asked = cluster.write("n1", 7)
     cluster.advance(20 * MS)
@@ -187,14 +178,14 @@ def test_a_restarted_node_remembers_what_it_acknowledged() -> None:
         cluster.crash(node, "lose")
         cluster.boot(node)
     cluster.advance(10 * MS)
-    assert told(cluster, "n1") == told(cluster, "n2") == (Version(1, "n1"), 7)
+    assert stored(cluster, "n1") == stored(cluster, "n2") == (Version(1, "n1"), 7)
 
 
 # ── a wiped disk
 
 
 class AsksNobody(Majority):
-    """The broken twin: comes back from a wipe as if it had never stored anything."""
+    """A broken variant that skips recovery after a wipe."""
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         if boot > 1:
@@ -208,8 +199,8 @@ def wipe(cluster: Lab, *names: str) -> None:
         cluster.boot(name)
 
 
-def test_a_wiped_node_is_told_what_it_had_acknowledged() -> None:
-    """All three are replaced, one after the other, and nobody else writes: without asking, the write is gone."""
+def test_a_write_survives_wiping_every_node_in_turn() -> None:
+    """The variant without recovery loses it."""
     for strategy, left in ((Majority, 7), (AsksNobody, None)):
         cluster = Lab(strategy)
         cluster.write("n1", 7)
@@ -221,11 +212,11 @@ def test_a_wiped_node_is_told_what_it_had_acknowledged() -> None:
         cluster.advance(1 * S)
         assert isinstance(seen.reply, Ok)
         assert seen.reply.value == (left or 0)
-        assert [told(cluster, name)[1] for name in ("n1", "n2", "n3")] == [left] * 3
+        assert [stored(cluster, name)[1] for name in ("n1", "n2", "n3")] == [left] * 3
 
 
-def test_a_wiped_node_answers_nothing_before_a_majority_of_the_others_has_reminded_it() -> None:
-    """n1 and n2 had the write; n2 forgot it, and n3 never heard of it: these two together know too little."""
+def test_a_wiped_node_refuses_until_a_majority_of_the_others_has_replied() -> None:
+    """n1 and n2 had the write. After n2's wipe, n2 and n3 would be a majority without it."""
     cluster = lab(timeout="300ms")
     cluster.cut("n3", "n1 n2")
     cluster.write("n1", 7)
@@ -244,8 +235,8 @@ def test_a_wiped_node_answers_nothing_before_a_majority_of_the_others_has_remind
     assert seen.reply == Ok(7, "n2")
 
 
-def test_a_wiped_node_asks_again_only_who_has_not_answered() -> None:
-    """An answer holds everything: sent every second, it would drown a small machine that waits for another one."""
+def test_a_wiped_node_asks_again_only_peers_that_have_not_replied() -> None:
+    """A reply holds the whole state, so repeating it would overload a small machine."""
     cluster = lab()
     cluster.cut("n3", "n1 n2")
     wipe(cluster, "n1")
@@ -256,14 +247,14 @@ def test_a_wiped_node_asks_again_only_who_has_not_answered() -> None:
 
 
 class CountsOldWords(Majority):
-    """The broken twin: whoever has acknowledged has it, whatever became of its disk."""
+    """A broken variant that counts acknowledgements from nodes that have since been wiped."""
 
-    async def tell(self, key: str, told: VersionedValue) -> None:
-        await self.quorum(StoreRegister(key, told), need=self.majority, within=self.knob("timeout"))
+    async def tell(self, key: str, stored: VersionedValue) -> None:
+        await self.quorum(StoreRegister(key, stored), need=self.majority, within=self.knob("timeout"))
 
 
 def test_an_acknowledgement_from_before_the_wipe_does_not_count() -> None:
-    """n2 acknowledges and is wiped; who reminds it hears of the write only afterwards. Then n1 and n3 alone have it."""
+    """n2 acknowledges, is wiped, and recovers from peers that lack the write. Only n1 and n3 then have it."""
     for strategy, answer in ((Majority, None), (CountsOldWords, Ok(7, "n1"))):
         nodes = dict.fromkeys(("n1", "n2", "n3", "n4", "n5"), "us")
         cluster = Lab(strategy, nodes=nodes, jitter_ppm=0, timeout="10s")
@@ -273,26 +264,25 @@ def test_an_acknowledgement_from_before_the_wipe_does_not_count() -> None:
         cluster.cut("n1", "n4 n5")
         cluster.cluster.network.disturb([("n1", "n3")], {"delay_us": 300 * MS})
         cluster.advance(10 * MS)
-        assert told(cluster, "n2")[1] == 7
+        assert stored(cluster, "n2")[1] == 7
         cluster.cut("n1", "n2")
         wipe(cluster, "n2")
         cluster.advance(500 * MS)
-        assert [told(cluster, name)[1] for name in nodes] == [7, None, 7, None, None]
+        assert [stored(cluster, name)[1] for name in nodes] == [7, None, 7, None, None]
         assert asked.reply == answer
 
 
-def test_a_wiped_node_writes_under_a_new_name() -> None:
-    """A write of its earlier life may still be on its way: two values must not come to have one version."""
+def test_a_wiped_node_writes_with_a_new_writer_id() -> None:
+    """A write from before the wipe may be in flight, and two values must not share a version."""
     cluster = lab()
     wipe(cluster, "n1")
     cluster.advance(1 * S)
     cluster.write("n1", 7)
     cluster.advance(1 * S)
-    assert told(cluster, "n2") == (Version(1, "n1.2"), 7)
+    assert stored(cluster, "n2") == (Version(1, "n1.2"), 7)
 
 
-def test_where_all_have_forgotten_they_begin_anew() -> None:
-    """Nobody knows more than nothing, and everybody has said so."""
+def test_a_cluster_with_all_nodes_wiped_restarts_empty() -> None:
     for nodes in ({"n1": "us"}, {"n1": "us", "n2": "us", "n3": "eu"}):
         cluster = Lab("majority", nodes=nodes)
         cluster.write("n1", 7)
@@ -305,12 +295,12 @@ def test_where_all_have_forgotten_they_begin_anew() -> None:
 
 
 def test_a_retry_through_another_node_may_be_stored_twice() -> None:
-    """The known blemish: the second node cannot tell that it is one operation."""
+    """A known limitation: the second node cannot tell that it is the same operation."""
     cluster = lab()
     for node in ("n1", "n2"):
         cluster.write(node, 7, identity=1)
         cluster.advance(1 * S)
-    assert told(cluster, "n3") == (Version(2, "n2"), 7)
+    assert stored(cluster, "n3") == (Version(2, "n2"), 7)
 
 
 # ── laws
@@ -318,8 +308,8 @@ def test_a_retry_through_another_node_may_be_stored_twice() -> None:
 
 @settings(max_examples=25, deadline=None)
 @given(st.lists(st.tuples(st.integers(0, 5), st.sampled_from(("n1", "n2", "n3"))), max_size=12), st.randoms())
-def test_whatever_the_order_of_arrival_replicas_agree(versions: list[tuple[int, str]], shuffled: object) -> None:
-    """Storing is a join: commutative, associative, and twice is once."""
+def test_replicas_converge_for_any_order_of_arrival(versions: list[tuple[int, str]], shuffled: object) -> None:
+    """Storing is a join: commutative, associative and idempotent."""
     puts = [_put(10 * number + int(name[1]), Version(number, name)) for number, name in versions]
     again = [*puts, *puts]
     shuffled.shuffle(again)  # type: ignore[attr-defined]  # hypothesis's own Random
@@ -329,14 +319,14 @@ def test_whatever_the_order_of_arrival_replicas_agree(versions: list[tuple[int, 
         cluster.node("n1").put("n2", put)
     for put in again:
         cluster.node("n2").put("n1", put)
-    assert told(cluster, "n1") == told(cluster, "n2")
+    assert stored(cluster, "n1") == stored(cluster, "n2")
 
 
-# ── the whole story
+# ── the whole run_scenario
 
 
-def story(cluster: Lab) -> None:
-    """A write, a cut, both sides ask, a restart under way, a heal: put in the diary."""
+def run_scenario(cluster: Lab) -> None:
+    """Run writes and reads through a partition, a heal and a restart."""
     beats: list[tuple[int, object, tuple[object, ...]]] = [
         (1 * S, cluster.write, ("n1", 1)),
         (2 * S, cluster.cut, ("n1", "n2 n3")),
@@ -357,19 +347,17 @@ def story(cluster: Lab) -> None:
     cluster.play(8 * S)
 
 
-def test_stepped_and_live_tell_the_same_story() -> None:
-    """The digest covers every message; the kernels cannot be told apart by it."""
+def test_stepped_and_live_kernels_give_equal_digests() -> None:
     runs = [Lab("majority", kernel=kernel) for kernel in (SteppedTimeline, LiveTimeline)]
     for cluster in runs:
-        story(cluster)
+        run_scenario(cluster)
     assert runs[0].timeline.trace.digest == runs[1].timeline.trace.digest
 
 
-def test_the_story_is_as_recorded() -> None:
-    """Customers and what happened to nodes, a line each. See `golden.py`."""
+def test_transcript_matches_the_golden_file() -> None:
     cluster = Lab("majority", jitter_ppm=0)
-    story(cluster)
-    golden = GOLDEN / "majority-story.txt"
+    run_scenario(cluster)
+    golden = GOLDEN / "majority-run_scenario.txt"
     check_golden(golden, cluster.transcript())
 
 

@@ -1,7 +1,4 @@
-"""What cannot be merged is lost or counted twice, and what can be is not: five short stories, told in full.
-
-See `golden.py`.
-"""
+"""Scripted scenarios that compare how strategies merge concurrent updates, with golden transcripts."""
 
 from __future__ import annotations
 
@@ -23,7 +20,7 @@ ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}
 
 
 def carts(strategy: str, kernel: Kernel) -> Lab:
-    """One cart. While n3 is cut off, n1 takes 1 out, and n3 puts 2 in."""
+    """While n3 is cut off, n1 removes item 1 from a cart and n3 adds item 2."""
     knobs = {"sloppy": "off", "r": "1", "w": "1", "conflict": "siblings"} if strategy == "quorum" else {}
     lab = Lab(strategy, kernel=kernel, jitter_ppm=0, sequential=Cart(), **knobs)
     lab.later(1 * S, lab.update, "n1", "add", 1)
@@ -38,12 +35,12 @@ def carts(strategy: str, kernel: Kernel) -> Lab:
 
 
 def seats(strategy: str, kernel: Kernel) -> Lab:
-    """Four seats, and each continent is asked for two."""
+    """There are four seats, and each region tries to reserve two."""
     return islands(strategy, kernel, Tickets(4), [("reserve", number) for number in range(1, 7)], "list")
 
 
 def money(strategy: str, kernel: Kernel) -> Lab:
-    """An account of 90. Each continent is asked for 60, after 30 were taken out there or, in eu, paid in."""
+    """An account has 90. Each region withdraws 60, after withdrawing 30 or, in eu, depositing 30."""
     asks = [("withdraw", 30), ("withdraw", 60), ("deposit", 30), ("withdraw", 60), ("withdraw", 30), ("withdraw", 60)]
     return islands(strategy, kernel, Bank(90), asks, "balance")
 
@@ -51,8 +48,7 @@ def money(strategy: str, kernel: Kernel) -> Lab:
 def islands(
     strategy: str, kernel: Kernel, sequential: SequentialSpec, asks: list[tuple[str, int]], question: str
 ) -> Lab:
-    """Three continents, all cut off from each other, with two customers each. What is there is asked everywhere before
-    the cut is healed, and once more afterwards."""
+    """Send two updates to each of three isolated regions. Query each before the heal, and one after it."""
     lab = Lab(strategy, kernel=kernel, jitter_ppm=0, nodes=ISLANDS, sequential=sequential)
     lab.later(1 * S, lab.cut, "n1", "n2", "n3")
     for at, node, (f, argument) in zip(range(2, 8), ("n1", "n1", "n2", "n2", "n3", "n3"), asks, strict=True):
@@ -66,8 +62,7 @@ def islands(
 
 
 def retries(strategy: str, kernel: Kernel) -> Lab:
-    """The answer to an add does not come through, and its customer sends it again: once with its identity, and once
-    as if it were another."""
+    """Lose the reply to an add and retry it, once with the same request id and once with a new one."""
     lab = Lab(strategy, kernel=kernel, jitter_ppm=0, sequential=Counter())
     for at, first, again in ((2 * S, 500, 500), (5 * S, 501, 502)):
         lab.later(at, lab.cluster.network.cut, [("n1", "c:us")])
@@ -80,8 +75,10 @@ def retries(strategy: str, kernel: Kernel) -> Lab:
 
 
 def moves(kernel: Kernel) -> Lab:
-    """Alice writes in us and turns up in ap, which hears of it a quarter of a second later; and once more behind a
-    cut. With `dependency-wait` off she is answered at once, from before her own write."""
+    """Alice writes in us and reads in ap: first over a slow link, then across a partition.
+
+    With `dependency-wait` off she gets a reply at once, without her own write.
+    """
     lab = Lab("causal", kernel=kernel, jitter_ppm=0, nodes=ISLANDS)
     lab.cluster.network.disturb([("n1", "n3")], {"delay_us": 200 * MS})
 
@@ -106,7 +103,7 @@ def moves(kernel: Kernel) -> Lab:
     return lab
 
 
-STORIES: dict[str, Callable[[Kernel], Lab]] = {
+SCENARIOS: dict[str, Callable[[Kernel], Lab]] = {
     "cart-quorum-siblings": lambda kernel: carts("quorum", kernel),
     "cart-crdt": lambda kernel: carts("crdt", kernel),
     "seats-crdt": lambda kernel: seats("crdt", kernel),
@@ -119,18 +116,16 @@ STORIES: dict[str, Callable[[Kernel], Lab]] = {
 }
 
 
-@pytest.mark.parametrize("name", STORIES)
-def test_the_story_is_as_recorded(name: str) -> None:
-    """Customers, faults, moves, and what nodes noted."""
-    told = STORIES[name](SteppedTimeline).transcript()
+@pytest.mark.parametrize("name", SCENARIOS)
+def test_transcript_matches_the_golden_file(name: str) -> None:
+    told = SCENARIOS[name](SteppedTimeline).transcript()
     golden = GOLDEN / f"merging-{name}.txt"
     check_golden(golden, told)
 
 
-@pytest.mark.parametrize("name", STORIES)
-def test_stepped_and_live_tell_the_same_story(name: str) -> None:
-    """The digest covers every message."""
-    runs = [STORIES[name](kernel) for kernel in (SteppedTimeline, LiveTimeline)]
+@pytest.mark.parametrize("name", SCENARIOS)
+def test_stepped_and_live_kernels_give_equal_digests(name: str) -> None:
+    runs = [SCENARIOS[name](kernel) for kernel in (SteppedTimeline, LiveTimeline)]
     assert runs[0].timeline.trace.digest == runs[1].timeline.trace.digest
 
 
@@ -138,7 +133,7 @@ def test_stepped_and_live_tell_the_same_story(name: str) -> None:
 
 
 def answers(lab: Lab) -> list[object]:
-    """What customers were told, in the order in which they asked; nothing where they were refused."""
+    """Return the results in request order, with None for a refusal."""
     replies = [asked.reply for asked in lab.asked.values()]
     return [reply.value if isinstance(reply, Ok) else None for reply in replies]
 
@@ -148,22 +143,20 @@ def test_siblings_resurrect_what_was_removed_and_an_observed_remove_set_does_not
     assert answers(carts("crdt", SteppedTimeline))[-2:] == [(2,), (2,)]
 
 
-def test_a_pn_counter_overdraws_and_shares_never_do() -> None:
-    """Every continent sees an account that is covered, and together they are 120 short. With shares, two customers are
-    refused although each continent knows of 60, and nothing is missing."""
+def test_a_pn_counter_overdraws_and_escrow_does_not() -> None:
+    """Each region sees enough money, and together they are 120 short. Escrow refuses two withdrawals instead."""
     assert answers(money("crdt", SteppedTimeline)) == [30, 60, 30, 60, 30, 60, 0, 60, 0, -120]
     assert answers(money("escrow", SteppedTimeline)) == [30, None, 30, 60, 30, None, 60, 60, 60, 0]
 
 
-def test_an_observed_remove_set_oversells_and_shares_never_do() -> None:
-    """It loses no add, so six have a seat of four; with shares four have one, and two customers are refused."""
+def test_an_observed_remove_set_oversells_and_escrow_does_not() -> None:
+    """The set sells six of four seats. Escrow sells four and refuses two."""
     assert answers(seats("crdt", SteppedTimeline)) == [1, 2, 3, 4, 5, 6, (1, 2), (3, 4), (5, 6), (1, 2, 3, 4, 5, 6)]
     assert answers(seats("escrow", SteppedTimeline)) == [1, 2, 3, None, 5, None, (1, 2), (3,), (5,), (1, 2, 3, 5)]
 
 
 @pytest.mark.parametrize("strategy", ["crdt", "raft"])
-def test_a_retry_without_identity_counts_twice(strategy: str) -> None:
-    """Two adds, each sent twice: the first is known again, the second counts as two."""
+def test_a_retry_with_a_new_request_id_counts_twice(strategy: str) -> None:
     told = retries(strategy, SteppedTimeline)
     reads = [
         value for asked, value in zip(told.asked.values(), answers(told), strict=True) if asked.request.f == "read"
@@ -171,7 +164,7 @@ def test_a_retry_without_identity_counts_twice(strategy: str) -> None:
     assert reads == [1, 3]
 
 
-def test_a_session_that_moves_waits_or_loses_its_write_from_sight() -> None:
+def test_a_moved_session_waits_or_misses_its_own_write() -> None:
     told = moves(SteppedTimeline)
     assert answers(told) == [1, 1, 2, None, 1, 2]
     waited = told.asked[2].replied - told.asked[2].at

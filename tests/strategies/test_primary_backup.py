@@ -1,4 +1,4 @@
-"""Primary-backup: what each setting keeps, and how each of them fails."""
+"""Primary-backup: replication modes, reads, restarts and retries."""
 
 from __future__ import annotations
 
@@ -31,7 +31,6 @@ def test_async_acknowledges_before_any_backup_has_it() -> None:
 
 
 def test_async_failover_loses_exactly_what_was_not_shipped() -> None:
-    """What n1 acknowledged during the cut is gone; what came before it is kept."""
     cluster = lab()
     kept = [cluster.write("n1", value, key=f"f{value}") for value in (1, 2, 3)]
     cluster.advance(1 * S)
@@ -58,8 +57,8 @@ def test_semi_sync_waits_for_the_nearest_backup() -> None:
     assert cluster.settled()["n2"] == 7
 
 
-def test_semi_sync_may_ask_for_more_backups_than_one() -> None:
-    """`acks: 2` waits for the other continent; more backups than there are means all."""
+def test_semi_sync_waits_for_the_configured_number_of_acks() -> None:
+    """A number above that of the backups means all of them."""
     for acks in ("2", "9"):
         cluster = lab(replication="semi-sync", acks=acks)
         asked = cluster.write("n1", 7)
@@ -70,7 +69,6 @@ def test_semi_sync_may_ask_for_more_backups_than_one() -> None:
 
 
 def test_sync_waits_for_every_backup() -> None:
-    """Once it is acknowledged, everybody has it."""
     cluster = lab(replication="sync")
     asked = cluster.write("n1", 7)
     cluster.advance(70 * MS)
@@ -80,8 +78,8 @@ def test_sync_waits_for_every_backup() -> None:
     assert cluster.settled() == {"n1": 7, "n2": 7, "n3": 7}
 
 
-def test_sync_stops_writing_when_a_backup_is_down_and_goes_on_when_it_is_back() -> None:
-    """The write waits, is not shown meanwhile, and is acknowledged when the backup has caught up."""
+def test_sync_blocks_writes_until_a_crashed_backup_returns() -> None:
+    """The write stays invisible to reads meanwhile."""
     cluster = lab(replication="sync")
     cluster.crash("n2")
     asked = cluster.write("n1", 7)
@@ -94,8 +92,7 @@ def test_sync_stops_writing_when_a_backup_is_down_and_goes_on_when_it_is_back() 
     assert asked.reply == Ok(7, "n1")
 
 
-def test_turning_sync_off_frees_what_waits() -> None:
-    """`tune replication async` is how an operator gets writes back."""
+def test_switching_to_async_releases_blocked_writes() -> None:
     cluster = lab(replication="sync")
     cluster.crash("n2")
     asked = cluster.write("n1", 7)
@@ -105,8 +102,7 @@ def test_turning_sync_off_frees_what_waits() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_a_primary_that_loses_power_at_the_first_instant_is_primary_still() -> None:
-    """Nobody else could say who is: that was settled before the run."""
+def test_the_primary_keeps_its_role_after_a_power_loss_at_time_zero() -> None:
     lab = Lab("primary-backup")
     lab.crash("n1", "lose")
     lab.advance(1 * S)
@@ -116,8 +112,8 @@ def test_a_primary_that_loses_power_at_the_first_instant_is_primary_still() -> N
     assert asked.reply == Ok(7, "n1")
 
 
-def test_an_acknowledged_write_survives_the_primarys_power_cut() -> None:
-    """It was on disk before it was acknowledged, and so was the office: n1 is primary again by itself."""
+def test_an_acknowledged_write_survives_a_power_loss_on_the_primary() -> None:
+    """The role is on disk too, so n1 restarts as the primary."""
     cluster = lab()
     asked = cluster.write("n1", 7)
     cluster.advance(5 * MS)
@@ -132,8 +128,7 @@ def test_an_acknowledged_write_survives_the_primarys_power_cut() -> None:
 # ── who answers?
 
 
-def test_backups_hand_on_and_say_unsure_when_nothing_comes_back() -> None:
-    """The primary's silence may mean that it was done."""
+def test_a_backup_forwards_writes_and_reports_a_timeout_as_indeterminate() -> None:
     cluster = lab()
     asked = cluster.write("n3", 7)
     cluster.advance(1 * S)
@@ -144,8 +139,8 @@ def test_backups_hand_on_and_say_unsure_when_nothing_comes_back() -> None:
     assert asked.reply == Unsure("n1 has not answered in time")
 
 
-def test_what_was_handed_on_is_not_handed_on_again() -> None:
-    """n3 was cut off and takes n1 for the primary; n1 is not any more, and says so."""
+def test_a_forwarded_request_is_not_forwarded_again() -> None:
+    """n3 still takes n1 for the primary, but n1 has been deposed."""
     cluster = lab()
     cluster.cut("n3", "n2")
     cluster.pause("n1")
@@ -158,7 +153,7 @@ def test_what_was_handed_on_is_not_handed_on_again() -> None:
 
 
 def test_nearest_reads_go_stale_during_a_cut() -> None:
-    """The copy answers at once, and from before the cut; asked through the primary, nobody answers."""
+    """With `reads: primary`, the same read times out instead."""
     stale, silent = lab(reads="nearest"), lab(reads="primary")
     for cluster in (stale, silent):
         cluster.write("n1", 1)
@@ -178,7 +173,7 @@ def test_nearest_reads_go_stale_during_a_cut() -> None:
 
 @pytest.mark.parametrize("fate", ["keep", "lose", "wipe"])
 def test_a_restarted_backup_catches_up(fate: str) -> None:
-    """Whatever its disk kept, and though it missed more than one message holds."""
+    """It has missed more entries than fit into one message."""
     cluster = lab()
     for value in range(1, BATCH_AND_MORE):
         if value == 50:
@@ -192,8 +187,8 @@ def test_a_restarted_backup_catches_up(fate: str) -> None:
     ]
 
 
-def test_a_wiped_backup_is_no_copy_any_more() -> None:
-    """n2 had the write, was wiped, and fell again just after it had said so: it must have it again to count."""
+def test_an_acknowledgement_from_a_since_wiped_backup_does_not_count() -> None:
+    """n2 had the write, is wiped, reports its empty log and crashes again."""
     cluster = Lab("primary-backup", replication="sync", jitter_ppm=0)
     cluster.cut("n3", "n1 n2")
     cluster.advance(950 * MS)
@@ -212,8 +207,8 @@ def test_a_wiped_backup_is_no_copy_any_more() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_a_primary_that_crashes_at_the_very_start_comes_back_as_one() -> None:
-    """Who is primary was written down before anything could happen; else nobody would be, for the rest of the shift."""
+def test_a_primary_that_crashes_at_time_zero_restarts_as_primary() -> None:
+    """Otherwise the cluster would have no primary for the rest of the run."""
     cluster = Lab("primary-backup")
     cluster.crash("n1")
     cluster.boot("n1")
@@ -223,8 +218,8 @@ def test_a_primary_that_crashes_at_the_very_start_comes_back_as_one() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_a_wiped_primary_does_not_pretend() -> None:
-    """It has forgotten that it was one; until somebody is promoted there is none."""
+def test_a_wiped_primary_restarts_as_a_backup() -> None:
+    """There is no primary until one is promoted."""
     cluster = lab()
     cluster.write("n1", 7)
     cluster.advance(1 * S)
@@ -240,8 +235,8 @@ def test_a_wiped_primary_does_not_pretend() -> None:
     assert cluster.settled() == {"n1": 7, "n2": 7, "n3": 7}
 
 
-def test_a_primary_that_was_down_during_its_end_comes_back_as_a_backup() -> None:
-    """It believes its disk until it hears better; then what it alone held is thrown away."""
+def test_a_primary_replaced_while_down_rejoins_as_a_backup() -> None:
+    """It discards the writes that only it had."""
     cluster = lab()
     cluster.cut("n1", "n2 n3")
     cluster.write("n1", 7)
@@ -257,8 +252,7 @@ def test_a_primary_that_was_down_during_its_end_comes_back_as_a_backup() -> None
     assert cluster.settled() == {"n1": 8, "n2": 8, "n3": 8}
 
 
-def test_long_histories_that_parted_find_the_parting_in_one_step() -> None:
-    """Hundreds of entries on each side: after the heal a second is enough, and the tails are equal again."""
+def test_long_diverged_logs_are_reconciled_within_a_second() -> None:
     cluster = lab()
     cluster.cut("n1", "n2 n3")
     cluster.operate("promote", "n2")
@@ -279,7 +273,7 @@ def test_long_histories_that_parted_find_the_parting_in_one_step() -> None:
 # ── retries
 
 
-def test_a_retry_with_an_identity_is_applied_once() -> None:
+def test_a_retry_with_the_same_request_id_is_applied_once() -> None:
     """An old write that is sent again, here across a failover, does not undo a newer one."""
     cluster = lab()
     cluster.write("n1", 1, identity=11)
@@ -294,8 +288,7 @@ def test_a_retry_with_an_identity_is_applied_once() -> None:
     assert cluster.settled() == {"n1": 2, "n2": 2, "n3": 2}
 
 
-def test_links_that_lose_and_reorder_change_nothing_in_the_end() -> None:
-    """30% lost, doubled, late: every copy ends up the same, with every acknowledged write."""
+def test_replicas_converge_despite_loss_duplication_and_reordering() -> None:
     cluster = lab(replication="semi-sync")
     cluster.disturb(loss_ppm=300_000, duplicate_ppm=300_000, reorder_ppm=500_000)
     asked = []

@@ -1,4 +1,4 @@
-"""Primary-backup: how late a backup is, how it catches up, and what a primary does without any."""
+"""Primary-backup: replication lag, catching up, fallback to async, `force` and `reconcile`."""
 
 from __future__ import annotations
 
@@ -17,46 +17,46 @@ DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 PAIR = {"n1": "dc", "n2": "dc", "w": "dc"}
 
 
-def sale(lab: Lab, seconds: int) -> None:
-    """Ten writes a second, each of a key of its own."""
+def write_for(lab: Lab, seconds: int) -> None:
+    """Send ten writes a second, each to its own key."""
     start = lab.timeline.now // (100 * MS)
     for number in range(start + 1, start + 1 + 10 * seconds):
         lab.write("n1", number, key=f"f{number}")
         lab.advance(100 * MS)
 
 
-def keeps(lab: Lab, node: str) -> int:
-    """How many writes a node has."""
+def write_count(lab: Lab, node: str) -> int:
+    """Return how many writes a node has."""
     return len(lab.node(node).log.state_machine.states)
 
 
 # ── lag
 
 
-def test_async_ships_what_is_older_than_a_backups_lag() -> None:
+def test_async_backups_trail_by_their_configured_lag() -> None:
     lab = Lab("primary-backup", nodes=DC, lag_us={"n2": 800 * MS, "n3": 2 * S})
-    sale(lab, 5)
-    assert (keeps(lab, "n1"), keeps(lab, "n2"), keeps(lab, "n3")) == (50, 42, 30)
+    write_for(lab, 5)
+    assert (write_count(lab, "n1"), write_count(lab, "n2"), write_count(lab, "n3")) == (50, 42, 30)
     lab.advance(3 * S)
-    assert (keeps(lab, "n2"), keeps(lab, "n3")) == (50, 50)
+    assert (write_count(lab, "n2"), write_count(lab, "n3")) == (50, 50)
 
 
-def test_a_backup_that_semi_sync_waits_for_is_not_late() -> None:
-    """The least late of them is; the other one is as late as ever, until it is needed."""
+def test_semi_sync_removes_the_lag_of_the_backup_it_waits_for() -> None:
+    """That is the least lagging one. The other write_count its lag until it is needed."""
     lab = Lab("primary-backup", nodes=DC, lag_us={"n2": 800 * MS, "n3": 2 * S}, replication="semi-sync")
-    sale(lab, 5)
-    assert (keeps(lab, "n2"), keeps(lab, "n3")) == (50, 30)
+    write_for(lab, 5)
+    assert (write_count(lab, "n2"), write_count(lab, "n3")) == (50, 30)
     lab.crash("n2")
     asked = lab.write("n1", 999)
     lab.advance(1_500 * MS)
     assert asked.reply == Ok(999, "n1")
-    assert keeps(lab, "n3") == 51
+    assert write_count(lab, "n3") == 51
 
 
-def test_what_promoting_a_copy_costs_is_known_beforehand() -> None:
-    """Debts in acknowledged writes: the lag times the rate."""
+def test_debts_count_the_acknowledged_writes_that_each_backup_lacks() -> None:
+    """That is the lag times the write rate."""
     lab = Lab("primary-backup", nodes=DC, lag_us={"n2": 800 * MS, "n3": 2 * S})
-    sale(lab, 5)
+    write_for(lab, 5)
     assert PrimaryBackup.debts(lab.cluster) == {"n1": 0, "n2": 8, "n3": 20}
     lab.crash("n1")
     lab.advance(5 * S)
@@ -66,22 +66,22 @@ def test_what_promoting_a_copy_costs_is_known_beforehand() -> None:
     assert PrimaryBackup.debts(lab.cluster) == {"n1": 0, "n2": 0, "n3": 0}
 
 
-def test_repair_makes_a_late_copy_whole_now() -> None:
+def test_repair_catches_up_a_lagging_backup_once() -> None:
     lab = Lab("primary-backup", nodes=DC, lag_us={"n2": 800 * MS, "n3": 2 * S})
-    sale(lab, 5)
+    write_for(lab, 5)
     assert lab.operate("repair", "n3") is None
     lab.advance(10 * MS)
-    assert keeps(lab, "n2") < keeps(lab, "n3") == 50
+    assert write_count(lab, "n2") < write_count(lab, "n3") == 50
     assert lab.operate("repair", "n1") == tr("strategies.pb-no-backup", target="n1", source="n1")
-    sale(lab, 3)
-    assert keeps(lab, "n3") == 60  # once, not for ever
+    write_for(lab, 3)
+    assert write_count(lab, "n3") == 60  # once, not for ever
 
 
 # ── catching up
 
 
 def behind(slots: str, lag_us: Mapping[str, int] | None = None, **capacity: int) -> Lab:
-    """Two backups that missed a hundred writes each."""
+    """Return a cluster whose two backups have each missed a hundred writes."""
     lab = Lab("primary-backup", nodes=DC, resync_slots=slots, lag_us=lag_us)
     lab.cluster.geography = replace(lab.cluster.geography, capacity=Capacity(**capacity))
     lab.cut("n1", "n2 n3")
@@ -92,58 +92,57 @@ def behind(slots: str, lag_us: Mapping[str, int] | None = None, **capacity: int)
     return lab
 
 
-def test_backups_catch_up_in_their_turn() -> None:
-    """One slot: the second waits until the first has everything."""
+def test_resync_slots_limit_concurrent_catch_ups() -> None:
     for slots, together in (("1", False), ("2", True)):
         lab = behind(slots, service_us=1)
         lab.advance(900 * MS)
-        assert 20 < keeps(lab, "n2") < 100
-        assert (keeps(lab, "n3") > 20) is together
+        assert 20 < write_count(lab, "n2") < 100
+        assert (write_count(lab, "n3") > 20) is together
         assert (lab.cluster.reached["resync-queued"] > 0) is not together
         lab.advance(3 * S)
-        assert (keeps(lab, "n2"), keeps(lab, "n3")) == (100, 100)
+        assert (write_count(lab, "n2"), write_count(lab, "n3")) == (100, 100)
 
 
 def test_catching_up_is_paced_where_machines_have_a_capacity() -> None:
-    """Eight entries a beat; elsewhere a hundred come within a moment."""
+    """Eight entries per heartbeat."""
     paced, free = behind("9", service_us=1), behind("9")
     paced.advance(500 * MS)
     free.advance(500 * MS)
-    assert keeps(free, "n2") == 100
-    assert 8 <= keeps(paced, "n2") <= 48
+    assert write_count(free, "n2") == 100
+    assert 8 <= write_count(paced, "n2") <= 48
 
 
-def test_whoever_is_behind_comes_nearer_however_much_is_written() -> None:
-    """A hundred writes a second are more than the eight entries of a beat."""
+def test_a_backup_catches_up_even_under_a_high_write_rate() -> None:
+    """A hundred writes a second exceed the eight entries per heartbeat."""
     lab = behind("9", service_us=1)
     for number in range(101, 401):
         lab.write("n1", number, key=f"f{number}")
         lab.advance(10 * MS)
-    assert keeps(lab, "n2") == 400
+    assert write_count(lab, "n2") == 400
 
 
-def test_a_backup_that_is_late_by_design_gives_its_slot_back() -> None:
-    """It never has everything while something is written, and needs no more than it was to have."""
+def test_a_backup_with_configured_lag_releases_its_resync_slot() -> None:
+    """Under load it never has the whole log."""
     lab = behind("1", lag_us={"n2": 1 * S}, service_us=1)
     for number in range(101, 601):
         lab.write("n1", number, key=f"f{number}")
         lab.advance(10 * MS)
-    assert keeps(lab, "n3") == 600
+    assert write_count(lab, "n3") == 600
 
 
-def test_a_backup_that_dies_gives_its_slot_back() -> None:
+def test_a_crashed_backup_releases_its_resync_slot() -> None:
     lab = behind("1", service_us=1)
     lab.advance(300 * MS)
     lab.crash("n2")
     lab.advance(4 * S)
-    assert keeps(lab, "n3") == 100
+    assert write_count(lab, "n3") == 100
 
 
 # ── alone
 
 
-def test_semi_sync_may_give_up_its_backups_after_a_second() -> None:
-    """`timeout`: it acknowledges alone, and waits for backups again once one has everything."""
+def test_semi_sync_falls_back_to_async_after_a_timeout() -> None:
+    """It returns to semi-sync once a backup has caught up."""
     lab = Lab("primary-backup", nodes=DC, replication="semi-sync", fallback="timeout")
     lab.advance(1 * S)
     lab.cut("n1", "n2 n3")
@@ -178,8 +177,7 @@ def primary_cut_off() -> Lab:
     return lab
 
 
-def test_it_gives_them_up_only_with_the_witness() -> None:
-    """Without the witness in reach it waits; with it, nobody else is made primary meanwhile."""
+def test_witness_fallback_needs_the_witness_and_then_blocks_failover() -> None:
     lab = primary_cut_off()
     asked = lab.write("n1", 7)
     lab.advance(2 * S)
@@ -194,8 +192,7 @@ def test_it_gives_them_up_only_with_the_witness() -> None:
     assert lab.roles() == {"n2": "backup 1", "w": "witness 1"}  # what n1 alone holds would be lost
 
 
-def test_the_witness_ends_the_duel() -> None:
-    """Two that do not hear each other: one promotes itself, unless the witness has a vote; it hears n1."""
+def test_a_witness_vote_prevents_split_brain_between_two_nodes() -> None:
     found = {}
     for vote in ("off", "on"):
         lab = Lab("primary-backup", nodes=PAIR, witnesses=("w",), failover="auto", witness_vote=vote)
@@ -211,8 +208,8 @@ def test_the_witness_ends_the_duel() -> None:
     assert found == {"off": ["n1", "n2"], "off then": ["n1"], "on": ["n1"], "on then": ["n2"]}
 
 
-def test_a_primary_whose_successor_the_witness_has_elected_does_not_go_on_alone() -> None:
-    """n1 is cut off from everybody; when it reaches the witness again, that has promised a newer epoch."""
+def test_the_witness_denies_fallback_to_a_replaced_primary() -> None:
+    """When n1 reaches the witness again, it has promised a newer epoch."""
     lab = primary_cut_off()
     asked = lab.write("n1", 7)
     lab.advance(5 * S)
@@ -223,8 +220,7 @@ def test_a_primary_whose_successor_the_witness_has_elected_does_not_go_on_alone(
     assert lab.roles()["n1"] == "backup 2"
 
 
-def test_that_it_is_alone_survives_a_crash() -> None:
-    """Its word to the witness does, so it must."""
+def test_witness_fallback_survives_a_crash_of_the_primary() -> None:
     lab = Lab("primary-backup", nodes=PAIR, witnesses=("w",), replication="semi-sync", fallback="witness")
     lab.advance(1 * S)
     lab.crash("n2")
@@ -244,10 +240,10 @@ def test_that_it_is_alone_survives_a_crash() -> None:
 # ── force
 
 
-def test_force_takes_the_most_caught_up_of_those_that_are_left() -> None:
-    """And waits for nobody else: sync, with two of three gone for good."""
+def test_force_promotes_a_survivor_and_stops_waiting_for_unlisted_nodes() -> None:
+    """After a plain promotion, sync replication would block on the crashed node."""
     lab = Lab("primary-backup", nodes=DC, replication="sync", lag_us={"n2": 1 * S})
-    sale(lab, 1)
+    write_for(lab, 1)
     lab.crash("n1")
     assert lab.operate("force", "n1") == tr("strategies.pb-none-serves", targets="n1")
     assert lab.operate("force", "n2", "n3") is None
@@ -264,8 +260,7 @@ def test_force_takes_the_most_caught_up_of_those_that_are_left() -> None:
     assert asked.reply is None or isinstance(asked.reply, Unsure)
 
 
-def test_after_a_force_reads_wait_for_nobody_who_was_not_named() -> None:
-    """As writes do: the others are gone, and would never confirm anything."""
+def test_confirmed_reads_after_force_do_not_wait_for_unlisted_nodes() -> None:
     lab = Lab("primary-backup", nodes=DC, replication="sync", reads="confirmed")
     lab.write("n1", 7)
     lab.advance(1 * S)
@@ -281,7 +276,7 @@ def test_after_a_force_reads_wait_for_nobody_who_was_not_named() -> None:
 
 
 def two_sides(sequential: SequentialSpec, f: str, argument: int) -> Lab:
-    """n1 goes on alone while n2 is promoted; both take an update of k0, n1 another one of k1, and then they meet."""
+    """Cause a split brain and heal it. Both n1 and n2 update k0, and n1 also updates k1."""
     lab = Lab("primary-backup", nodes=DC, sequential=sequential)
     lab.advance(1 * S)
     lab.cut("n1", "n2 n3")
@@ -294,8 +289,7 @@ def two_sides(sequential: SequentialSpec, f: str, argument: int) -> Lab:
     return lab
 
 
-def test_what_one_side_did_is_done_again_on_the_other() -> None:
-    """Sums count whenever they come, and once: the second time nothing is left to do."""
+def test_reconcile_replays_discarded_updates_exactly_once() -> None:
     lab = two_sides(Bank(100), "deposit", 10)
     assert lab.settled() == {"n1": 112, "n2": 112, "n3": 112}
     assert lab.operate("reconcile", "k1", "replay") is None
@@ -308,7 +302,7 @@ def test_what_one_side_did_is_done_again_on_the_other() -> None:
     assert lab.operate("reconcile", "all", "replay") == tr("strategies.pb-nothing-thrown")
 
 
-def test_a_write_is_not_done_again_over_a_later_one() -> None:
+def test_reconcile_does_not_replay_a_write_over_a_later_one() -> None:
     lab = two_sides(Register(), "write", 10)
     assert lab.operate("reconcile", "all", "replay") is None
     lab.advance(1 * S)
@@ -316,7 +310,7 @@ def test_a_write_is_not_done_again_over_a_later_one() -> None:
     assert lab.settled("k1") == {"n1": 11, "n2": 11, "n3": 11}
 
 
-def test_a_later_write_is_later_however_short_its_log_is() -> None:
+def test_reconcile_keeps_the_later_write_even_from_a_shorter_log() -> None:
     """n1 took many writes alone before its last; n2 took one."""
     lab = Lab("primary-backup", nodes=DC)
     lab.advance(1 * S)
@@ -335,8 +329,8 @@ def test_a_later_write_is_later_however_short_its_log_is() -> None:
     assert lab.settled("k1") == {"n1": 9, "n2": 9, "n3": 9}
 
 
-def test_of_two_failovers_the_last_words_are_done_again() -> None:
-    """n3 missed everything before it followed n2, as n2 had followed n1: of three logs its is the shortest."""
+def test_reconcile_after_two_failovers_keeps_the_latest_write_of_each_key() -> None:
+    """n3, the final primary, has the shortest of the three logs."""
     lab = Lab("primary-backup", nodes=DC)
     lab.advance(1 * S)
     lab.cut("n3", "n1 n2")
@@ -362,8 +356,8 @@ def test_of_two_failovers_the_last_words_are_done_again() -> None:
     assert lab.settled("k1") == {"n1": 20, "n2": 20, "n3": 20}
 
 
-def test_what_was_refused_is_not_done_after_all() -> None:
-    """n1 had too little alone; after the sides have met there would be enough."""
+def test_reconcile_does_not_replay_a_declined_withdrawal() -> None:
+    """The balance was too low on n1, but would be enough after the heal."""
     lab = two_sides(Bank(100), "deposit", 10)
     lab.cut("n1", "n2 n3")
     lab.operate("promote", "n1")
@@ -381,8 +375,7 @@ def test_what_was_refused_is_not_done_after_all() -> None:
     assert lab.settled() == {name: balance + 10 for name, balance in before.items()}
 
 
-def test_what_was_removed_since_does_not_come_back() -> None:
-    """n1 took 10 alone; who removes it once they have met has the last word."""
+def test_reconcile_does_not_restore_an_element_removed_since() -> None:
     lab = two_sides(Cart(), "add", 10)
     lab.update("n2", "remove", 10)
     lab.advance(1 * S)
@@ -392,8 +385,7 @@ def test_what_was_removed_since_does_not_come_back() -> None:
     assert lab.settled("k1") == {"n1": (11,), "n2": (11,), "n3": (11,)}
 
 
-def test_a_seat_whose_cancellation_was_denied_comes_back() -> None:
-    """It had been acknowledged, and nobody has heard that it was given back."""
+def test_reconcile_restores_a_reservation_whose_cancel_returned_absent() -> None:
     lab = two_sides(Tickets(9), "reserve", 10)
     denied = lab.update("n2", "cancel", 10)
     lab.advance(1 * S)

@@ -1,4 +1,4 @@
-"""Primary-backup: who is primary, and what becomes of who was."""
+"""Primary-backup: manual promotion, fencing, and what happens to the old primary."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ def lab(**knobs: str) -> Lab:
     return made
 
 
-def test_promoting_without_a_fence_splits() -> None:
-    """Both sides accept writes until the heal; then the newer epoch's history is everybody's."""
+def test_promoting_without_a_fence_causes_split_brain() -> None:
+    """Both sides accept writes until the heal, and then the newer epoch wins."""
     cluster = lab()
     cluster.cut("n1", "n2 n3")
     cluster.operate("promote", "n2")
@@ -32,8 +32,8 @@ def test_promoting_without_a_fence_splits() -> None:
     assert cluster.settled() == {"n1": 8, "n2": 8, "n3": 8}
 
 
-def test_promoting_behind_a_fence_does_not_split() -> None:
-    """The old primary refuses, writes and reads alike, and one can see why."""
+def test_promoting_after_a_fence_avoids_split_brain() -> None:
+    """The old primary refuses reads and writes, and its view says why."""
     cluster = lab()
     cluster.cut("n1", "n2 n3")
     cluster.fence("n1")
@@ -48,8 +48,7 @@ def test_promoting_behind_a_fence_does_not_split() -> None:
     assert tr("strategies.pb-revoked", epoch=1) in shown.notes
 
 
-def test_a_fence_catches_writes_that_wait() -> None:
-    """A write that backups had not confirmed when the fence fell is not acknowledged, whatever they say later."""
+def test_a_fence_makes_pending_writes_indeterminate() -> None:
     cluster = lab(replication="sync")
     cluster.cut("n3", "n1 n2")
     asked = cluster.write("n1", 7)
@@ -61,7 +60,7 @@ def test_a_fence_catches_writes_that_wait() -> None:
 
 
 def test_a_fenced_primary_ships_nothing() -> None:
-    """Its customers are refused, and its backups hear no more of it; unfenced, it goes on where it was."""
+    """It resumes shipping when the fence is lifted."""
     cluster = lab()
     cluster.cut("n3", "n1 n2")
     cluster.write("n1", 7)
@@ -76,7 +75,7 @@ def test_a_fenced_primary_ships_nothing() -> None:
 
 
 def test_a_fenced_old_primary_learns_of_the_new_one() -> None:
-    """It throws its tail away and copies, and still serves nobody."""
+    """It discards its tail and follows, but still refuses clients."""
     cluster = lab()
     cluster.cut("n1", "n2 n3")
     cluster.write("n1", 7)
@@ -94,7 +93,7 @@ def test_a_fenced_old_primary_learns_of_the_new_one() -> None:
 
 
 def test_a_write_that_waits_when_its_primary_is_deposed_is_never_acknowledged() -> None:
-    """Not even if a backup's confirmation is on its way."""
+    """Not even if a backup's acknowledgement is in flight."""
     cluster = lab(replication="sync")
     cluster.cut("n3", "n1 n2")
     asked = cluster.write("n1", 7)
@@ -106,8 +105,8 @@ def test_a_write_that_waits_when_its_primary_is_deposed_is_never_acknowledged() 
     assert cluster.settled() == {"n1": 0, "n2": 0, "n3": 0}
 
 
-def test_what_a_backup_held_in_an_older_epoch_does_not_count() -> None:
-    """n3's word that it has four entries comes late: n1 was deposed and promoted again since, and has four others."""
+def test_a_backup_acknowledgement_from_an_older_epoch_is_ignored() -> None:
+    """n3's acknowledgement of four entries arrives after n1 was deposed, promoted again and given four others."""
     cluster = lab(replication="semi-sync")
     network = cluster.cluster.network
     network.disturb([("n3", "n1")], {"delay_us": 5 * S})
@@ -126,8 +125,7 @@ def test_what_a_backup_held_in_an_older_epoch_does_not_count() -> None:
     assert asked.reply is None
 
 
-def test_an_old_primary_hears_of_its_end_from_a_backup_too() -> None:
-    """n1 and n2 cannot talk, but n3 can with both: it tells n1."""
+def test_an_old_primary_learns_of_a_newer_epoch_from_a_backup() -> None:
     cluster = lab()
     cluster.cut("n1", "n2")
     cluster.operate("promote", "n2")
@@ -135,8 +133,8 @@ def test_an_old_primary_hears_of_its_end_from_a_backup_too() -> None:
     assert cluster.roles() == {"n1": "backup 2", "n2": "primary 2", "n3": "backup 2"}
 
 
-def test_who_may_be_promoted() -> None:
-    """A refusal says why; the primary of an epoch that is over may be promoted again."""
+def test_promote_refuses_a_down_fenced_paused_or_current_primary() -> None:
+    """The primary of an older epoch may be promoted again."""
     cluster = lab()
     cluster.crash("n2")
     assert cluster.operate("promote", "n2") == "n2 is down"
@@ -160,6 +158,6 @@ def test_who_may_be_promoted() -> None:
 
 
 def test_a_level_may_name_the_first_primary() -> None:
-    """Without a name it is the first node."""
+    """The default is the first node."""
     assert lab(primary="n3").roles() == {"n1": "backup 1", "n2": "backup 1", "n3": "primary 1"}
     assert lab().roles()["n1"] == "primary 1"

@@ -1,4 +1,4 @@
-"""Primary-backup with leases in a directory: who serves while the directory cannot say."""
+"""Primary-backup with leases from a directory, including when the directory is unreachable."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 
 
 def leased(**knobs: str) -> tuple[Lab, LoneDirectory]:
-    """Three copies and a directory that answers in 2 ms."""
+    """Return three replicas and a directory that answers in 2 ms."""
     lab = Lab("primary-backup", nodes=DC, lease="directory", lease_length="3s", **knobs)
     directory = lab.cluster.directory = LoneDirectory()
     lab.advance(1 * S)
@@ -33,8 +33,8 @@ def test_a_primary_serves_while_its_lease_is_renewed() -> None:
     assert answer(lab, "n1", 7) == Ok(7, "n1")
 
 
-def test_without_the_directory_the_primary_stops_when_its_lease_is_over() -> None:
-    """Not before, and it goes on once the directory is back."""
+def test_without_the_directory_the_primary_stops_when_its_lease_expires() -> None:
+    """It resumes once the directory is back."""
     lab, directory = leased()
     directory.up = False
     lab.advance(1 * S)
@@ -47,8 +47,8 @@ def test_without_the_directory_the_primary_stops_when_its_lease_is_over() -> Non
     assert answer(lab, "n1", 9) == Ok(9, "n1")
 
 
-def test_failsafe_goes_on_while_every_backup_agrees() -> None:
-    """One of them out of reach, and it stops: that one may have been promoted."""
+def test_failsafe_keeps_serving_only_while_every_backup_is_reachable() -> None:
+    """An unreachable backup may have been promoted."""
     lab, directory = leased(failsafe="on")
     directory.up = False
     lab.advance(20 * S)
@@ -59,7 +59,7 @@ def test_failsafe_goes_on_while_every_backup_agrees() -> None:
 
 
 def test_an_isolated_primary_stops_before_its_successor_begins() -> None:
-    """The monitor waits for the lease: no duel, though nobody can fence n1 and its customers still reach it."""
+    """The monitor waits for the lease to expire, so there is no split brain although n1 cannot be fenced."""
     lab = Lab(
         "primary-backup",
         nodes=DC,
@@ -82,8 +82,8 @@ def test_an_isolated_primary_stops_before_its_successor_begins() -> None:
     assert lab.cluster.reached["duel"] == 0
 
 
-def test_whoever_vouched_for_a_primary_does_not_replace_it_before_that_lease_is_over() -> None:
-    """The directory is back and knows of no lease, while n1 is cut off and goes on by its backups' word."""
+def test_failover_waits_for_a_failsafe_lease_granted_by_the_backups() -> None:
+    """The directory is back and knows of no lease, while n1 is cut off and still holds its backups' lease."""
     lab = Lab(
         "primary-backup",
         nodes=DC,
@@ -130,8 +130,8 @@ def test_nobody_is_promoted_while_the_directory_is_silent() -> None:
     assert lab.roles()["n2"].startswith("primary")
 
 
-def test_an_old_plan_is_carried_out_unless_it_is_fenced() -> None:
-    """Whoever read at first that n1 is to be primary wakes up when n2 is."""
+def test_a_stale_failover_plan_is_applied_unless_plan_fencing_is_on() -> None:
+    """The plan names n1 as primary, and runs after n2 was promoted."""
     for fence, primary in (("off", "n1"), ("on", "n2")):
         lab = Lab("primary-backup", nodes=DC, plan_fence=fence)
         lab.advance(1 * S)

@@ -1,4 +1,4 @@
-"""Primary-backup: the monitor replaces a primary that it misses, and what it must know before it may."""
+"""Primary-backup: when the monitor fails over, whom it promotes, and how it fences."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ EAST, WEST = "n1 n2 n3 m:east c:east", "n4 n5 m:west c:west m:cloud"
 
 
 def coasts(**knobs: str) -> Lab:
-    """Three copies in the east, two in the west, 60 ms away; the monitor in both, and in the cloud."""
+    """Return three replicas in the east and two in the west, 60 ms away, with monitors in both and in the cloud."""
     lab = Lab("primary-backup", nodes=COASTS, between_us=60 * MS, monitor=SITES, failover="auto", **knobs)
     lab.advance(1 * S)
     return lab
@@ -31,8 +31,7 @@ def primaries(lab: Lab) -> list[str]:
 # ── when it acts
 
 
-def test_a_dead_primary_is_replaced_after_detect() -> None:
-    """Missed for three seconds by a quorum of sites; the first copy in the level's order is as good as any."""
+def test_a_crashed_primary_is_replaced_after_the_detection_timeout() -> None:
     lab = coasts()
     lab.write("n1", 7)
     lab.advance(1 * S)
@@ -45,7 +44,7 @@ def test_a_dead_primary_is_replaced_after_detect() -> None:
     assert lab.cluster.reached["failover-by-monitor"] == 1
 
 
-def test_a_blip_shorter_than_detect_moves_nobody() -> None:
+def test_a_partition_shorter_than_the_detection_timeout_causes_no_failover() -> None:
     lab = coasts()
     lab.cut(EAST, WEST)
     lab.advance(2_500 * MS)
@@ -55,8 +54,8 @@ def test_a_blip_shorter_than_detect_moves_nobody() -> None:
 
 
 @pytest.mark.parametrize("after_ms", [0, 70, 130, 210])
-def test_sites_that_were_cut_off_accuse_nobody_when_the_network_is_back(after_ms: int) -> None:
-    """Each of three had missed n1, alone; their first reports arrive together, and are old."""
+def test_stale_suspicions_cause_no_failover_after_a_heal(after_ms: int) -> None:
+    """Each isolated site had suspected n1. Their outdated reports arrive together."""
     lab = coasts()
     lab.cut(EAST, "n4 n5 m:west c:west")
     lab.cut("m:cloud", "n1 n2 n3 n4 n5 m:east m:west")
@@ -67,8 +66,8 @@ def test_sites_that_were_cut_off_accuse_nobody_when_the_network_is_back(after_ms
     assert primaries(lab) == ["n1"]
 
 
-def test_whoever_has_just_booted_knows_from_its_disk_whose_region_is_in_scope() -> None:
-    """n3 has seen nobody lead, and n1 is in the east: nobody in the west may follow it."""
+def test_a_restarted_node_reads_the_failover_region_from_its_disk() -> None:
+    """n3 has seen no primary since it restarted, but must not allow one in the west."""
     west = {**COASTS, "n3": "west"}
     lab = Lab("primary-backup", nodes=west, failover="auto", failover_scope="region", fencing="off")
     lab.advance(1 * S)
@@ -80,7 +79,7 @@ def test_whoever_has_just_booted_knows_from_its_disk_whose_region_is_in_scope() 
     assert primaries(lab) == ["n1"]
 
 
-def test_a_manual_monitor_only_looks() -> None:
+def test_manual_failover_mode_never_promotes() -> None:
     lab = coasts()
     lab.tune("failover", "manual")
     lab.crash("n1")
@@ -88,16 +87,15 @@ def test_a_manual_monitor_only_looks() -> None:
     assert primaries(lab) == []
 
 
-def test_one_site_is_no_quorum() -> None:
-    """Only the cloud loses sight of n1; two others see it."""
+def test_one_suspecting_site_causes_no_failover() -> None:
     lab = coasts()
     lab.cut("m:cloud", "n1 n2 n3 n4 n5")
     lab.advance(10 * S)
     assert primaries(lab) == ["n1"]
 
 
-def test_without_sites_the_copies_watch_each_other() -> None:
-    """Two of three miss the third; of two, one is enough, and that is how a duel begins."""
+def test_without_monitor_sites_the_replicas_monitor_each_other() -> None:
+    """Of three nodes, two must suspect the primary. Of two, one is enough, which causes split brain."""
     three = Lab("primary-backup", failover="auto")
     three.advance(1 * S)
     three.cut("n1", "n2")
@@ -114,8 +112,7 @@ def test_without_sites_the_copies_watch_each_other() -> None:
     assert two.cluster.reached["duel"] == 1
 
 
-def test_it_does_not_act_again_within_the_block() -> None:
-    """Whoever it has just promoted dies; for twenty seconds nobody else is promoted."""
+def test_no_second_failover_happens_within_the_recovery_block() -> None:
     lab = coasts()
     lab.crash("n1")
     lab.advance(5 * S)
@@ -126,8 +123,7 @@ def test_it_does_not_act_again_within_the_block() -> None:
     assert primaries(lab) == ["n3"]
 
 
-def test_who_joins_the_watch_later_accuses_nobody_at_once() -> None:
-    """A seat on a node that has just booted has not missed anybody for three seconds."""
+def test_a_restarted_monitor_waits_a_full_detection_timeout() -> None:
     lab = Lab("primary-backup", nodes={"n1": "dc", "n2": "dc"}, failover="auto")
     lab.crash("n2")
     lab.advance(10 * S)
@@ -158,8 +154,7 @@ def test_the_most_caught_up_copy_is_promoted() -> None:
     assert primaries(lab) == ["n3"]
 
 
-def test_the_scope_keeps_the_primary_at_home() -> None:
-    """The cut of 43 seconds: with `anywhere` the west takes over, with `region` nobody in it may, with `off` nobody."""
+def test_failover_scope_limits_which_nodes_are_promoted() -> None:
     found = {}
     for scope in ("anywhere", "region", "off"):
         lab = coasts(failover_scope=scope)
@@ -176,8 +171,8 @@ def test_the_scope_keeps_the_primary_at_home() -> None:
 # ── what it ends first
 
 
-def test_it_fences_an_old_primary_that_it_reaches() -> None:
-    """Two of three sites are cut off from n1, and the one that acts is not. Without a fence both would go on."""
+def test_the_monitor_fences_a_reachable_old_primary() -> None:
+    """Two of three sites are cut off from n1, but the acting one is not."""
     serving = {}
     for fencing in ("try", "off"):
         lab = Lab("primary-backup", monitor=MonitorConfig(("a", "b", "c")), failover="auto", fencing=fencing)
@@ -187,8 +182,7 @@ def test_it_fences_an_old_primary_that_it_reaches() -> None:
     assert serving == {"try": ["n2"], "off": ["n1", "n2"]}
 
 
-def test_an_old_primary_out_of_reach_goes_on() -> None:
-    """`try` is no more than that."""
+def test_best_effort_fencing_leaves_an_unreachable_primary_running() -> None:
     lab = coasts()
     lab.cut("n1", "m:east m:west m:cloud n2 n3 n4 n5")
     lab.advance(5 * S)
@@ -196,8 +190,8 @@ def test_an_old_primary_out_of_reach_goes_on() -> None:
     assert lab.cluster.reached["duel"] == 1
 
 
-def test_must_promotes_nobody_while_the_old_primary_could_acknowledge() -> None:
-    """Semi-sync with one ack of five copies: four must have left, and two are in reach."""
+def test_mandatory_fencing_blocks_failover_while_the_old_primary_can_still_commit() -> None:
+    """With one ack among five replicas, four must leave the old epoch, and only two are reachable."""
     lab = coasts(replication="semi-sync", fencing="must")
     lab.cut(EAST, WEST)
     lab.advance(10 * S)
@@ -211,8 +205,8 @@ def test_must_promotes_nobody_while_the_old_primary_could_acknowledge() -> None:
     assert primaries(lab) == ["n2"]
 
 
-def test_a_copy_that_left_takes_nothing_of_the_old_epoch() -> None:
-    """n2 and n3 have left when n1 comes back into reach: its write is thrown away, and it steps down."""
+def test_replicas_that_left_an_epoch_reject_its_writes() -> None:
+    """When n1 is reachable again, its write is discarded and it steps down."""
     lab = Lab(
         "primary-backup",
         nodes={"n1": "dc", "n2": "dc", "n3": "dc"},
@@ -249,8 +243,8 @@ def test_confirmed_reads_are_answered_while_backups_answer() -> None:
 # ── what it sees
 
 
-def test_what_a_seat_last_saw_and_when_is_there_to_be_shown() -> None:
-    """The console's eyes are in the cloud: n1 is cut off from there, and everything else is as it is."""
+def test_each_monitor_site_keeps_its_last_sighting_of_a_node() -> None:
+    """The console's monitor is in the cloud, which is cut off from n1 only."""
     lab = Lab("primary-backup", monitor=MonitorConfig(sites=("us", "cloud"), at="cloud"))
     lab.advance(2 * S)
     lab.cut("m:cloud", "n1")
@@ -269,8 +263,7 @@ def test_what_a_seat_last_saw_and_when_is_there_to_be_shown() -> None:
 
 
 @pytest.mark.parametrize("fate", ["keep", "wipe"])
-def test_stepped_and_live_tell_the_same_story(fate: str) -> None:
-    """Monitor, witness, lag and failover give one digest on both kernels."""
+def test_stepped_and_live_kernels_give_equal_digests(fate: str) -> None:
     digests = set()
     for kernel in (SteppedTimeline, LiveTimeline):
         lab = Lab(

@@ -1,4 +1,4 @@
-"""A copy of primary-backup by itself: which epoch it is in, and what it takes of whom."""
+"""Unit tests of a primary-backup replica's state: its epoch, and which entries it accepts."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from capgame.values.log import LogEntry
 
 
 class OneCopy(Strategy):
-    """Plays no role, and remembers which it was told to play."""
+    """A node with only a replica state, which records the roles that it is given."""
 
     knobs = KNOBS
     probes = dict.fromkeys(("tail-thrown-away", "failover-by-monitor"), "")
@@ -30,7 +30,7 @@ def entry(epoch: int, value: int) -> LogEntry:
     return LogEntry(epoch, Write("k0", value, value))
 
 
-def test_what_an_older_epoch_still_ships_is_not_taken() -> None:
+def test_entries_from_an_older_epoch_are_rejected() -> None:
     copy = Lab(OneCopy).node("n2").copy
     copy.ship("n1", ShipEntries(1, 0, 0, (entry(1, 7),)))
     copy.leave_epoch("ops", FenceEpoch(2))
@@ -38,7 +38,7 @@ def test_what_an_older_epoch_still_ships_is_not_taken() -> None:
     assert (copy.epoch, copy.primary, copy.log.entries.last) == (2, None, 1)
 
 
-def test_what_the_new_primary_does_not_have_is_thrown_away_and_kept_beside() -> None:
+def test_entries_that_the_new_primary_lacks_are_truncated_and_saved_aside() -> None:
     node = Lab(OneCopy).node("n2")
     node.copy.ship("n1", ShipEntries(1, 0, 0, (entry(1, 7), entry(1, 8))))
     node.copy.ship("n3", ShipEntries(2, 1, 1, (LogEntry(2, None),)))
@@ -46,7 +46,7 @@ def test_what_the_new_primary_does_not_have_is_thrown_away_and_kept_beside() -> 
     assert [thrown.write.value for thrown in node.disk.log("thrown").slice(0, 9)] == [8]
 
 
-def test_nobody_is_appointed_twice_in_one_epoch() -> None:
+def test_a_promotion_into_an_epoch_that_has_a_primary_is_rejected() -> None:
     lab = Lab(OneCopy)
     copy = lab.node("n2").copy
     assert copy.appoint("ops", Promote(2)).done

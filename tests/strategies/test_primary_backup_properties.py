@@ -1,4 +1,4 @@
-"""Primary-backup: what holds whatever happens, and the story of one failover in full."""
+"""Primary-backup: property tests of durability, and the golden transcript of a failover."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Event = st.tuples(
 
 
 def inflict(cluster: Lab, event: str, node: str) -> None:
-    """Something happens to a node; if it is in that trouble already, it gets out of it."""
+    """Toggle a fault on a node, or promote it."""
     machine = cluster.cluster.machines[node]
     others = " ".join(name for name in NODES if name != node)
     if event == "cut":
@@ -40,7 +40,7 @@ def inflict(cluster: Lab, event: str, node: str) -> None:
 
 
 def calm(cluster: Lab) -> None:
-    """The end of all faults, and time to settle."""
+    """End all faults and let the cluster settle."""
     for link in cluster.cluster.network.links.values():
         link.down = 0
     for name, machine in cluster.cluster.machines.items():
@@ -67,20 +67,18 @@ def nothing_is_lost(cluster: Lab, events: list[tuple[str, str, int]], spared: st
 
 @settings(max_examples=40, deadline=None)
 @given(st.lists(Event, max_size=40), st.integers(0, 31))
-def test_sync_never_loses_an_acknowledged_write_whoever_is_promoted(
-    events: list[tuple[str, str, int]], seed: int
-) -> None:
-    """Cuts, crashes, pauses and promotions, none of them fenced: every copy has it, so every primary has."""
+def test_sync_loses_no_acknowledged_write_under_any_promotion(events: list[tuple[str, str, int]], seed: int) -> None:
+    """Even without fencing: every replica has the write, so every primary does."""
     cluster = Lab("primary-backup", replication="sync", seed=str(seed))
     nothing_is_lost(cluster, events)
 
 
 @settings(max_examples=40, deadline=None)
 @given(st.lists(Event, max_size=40), st.integers(0, 31), st.sampled_from(["async", "semi-sync"]))
-def test_without_failover_nothing_that_is_acknowledged_is_lost(
+def test_without_failover_no_acknowledged_write_is_lost(
     events: list[tuple[str, str, int]], seed: int, replication: str
 ) -> None:
-    """One primary, its disk, and everything but a wipe: even async keeps its word."""
+    """Even async replication keeps them, as long as no disk is wiped."""
     cluster = Lab("primary-backup", replication=replication, seed=str(seed))
     nothing_is_lost(cluster, events, spared="promote")
 
@@ -89,7 +87,7 @@ def test_without_failover_nothing_that_is_acknowledged_is_lost(
 
 
 def failover(cluster: Lab) -> None:
-    """A cut, a failover without a fence, a fork, a heal, a restart: put in the diary."""
+    """Run a partition, an unfenced failover, a heal and a restart."""
     beats: list[tuple[int, object, tuple[object, ...]]] = [
         (1 * S, cluster.write, ("n1", 1)),
         (2 * S, cluster.cut, ("n1", "n2 n3")),
@@ -112,8 +110,7 @@ def failover(cluster: Lab) -> None:
     cluster.play(11 * S)
 
 
-def test_stepped_and_live_tell_the_same_story() -> None:
-    """The digest covers every message; the kernels cannot be told apart by it."""
+def test_stepped_and_live_kernels_give_equal_digests() -> None:
     runs = [Lab("primary-backup", kernel=kernel) for kernel in (SteppedTimeline, LiveTimeline)]
     for cluster in runs:
         failover(cluster)
@@ -121,15 +118,13 @@ def test_stepped_and_live_tell_the_same_story() -> None:
     assert runs[0].settled() == runs[1].settled() == {"n1": 5, "n2": 5, "n3": 5}
 
 
-def test_the_story_of_a_failover_is_as_recorded() -> None:
-    """Customers and notes, a line each. See `golden.py`."""
+def test_failover_transcript_matches_the_golden_file() -> None:
     cluster = Lab("primary-backup", jitter_ppm=0)
     failover(cluster)
     golden = GOLDEN / "primary-backup-failover.txt"
     check_golden(golden, cluster.transcript())
 
 
-def test_knobs_say_what_they_take() -> None:
-    """What is not among the words is refused with them."""
+def test_an_invalid_knob_value_lists_the_choices() -> None:
     with pytest.raises(BadInput, match="async, semi-sync, sync"):
         Lab("primary-backup", replication="maybe")

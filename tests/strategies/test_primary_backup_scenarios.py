@@ -1,7 +1,4 @@
-"""Primary-backup fails as it should: the whole story of each failure, as recorded.
-
-See `golden.py`.
-"""
+"""The classic failures of primary-backup, with golden transcripts."""
 
 from __future__ import annotations
 
@@ -17,18 +14,18 @@ DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 
 
 def as_recorded(lab: Lab, name: str) -> None:
-    """Hold a transcript against its golden file."""
+    """Compare the transcript with its golden file."""
     golden = GOLDEN / f"{name}.txt"
     check_golden(golden, lab.transcript())
 
 
 def survivors(lab: Lab, writes: list[int]) -> list[int]:
-    """Which of these writes, each of a key of its own, every copy has at the end."""
+    """Return the writes that every replica has at the end."""
     return [number for number in writes if set(lab.settled(f"f{number}").values()) == {number}]
 
 
 def test_async_failover_loses_exactly_what_was_not_shipped() -> None:
-    """n2 is 800 ms late and n3 two seconds: the monitor takes n2, and eight acknowledged writes are gone, the last."""
+    """n2 lags by 800 ms and n3 by two seconds. The monitor promotes n2, which loses the last eight writes."""
     lab = Lab(
         "primary-backup",
         nodes=DC,
@@ -55,8 +52,8 @@ def test_async_failover_loses_exactly_what_was_not_shipped() -> None:
 
 
 @pytest.mark.parametrize("fencing", ["off", "must"])
-def test_promoting_without_a_fence_splits_and_must_does_not(fencing: str) -> None:
-    """n1 and n2 in the east are cut from three in the west and from the monitor. Off: both sides acknowledge."""
+def test_failover_causes_split_brain_unless_fencing_is_mandatory(fencing: str) -> None:
+    """n1 and n2 in the east are cut off from the three nodes in the west and from the monitor."""
     nodes = {"n1": "east", "n2": "east", "n3": "west", "n4": "west", "n5": "west"}
     lab = Lab(
         "primary-backup",

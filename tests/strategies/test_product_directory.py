@@ -1,4 +1,4 @@
-"""Leases that another product on the same machines keeps."""
+"""A lease directory that is another product on the same machines."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from capgame.strategies.majority.strategy import Majority
 from capgame.strategies.primary_backup.directory import Lease, ProductDirectory
 
 
-def test_a_silent_directory_is_given_up_even_where_the_clock_slows_down_meanwhile() -> None:
-    """Else the controller of a failover would wait for ever, and replace nobody once the directory is back."""
+def test_a_directory_request_times_out_even_if_the_clock_slows_meanwhile() -> None:
+    """Otherwise the failover controller would wait for ever."""
     lab = Lab("majority")
     off = Cluster(lab.timeline, lab.cluster.geography, Majority.staff, lab.cluster.knobs, product="leases")
     directory, asker, heard = ProductDirectory("shop", off), lab.node("n1"), list[Lease | None]()

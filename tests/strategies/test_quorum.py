@@ -1,4 +1,4 @@
-"""Quorum, part by part: whom a coordinator asks, what it answers, hints, repair, settling, tombstones."""
+"""The quorum strategy: coordination, hinted handoff, repair, conflicts and tombstones."""
 
 from __future__ import annotations
 
@@ -21,25 +21,24 @@ LEFT, RIGHT = "n1 n2 n3", "n4 n5"
 
 
 def lab(**knobs: str) -> Lab:
-    """n1 and n2 in us, 2 ms apart; n3 in eu, 80 ms away; all three are home to everything."""
+    """Return n1 and n2 in us, 2 ms apart, and n3 in eu, 80 ms away. All three replicate every key."""
     return Lab("quorum", **{"sloppy": "off", **knobs})
 
 
 def hall(**knobs: str) -> Lab:
-    """Three homes on the left, two strangers on the right, 20 ms between."""
+    """Return three home replicas on the left and two fallback nodes on the right, 20 ms apart."""
     return Lab("quorum", nodes=HALL, between_us=20 * MS, prefer=("n1", "n2", "n3"), **knobs)
 
 
 def held(cluster: Lab, node: str, key: str = "k0") -> list[object]:
-    """The values that a replica has of a key."""
+    """Return a replica's values of a key."""
     return [version.value for version in cluster.node(node).store.cell(key).versions]
 
 
 # ── whom it asks, and for how many it waits
 
 
-def test_a_write_waits_for_w_and_reaches_all_homes() -> None:
-    """Two near homes are enough to answer; the far one hears of it all the same."""
+def test_a_write_waits_for_w_replicas_and_reaches_all() -> None:
     cluster = lab()
     asked = cluster.write("n1", 7)
     cluster.advance(10 * MS)
@@ -49,14 +48,14 @@ def test_a_write_waits_for_w_and_reaches_all_homes() -> None:
 
 
 @pytest.mark.parametrize(("w", "least", "most"), [("1", 2, 5), ("2", 4, 8), ("3", 75, 100)])
-def test_each_w_is_as_slow_as_its_last_replica(w: str, least: int, most: int) -> None:
+def test_write_latency_is_that_of_the_slowest_of_w_replicas(w: str, least: int, most: int) -> None:
     cluster = lab(w=w)
     asked = cluster.write("n1", 7)
     cluster.advance(1 * S)
     assert least * MS <= asked.replied - asked.at <= most * MS
 
 
-def test_w_is_never_more_than_there_are_homes() -> None:
+def test_w_is_capped_at_the_number_of_replicas() -> None:
     cluster = lab(n="2", w="9", r="9")
     asked = cluster.write("n1", 7)
     cluster.advance(1 * S)
@@ -64,8 +63,8 @@ def test_w_is_never_more_than_there_are_homes() -> None:
     assert sum(bool(held(cluster, node)) for node in ("n1", "n2", "n3")) == 2
 
 
-def test_a_read_that_hears_too_few_is_refused_and_a_write_is_in_doubt() -> None:
-    """A replica that took the write keeps it, and so nobody may say that it did not happen."""
+def test_without_a_quorum_a_read_fails_and_a_write_is_indeterminate() -> None:
+    """A replica that stored the write keeps it, so it may still take effect."""
     cluster = lab(timeout="300ms")
     cluster.cut("n1", "n2 n3")
     read, write = cluster.read("n1"), cluster.write("n1", 7)
@@ -77,7 +76,7 @@ def test_a_read_that_hears_too_few_is_refused_and_a_write_is_in_doubt() -> None:
     assert held(cluster, "n3") == [7]
 
 
-def test_by_clock_a_register_is_written_in_one_round_trip_and_by_context_in_two() -> None:
+def test_a_write_takes_one_round_trip_with_lww_and_two_with_siblings() -> None:
     taken = {}
     for conflict in ("lww", "siblings"):
         cluster = lab(conflict=conflict)
@@ -89,7 +88,7 @@ def test_by_clock_a_register_is_written_in_one_round_trip_and_by_context_in_two(
 
 
 def test_a_retry_stores_the_same_version_again() -> None:
-    """The first attempt was in doubt; the second neither undoes what came between nor makes a sibling."""
+    """The retry neither undoes a later write nor creates a sibling."""
     for conflict in ("lww", "siblings"):
         cluster = lab(timeout="300ms", conflict=conflict)
         cluster.advance(1 * S)
@@ -106,19 +105,19 @@ def test_a_retry_stores_the_same_version_again() -> None:
         assert held(cluster, "n3") == ([8] if conflict == "lww" else [7])
 
 
-def test_what_needs_agreement_is_refused() -> None:
+def test_cas_is_refused() -> None:
     cluster = lab()
     asked = cluster.update("n1", CAS, (0, 1))
     cluster.advance(1 * S)
     assert isinstance(asked.reply, Refused)
 
 
-def test_a_lock_is_refused_and_everything_else_is_kept() -> None:
+def test_only_the_lock_workload_is_refused() -> None:
     assert quote("strategies.quorum-no-lock") in QuotableText(Quorum.refuses(Lock()))
     assert not any(Quorum.refuses(thing) for thing in (Register(), Counter(), Cart(), Bank(), Tickets(), Feed()))
 
 
-def test_two_adds_at_once_lose_one_of_them() -> None:
+def test_concurrent_adds_lose_an_update() -> None:
     """A counter in a register: both read the same sum."""
     cluster = Lab("quorum", sequential=Counter(), sloppy="off")
     cluster.update("n1", "add", 5)
@@ -151,7 +150,7 @@ def test_a_feed_is_two_registers_and_is_read_in_one_round_trip() -> None:
     assert 70 * MS < seen.replied - seen.at < 100 * MS
 
 
-def test_the_operator_may_have_a_node_answer_from_its_own_copy() -> None:
+def test_stale_reads_can_be_enabled_on_an_isolated_node() -> None:
     cluster = lab()
     cluster.cut("n3", "n1 n2")
     cluster.cluster.machines["n3"].reads = "stale"
@@ -165,7 +164,7 @@ def test_the_operator_may_have_a_node_answer_from_its_own_copy() -> None:
 # ── strangers and hints
 
 
-def test_strangers_stand_in_for_homes_that_are_away_and_bring_it_home() -> None:
+def test_fallback_nodes_store_hints_and_hand_them_off_after_the_heal() -> None:
     cluster = hall()
     cluster.cut(LEFT, RIGHT)
     cluster.advance(1 * S)
@@ -185,7 +184,7 @@ def test_strangers_stand_in_for_homes_that_are_away_and_bring_it_home() -> None:
     assert cluster.cluster.reached["hint-delivered"] == 2
 
 
-def test_without_strangers_the_side_without_homes_answers_nothing() -> None:
+def test_a_strict_quorum_fails_on_the_side_without_replicas() -> None:
     cluster = hall(sloppy="off", timeout="300ms")
     cluster.cut(LEFT, RIGHT)
     cluster.advance(1 * S)
@@ -196,7 +195,7 @@ def test_without_strangers_the_side_without_homes_answers_nothing() -> None:
 
 
 def hinted():
-    """The homes are cut off, and strangers keep a write of 7 for them."""
+    """Return a cluster whose home replicas are cut off, with hints for a write of 7 on the fallback nodes."""
     cluster = hall()
     cluster.cut(LEFT, RIGHT)
     cluster.advance(1 * S)
@@ -205,8 +204,7 @@ def hinted():
     return cluster
 
 
-def test_a_hint_is_shown_while_its_home_is_away() -> None:
-    """Whoever stands in answers with what it keeps; a home that is back answers without it."""
+def test_reads_see_a_hint_only_while_the_home_replicas_are_unreachable() -> None:
     cluster = hinted()
     during = cluster.read("n5")
     cluster.advance(100 * MS)
@@ -217,7 +215,7 @@ def test_a_hint_is_shown_while_its_home_is_away() -> None:
     assert (during.reply, after.reply) == (Ok(7, "n5"), Ok(0, "n5"))
 
 
-def test_a_hint_that_is_not_acknowledged_is_brought_again() -> None:
+def test_an_unacknowledged_handoff_is_retried() -> None:
     cluster = hall(handoff_every="2s")
     cluster.cut(LEFT, RIGHT)
     cluster.advance(1 * S)
@@ -246,7 +244,7 @@ def test_hints_survive_a_power_cut_and_not_a_wipe() -> None:
 # ── repair
 
 
-def test_a_reader_tells_the_others_what_it_read_and_nothing_older() -> None:
+def test_read_repair_updates_stale_replicas_only_when_enabled() -> None:
     for switch, after in (("on", [7]), ("off", [])):
         cluster = lab(read_repair=switch, w="1", anti_entropy_every="off")
         cluster.cut("n3", "n1 n2")
@@ -260,8 +258,7 @@ def test_a_reader_tells_the_others_what_it_read_and_nothing_older() -> None:
         assert held(cluster, "n1") == [7]
 
 
-def test_a_reader_repairs_no_disk_that_is_full_not_even_its_own() -> None:
-    """Whoever reads there once there is room does."""
+def test_read_repair_skips_a_full_disk_until_there_is_room() -> None:
     cluster = lab(w="1", anti_entropy_every="off")
     cluster.cluster.machines["n2"].fill(True)
     cluster.write("n1", 7)
@@ -273,7 +270,7 @@ def test_a_reader_repairs_no_disk_that_is_full_not_even_its_own() -> None:
         assert held(cluster, "n2") == after
 
 
-def test_homes_compare_and_tell_each_other_only_what_differs() -> None:
+def test_anti_entropy_exchanges_only_differing_buckets() -> None:
     cluster = lab(read_repair="off", anti_entropy_every="5s")
     for number in range(1, 101):
         cluster.write("n1", number, key=f"k{number}")
@@ -291,7 +288,7 @@ def test_homes_compare_and_tell_each_other_only_what_differs() -> None:
     assert 2 <= len({key for swap in swapped for key, _ in swap.cells}) < 10
 
 
-def test_anti_entropy_that_is_off_leaves_it_as_it_is_until_an_operator_asks() -> None:
+def test_with_anti_entropy_off_only_the_repair_move_syncs_replicas() -> None:
     cluster = lab(read_repair="off", anti_entropy_every="off")
     cluster.cut("n3", "n1 n2")
     cluster.write("n1", 7)
@@ -304,8 +301,7 @@ def test_anti_entropy_that_is_off_leaves_it_as_it_is_until_an_operator_asks() ->
     assert held(cluster, "n3") == [7]
 
 
-def test_repair_brings_hints_home_from_either_end() -> None:
-    """Asked of the keeper, or of the home."""
+def test_repair_of_either_the_hint_holder_or_the_home_delivers_hints() -> None:
     for node in ("n5", "n2"):
         cluster = hinted()
         cluster.heal(LEFT, RIGHT)
@@ -327,8 +323,8 @@ def test_a_wiped_replica_is_filled_again() -> None:
     assert [held(cluster, "n2", f"k{number}") for number in range(1, 31)] == [[number] for number in range(1, 31)]
 
 
-def test_homes_that_are_replaced_one_by_one_lose_everything_where_nothing_repairs() -> None:
-    """The known blemish, and no claim is made at these knobs; an operator who repairs each of them loses nothing."""
+def test_wiping_replicas_one_by_one_loses_data_unless_each_is_repaired() -> None:
+    """A known limitation: the strategy claims no model with these knobs."""
     for repairs, left in ((False, []), (True, [7])):
         cluster = lab(read_repair="off", anti_entropy_every="off")
         cluster.write("n1", 7)
@@ -348,7 +344,7 @@ def test_homes_that_are_replaced_one_by_one_lose_everything_where_nothing_repair
 
 
 def split(conflict: str, **knobs: str) -> Lab:
-    """Both sides of a cut have written."""
+    """Return a cluster in which both sides of a healed partition have written."""
     cluster = lab(conflict=conflict, r="1", w="1", **knobs)
     cluster.cut("n3", "n1 n2")
     cluster.write("n1", 7)
@@ -360,12 +356,12 @@ def split(conflict: str, **knobs: str) -> Lab:
     return cluster
 
 
-def test_by_clock_the_later_one_stays_and_by_context_both() -> None:
+def test_lww_keeps_the_later_write_and_siblings_keep_both() -> None:
     assert held(split("lww"), "n1") == [8]
     assert sorted(map(str, held(split("siblings"), "n1"))) == ["7", "8"]
 
 
-def test_of_a_registers_siblings_one_is_shown_and_the_same_everywhere() -> None:
+def test_all_replicas_return_the_same_sibling_of_a_register() -> None:
     cluster = split("siblings")
     seen = [cluster.read(node) for node in ("n1", "n2", "n3")]
     cluster.advance(1 * S)
@@ -376,14 +372,14 @@ def test_of_a_registers_siblings_one_is_shown_and_the_same_everywhere() -> None:
     )
 
 
-def test_whoever_has_read_both_replaces_both() -> None:
+def test_a_later_write_replaces_both_siblings() -> None:
     cluster = split("siblings")
     cluster.write("n2", 9)
     cluster.advance(1 * S)
     assert [held(cluster, node) for node in ("n1", "n2", "n3")] == [[9], [9], [9]]
 
 
-def test_an_operator_settles_siblings_by_the_clock() -> None:
+def test_reconcile_lww_keeps_the_latest_sibling() -> None:
     cluster = split("siblings")
     assert cluster.operate("reconcile", "k0", "lww") is None
     cluster.advance(1 * S)
@@ -399,12 +395,11 @@ def test_an_operator_settles_siblings_by_the_clock() -> None:
         ("lww", "lww", "k9", tr("strategies.quorum-no-replica-of", key="k9")),
     ],
 )
-def test_what_cannot_be_settled_is_refused_with_the_reason(conflict: str, way: str, key: str, why: str) -> None:
+def test_an_impossible_reconcile_is_refused_with_a_reason(conflict: str, way: str, key: str, why: str) -> None:
     assert split(conflict).operate("reconcile", key, way) == why
 
 
-def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> None:
-    """The console sees both sides of a cut, and neither side could do anything."""
+def test_reconcile_is_refused_while_the_conflicting_replicas_are_partitioned() -> None:
     cluster = lab(conflict="siblings", r="1", w="1")
     cluster.cut("n3", "n1 n2")
     cluster.write("n1", 7)
@@ -418,15 +413,14 @@ def test_what_no_home_in_reach_of_another_has_is_not_there_to_be_settled() -> No
 
 @pytest.mark.parametrize("conflict", ["lww", "siblings"])
 @pytest.mark.parametrize("sequential", [Register(), Cart()])
-def test_who_wants_to_replay_is_told_what_works_instead(conflict: str, sequential: SequentialSpec) -> None:
-    """None of the ways that it names is refused for what it is."""
+def test_refusing_reconcile_replay_lists_the_methods_that_work(conflict: str, sequential: SequentialSpec) -> None:
     work = [way for way in ("lww", "merge") if not why_cannot_reconcile(way, sequential, conflict)]
     ways = {("lww",): "lww", ("lww", "merge"): tr("strategies.quorum-lww-or-merge")}[tuple(work)]
     assert why_cannot_reconcile("replay", sequential, conflict) == tr("strategies.quorum-no-replay", ways=ways)
 
 
-def test_clocks_are_not_asked_where_contexts_decide() -> None:
-    """The same jump that freezes a key under lww passes without a trace."""
+def test_siblings_mode_is_unaffected_by_a_clock_jump() -> None:
+    """The same jump freezes a key under lww."""
     cluster = lab(conflict="siblings")
     cluster.cluster.machines["n2"].clock.jump(45 * S)
     for value, node in enumerate(("n2", "n1", "n3"), 1):
@@ -438,7 +432,7 @@ def test_clocks_are_not_asked_where_contexts_decide() -> None:
 # ── tombstones
 
 
-def test_a_deletion_is_remembered_for_its_grace_and_whoever_was_away_longer_brings_it_back() -> None:
+def test_a_replica_away_longer_than_the_tombstone_grace_resurrects_the_item() -> None:
     for away_s, after in ((3, ()), (8, (1,))):
         cluster = Lab("quorum", sequential=Cart(), sloppy="off", grace="5s", read_repair="off", timeout="500ms")
         cluster.update("n1", "add", 1)
@@ -455,8 +449,8 @@ def test_a_deletion_is_remembered_for_its_grace_and_whoever_was_away_longer_brin
         assert bool(cluster.cluster.reached["tombstone-resurrected"]) == bool(after)
 
 
-def test_a_tombstone_that_is_past_its_grace_is_not_handed_on() -> None:
-    """Or replicas would hand it to each other for ever."""
+def test_an_expired_tombstone_is_not_replicated() -> None:
+    """Otherwise replicas would pass it back and forth for ever."""
     cluster = Lab("quorum", sequential=Cart(), sloppy="off", grace="2s", anti_entropy_every="1s")
     cluster.update("n1", "add", 1)
     cluster.advance(1 * S)
@@ -471,8 +465,8 @@ def test_a_tombstone_that_is_past_its_grace_is_not_handed_on() -> None:
 @pytest.mark.parametrize("nodes", [{"n1": "us", "n2": "us", "n3": "eu"}, HALL], ids=("three", "five on a ring"))
 @pytest.mark.parametrize(("r", "w"), [("1", "1"), ("2", "2"), ("3", "1"), ("1", "3")])
 @pytest.mark.parametrize("conflict", ["lww", "siblings"])
-def test_a_good_day_is_as_long_as_it_was_said_to_be(nodes: dict[str, str], r: str, w: str, conflict: str) -> None:
-    """The mean over keys of what is said is within a tenth, or 2 ms, of the mean over keys of what was measured."""
+def test_forecast_latency_matches_measured_latency(nodes: dict[str, str], r: str, w: str, conflict: str) -> None:
+    """The means over keys differ by at most a tenth, or 2 ms."""
     cluster = Lab("quorum", nodes=nodes, between_us=40 * MS, r=r, w=w, conflict=conflict, jitter_ppm=0)
     geography = cluster.cluster.geography
     for node, region in nodes.items():
@@ -502,20 +496,18 @@ def test_a_good_day_is_as_long_as_it_was_said_to_be(nodes: dict[str, str], r: st
         ({"r": "1", "w": "3", "sloppy": "off"}, ("n1", "n2"), "write", FailureMode.UNANSWERED),
     ],
 )
-def test_each_side_of_a_cut_knows_what_it_comes_to(
-    knobs: dict[str, str], side: tuple[str], f: str, sin: FailureMode
-) -> None:
+def test_partition_outcome_for_each_side(knobs: dict[str, str], side: tuple[str], f: str, sin: FailureMode) -> None:
     cluster = lab(**knobs)
     assert Quorum.when_cut(cluster.cluster.geography, cluster.cluster.knobs, side, f) is sin
 
 
-def test_in_the_hall_strangers_make_the_other_side_answer_wrongly() -> None:
+def test_a_sloppy_quorum_is_forecast_to_answer_wrongly_instead_of_failing() -> None:
     for switch, sin in (("on", FailureMode.WRONG), ("off", FailureMode.UNANSWERED)):
         cluster = hall(sloppy=switch)
         assert Quorum.when_cut(cluster.cluster.geography, cluster.cluster.knobs, ("n4", "n5"), "write") is sin
 
 
-def test_it_claims_that_replicas_agree_in_the_end_if_anything_makes_them() -> None:
+def test_eventual_consistency_is_claimed_only_with_timely_repair() -> None:
     for knobs, claim in (
         ({}, "eventual"),
         ({"r": "3", "w": "3", "sloppy": "off"}, "eventual"),

@@ -1,4 +1,4 @@
-"""The parts of a quorum's node, each by itself."""
+"""Unit tests of a quorum node's components."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ FIVE = dict.fromkeys(("n1", "n2", "n3", "n4", "n5"), "us")
 
 
 class Watcher(Strategy):
-    """Has an opinion who is well, and does nothing else."""
+    """A node with only a failure detector."""
 
     def __init__(self, *made: Any) -> None:
         super().__init__(*made)
@@ -28,17 +28,17 @@ class Watcher(Strategy):
 
 
 def node(**knobs: str) -> Any:
-    """A node of five, of which the first three are home to everything."""
+    """Return one of five nodes, of which the first three replicate every key."""
     return Lab("quorum", nodes=FIVE, prefer=("n1", "n2", "n3"), **knobs).node("n1")
 
 
 def written(actor: str, at: int, value: int, base: VersionSet = EMPTY_VERSION_SET) -> VersionSet:
-    """What an actor writes that has seen nothing."""
+    """Return a version written without any causal context."""
     return write_version(base, EMPTY_VECTOR, actor, at, value, by_clock=False)
 
 
-def test_a_link_that_is_dead_one_way_is_dead() -> None:
-    """n1 hears n2, which hears nothing: it does not say that it hears n1."""
+def test_a_one_way_link_failure_marks_the_peer_as_down() -> None:
+    """n1 hears n2, but n2's heartbeats don't list n1."""
     lab = Lab(Watcher)
     lab.cluster.network.cut([("n1", "n2")])
     lab.advance(2 * S)
@@ -49,7 +49,7 @@ def test_a_link_that_is_dead_one_way_is_dead() -> None:
     assert lab.node("n1").detector.changes == 2
 
 
-def test_strangers_stand_in_for_homes_in_the_order_of_the_preference_list() -> None:
+def test_fallback_nodes_replace_replicas_in_preference_list_order() -> None:
     placement = node().placement
     assert placement.targets("k0") == {"n1": "", "n2": "", "n3": ""}
     placement.detector.well = ("n1", "n4", "n5")
@@ -58,7 +58,7 @@ def test_strangers_stand_in_for_homes_in_the_order_of_the_preference_list() -> N
     assert placement.targets("k0") == {"n1": "", "n3": "", "n5": "n2"}
 
 
-def test_a_store_keeps_what_it_cannot_order_by_context_and_the_latest_by_clock() -> None:
+def test_the_store_keeps_concurrent_siblings_or_the_latest_by_clock() -> None:
     early, late = written("n2.1", 1, 7), written("n3.1", 2, 8)
     for conflict, values in (("siblings", [8, 7]), ("lww", [8])):
         store = node(conflict=conflict).store
@@ -66,7 +66,7 @@ def test_a_store_keeps_what_it_cannot_order_by_context_and_the_latest_by_clock()
         assert [version.value for version in store.cell("k0").versions] == values
 
 
-def test_a_tombstone_past_its_grace_is_as_good_as_nothing() -> None:
+def test_an_expired_tombstone_reads_as_empty() -> None:
     keeper = node(grace="1s")
     keeper.store.learn("k0", written("n2.1", keeper.wall, 0))
     assert keeper.store.cell("k0").versions
@@ -74,8 +74,8 @@ def test_a_tombstone_past_its_grace_is_as_good_as_nothing() -> None:
     assert keeper.store.cell("k0") == EMPTY_VERSION_SET
 
 
-def test_a_hint_that_has_grown_on_its_way_is_brought_again() -> None:
-    """The acknowledgement is for what was sent, and more was kept since."""
+def test_a_hint_updated_during_handoff_is_sent_again() -> None:
+    """The acknowledgement covers only what was sent."""
     handoff = node().handoff
     handoff.keep("k0", written("n4.1", 1, 7), "n2")
     handoff.hand_off()

@@ -1,7 +1,4 @@
-"""Quorum fails as its papers and incidents say, and in no other way: four short stories, told in full.
-
-See `golden.py`.
-"""
+"""Four well-known failures of quorum stores, with golden transcripts."""
 
 from __future__ import annotations
 
@@ -40,7 +37,7 @@ def r_and_w(kernel: Kernel) -> Lab:
 
 
 def jumped_clock(kernel: Kernel) -> Lab:
-    """n2 is 45 s ahead. What it writes stays, whatever is acknowledged after it, until somebody restamps it."""
+    """n2's clock is 45 s ahead. Its write hides all later ones until the operator reconciles the key."""
     lab = Lab("quorum", kernel=kernel, jitter_ppm=0, sloppy="off")
     clock = lab.cluster.machines["n2"].clock
     lab.later(1 * S, clock.jump, 45 * S)
@@ -77,9 +74,9 @@ def siblings(kernel: Kernel) -> Lab:
 
 
 def dead_keeper(kernel: Kernel) -> Lab:
-    """The homes are cut off, two neighbours keep the write, and both are wiped before they could bring it home.
+    """Two fallback nodes hold the hints for a write, and both are wiped before the handoff.
 
-    Another write, kept at the same time, is brought home by `repair` and is there.
+    An earlier hinted write is delivered by `repair`, and survives.
     """
     lab = Lab("quorum", kernel=kernel, jitter_ppm=0, nodes=HALL, between_us=20 * MS, prefer=("n1", "n2", "n3"))
     lab.later(1 * S, lab.cut, "n1 n2 n3", "n4 n5")
@@ -99,7 +96,7 @@ def dead_keeper(kernel: Kernel) -> Lab:
     return lab
 
 
-STORIES: dict[str, Callable[[Kernel], Lab]] = {
+SCENARIOS: dict[str, Callable[[Kernel], Lab]] = {
     "r-and-w": r_and_w,
     "jumped-clock": jumped_clock,
     "siblings": siblings,
@@ -107,18 +104,16 @@ STORIES: dict[str, Callable[[Kernel], Lab]] = {
 }
 
 
-@pytest.mark.parametrize("name", STORIES)
-def test_the_story_is_as_recorded(name: str) -> None:
-    """Customers, faults, moves, and what nodes noted."""
-    told = STORIES[name](SteppedTimeline).transcript()
+@pytest.mark.parametrize("name", SCENARIOS)
+def test_transcript_matches_the_golden_file(name: str) -> None:
+    told = SCENARIOS[name](SteppedTimeline).transcript()
     golden = GOLDEN / f"quorum-{name}.txt"
     check_golden(golden, told)
 
 
-@pytest.mark.parametrize("name", STORIES)
-def test_stepped_and_live_tell_the_same_story(name: str) -> None:
-    """The digest covers every message."""
-    runs = [STORIES[name](kernel) for kernel in (SteppedTimeline, LiveTimeline)]
+@pytest.mark.parametrize("name", SCENARIOS)
+def test_stepped_and_live_kernels_give_equal_digests(name: str) -> None:
+    runs = [SCENARIOS[name](kernel) for kernel in (SteppedTimeline, LiveTimeline)]
     assert runs[0].timeline.trace.digest == runs[1].timeline.trace.digest
 
 
@@ -126,7 +121,7 @@ def test_stepped_and_live_tell_the_same_story(name: str) -> None:
 
 
 def answers(lab: Lab) -> list[object]:
-    """What customers were told, in the order in which they asked."""
+    """Return the results in request order."""
     replies = [asked.reply for asked in lab.asked.values()]
     assert all(isinstance(reply, Ok) for reply in replies)
     return [reply.value for reply in replies if isinstance(reply, Ok)]
@@ -136,19 +131,19 @@ def test_reads_are_stale_until_r_and_w_overlap() -> None:
     assert answers(r_and_w(SteppedTimeline)) == [1, 0, 2, 1, 3, 3]
 
 
-def test_acknowledged_writes_come_to_nothing_until_tomorrow_is_restamped() -> None:
+def test_a_future_timestamp_hides_acknowledged_writes_until_reconciled() -> None:
     lab = jumped_clock(SteppedTimeline)
     assert answers(lab) == [1, 2, 1, 3, 1, 1, 4, 4]
     assert lab.cluster.reached["write-ignored-by-timestamp"] > 0
 
 
-def test_a_removed_item_is_back_and_no_add_is_lost() -> None:
+def test_siblings_resurrect_a_removed_item_and_lose_no_add() -> None:
     lab = siblings(SteppedTimeline)
     assert answers(lab) == [1, 1, 2, (), (1, 2), (1, 2), (1, 2)]
     assert lab.cluster.reached["sibling-made"] > 0
 
 
-def test_two_repairs_at_once_bring_all_hints_home() -> None:
+def test_two_concurrent_repairs_deliver_all_hints() -> None:
     """Each repaired node asks the other for its own hints, which must not stop the handoff that is under way."""
     level = find_edition("somebody-elses-disk", "4d4d42f1c5046439")
     moves = ["14s tune r 1", "14s tune w 1", "42s repair n4", "42s repair n5"]
@@ -157,8 +152,7 @@ def test_two_repairs_at_once_bring_all_hints_home() -> None:
     assert "lost-write" not in result.counts
 
 
-def test_a_hint_dies_with_its_keepers() -> None:
-    """Acknowledged by two of two; nobody ever hears of it again."""
+def test_an_acknowledged_write_is_lost_when_its_hint_holders_are_wiped() -> None:
     lab = dead_keeper(SteppedTimeline)
     assert answers(lab) == [1, 1, 2, 0, 0]
     assert (lab.cluster.reached["hint-delivered"], lab.cluster.reached["hint-lost"]) == (2, 8)

@@ -1,18 +1,14 @@
-"""How often a read misses a write that was just acknowledged: the cluster against arithmetic.
+"""The rate of stale reads in the simulator, against an independent Monte Carlo model.
 
 Bailis, Venkataraman, Franklin, Hellerstein & Stoica 2012 (Probabilistically Bounded Staleness for Practical Partial
-Quorums), section 4: a write takes W to reach a replica and A for its acknowledgement to come back, a read R and S. The
-read misses the write if each of the first `r` replicas to answer it had not yet been reached by the write when it was
-asked. Here the same is worked out twice: by the cluster, and by drawing W, A, R and S with another generator and no
-simulator at all. Read repair and anti-entropy are off, quorums are strict, nothing fails, and every key is written once
-and read once, so that only W, A, R and S matter.
+Quorums), section 4: a write takes W to reach a replica and A to be acknowledged; a read takes R and S. The read is
+stale if the write had reached none of the first `r` replicas to respond. Read repair and anti-entropy are off, quorums
+are strict, nothing fails, and each key is written once and read once, so only W, A, R and S matter.
 
-What makes a read stale is how much W varies: a W that is longer by the same for everybody delays the acknowledgement
-too, and changes nothing. So "late writes" have a tail, as they do on the paper's disks: every other one, to each home
-for itself, takes up to four ways longer.
+Staleness comes from the variance of W, since a uniformly longer W delays the acknowledgement too. "Late writes"
+therefore have a tail, like the paper's disks: half of them take up to four one-way delays longer.
 
-A replica is slower than the paper's by a sync of its disk: it has a write when that arrives, and says so, and anything
-else, a millisecond later.
+Unlike the paper's, a replica syncs its disk: it has a write on arrival, but sends any reply a millisecond later.
 """
 
 from __future__ import annotations
@@ -41,7 +37,7 @@ WRITER, READER = "writer", "reader"  # who coordinates, unless a home does
 
 
 class Quiet(Quorum):
-    """Does nothing by itself: nobody falls silent here, and nothing is repaired."""
+    """A quorum node without heartbeats or background repair."""
 
     async def main(self) -> None:
         pass
@@ -49,7 +45,7 @@ class Quiet(Quorum):
 
 @dataclass(frozen=True)
 class Setting:
-    """N homes at their distances (the middle of one way, in ms), R, W, and how long after the answer somebody reads."""
+    """The replicas' mean one-way delays in ms, R, W, and the time from the acknowledgement to the read."""
 
     one_way_ms: tuple[int, ...]
     r: int
@@ -66,7 +62,7 @@ class Setting:
         return tuple(f"n{number}" for number in range(1, len(self.one_way_ms) + 1))
 
     def one_way_us(self, coordinator: str, home: str) -> int:
-        """The middle of one way; a home has none to itself."""
+        """Return the mean one-way delay, which is zero from a replica to itself."""
         if coordinator == home:
             return 0
         if coordinator in self.homes:
@@ -98,7 +94,7 @@ SETTINGS = {
 
 @dataclass
 class Experiment:
-    """Many writes, each to a key of its own, each read once."""
+    """Writes many keys once, and reads each once."""
 
     setting: Setting
     stale: int = 0
@@ -107,7 +103,7 @@ class Experiment:
     values: dict[int, int] = field(default_factory=dict)  # what a read should find, by call
 
     def run(self) -> float:
-        """The share of stale reads."""
+        """Return the share of stale reads."""
         self.timeline = SteppedTimeline("PBS")
         self.cluster = Cluster(self.timeline, self._geography(), lambda *where: Quiet(*where), self._knobs())
         writes = [(WRITER, home) for home in self.setting.homes]
@@ -126,7 +122,7 @@ class Experiment:
         self._send(WRITER, self.setting.writer, number, Write(f"k{number}", number, number))
 
     def arrive(self, envelope: tuple[str, int, object]) -> None:
-        """An answer: to a write, or to a read, which has the greater number."""
+        """Handle a reply. Reads have call ids above `TRIALS`."""
         _, call_id, reply = envelope
         assert isinstance(reply, Ok)
         number = -call_id
@@ -144,7 +140,7 @@ class Experiment:
         self.cluster.links[client_endpoint(group)][node].carry(call_id, request, format_message(request))
 
     def _geography(self) -> Geography:
-        """Every node is a region of its own; customers stand beside whom they ask."""
+        """Put each node in its own region, and each client beside its coordinator."""
         setting = self.setting
         names = (*setting.homes, WRITER, READER)
         rtt_us = {
@@ -175,14 +171,14 @@ class Experiment:
 
 
 def expected(setting: Setting) -> float:
-    """The same share, from draws of W, A, R and S alone."""
+    """Return the share of stale reads from random draws of W, A, R and S alone."""
     dice = random.Random(1).random
     ways = [[setting.one_way_us(who, home) for home in setting.homes] for who in (setting.writer, setting.reader)]
     return sum(misses(setting, *ways, dice) for _ in range(DRAWS)) / DRAWS
 
 
 def misses(setting: Setting, writer_us: list[int], reader_us: list[int], dice: Callable[[], float]) -> bool:
-    """One write and one read, by the homes' distances. Who is no way away is the coordinator itself."""
+    """Return whether one read misses one write. A delay of zero marks the coordinator itself."""
 
     def leg(middle_us: int) -> float:
         return middle_us * (1 - JITTER + 2 * JITTER * dice())
@@ -201,8 +197,8 @@ def misses(setting: Setting, writer_us: list[int], reader_us: list[int], dice: C
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sample_cases(SETTINGS, 1))
-def test_reads_are_as_stale_as_the_latencies_say(name: str) -> None:
-    """Within two percentage points of the arithmetic; and never, where R + W > N."""
+def test_stale_read_rate_matches_the_pbs_model(name: str) -> None:
+    """Within two percentage points, and exactly zero if R + W > N."""
     setting = SETTINGS[name]
     measured, said = Experiment(setting).run(), expected(setting)
     print(f"{name}: measured {measured:.4f}, expected {said:.4f}")

@@ -1,7 +1,7 @@
-"""Leaders that hear no majority: Ongaro's dissertation 6.2 and 4.2.3, and the half-broken networks of Howard & Abraham.
+"""CheckQuorum and PreVote: Ongaro's dissertation (D), 6.2 and 4.2.3.
 
-"Raft does not guarantee liveness in the face of network faults" (2020) has both topologies; CAMPAIGN's level and
-Cloudflare's incident of 2020-11-02 are the same story.
+The two partial partitions are from Howard & Abraham, "Raft does not guarantee liveness in the face of network faults"
+(2020), which analyses Cloudflare's incident of 2020-11-02.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def half_heard(**knobs: str) -> Lab:
 
 
 def answered(lab: Lab, seconds: int) -> int:
-    """How many of one write every 100 ms, at n1, are answered within a quarter of a second."""
+    """Send a write to n1 every 100 ms, and return how many succeed within 250 ms."""
     asked = []
     for number in range(10 * seconds):
         asked.append(lab.write("n1", 1000 + number))
@@ -42,8 +42,8 @@ def answered(lab: Lab, seconds: int) -> int:
     return sum(isinstance(one.reply, Ok) and one.replied - one.at <= 250 * MS for one in asked)
 
 
-def test_half_deaf_nodes_depose_a_plain_leader_again_and_again() -> None:
-    """n4 campaigns with one term after the other, n2 hears of them, and tells."""
+def test_partially_connected_nodes_keep_deposing_a_plain_raft_leader() -> None:
+    """n4 campaigns with ever higher terms, which n2 passes on."""
     lab = half_deaf(pre_vote="off", check_quorum="off")
     plain = answered(lab, 20)
     assert len(lab.cluster.reigns) > 5
@@ -51,21 +51,21 @@ def test_half_deaf_nodes_depose_a_plain_leader_again_and_again() -> None:
 
 
 @pytest.mark.parametrize("knobs", [{"check_quorum": "off"}, {"pre_vote": "off"}, {}], ids=["pre-vote", "check", "both"])
-def test_either_cure_calms_half_deaf_nodes(knobs: dict[str, str]) -> None:
-    """Nobody votes for n4 who hears a leader."""
+def test_pre_vote_or_check_quorum_stops_disruption_by_partially_connected_nodes(knobs: dict[str, str]) -> None:
+    """A node that hears a leader doesn't vote for n4."""
     lab = half_deaf(**knobs)
     assert answered(lab, 20) == 200
     assert leaders(lab) == ["n3 1"]
 
 
-def test_with_pre_vote_alone_a_leader_that_one_still_hears_keeps_the_majority_idle() -> None:
+def test_with_pre_vote_alone_a_leader_heard_by_one_follower_blocks_the_majority() -> None:
     """n2 hears n4 and refuses its pre-vote; n1 and n3 are two; n4 commits nothing."""
     lab = half_heard(check_quorum="off")
     assert answered(lab, 20) == 0
     assert leaders(lab) == ["n4 1"]
 
 
-def test_with_check_quorum_it_leaves_and_the_majority_goes_on() -> None:
+def test_with_check_quorum_that_leader_steps_down_and_the_majority_elects_another() -> None:
     """One of n1, n2 and n3 leads within a few timeouts, and is never deposed."""
     lab = half_heard()
     lab.advance(3 * S)
@@ -76,15 +76,15 @@ def test_with_check_quorum_it_leaves_and_the_majority_goes_on() -> None:
     assert leaders(lab) == [leader]
 
 
-def test_without_either_the_second_topology_goes_on_too() -> None:
-    """Somebody's newer term reaches n4 by way of n2: plain Raft is disturbed, and for once that helps."""
+def test_plain_raft_replaces_a_leader_heard_by_one_follower() -> None:
+    """A newer term reaches n4 through n2, so here the disruption helps."""
     lab = half_heard(pre_vote="off", check_quorum="off")
     lab.advance(5 * S)
     assert any(leader.split()[0] in ("n1", "n2", "n3") for leader in leaders(lab))
 
 
-def test_a_leader_leaves_within_an_election_timeout_and_not_before() -> None:
-    """It counts from when it heard the last answer; a majority without it may elect another anyway."""
+def test_an_isolated_leader_steps_down_after_an_election_timeout() -> None:
+    """The timeout counts from the last reply."""
     lab = led(election_timeout="500ms")
     lab.cut("n1", "n2 n3")
     lab.advance(350 * MS)
@@ -93,15 +93,14 @@ def test_a_leader_leaves_within_an_election_timeout_and_not_before() -> None:
     assert "n1 1" not in leaders(lab)
 
 
-def test_one_voter_in_reach_is_enough_of_three() -> None:
-    """It and the leader are a majority."""
+def test_a_leader_of_three_stays_with_one_reachable_follower() -> None:
     lab = led(election_timeout="500ms")
     lab.cut("n1", "n3")
     lab.advance(5 * S)
     assert leaders(lab) == ["n1 1"]
 
 
-def test_who_hears_a_leader_does_not_even_hear_of_a_newer_term() -> None:
+def test_check_quorum_ignores_vote_requests_while_a_leader_is_heard() -> None:
     """D 4.2.3: a server that is cut off from the leader, or was removed, must not depose it."""
     for switch, answer in (("on", RequestVoteReply(1, False)), ("off", RequestVoteReply(5, True))):
         lab = led(check_quorum=switch)
@@ -109,8 +108,8 @@ def test_who_hears_a_leader_does_not_even_hear_of_a_newer_term() -> None:
         assert lab.node("n1").server.vote("n3", RequestVote(5, 9, 9, False, False)) == answer
 
 
-def test_who_leaves_answers_no_local_read_any_more() -> None:
-    """A deposed leader that reads without asking is stale for an election timeout, not for ever."""
+def test_a_leader_that_stepped_down_stops_serving_local_reads() -> None:
+    """So its reads are stale for at most an election timeout."""
     lab = led(reads="local", election_timeout="500ms")
     lab.write("n1", 7)
     lab.advance(500 * MS)

@@ -1,4 +1,4 @@
-"""What Raft's clients may rely on, sentence by sentence: Ongaro's dissertation (D); and one whole story."""
+"""Raft's guarantees to clients, following Ongaro's dissertation (D), and the golden transcript of an election."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from tests.strategies.raft_lab import fill, leaders, led
 # ── what the network brings twice
 
 
-def test_a_request_that_comes_again_is_not_answered_for_the_first() -> None:
-    """The first is in the log and may yet be committed; "it hears no leader" would tell its client that it never is."""
+def test_a_duplicate_of_a_logged_write_is_not_refused() -> None:
+    """The original may still commit, and a refusal would tell the client that it never will."""
     lab = led()
     asked = lab.write("n1", 7)
     lab.advance(1500)  # it is in the log of n1 and will be sent, and nobody has it yet
@@ -31,7 +31,9 @@ def test_a_request_that_comes_again_is_not_answered_for_the_first() -> None:
 
 
 def deposed(reads: str) -> Lab:
-    """n1 led, was cut off, and does not know that n2 leads and has taken a write."""
+    """Return a cluster in which n1 is cut off and still believes that it leads, while a new leader has taken
+    a write.
+    """
     lab = led(reads=reads, election_timeout="500ms", check_quorum="off")
     lab.write("n1", 7)
     lab.advance(500 * MS)
@@ -46,15 +48,13 @@ def deposed(reads: str) -> Lab:
 
 @pytest.mark.parametrize("reads", ["index", "lease", "log"])
 def test_a_deposed_leader_does_not_answer_reads(reads: str) -> None:
-    """It cannot know that it still leads, so it says nothing, or that it cannot say."""
     lab = deposed(reads)
     asked = lab.read("n1")
     lab.advance(2 * S)
     assert not isinstance(asked.reply, Ok)
 
 
-def test_with_local_reads_it_answers_from_the_past() -> None:
-    """Which is the lesson."""
+def test_a_deposed_leader_serves_stale_local_reads() -> None:
     lab = deposed("local")
     asked = lab.read("n1")
     lab.advance(100 * MS)
@@ -77,8 +77,7 @@ def test_a_new_leader_answers_no_read_before_an_entry_of_its_term_is_committed()
     assert asked.reply == Ok(7, "n2")
 
 
-def test_a_lease_answers_without_asking() -> None:
-    """A leader that a majority has just answered replies within the client's own round trip."""
+def test_a_lease_read_needs_no_round_trip() -> None:
     waits = {}
     for reads in ("index", "lease"):
         lab = Lab("raft", nodes={"n1": "us", "n2": "eu", "n3": "ap"}, leader="n1", reads=reads)
@@ -91,22 +90,21 @@ def test_a_lease_answers_without_asking() -> None:
 
 
 def apart() -> Lab:
-    """A leader that is 80 ms away from everybody, and a second into its term."""
+    """Return a cluster whose leader is 80 ms from both followers, one second into its term."""
     lab = Lab("raft", nodes={"n1": "us", "n2": "eu", "n3": "ap"}, leader="n1", jitter_ppm=0)
     lab.advance(1 * S)
     return lab
 
 
 def questions(lab: Lab) -> int:
-    """How often the leader asked n2 whether it still leads."""
+    """Return how many leadership confirmations the leader sent to n2."""
     assert lab.timeline.trace.digest
     return sum(" n1>n2 0 Confirm " in line for line in lab.timeline.trace.kept)
 
 
-def test_reads_that_come_soon_after_a_question_share_the_next() -> None:
-    """One question for each would be most of what a busy leader says; an older one proves nothing for them.
-
-    A heartbeat is a question too: the next one waits for 30 ms, or for its answer.
+def test_reads_are_batched_into_one_leadership_confirmation() -> None:
+    """A confirmation sent before a read proves nothing for it. A heartbeat counts as one, and the next waits for 30 ms
+    or for its reply.
     """
     lab = apart()  # and the leader has just sent one
     lab.advance(5 * MS)
@@ -118,8 +116,8 @@ def test_reads_that_come_soon_after_a_question_share_the_next() -> None:
     assert {asked.replied for asked in (first, *others)} == {1 * S + (30 + 80 + 1) * MS}
 
 
-def test_followers_that_drown_in_entries_still_say_whom_they_follow() -> None:
-    """Entries wait at the door of a slow machine; heartbeats and questions do not, so nobody else wants to lead."""
+def test_overloaded_followers_still_answer_heartbeats_and_confirmations() -> None:
+    """Only entries queue at a slow machine, so no election starts."""
     lab = led()
     for name in ("n2", "n3"):
         lab.cluster.machines[name].slow(30)
@@ -135,8 +133,7 @@ def test_followers_that_drown_in_entries_still_say_whom_they_follow() -> None:
     assert leaders(lab) == ["n1 1"]
 
 
-def test_a_leader_without_followers_answers_at_once_whenever_it_is_asked() -> None:
-    """Between two heartbeats there is nobody to ask, and nothing to wait for."""
+def test_a_single_node_leader_answers_reads_at_once() -> None:
     lab = Lab("raft", nodes={"n1": "us"}, leader="n1", jitter_ppm=0)
     lab.advance(1 * S)
     for _ in range(10):
@@ -145,7 +142,7 @@ def test_a_leader_without_followers_answers_at_once_whenever_it_is_asked() -> No
         assert (read.reply, read.replied - read.at) == (Ok(0, "n1"), 2 * MS)
 
 
-def test_a_question_that_is_lost_is_made_good_by_the_next_heartbeat() -> None:
+def test_the_next_heartbeat_replaces_a_lost_confirmation() -> None:
     lab = apart()
     lab.cut("n1", "n2 n3")
     asked = lab.read("n1")
@@ -156,16 +153,16 @@ def test_a_question_that_is_lost_is_made_good_by_the_next_heartbeat() -> None:
     assert asked.reply == Ok(0, "n1")
 
 
-def test_no_vote_undercuts_a_lease() -> None:
-    """Who heard of a leader within the shortest timeout votes for nobody else, but for its successor (D 4.2.3)."""
+def test_votes_are_denied_during_a_lease_except_for_a_transfer() -> None:
+    """D 4.2.3."""
     lab = led(reads="lease")
     voter = lab.node("n2")
     assert voter.server.vote("n3", RequestVote(5, 9, 9, False, False)) == RequestVoteReply(1, False)
     assert voter.server.vote("n3", RequestVote(5, 9, 9, False, True)) == RequestVoteReply(5, True)
 
 
-def test_who_hands_over_has_no_lease_any_more() -> None:
-    """Its successor needs nobody's patience: the old leader, cut off in that moment, must not trust in its lease."""
+def test_a_leader_gives_up_its_lease_when_it_transfers_leadership() -> None:
+    """The successor doesn't wait for the lease, so the old leader must not use it even if it is cut off at once."""
     lab = led(reads="lease")
     lab.operate("transfer", "n2")
     lab.advance(2 * MS)
@@ -180,16 +177,15 @@ def test_who_hands_over_has_no_lease_any_more() -> None:
     assert not isinstance(asked.reply, Ok)
 
 
-def test_a_confirmation_proves_nothing_about_another_term() -> None:
-    """Who knows a newer term says so, and the leader that asked leads no more."""
+def test_a_confirmation_reply_with_a_newer_term_deposes_the_leader() -> None:
     lab = led()
     fill(lab, "n2", term=6).server.confirm("n1", ConfirmLeadership(1, lab.node("n1").now))
     lab.advance(10 * MS)
     assert (lab.node("n1").server.term, lab.node("n1").role.word) == (6, "follower")
 
 
-def test_an_operator_may_have_one_node_answer_reads_from_its_own_copy() -> None:
-    """However old it is: `reads n3 stale`; and `strong` makes a leader ask whatever the knob says."""
+def test_the_reads_move_overrides_the_read_mode_of_one_node() -> None:
+    """`stale` reads the local copy, and `strong` confirms leadership whatever the knob says."""
     lab = led(election_timeout="500ms")
     lab.write("n1", 7)
     lab.advance(500 * MS)
@@ -210,15 +206,13 @@ def test_an_operator_may_have_one_node_answer_reads_from_its_own_copy() -> None:
 
 
 def test_a_follower_forwards_to_the_leader() -> None:
-    """Its customers need not know who leads."""
     lab = led()
     asked = lab.write("n3", 7)
     lab.advance(500 * MS)
     assert asked.reply == Ok(7, "n1")
 
 
-def test_a_forwarders_silence_is_not_a_refusal() -> None:
-    """Whether the leader took it, nobody knows."""
+def test_a_forwarded_write_that_times_out_is_indeterminate() -> None:
     lab = led(election_timeout="5s")
     lab.cut("n1", "n2 n3")
     asked = lab.write("n3", 7)
@@ -243,7 +237,7 @@ def test_a_retry_is_applied_once() -> None:
 
 
 def election(lab: Lab) -> None:
-    """A first election, a leader that falls, a heal, a transfer: put in the diary."""
+    """Run a first election, a crash, a partition, a heal and a leadership transfer."""
     for at, verb, arguments in (
         (2 * S, lab.write, ("n1", 1)),
         (3 * S, lab.crash, ("n2", "lose")),
@@ -261,16 +255,15 @@ def election(lab: Lab) -> None:
     lab.play(14 * S)
 
 
-def test_the_story_of_an_election_is_as_recorded() -> None:
-    """Customers and notes, a line each. See `golden.py`."""
+def test_election_transcript_matches_the_golden_file() -> None:
     lab = Lab("raft", jitter_ppm=0, election_timeout="400ms")
     election(lab)
     golden = GOLDEN / "raft-election.txt"
     check_golden(golden, lab.transcript())
 
 
-def test_what_voters_answered_before_leases_were_wanted_is_no_lease() -> None:
-    """In `index` they had promised nothing: one of them may have voted for another leader already."""
+def test_switching_to_lease_reads_ignores_earlier_confirmations() -> None:
+    """In `index` mode the voters promised nothing, and one may already have voted for another leader."""
     lab = led(reads="index")
     leader = lab.node("n1")
     assert leader.role.authority.leased()

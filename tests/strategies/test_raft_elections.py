@@ -1,4 +1,4 @@
-"""Raft's elections, sentence by sentence: Ongaro & Ousterhout 2014, and Ongaro's dissertation (D)."""
+"""Raft's elections, following Ongaro & Ousterhout 2014 and Ongaro's dissertation (D)."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from tests.strategies.raft_lab import FIVE, fill, idle, leaders, led
 
 
 def test_a_follower_that_hears_nothing_starts_an_election() -> None:
-    """It leads within a few election timeouts, in a term that is its own."""
     lab = Lab("raft", election_timeout="500ms")
     assert not leaders(lab)
     lab.advance(3 * S)
@@ -26,7 +25,7 @@ def test_a_follower_that_hears_nothing_starts_an_election() -> None:
 
 
 def test_each_server_votes_for_at_most_one_candidate_in_a_term() -> None:
-    """First come, first served; to the same one again, yes; and the vote survives a restart."""
+    """The same candidate gets the vote again, and the vote survives a restart."""
     lab = idle()
     voter = lab.node("n3")
     assert voter.server.vote("n1", RequestVote(5, 0, 0, False, False)) == RequestVoteReply(5, True)
@@ -50,8 +49,7 @@ def test_a_stale_term_is_rejected() -> None:
     assert lab.node("n1").server.term == 4 or lab.node("n1").server.term == 0  # only a leader listens to such answers
 
 
-def test_whoever_hears_of_a_newer_term_follows() -> None:
-    """A leader and a candidate step down at once, with all they awaited."""
+def test_a_leader_or_candidate_steps_down_on_a_newer_term() -> None:
     lab = led()
     leader = lab.node("n1")
     lab.cut("n1", "n2 n3")
@@ -117,8 +115,7 @@ def test_a_returned_server_does_not_disturb_with_pre_vote() -> None:
     assert terms["off"] > 5
 
 
-def test_a_pre_vote_promises_nothing() -> None:
-    """It is granted to anybody electable while no leader is heard, changes no term, and is denied while one is."""
+def test_a_pre_vote_changes_no_term_and_is_denied_while_a_leader_is_heard() -> None:
     lab = Lab("raft", election_timeout="500ms")
     voter = lab.node("n3")
     assert voter.server.vote("n1", RequestVote(1, 0, 0, True, False)) == RequestVoteReply(0, True)
@@ -128,8 +125,8 @@ def test_a_pre_vote_promises_nothing() -> None:
     assert lab.node("n3").server.vote("n2", RequestVote(2, 9, 9, True, False)) == RequestVoteReply(1, False)
 
 
-def test_a_resumed_node_hears_what_it_missed_before_it_looks_at_its_alarm() -> None:
-    """Three seconds of heartbeats are at its door: no election. With ranks kept, timers overtake them: one."""
+def test_a_resumed_node_handles_queued_heartbeats_before_its_election_timer() -> None:
+    """With the usual event ranks the timer would fire first, and start an election."""
 
     class KeepsRanks(SteppedTimeline):
         def resume(self, owner: EventOwner) -> None:
@@ -157,7 +154,7 @@ def test_a_resumed_node_hears_what_it_missed_before_it_looks_at_its_alarm() -> N
 
 
 def test_a_transfer_takes_a_round_trip_and_loses_nothing() -> None:
-    """The successor leads the next term; who asked in between is refused or answered, never forgotten."""
+    """A write during the transfer is refused."""
     lab = led()
     before = lab.write("n1", 7)
     lab.advance(10 * MS)
@@ -170,8 +167,8 @@ def test_a_transfer_takes_a_round_trip_and_loses_nothing() -> None:
     assert meanwhile.reply == Refused("n1 is handing over")
 
 
-def test_nothing_enters_the_log_while_it_is_handed_over() -> None:
-    """Reads that are entries would leave the successor behind: it was told to campaign, and nobody would elect it."""
+def test_nothing_enters_the_log_during_a_transfer() -> None:
+    """Logged reads would leave the successor behind, and it could not be elected."""
     lab = led(reads="log")
     lab.operate("transfer", "n3")
     assert lab.operate("reconfigure", "n1", "n2") == tr("strategies.raft-handing-over", name="n1", successor="n3")
@@ -183,7 +180,7 @@ def test_nothing_enters_the_log_while_it_is_handed_over() -> None:
     assert isinstance(asked[0].reply, Ok)
 
 
-def test_a_transfer_to_whom_it_cannot_reach_is_given_up() -> None:
+def test_a_transfer_to_an_unreachable_node_is_abandoned() -> None:
     """After an election timeout the leader takes writes again."""
     lab = led()
     lab.cut("n3", "n1 n2")
@@ -196,16 +193,15 @@ def test_a_transfer_to_whom_it_cannot_reach_is_given_up() -> None:
     assert leaders(lab) == ["n1 1"]
 
 
-def test_a_successor_of_an_older_term_does_not_campaign() -> None:
-    """An order that comes late finds its term over."""
+def test_timeout_now_from_an_older_term_is_ignored() -> None:
     lab = led()
     follower = lab.node("n2")
     follower.server.campaign_now("n1", TimeoutNow(0))
     assert follower.role.word == "follower"
 
 
-def test_who_crashes_at_the_very_start_has_voted_all_the_same() -> None:
-    """Term 1 has its leader from the start: two votes more in it would make a second one."""
+def test_the_initial_vote_survives_a_crash_at_time_zero() -> None:
+    """Term 1 starts with a leader, so two new votes in it would elect a second one."""
     lab = Lab("raft", leader="n1")
     for name in ("n2", "n3"):
         lab.crash(name)
@@ -220,8 +216,8 @@ def test_who_crashes_at_the_very_start_has_voted_all_the_same() -> None:
 # ── the timeout is turned
 
 
-def test_a_shorter_timeout_counts_at_once() -> None:
-    """For followers whose alarm was set by the longer one, and for a candidate that waits for votes by it."""
+def test_a_shorter_election_timeout_takes_effect_at_once() -> None:
+    """Both for followers and for candidates whose timers were set with the longer one."""
     lab = Lab("raft", election_timeout="10s", leader="n1")
     lab.advance(2 * S)
     lab.tune("election-timeout", "300ms")
@@ -239,8 +235,8 @@ def test_a_shorter_timeout_counts_at_once() -> None:
     assert len(leaders(alone)) == 1
 
 
-def test_a_turn_of_the_timeout_deposes_nobody() -> None:
-    """The leader's next heartbeat was a second away: it sends one now."""
+def test_shortening_the_election_timeout_does_not_depose_the_leader() -> None:
+    """Its next heartbeat was a second away, so it must send one at once."""
     lab = Lab("raft", election_timeout="10s", leader="n1")
     lab.advance(1_900 * MS)
     lab.tune("election-timeout", "150ms")

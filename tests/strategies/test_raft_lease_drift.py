@@ -1,4 +1,4 @@
-"""A lease is a belief about time: a leader whose clock runs slow goes on believing in it when it is over (D 6.4.1)."""
+"""A leader whose clock runs slow keeps using an expired lease (Ongaro's dissertation, 6.4.1)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from capgame.sim.requests import Ok
 
 
 def cut_off(lab: Lab, drift_ppm: int) -> None:
-    """n1 leads and reads by leases; its clock drifts; it is cut off, and the others elect another, which writes."""
+    """Let the clock of the leader n1 drift, cut n1 off, and write through the new leader."""
     clock = lab.cluster.machines["n1"].clock
     for at, verb, arguments in (
         (1 * S, lab.write, ("n1", 1)),
@@ -32,10 +32,7 @@ def drifting(drift_ppm: int) -> Lab:
 
 
 def test_a_lease_read_under_clock_drift_is_stale() -> None:
-    """n1's clock is less than half as fast as the others': it answers 1 after 2 was acknowledged.
-
-    See `golden.py`.
-    """
+    """n1's clock runs at less than half speed, so it returns 1 after 2 was acknowledged."""
     lab = drifting(-600_000)
     golden = GOLDEN / "raft-lease-under-drift-is-stale.txt"
     check_golden(golden, lab.transcript())
@@ -45,14 +42,13 @@ def test_a_lease_read_under_clock_drift_is_stale() -> None:
     assert stale.at > wrote.replied
 
 
-def test_with_clocks_that_agree_it_answers_nothing_any_more() -> None:
-    """The same story with true clocks: the lease is over before anybody can be elected."""
+def test_without_drift_the_lease_expires_before_a_new_leader_is_elected() -> None:
     _, _, silent, *_ = drifting(0).asked.values()
     assert not isinstance(silent.reply, Ok)
 
 
-def test_a_pause_outlives_a_lease_and_makes_no_read_stale() -> None:
-    """Time went on for n1 as well: what it is asked in its sleep, it answers after a look at the clock."""
+def test_a_pause_longer_than_the_lease_causes_no_stale_read() -> None:
+    """n1's clock runs during the pause, and n1 checks it before answering."""
     lab = Lab("raft", leader="n1", reads="lease")
     lab.write("n1", 1)
     lab.advance(3 * S)

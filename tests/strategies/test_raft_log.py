@@ -1,4 +1,4 @@
-"""Raft's log, sentence by sentence: Ongaro & Ousterhout 2014."""
+"""Raft's log replication, following Ongaro & Ousterhout 2014."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_a_write_is_answered_once_a_majority_has_it() -> None:
 
 
 def test_a_follower_refuses_entries_that_do_not_follow_its_log() -> None:
-    """A gap, or another term at the place before them: refused, with where, and in which term, both may still agree."""
+    """For a gap or a different previous term, the rejection names the index and term where the logs may still agree."""
     lab = idle()
     follower = fill(lab, "n3", 1, 1, 2, term=2)
     for prev, prev_term in ((5, 3), (3, 3)):
@@ -45,22 +45,19 @@ def test_a_follower_refuses_entries_that_do_not_follow_its_log() -> None:
     assert [line.split("Appended")[1] for line in answers] == [" 3 False 3 2 0", " 3 False 3 2 0"]
 
 
-def test_a_conflicting_entry_goes_with_all_that_follow_it() -> None:
-    """The leader's entries replace them."""
+def test_a_conflicting_entry_and_all_after_it_are_replaced() -> None:
     follower = fill(idle(), "n3", 1, 1, 2, 2, 2, term=2)
     follower.server.append("n1", AppendEntries(3, 2, 1, (LogEntry(3, None),), 0, 0))
     assert [follower.log.entries.term(index) for index in range(1, follower.log.entries.last + 1)] == [1, 1, 3]
 
 
-def test_an_old_message_that_holds_less_cuts_nothing() -> None:
-    """It may have been overtaken; what agrees stays, what follows too."""
+def test_a_delayed_shorter_append_does_not_truncate_the_log() -> None:
     follower = fill(idle(), "n3", 1, 1, 2, 2, term=2)
     follower.server.append("n1", AppendEntries(2, 1, 1, (follower.log.entries.entry(2),), 0, 0))
     assert follower.log.entries.last == 4
 
 
-def test_a_leader_brings_any_log_into_line() -> None:
-    """The six followers of figure 7, two at a time, end with the leader's log."""
+def test_a_leader_repairs_the_follower_logs_of_figure_7() -> None:
     logs = [(1, 1, 1, 4), (1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6), (1, 1, 1, 4, 4, 4, 4), (1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3)]
     for one, other in zip(logs[::2], logs[1::2], strict=True):
         lab = Lab("raft", election_timeout="10s", jitter_ppm=0)
@@ -94,10 +91,10 @@ Terms = st.lists(st.integers(1, 3), max_size=8).map(sorted)
 
 
 @given(Terms, Terms, Terms, st.integers(0, 8), st.integers(0, 8))
-def test_where_two_logs_part_is_found_by_their_terms(
+def test_first_divergence_is_found_from_the_terms_of_two_logs(
     stem: list[int], one: list[int], other: list[int], one_drops: int, other_drops: int
 ) -> None:
-    """After a common stem, two leaders' entries, of terms that the other never had; what is common may be dropped."""
+    """The logs share a prefix, part of which may be compacted, and continue with different terms."""
     ones, others = [*stem, *(2 * term + 2 for term in one)], [*stem, *(2 * term + 3 for term in other)]
     starts = min(one_drops, len(stem)), min(other_drops, len(stem))
     logs = [TermLog(MemoryStorage(LogEntry(term, None) for term in terms)) for terms in (ones, others)]
@@ -111,7 +108,7 @@ def test_where_two_logs_part_is_found_by_their_terms(
 # ── commitment (5.4.2) and what follows from it (5.4.3)
 
 
-def test_an_older_terms_entry_is_not_committed_by_counting() -> None:
+def test_an_entry_of_an_older_term_is_not_committed_by_counting_replicas() -> None:
     """Figure 8: a majority holds it, and it waits for an entry of the leader's own term."""
     lab = idle()
     leader = fill(lab, "n1", 1, 2, term=4)
@@ -124,8 +121,8 @@ def test_an_older_terms_entry_is_not_committed_by_counting() -> None:
     assert leader.log.commit == 3  # and with it all that came before
 
 
-def test_figure_8_told_to_its_end() -> None:
-    """S1 replicates an old entry to a majority and falls; S5 may still win, and nobody was promised anything."""
+def test_figure_8_an_uncommitted_entry_on_a_majority_can_be_overwritten() -> None:
+    """S1 replicates an old entry to a majority and is cut off. S5 can still win, and overwrites it."""
     lab = Lab("raft", nodes=FIVE, election_timeout="10s", jitter_ppm=0)
     lab.advance(10 * MS)
     for name, terms in {"n1": (1, 2), "n2": (1, 2), "n3": (1, 2), "n4": (1,), "n5": (1, 3)}.items():
@@ -145,8 +142,8 @@ def test_figure_8_told_to_its_end() -> None:
 
 
 @pytest.mark.parametrize("tried", seeds(6, 100))
-def test_what_is_acknowledged_is_in_every_later_leaders_log(tried: range) -> None:
-    """Leader completeness: leaders fall one after the other, and each successor has all that was answered `ok`."""
+def test_acknowledged_writes_are_in_the_log_of_every_later_leader(tried: range) -> None:
+    """Leader Completeness, with the leaders crashing one after another."""
     for seed in tried:
         lab = Lab("raft", nodes=FIVE, election_timeout="200ms", seed=f"S{seed}")
         lab.advance(1 * S)
@@ -166,7 +163,7 @@ def test_what_is_acknowledged_is_in_every_later_leaders_log(tried: range) -> Non
 
 
 def test_a_long_tail_of_a_deposed_leader_is_replaced_in_a_few_round_trips() -> None:
-    """One step back a round trip for each entry would take a minute; the majority must not wait for it either."""
+    """Stepping back one entry per round trip would take a minute."""
     lab = led()
     lab.cut("n1", "n2 n3")
     for value in range(1, 400):
@@ -184,8 +181,8 @@ def test_a_long_tail_of_a_deposed_leader_is_replaced_in_a_few_round_trips() -> N
     assert written.reply == Ok(5000, "n2")
 
 
-def test_a_follower_whose_disk_lied_is_sent_again_what_it_had_acknowledged() -> None:
-    """n3 comes back with less than it had said; n1 still leads, and needs it when n2 falls."""
+def test_a_follower_that_lost_acknowledged_entries_gets_them_again() -> None:
+    """n3's disk ignored syncs. The leader needs n3 when n2 crashes."""
     lab = led()
     lab.cluster.machines["n3"].forget_syncs(True)
     for value in range(1, 10):

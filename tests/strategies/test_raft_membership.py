@@ -1,4 +1,4 @@
-"""Who votes: joint consensus (section 6), and what it takes to be let in or to leave (dissertation, chapter 4)."""
+"""Raft's membership changes: joint consensus (section 6 of the paper), and chapter 4 of the dissertation (D)."""
 
 from __future__ import annotations
 
@@ -35,10 +35,9 @@ sets = st.lists(st.sampled_from(NAMES), min_size=1, unique=True).map(tuple)
 
 @pytest.mark.slow
 @given(sets, sets, st.data())
-def test_while_voters_change_every_two_majorities_that_decide_share_one(
+def test_quorums_intersect_throughout_a_joint_consensus_change(
     old: tuple[str, ...], new: tuple[str, ...], data: st.DataObject
 ) -> None:
-    """Old alone against joint, joint against new alone, joint against joint: never two that do not meet."""
     before, joint, after = Membership(old), Membership(old).towards(new), Membership(new)
 
     def decides(members: Membership) -> set[str]:
@@ -53,10 +52,9 @@ def test_while_voters_change_every_two_majorities_that_decide_share_one(
 
 
 @given(sets, sets, st.dictionaries(st.sampled_from(NAMES), st.integers(0, 9)))
-def test_what_is_held_is_held_by_a_majority_of_each(
+def test_the_joint_commit_position_is_the_highest_on_both_majorities(
     old: tuple[str, ...], new: tuple[str, ...], said: dict[str, int]
 ) -> None:
-    """And nothing higher is."""
     joint = Membership(new, old)
     held = min(majority_position([said.get(name, 0) for name in quorum]) for quorum in joint.quorums)
     reach = [sum(said.get(name, 0) >= held for name in quorum) * 2 > len(quorum) for quorum in joint.quorums]
@@ -68,8 +66,7 @@ def test_what_is_held_is_held_by_a_majority_of_each(
 # ── changing them
 
 
-def test_voters_leave_by_agreement() -> None:
-    """First both sets together, then the new one; three of three are needed no more."""
+def test_voters_are_removed_through_joint_consensus() -> None:
     lab = five()
     assert lab.operate("reconfigure", "n1", "n2", "n3") is None
     lab.advance(1 * S)
@@ -83,8 +80,7 @@ def test_voters_leave_by_agreement() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_who_left_votes_no_more_and_still_serves_its_customers() -> None:
-    """It never campaigns; it hands on to whoever leads, also after that has changed."""
+def test_a_removed_voter_never_campaigns_but_still_forwards_requests() -> None:
     lab = five()
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(1 * S)
@@ -99,7 +95,7 @@ def test_who_left_votes_no_more_and_still_serves_its_customers() -> None:
 
 
 def test_newcomers_catch_up_before_they_vote() -> None:
-    """Cut off, a newcomer is not let in: else a majority would wait for it. After a while the leader gives up."""
+    """An unreachable newcomer is not added, since a majority might wait for it. The leader eventually gives up."""
     lab = five()
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(1 * S)
@@ -117,8 +113,8 @@ def test_newcomers_catch_up_before_they_vote() -> None:
     assert lab.node("n4").log.entries.last == lab.node("n1").log.entries.last
 
 
-def test_a_leader_that_has_no_vote_any_more_steps_down() -> None:
-    """Once the new voters have agreed; one of them takes over at once."""
+def test_a_removed_leader_steps_down() -> None:
+    """One of the new voters takes over at once."""
     lab = five()
     lab.write("n1", 7)
     assert lab.operate("reconfigure", "n3", "n4", "n5") is None
@@ -130,8 +126,7 @@ def test_a_leader_that_has_no_vote_any_more_steps_down() -> None:
     assert asked.reply == Ok(7, leader.split()[0])
 
 
-def test_all_may_change_at_once() -> None:
-    """From two to other two: nothing is lost on the way, and the old ones may go."""
+def test_all_voters_can_be_replaced_in_one_change() -> None:
     lab = five()
     lab.operate("reconfigure", "n1", "n2")
     lab.advance(1 * S)
@@ -146,8 +141,7 @@ def test_all_may_change_at_once() -> None:
     assert asked.reply == Ok(7, leaders(lab)[0].split()[0])
 
 
-def test_one_voter_can_be_left_alone() -> None:
-    """It commits by itself."""
+def test_a_single_remaining_voter_commits_alone() -> None:
     lab = five()
     lab.operate("reconfigure", "n1")
     lab.advance(1 * S)
@@ -158,8 +152,7 @@ def test_one_voter_can_be_left_alone() -> None:
     assert leaders(lab) == ["n1 1"]
 
 
-def test_during_the_change_old_ones_alone_decide_nothing() -> None:
-    """n1 made the joint entry and reaches only the old majority: neither a write nor an election gets through."""
+def test_the_old_majority_alone_decides_nothing_during_a_joint_change() -> None:
     lab = five()
     lab.operate("reconfigure", "n1", "n2")
     lab.advance(1 * S)
@@ -178,8 +171,7 @@ def test_during_the_change_old_ones_alone_decide_nothing() -> None:
     assert set(voters(lab).values()) == {"n3+n4+n5"}  # whoever leads brings it to its end
 
 
-def test_who_follows_a_leader_that_fell_ends_its_change() -> None:
-    """The joint entry was in the successor's log: it commits it with an entry of its own, and goes on."""
+def test_a_new_leader_completes_an_interrupted_membership_change() -> None:
     lab = five()
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(1500)
@@ -191,8 +183,8 @@ def test_who_follows_a_leader_that_fell_ends_its_change() -> None:
     }
 
 
-def test_who_was_left_out_while_out_of_reach_hears_of_it_from_a_later_leader() -> None:
-    """n5 believes that it votes; nobody would answer its customers if nobody told it."""
+def test_a_node_removed_while_partitioned_learns_it_from_a_later_leader() -> None:
+    """Otherwise n5 would believe that it votes, and never serve its clients."""
     lab = five()
     lab.cut("n5", "n1 n2 n3 n4")
     lab.operate("reconfigure", "n1", "n2", "n3")
@@ -207,8 +199,8 @@ def test_who_was_left_out_while_out_of_reach_hears_of_it_from_a_later_leader() -
     assert asked.reply == Ok(7, "n2")
 
 
-def test_who_has_no_vote_waits_for_a_leader_far_away() -> None:
-    """As long as who has one does: n3 is a third of a second from the others."""
+def test_a_non_voter_waits_long_enough_for_a_distant_leader() -> None:
+    """n3 is a third of a second from the others."""
     lab = Lab("raft", leader="n1", between_us=320 * MS)
     lab.advance(1 * S)
     lab.operate("reconfigure", "n1", "n2")
@@ -218,8 +210,8 @@ def test_who_has_no_vote_waits_for_a_leader_far_away() -> None:
     assert asked.reply == Ok(7, "n1")
 
 
-def test_a_change_that_is_overwritten_is_taken_back() -> None:
-    """A server uses the newest membership in its log; when that entry goes, the one before is in force again (4.1)."""
+def test_an_overwritten_membership_entry_is_rolled_back() -> None:
+    """A server uses the newest membership in its log (D 4.1)."""
     lab = five()
     node = lab.node("n3")
     others = Membership(("n3", "n4"), NAMES)
@@ -231,7 +223,6 @@ def test_a_change_that_is_overwritten_is_taken_back() -> None:
 
 
 def test_a_membership_survives_a_restart_and_a_snapshot() -> None:
-    """From the log, or from the snapshot that stands for it."""
     lab = five(snapshot_every="10")
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(1 * S)
@@ -245,7 +236,7 @@ def test_a_membership_survives_a_restart_and_a_snapshot() -> None:
         assert str(lab.node(name).log.membership) == "n1+n2+n3"
 
 
-def test_votes_are_granted_without_asking_who_votes() -> None:
+def test_votes_are_granted_to_candidates_outside_the_known_membership() -> None:
     """D 4.2: a candidate may be of a membership that has not reached this server yet."""
     lab = five()
     lab.operate("reconfigure", "n1", "n2", "n3")
@@ -259,8 +250,7 @@ def test_votes_are_granted_without_asking_who_votes() -> None:
 # ── refusals
 
 
-def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
-    """Nothing of it has any effect."""
+def test_an_impossible_reconfigure_or_transfer_is_refused_with_a_reason() -> None:
     lab = five()
     assert lab.operate("reconfigure", *NAMES) == tr("strategies.raft-voters-already", voters="n1 n2 n3 n4 n5")
     lab.operate("reconfigure", "n1", "n2", "n3")
@@ -277,7 +267,7 @@ def test_what_cannot_be_done_is_refused_with_the_reason() -> None:
     assert lab.operate("transfer", "n3") == "nobody leads"
 
 
-def test_a_leader_that_has_committed_nothing_yet_changes_no_voters() -> None:
+def test_a_new_leader_must_commit_an_entry_before_changing_voters() -> None:
     """Ongaro 2015: a change may be under way that it does not know to be committed."""
     lab = five()
     lab.cut("n2", "n1 n3 n4 n5")

@@ -1,4 +1,4 @@
-"""Who forgot what it promised, and who was made a cluster by force."""
+"""Raft after wiped disks and forced reconfigurations."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ def wipe(lab: Lab, *names: str) -> None:
 # ── a wiped disk
 
 
-def test_a_wiped_voter_votes_for_nobody_before_it_has_everything() -> None:
-    """It may have voted in this term, or held what only it and a leader that died had."""
+def test_a_wiped_voter_neither_votes_nor_campaigns_until_it_has_caught_up() -> None:
+    """It may have voted in this term, or held an entry that only it and a crashed leader had."""
     lab = led(election_timeout="500ms")
     lab.cut("n2", "n1 n3")
     wipe(lab, "n2")
@@ -40,8 +40,8 @@ def test_a_wiped_voter_votes_for_nobody_before_it_has_everything() -> None:
     assert node.role.word == "follower"
 
 
-def test_what_only_a_wiped_voter_and_a_dead_leader_had_is_not_lost() -> None:
-    """n1 and n2 hold the write; n2 is wiped, n1 falls: n2 and n3 are a majority of which one forgot, and wait."""
+def test_a_write_held_only_by_a_wiped_voter_and_a_crashed_leader_survives() -> None:
+    """n2 and n3 are a majority, but must wait for n1 because n2 was wiped."""
     lab = led(election_timeout="500ms")
     lab.cut("n3", "n1 n2")
     wrote = lab.write("n1", 7)
@@ -61,8 +61,7 @@ def test_what_only_a_wiped_voter_and_a_dead_leader_had_is_not_lost() -> None:
     assert lab.node("n2").server.counts
 
 
-def test_its_word_counts_for_nothing_meanwhile() -> None:
-    """It takes entries and acknowledges them; a leader with nobody else commits nothing, and reads nothing."""
+def test_acknowledgements_of_a_wiped_voter_do_not_count_towards_a_quorum() -> None:
     lab = led(election_timeout="5s")
     lab.cut("n3", "n1 n2")
     wipe(lab, "n2")
@@ -76,8 +75,7 @@ def test_its_word_counts_for_nothing_meanwhile() -> None:
     assert wrote.reply == Ok(7, "n1")
 
 
-def test_it_comes_back_once_a_majority_without_it_has_committed_what_it_holds() -> None:
-    """A round trip or two after the leader heard that it forgot."""
+def test_a_wiped_voter_counts_again_once_a_majority_without_it_commits_its_log() -> None:
     lab = led()
     lab.write("n1", 7)
     lab.advance(500 * MS)
@@ -93,8 +91,8 @@ def test_it_comes_back_once_a_majority_without_it_has_committed_what_it_holds() 
     assert wrote.reply == Ok(8, "n1")
 
 
-def test_a_stale_leader_cannot_bring_it_back() -> None:
-    """n1 led; n3 and n2 elected n3 without it. n2 forgets that vote, and hears n1 first: n1 has no majority besides."""
+def test_a_stale_leader_cannot_readmit_a_wiped_voter() -> None:
+    """The wiped node had voted for a new leader, and hears the old one first. That one has no majority without it."""
     lab = led(election_timeout="500ms", check_quorum="off")
     lab.cut("n1", "n2 n3")
     lab.advance(3 * S)
@@ -111,8 +109,8 @@ def test_a_stale_leader_cannot_bring_it_back() -> None:
     assert not lab.node(voter).server.counts
 
 
-def test_a_lost_disk_in_the_first_instant_is_no_wiped_one() -> None:
-    """What it promised at the start was on the disk before the run: it votes, once, and not a second time in term 1."""
+def test_a_power_loss_at_time_zero_is_not_treated_as_a_wipe() -> None:
+    """The initial vote is on disk before the run starts."""
     lab = Lab("raft", leader="n1")
     lab.crash("n2", "lose")
     lab.boot("n2")
@@ -122,7 +120,6 @@ def test_a_lost_disk_in_the_first_instant_is_no_wiped_one() -> None:
 
 
 def test_a_wiped_leader_follows_its_successor() -> None:
-    """And is brought back by it."""
     lab = led(election_timeout="300ms")
     lab.write("n1", 7)
     lab.advance(500 * MS)
@@ -133,8 +130,7 @@ def test_a_wiped_leader_follows_its_successor() -> None:
     assert lab.settled() == {"n1": 7, "n2": 7, "n3": 7}
 
 
-def test_a_majority_that_forgot_elects_nobody() -> None:
-    """Nobody can know what was promised: safe, and stuck until somebody forces it."""
+def test_a_wiped_majority_elects_no_leader_until_forced() -> None:
     lab = led(election_timeout="300ms")
     wipe(lab, "n2", "n3")
     lab.advance(5 * S)
@@ -145,8 +141,7 @@ def test_a_majority_that_forgot_elects_nobody() -> None:
     assert leaders(lab)[0].startswith("n1")
 
 
-def test_an_answer_of_an_earlier_incarnation_welcomes_nobody() -> None:
-    """Wiped twice: what the first said is not true of the second."""
+def test_a_reply_from_before_a_second_wipe_does_not_readmit_the_voter() -> None:
     lab = led()
     wipe(lab, "n2")
     lab.advance(1 * MS)
@@ -162,8 +157,7 @@ def test_an_answer_of_an_earlier_incarnation_welcomes_nobody() -> None:
 # ── force
 
 
-def test_forced_nodes_are_a_cluster_with_what_they_have() -> None:
-    """What only the others had committed is lost; that is the price."""
+def test_force_loses_writes_that_only_the_unlisted_nodes_had() -> None:
     lab = five()
     lab.write("n1", 7)
     lab.advance(100 * MS)
@@ -184,8 +178,8 @@ def test_forced_nodes_are_a_cluster_with_what_they_have() -> None:
     assert asked.reply.value == 7
 
 
-def test_two_clusters_may_live() -> None:
-    """The old voters were not dead: both sides answer, and neither hears the other, whatever its term."""
+def test_forcing_a_minority_beside_a_live_majority_causes_lasting_split_brain() -> None:
+    """Both clusters accept writes and ignore each other, even after the heal."""
     lab = five()
     lab.cut("n4 n5", "n1 n2 n3")
     lab.advance(2 * S)
@@ -201,8 +195,7 @@ def test_two_clusters_may_live() -> None:
     assert lab.settled() == {"n1": 8, "n2": 8, "n3": 8, "n4": 7, "n5": 7}
 
 
-def test_who_was_not_listed_comes_back_empty_handed_only() -> None:
-    """With the old cluster's data it is refused; replaced, it catches up and votes."""
+def test_a_node_left_out_of_a_force_rejoins_only_after_a_wipe() -> None:
     lab = five()
     for name in ("n1", "n2", "n3"):
         lab.crash(name)
@@ -220,8 +213,8 @@ def test_who_was_not_listed_comes_back_empty_handed_only() -> None:
     assert lab.node("n3").log.state_machine.states == {"k0": 7}
 
 
-def test_a_snapshot_from_before_the_force_takes_nobody_back_into_the_old_cluster() -> None:
-    """n3 is replaced, and lacks more than the log of n1 still holds."""
+def test_a_snapshot_from_before_a_force_does_not_restore_the_old_cluster() -> None:
+    """n3 is wiped, and needs more than n1's log still holds."""
     lab = led(election_timeout="500ms", snapshot_every="10")
     for value in range(1, 30):
         lab.write("n1", value)
@@ -238,16 +231,14 @@ def test_a_snapshot_from_before_the_force_takes_nobody_back_into_the_old_cluster
     assert lab.settled() == {"n1": 29, "n3": 29}
 
 
-def test_nobody_is_forced_who_does_not_answer() -> None:
-    """And nothing has happened then."""
+def test_force_is_refused_if_a_listed_node_is_down() -> None:
     lab = five()
     lab.crash("n5")
     assert lab.operate("force", "n4", "n5") == tr("strategies.no-answer", name="n5")
     assert lab.node("n4").log.membership.voters == ("n1", "n2", "n3", "n4", "n5")
 
 
-def test_another_clusters_messages_are_not_heard() -> None:
-    """An entry of whatever term: not taken, not answered, no term learnt."""
+def test_messages_from_another_cluster_are_ignored() -> None:
     lab = five()
     node = lab.node("n3")
     node.server.append("n9", AppendEntries(99, 0, 0, (), 0, 0, 5))

@@ -18,7 +18,7 @@ ALL = Membership(("n1", "n2", "n3"))
 
 
 def write(lab: Lab, count: int, node: str = "n1", first: int = 1) -> None:
-    """So many writes, each to one of three keys, answered all."""
+    """Spread `count` writes over three keys, and assert that all succeed."""
     asked = []
     for value in range(first, first + count):
         asked.append(lab.write(node, value, key=f"k{value % 3}"))
@@ -31,8 +31,8 @@ def saved(last: int, term: int, **states: int) -> RaftSnapshot:
     return RaftSnapshot(last, term, ALL, StateSnapshot(states, {}))
 
 
-def test_a_log_is_cut_short_once_so_many_entries_are_applied() -> None:
-    """The newest half of them stay: who is a little behind needs no snapshot."""
+def test_the_log_is_compacted_every_so_many_applied_entries() -> None:
+    """Half an interval of entries is kept, so a slightly lagging follower needs no snapshot."""
     lab = led(snapshot_every="40")
     write(lab, 100)
     for node in map(lab.node, ("n1", "n2", "n3")):
@@ -42,15 +42,14 @@ def test_a_log_is_cut_short_once_so_many_entries_are_applied() -> None:
     assert lab.cluster.reached["snapshot-installed"] == 0
 
 
-def test_zero_keeps_all_of_it() -> None:
-    """Nothing is saved, and the log begins at its beginning."""
+def test_a_snapshot_interval_of_zero_disables_compaction() -> None:
     lab = led(snapshot_every="0")
     write(lab, 50)
     assert (lab.node("n1").log.saved, lab.node("n1").log.entries.start) == (0, 0)
 
 
-def test_a_restart_goes_on_from_the_snapshot() -> None:
-    """What was applied is there at once, answers to retries too; the log's beginning is not needed."""
+def test_a_restart_restores_the_snapshot() -> None:
+    """It includes the results for deduplicating retries."""
     lab = led(snapshot_every="10")
     write(lab, 30)
     before = dict(lab.node("n2").log.state_machine.answers)
@@ -66,8 +65,7 @@ def test_a_restart_goes_on_from_the_snapshot() -> None:
     assert lab.settled("k0") == {"n1": 30, "n2": 30, "n3": 30}
 
 
-def test_who_was_away_for_long_gets_a_snapshot_and_what_follows_it() -> None:
-    """The leader's log begins behind what it lacks."""
+def test_a_follower_behind_the_compacted_log_gets_a_snapshot() -> None:
     lab = led(snapshot_every="10")
     lab.crash("n3")
     write(lab, 35)
@@ -83,8 +81,7 @@ def test_who_was_away_for_long_gets_a_snapshot_and_what_follows_it() -> None:
     assert lab.settled("k1") == {"n1": 34, "n2": 34, "n3": 34}
 
 
-def test_who_got_a_snapshot_can_lead() -> None:
-    """And bring others up to date with it."""
+def test_a_node_restored_from_a_snapshot_can_lead_and_catch_up_others() -> None:
     lab = led(snapshot_every="10", election_timeout="300ms")
     lab.crash("n3")
     write(lab, 35)
@@ -99,8 +96,7 @@ def test_who_got_a_snapshot_can_lead() -> None:
     assert lab.settled("k1") == {"n1": 34, "n2": 34, "n3": 34}
 
 
-def test_a_snapshot_that_comes_late_takes_nothing_back() -> None:
-    """What it covers is committed here already, and more: entries behind it stay, and so does what they did."""
+def test_an_outdated_snapshot_does_not_roll_back_state() -> None:
     lab = led()
     write(lab, 9)
     node = lab.node("n2")
@@ -110,30 +106,27 @@ def test_a_snapshot_that_comes_late_takes_nothing_back() -> None:
     assert (node.log.entries.last, node.log.commit) == (10, 10)
 
 
-def test_entries_that_follow_a_snapshot_of_the_same_log_stay() -> None:
-    """Section 7: what this log holds behind the snapshot's last entry is still the leader's."""
+def test_entries_after_a_matching_snapshot_are_kept() -> None:
     node = fill(idle(), "n3", 1, 1, 2, 2, term=2)
     node.server.install("n1", InstallSnapshot(2, saved(3, 2, k1=7), 0))
     assert (node.log.entries.start, node.log.entries.last, node.log.commit) == (3, 4, 3)
     assert node.log.state_machine.states == {"k1": 7}
 
 
-def test_a_log_that_contradicts_a_snapshot_goes_whole() -> None:
-    """Another term at the snapshot's last entry: nothing in it can be trusted to be the leader's."""
+def test_a_log_that_conflicts_with_a_snapshot_is_discarded() -> None:
     node = fill(idle(), "n3", 1, 1, 1, 1, term=2)
     node.server.install("n1", InstallSnapshot(3, saved(3, 2, k1=7), 0))
     assert (node.log.entries.start, node.log.entries.last, node.log.entries.last_term) == (3, 3, 2)
 
 
 def test_a_snapshot_of_an_older_term_is_refused() -> None:
-    """Its leader was deposed."""
     node = fill(idle(), "n3", 1, term=4)
     node.server.install("n1", InstallSnapshot(3, saved(9, 3), 0))
     assert (node.log.entries.last, node.log.commit) == (1, 0)
 
 
-def test_a_crash_in_the_middle_of_a_snapshot_leaves_the_old_state_or_the_new() -> None:
-    """Snapshot and log are synced together: unsynced, both are as they were."""
+def test_a_crash_before_a_snapshot_is_synced_restores_the_old_state() -> None:
+    """The snapshot and the log are synced together."""
     lab = idle()
     node = fill(lab, "n3", 1, 1, 1, 1, term=2)
     lab.advance(10 * MS)
@@ -144,8 +137,8 @@ def test_a_crash_in_the_middle_of_a_snapshot_leaves_the_old_state_or_the_new() -
     assert (back.log.entries.start, back.log.entries.last, back.log.commit, back.log.saved) == (0, 4, 0, 0)
 
 
-def test_an_image_is_not_changed_by_what_its_machine_does_next() -> None:
-    """It may be on its way to somebody."""
+def test_a_snapshot_is_unaffected_by_later_state_changes() -> None:
+    """It may be in flight to a follower."""
     lab = led()
     write(lab, 3)
     machine = lab.node("n1").log.state_machine
@@ -159,8 +152,7 @@ def test_an_image_is_not_changed_by_what_its_machine_does_next() -> None:
 
 
 @given(st.lists(st.integers(1, 3), max_size=8).map(sorted), st.data())
-def test_a_log_without_its_beginning_takes_what_the_whole_one_takes(terms: list[int], data: st.DataObject) -> None:
-    """Two followers hear one leader; one of them drops, now and then, what both already agree on with it."""
+def test_a_compacted_log_accepts_the_same_entries_as_a_full_one(terms: list[int], data: st.DataObject) -> None:
     source, whole, short = (
         TermLog(MemoryStorage(LogEntry(term, None) for term in terms)),
         TermLog(MemoryStorage()),
@@ -181,8 +173,8 @@ def test_a_log_without_its_beginning_takes_what_the_whole_one_takes(terms: list[
         ]
 
 
-def test_a_leader_that_lost_what_others_have_in_a_snapshot_goes_on() -> None:
-    """Two disks lied. The third node agrees to whatever it holds no more, far beyond the end of the leader's log."""
+def test_a_leader_that_lost_entries_in_a_snapshot_of_a_follower_keeps_working() -> None:
+    """Two disks ignored syncs. The third node's snapshot reaches far beyond the end of the new leader's log."""
     lab = led(snapshot_every="10")
     for name in ("n1", "n2"):
         lab.cluster.machines[name].forget_syncs(True)

@@ -1,7 +1,7 @@
-"""How long a cluster of Raft is without a leader: measured, against a plain Monte-Carlo of randomized timeouts.
+"""Raft's election time in the simulator, against a Monte Carlo model of randomized timeouts.
 
-Ongaro & Ousterhout 2014, section 9.3. The model below knows nothing of the simulator: servers with timers drawn from
-[T, 2T), messages that take `WAY`, votes first come, first served, and a disk that takes `SYNC` before anybody speaks.
+Ongaro & Ousterhout 2014, section 9.3. The model is independent of the simulator: timers are drawn from [T, 2T),
+messages take `WAY`, votes go to the first candidate, and a node syncs for `SYNC` before it sends.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ def model(rng: random.Random, servers: int, timeout: int) -> int:
 
 
 def measured(seed: str, servers: int, timeout: str) -> int:
-    """The same in the simulator: the leader is cut off right after a heartbeat."""
+    """Return the simulator's election time, with the leader cut off right after a heartbeat."""
     nodes = {f"n{number}": "us" for number in range(1, servers + 1)}
     lab = Lab(
         "raft",
@@ -74,7 +74,7 @@ def quantile(values: list[int], share: float) -> int:
 
 
 def compare(servers: int, timeout: str, seeds: int, tolerances: dict[float, float]) -> None:
-    """Quantiles of the simulator are those of the model, within a share of them."""
+    """Assert that the simulator's quantiles match the model's, within relative tolerances."""
     rng = random.Random(1)
     expected = [model(rng, servers, int(timeout[:-2]) * MS) for _ in range(10_000)]
     seen = [measured(f"E{number}", servers, timeout) for number in range(seeds)]
@@ -84,11 +84,11 @@ def compare(servers: int, timeout: str, seeds: int, tolerances: dict[float, floa
         assert abs(ours - theirs) <= tolerance * theirs, (share, ours, theirs)
 
 
-def test_the_time_to_elect_is_that_of_randomized_timeouts() -> None:
+def test_median_election_time_matches_the_model() -> None:
     compare(5, "300ms", 200, {0.5: 0.07})
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize(("servers", "timeout"), [(3, "300ms"), (5, "300ms"), (5, "150ms")])
-def test_so_are_the_median_and_the_tail_over_many_elections(servers: int, timeout: str) -> None:
+def test_median_and_p99_election_time_match_the_model_over_many_elections(servers: int, timeout: str) -> None:
     compare(servers, timeout, 900, {0.5: 0.03, 0.99: 0.20})

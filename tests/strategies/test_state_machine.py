@@ -1,4 +1,4 @@
-"""A replicated state machine applies its log when somebody asks, and nobody can tell."""
+"""The replicated state machine applies its log lazily, without any visible effect."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ def wrote(value: int, identity: int) -> LogEntry:
     return LogEntry(1, Write("k0", value, identity))
 
 
-def test_whoever_asks_sees_all_that_was_to_be_applied() -> None:
+def test_reads_answers_and_snapshots_apply_pending_entries_first() -> None:
     machine = StateMachine(Register())
     machine.follow([wrote(7, 1), LogEntry(2, None), wrote(8, 2), wrote(7, 1)])  # a retry comes last
     assert machine.read(Read("k0", 9), "n1") == Ok(8, "n1")
@@ -23,8 +23,8 @@ def test_whoever_asks_sees_all_that_was_to_be_applied() -> None:
     assert (image.states, set(image.answers)) == ({"k0": 10}, {1, 2, 3, 4})
 
 
-def test_a_snapshot_takes_the_place_of_what_was_still_to_be_applied() -> None:
-    """Else an entry that the snapshot covers, or that was thrown away, would come back behind it."""
+def test_installing_a_snapshot_or_clearing_drops_pending_entries() -> None:
+    """Otherwise an entry that the snapshot covers, or that was discarded, would be applied after it."""
     other, machine = StateMachine(Register()), StateMachine(Register())
     other.follow([wrote(8, 2)])
     machine.follow([wrote(7, 1)])

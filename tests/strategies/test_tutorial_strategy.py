@@ -31,7 +31,7 @@ def strategy() -> Any:
     del sys.modules[module.__name__]
 
 
-def test_a_write_is_at_every_copy_before_it_is_answered(strategy: type[Strategy]) -> None:
+def test_an_acknowledged_write_is_on_every_replica(strategy: type[Strategy]) -> None:
     lab = Lab(strategy)
     asked = lab.write("n1", 7)
     lab.advance(300 * MS)
@@ -41,7 +41,7 @@ def test_a_write_is_at_every_copy_before_it_is_answered(strategy: type[Strategy]
     assert [read.reply for read in reads] == [Ok(7, node) for node in ("n1", "n2", "n3")]
 
 
-def test_one_copy_out_of_reach_stops_writes_and_no_read(strategy: type[Strategy]) -> None:
+def test_one_unreachable_replica_blocks_writes_but_not_reads(strategy: type[Strategy]) -> None:
     lab = Lab(strategy)
     lab.cut("n3", "n1 n2")
     write, read = lab.write("n1", 7), lab.read("n3")
@@ -50,14 +50,14 @@ def test_one_copy_out_of_reach_stops_writes_and_no_read(strategy: type[Strategy]
     assert read.reply == Ok(0, "n3")
 
 
-def test_an_update_that_reads_first_is_refused(strategy: type[Strategy]) -> None:
+def test_a_read_modify_write_update_is_refused(strategy: type[Strategy]) -> None:
     lab = Lab(strategy, sequential=Counter())
     asked = lab.update("n1", "add", 1)
     lab.advance(1 * S)
     assert isinstance(asked.reply, Refused)
 
 
-def test_it_reports_its_status_and_latency(strategy: type[Strategy]) -> None:
+def test_the_strategy_reports_its_status_and_latency(strategy: type[Strategy]) -> None:
     lab = Lab(strategy)
     lab.write("n2", 5)
     lab.advance(300 * MS)
@@ -67,12 +67,12 @@ def test_it_reports_its_status_and_latency(strategy: type[Strategy]) -> None:
     assert strategy.asked(geography, knobs, "n1", "read").total_us == 0
 
 
-def test_it_imports_one_module_of_capgame() -> None:
+def test_the_strategy_imports_only_capgame_strategies() -> None:
     assert re.findall(r"^(?:from|import) (capgame\S*)", SOURCE, re.MULTILINE) == ["capgame.strategies"]
 
 
 @pytest.mark.slow
-def test_the_commands_succeed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_commands_in_the_tutorial_succeed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(STRATEGIES, "_strategies", dict(STRATEGIES))  # `--load` registers the class
     Path("rowa.py").write_text(SOURCE, encoding="utf-8")

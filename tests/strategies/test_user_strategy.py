@@ -1,4 +1,4 @@
-"""A strategy of a user's own (`soak --load`), made of what `sim/node.py` and the tools beside the protocols offer."""
+"""A user's strategy (`soak --load`), built from `sim/node.py` and the shared protocol components."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Copy(NamedTuple):
 
 
 class Ledger(NodeComponent):
-    """A log, and what comes of it."""
+    """A log and its state machine."""
 
     def __init__(self, node: Node) -> None:
         self.entries, self.state, self.node = TermLog(node.disk.log("log")), StateMachine(node.sequential), node
@@ -83,7 +83,7 @@ class SingleWriter(Strategy):
         return NodeStatus(role="copy", leads=False, epoch=0, newest=self.ledger.entries.last)
 
 
-def test_a_strategy_of_a_users_own_runs() -> None:
+def test_a_user_strategy_built_from_components_serves_requests() -> None:
     lab = Lab(SingleWriter)
     first = lab.write("n1", 7)
     lab.advance(200 * MS)
