@@ -20,7 +20,7 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.lint.findings import CRASH_RULE, SCHEMA_RULE, crash_findings
 from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.pack_rules import best_win_per_strategy
+from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies
 from capgame.lint.puzzle_rules import PUZZLE_RULES, audit_puzzle, skipped_puzzle_rules
 from capgame.lint.report import LintReport, unused_key_findings
 from capgame.lint.rules import GOOD_NIGHTS_MIN, LINT_RULES, delayed_reference_trials, night_statistics
@@ -154,6 +154,7 @@ class LevelLint:
             best_win_per_strategy(self._level, outcomes),
             night_statistics(self._level, outcomes),
             skipped={rule: reason for rule, reason in reasons.items() if reason},
+            outclassed=outclassed_strategies(self._level, outcomes),
         )
 
 

@@ -6,7 +6,7 @@ Every strategy has a trade-off. If one wins every level that offers it, players 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from capgame.i18n import tr, tr_lazy
@@ -14,7 +14,7 @@ from capgame.levels.features import level_features
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding
-from capgame.lint.trials import TrialOutcomes, trial_of_play
+from capgame.lint.trials import TrialOutcome, TrialOutcomes, trial_of_play
 from capgame.lint.variations import idle_trials
 
 LEFT_ALONE_LABEL = tr_lazy("linter.by-itself")
@@ -35,16 +35,19 @@ class StrategyRecord:
 
 def best_win_per_strategy(level: Level, outcomes: TrialOutcomes) -> dict[str, str]:
     """Map each offered strategy to the name of its best winning play (or `left alone`), or to "" if it never wins."""
-    named_trials = [(LEFT_ALONE_LABEL, trial) for trial in idle_trials(level)]
-    named_trials += [(play.name, trial_of_play(level, play)) for play in level.plays]
     best: dict[str, tuple[int, str]] = {}
-    for play_name, trial in named_trials:
-        outcome = outcomes[trial]
-        offer = next(offer for offer in level.offers if offer.name == trial.offer)
-        for strategy in dict.fromkeys(part.strategy for _, part in offer.parts or ((offer.name, offer),)):
-            candidate = (outcome.score, play_name) if outcome.won else (0, "")
-            best[strategy] = max(best.get(strategy, candidate), candidate, key=lambda entry: entry[0])
+    for strategy, play_name, outcome in _outcomes_by_strategy(level, outcomes):
+        candidate = (outcome.score, play_name) if outcome.won else (0, "")
+        best[strategy] = max(best.get(strategy, candidate), candidate, key=lambda entry: entry[0])
     return {strategy: play_name for strategy, (_, play_name) in best.items()}
+
+
+def outclassed_strategies(level: Level, outcomes: TrialOutcomes) -> frozenset[str]:
+    """Return the offered strategies whose best play earns fewer stars than another strategy's."""
+    stars: dict[str, int] = defaultdict(int)
+    for strategy, _, outcome in _outcomes_by_strategy(level, outcomes):
+        stars[strategy] = max(stars[strategy], outcome.result.stars if outcome.won else 0)
+    return frozenset(strategy for strategy in stars if stars[strategy] < max(stars.values()))
 
 
 def strategy_standings(wins_by_level: Iterable[tuple[str, Mapping[str, str]]]) -> list[StrategyRecord]:
@@ -56,17 +59,31 @@ def strategy_standings(wins_by_level: Iterable[tuple[str, Mapping[str, str]]]) -
     return [StrategyRecord(strategy, levels) for strategy, levels in sorted(by_strategy.items())]
 
 
-def pack_warnings(levels: Sequence[Level], table: Iterable[StrategyRecord]) -> Iterator[LintFinding]:
-    """Yield notes about the levels as a set. None of them fails the lint."""
+def pack_warnings(
+    levels: Sequence[Level], table: Iterable[StrategyRecord], outclassed: Collection[str] = ()
+) -> Iterator[LintFinding]:
+    """Yield notes about the levels as a set. None of them fails the lint.
+
+    A strategy is `outclassed` if another earns more stars in some level, which shows its downside as a loss does.
+    """
     for record in table:
-        advice = tr("linter.wins-none")
-        if record.wins:
-            advice = tr("linter.wins-all")
-        if len(record.wins) in {0, max(FREE_LUNCH_LEVELS_MIN, len(record.levels))}:
+        always_wins = len(record.wins) == max(FREE_LUNCH_LEVELS_MIN, len(record.levels))
+        if not record.wins or (always_wins and record.strategy not in outclassed):
+            advice = tr("linter.wins-all") if record.wins else tr("linter.wins-none")
             tried = tr("linter.everywhere", strategy=record.strategy)
             yield _warning("no-free-lunch", ", ".join(record.levels), tried, advice)
     yield from _find_clashes(levels)
     yield from _find_levels_without_novelty(levels)
+
+
+def _outcomes_by_strategy(level: Level, outcomes: TrialOutcomes) -> Iterator[tuple[str, str, TrialOutcome]]:
+    """Yield the strategy, the play's name and the outcome of each idle run and play, once for each strategy in it."""
+    named_trials = [(LEFT_ALONE_LABEL, trial) for trial in idle_trials(level)]
+    named_trials += [(play.name, trial_of_play(level, play)) for play in level.plays]
+    for play_name, trial in named_trials:
+        offer = next(offer for offer in level.offers if offer.name == trial.offer)
+        for strategy in dict.fromkeys(part.strategy for _, part in offer.parts or ((offer.name, offer),)):
+            yield strategy, play_name, outcomes[trial]
 
 
 def _find_clashes(levels: Sequence[Level]) -> Iterator[LintFinding]:

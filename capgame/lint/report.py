@@ -30,6 +30,7 @@ class LintReport:
     nights: NightStatistics | None = None
     audit: PuzzleAudit | None = None  # only for a puzzle
     skipped: Mapping[str, str] = field(default_factory=dict)  # why each rule was not evaluated, by its name
+    outclassed: frozenset[str] = frozenset()  # see `pack_rules.outclassed_strategies`
 
     @property
     def clean(self) -> bool:
@@ -67,7 +68,8 @@ def build_pack_report(reports: Sequence[LintReport]) -> PackReport | None:
     if len(levels) < 2:
         return PackReport((), puzzle_warnings) if puzzle_warnings else None
     table = strategy_standings((report.name, report.wins) for report in reports)
-    return PackReport(tuple(table), (*pack_warnings(levels, table), *puzzle_warnings))
+    outclassed = [strategy for report in reports for strategy in report.outclassed]
+    return PackReport(tuple(table), (*pack_warnings(levels, table, outclassed), *puzzle_warnings))
 
 
 def reports_to_json(reports: Sequence[LintReport]) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.template import new_level_text
-from capgame.lint.pack_rules import best_win_per_strategy, pack_warnings, strategy_standings
+from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies, pack_warnings, strategy_standings
 from capgame.lint.trials import LOST_EARLY, LintTrial, TrialOutcome, trial_of_play
 from capgame.lint.variations import idle_trials
 
@@ -91,3 +91,16 @@ def test_a_folder_is_a_pack(tmp_path: Path, capsys: pytest.CaptureFixture[str]) 
     assert [warning["rule"] for warning in pack["warnings"]] == ["clash", "nothing-new"]
     assert run(["lint", "--fast", "--json", str(tmp_path / "one.yaml")]) == 0
     assert json.loads(capsys.readouterr().out)["pack"] is None
+
+
+def test_a_strategy_that_wins_everywhere_is_no_free_lunch_if_another_earns_more_stars_somewhere():
+    results = outcomes(FIRST_CUT)
+    for trial in idle_trials(FIRST_CUT):
+        results[trial] = TrialOutcome(make_result(stars=2))
+    assert outclassed_strategies(FIRST_CUT, results) == set()
+    reference = next(play for play in FIRST_CUT.plays if play.name == "reference")
+    results[trial_of_play(FIRST_CUT, reference)] = TrialOutcome(make_result(stars=3))
+    assert outclassed_strategies(FIRST_CUT, results) == {"primary-backup"}
+
+    table = strategy_standings((name, {"raft": "x", "primary-backup": "x"}) for name in ("one", "two", "three"))
+    assert [warning.tried.partition(",")[0] for warning in pack_warnings([], table, {"primary-backup"})] == ["raft"]
