@@ -36,7 +36,7 @@ faults:
     page: 3s
     say: The digger has struck. Until 0:30, only America's bidders can reach n1, and they can still reach the other replicas.
 
-moves: {budget: 3, refill: 1m, allow: [route, promote], from: page}
+moves: {budget: 3, refill: 1m, allow: [route], from: page}
 
 score:
   uptime: 65%
@@ -57,7 +57,7 @@ plays:
   - {name: too short, strategy: raft, knobs: {election-timeout: 200ms}, moves: [page 1 + 0s route us n2], expect: [outcome is lost]}
   - {name: reference, strategy: raft, knobs: {election-timeout: 1s}, moves: [page 1 + 0s route us n2], expect: [stars is 3, correctness is 100%]}
   - {name: too long, strategy: raft, moves: [page 1 + 0s route us n2], expect: [outcome is won, stars < 3]}
-  - {name: best primary-backup, strategy: primary-backup, moves: [page 1 + 0s route us n2, page 1 + 0s promote n2], expect: [stars is 3]}
+  - {name: best primary-backup, strategy: primary-backup, expect: [outcome is lost]}
   - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route us n2, page 1 + 0s route asia n2], expect: [stars is 3, uptime is 100%]}
   - {name: two replicas, strategy: crdt, moves: [page 1 + 0s route us n2], expect: [stars is 2, uptime is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost]}
