@@ -17,6 +17,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_file
 from capgame.runtime.pools.processes import ProcessPool
+from capgame.runtime.user_files import LOADED_FILES
 from capgame.soak.generation.case import generate_case
 from capgame.soak.level_file import to_level_file
 from capgame.soak.liveness import recovery_window
@@ -53,7 +54,7 @@ def loaded(path: str) -> Iterator[str]:
     """The strategy of a file, for as long as it is asked for."""
     (name,) = load_strategies(path)
     yield name
-    del STRATEGIES[name]
+    LOADED_FILES[str(Path(path).resolve())].unload()
 
 
 # ── claims

@@ -59,9 +59,9 @@ MOVED = Night(
 )  # fmt: skip
 
 NIGHTS = {
-    AnomalyKind.PHANTOM_READ: Night(  # booked twice, accounts hold less than they ever can have, and cover too little
-        "is: raft, leader: n1", BANK.replace("accounts: 3", "accounts: 30") + ", retry: 1, identity: off",
-        "{at: 2s, for: 8s, link: n1 -> n2 n3, delay: 520ms}", rate="5/s",
+    AnomalyKind.PHANTOM_READ: Night(  # duplicated messages give balances that no order of the requests does
+        "is: crdt, type: op-unchecked", BANK.replace("accounts: 3", "accounts: 30"),
+        "{at: 2s, for: 20s, link: us <-> eu, duplicate: 50%}", rate="5/s", model=", model: linearizable",
     ),
     AnomalyKind.STALE_READ: Night("is: primary-backup, reads: nearest", "kind: register, keys: 4, reads: 60%"),
     AnomalyKind.LOST_WRITE: Night(
@@ -125,5 +125,5 @@ def test_a_night_brings_out_its_kind(kind: AnomalyKind) -> None:
     found = run_level(level, moves=night.moves).result
     assert found.counts.get(kind, 0) > 0, found.counts
     sentences = [anomaly.sentence for anomaly in found.anomalies if anomaly.kind == kind]
-    dated = [sentence for sentence in sentences if re.search(r"\d\.\d+ s\b", sentence)]
-    assert dated == sentences or (dated and kind == "double-charge"), "only what was never answered has no time"
+    undated = [sentence for sentence in sentences if not re.search(r"\d\.\d+ s\b", sentence)]
+    assert [sentence for sentence in undated if "never answered" not in sentence] == []

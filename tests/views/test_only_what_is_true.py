@@ -19,7 +19,7 @@ from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
 from capgame.render.shift.top_bar import remaining_budget_text
-from capgame.views.analysis.mechanism import MECHANISM_MESSAGE_IDS
+from capgame.views.analysis.mechanism import OBSERVATION_IDS
 from capgame.views.postmortem.summary import summarize_run
 from capgame.views.postmortem.view import postmortem_view
 from capgame.views.preview.claims import UpdatesLost
@@ -140,7 +140,7 @@ def test_reconcile_says_whether_the_clocks_will_undo_it(jump, is_set_right, told
 @pytest.mark.parametrize("kind", [AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.WENT_BACK, AnomalyKind.LEAK])
 def test_how_it_went_wrong_does_not_repeat_what_it_cost(kind):
     how, cost = (
-        tr(MECHANISM_MESSAGE_IDS[kind], by="n3").split(),
+        tr(OBSERVATION_IDS[kind], by="n3").split(),
         tr(ANOMALY_MESSAGES[kind].outcome, count=45, what="reads"),
     )
     assert not any(" ".join(how[first : first + 3]) in cost for first in range(len(how) - 2))
